@@ -3,6 +3,7 @@ package dev.evenkeel.config;
 import dev.evenkeel.config.SettingKey.Kind;
 import dev.evenkeel.config.SettingKey.Parser;
 import dev.evenkeel.data.model.CapacityMode;
+import dev.evenkeel.data.model.GlobalDefinition;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.model.Partitioning;
 import java.net.InetSocketAddress;
@@ -68,11 +69,17 @@ public final class SettingKeys {
           "region",
           "NAME",
           "local",
-          value ->
-              value.matching(
-                  "[a-z0-9][a-z0-9-]{0,62}",
-                  "a valid region name (lowercase letters, digits and dashes)"),
+          SettingKeys::region,
           "Region name used in ARNs and signatures (default: {default}).");
+
+  public static final SettingKey<List<String>> REGIONS =
+      define(
+          Kind.LIST,
+          "regions",
+          "NAME,...",
+          "",
+          SettingKeys::regions,
+          "Run these regions in one process, paired for global tables. They get consecutive ports.");
 
   public static final SettingKey<Integer> ZONES =
       define(
@@ -81,7 +88,7 @@ public final class SettingKeys {
           "N",
           "3",
           value -> Integer.valueOf(value.matching("[13]", "1 or 3")),
-          "Number of zones, 1 or 3. A write is acknowledged once a quorum of zones (2 of 3) has synced it (default: {default}, or 1 with --in-memory).");
+          "Number of zones, 1 or 3. A write is acknowledged once a quorum of zones (2 of 3) has synced it (default: {default}, or 1 with --in-memory or --regions).");
 
   public static final SettingKey<Duration> INDEX_WAIT =
       define(
@@ -485,6 +492,28 @@ public final class SettingKeys {
 
   private static SettingKey<Boolean> toggle(String name, String help) {
     return define(Kind.SWITCH, name, "", "false", SettingValue::bool, help);
+  }
+
+  private static String region(SettingValue value) throws CommandException {
+    return value.matching(
+        "[a-z0-9][a-z0-9-]{0,62}", "a valid region name (lowercase letters, digits and dashes)");
+  }
+
+  private static List<String> regions(SettingValue value) throws CommandException {
+    List<String> names = new ArrayList<>();
+    for (String name : value.value().isBlank() ? new String[0] : value.value().split(",", -1)) {
+      names.add(region(new SettingValue(value.source(), name.strip())));
+    }
+    if (names.size() == 1
+        || names.size() > GlobalDefinition.REPLICAS_MAX
+        || Set.copyOf(names).size() < names.size()) {
+      throw CommandException.usage(
+          value.source()
+              + ": must list from 2 to "
+              + GlobalDefinition.REPLICAS_MAX
+              + " different regions");
+    }
+    return names;
   }
 
   private static int partitions(SettingValue value) throws CommandException {

@@ -3,6 +3,7 @@ package dev.evenkeel.config;
 import dev.evenkeel.data.model.CapacityMode;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 /// @param tablesMax the table quota
 /// @param scrubInterval the length of a scrub cycle; zero disables scheduled cycles
 /// @param scrubbedPerSecond the maximum bytes per second that this process reads for scrub
+/// @param regions the regions that this process runs, starting with `region`; empty if it runs only
+///   one
 public record Settings(
     String bind,
     int port,
@@ -53,7 +56,8 @@ public record Settings(
     Duration scrubInterval,
     long scrubbedPerSecond,
     MonitoringSettings monitoring,
-    AccessSettings access) {
+    AccessSettings access,
+    List<String> regions) {
   /// The archive's subdirectory within the data directory of a single-process cluster.
   private static final String ARCHIVE = "archive";
 
@@ -64,6 +68,36 @@ public record Settings(
     return dataDirectory == null
         ? new ArchiveLocation.Memory()
         : new ArchiveLocation.Directory(dataDirectory.resolve(ARCHIVE).toAbsolutePath());
+  }
+
+  /// Returns the settings of one of the `regions`.
+  public Settings ofRegion(String name, Path directory) {
+    return new Settings(
+        bind,
+        port == 0 ? 0 : port + regions.indexOf(name),
+        directory,
+        inMemory,
+        name,
+        zones,
+        indexWait,
+        partitions,
+        partitionBytesMax,
+        copiedPerSecond,
+        capacity,
+        inMemory || !archive.equals(defaultArchive(dataDirectory))
+            ? archive
+            : defaultArchive(directory),
+        archiveLimits,
+        tls,
+        member,
+        corsOrigins,
+        keepsVersion,
+        tablesMax,
+        scrubInterval,
+        scrubbedPerSecond,
+        monitoring,
+        access,
+        List.of());
   }
 
   /// Whether this process is a router, which stores nothing.

@@ -50,6 +50,7 @@ import static dev.evenkeel.config.SettingKeys.PORT;
 import static dev.evenkeel.config.SettingKeys.PRIVATE_MONITORING;
 import static dev.evenkeel.config.SettingKeys.READY_FILE;
 import static dev.evenkeel.config.SettingKeys.REGION;
+import static dev.evenkeel.config.SettingKeys.REGIONS;
 import static dev.evenkeel.config.SettingKeys.ROLES;
 import static dev.evenkeel.config.SettingKeys.SCRUB_INTERVAL;
 import static dev.evenkeel.config.SettingKeys.SCRUB_MAX;
@@ -115,6 +116,7 @@ public final class SettingsReader {
     @Nullable MemberSettings member = member();
     boolean isMultiNode = member != null && member.isMultiNode();
     boolean inMemory = get(IN_MEMORY);
+    List<String> regions = regions(member);
     Path dataDirectory = get(DATA_DIR);
     ArchiveLocation archive = archive(member, inMemory ? null : dataDirectory);
     CapacityMode capacity = getOr(CAPACITY, CapacityMode.AS_FOUNDED);
@@ -125,8 +127,8 @@ public final class SettingsReader {
         get(PORT),
         dataDirectory,
         inMemory,
-        get(REGION),
-        inMemory ? getOr(ZONES, 1) : get(ZONES),
+        regions.isEmpty() ? get(REGION) : regions.getFirst(),
+        inMemory || !regions.isEmpty() ? getOr(ZONES, 1) : get(ZONES),
         isMultiNode ? multiNodeIndexWait() : get(INDEX_WAIT),
         needsPartitions ? getOr(PARTITIONS, PARTITIONS_ON_DEMAND) : get(PARTITIONS),
         get(PARTITION_MAX),
@@ -142,7 +144,22 @@ public final class SettingsReader {
         get(SCRUB_INTERVAL),
         get(SCRUB_MAX),
         monitoring(),
-        access(member));
+        access(member),
+        regions);
+  }
+
+  private List<String> regions(@Nullable MemberSettings member) throws CommandException {
+    List<String> regions = get(REGIONS);
+    if (member != null) {
+      rejectIfSet(List.of(REGIONS), SINGLE_PROCESS_ONLY);
+    }
+    if (!regions.isEmpty()) {
+      rejectIfSet(List.of(REGION, AUDIT_LOG), " cannot be used with --regions");
+      if (get(PORT) + regions.size() - 1 > MemberSettings.PORT_MAX) {
+        throw error(PORT, ": --regions needs " + regions.size() + " consecutive ports");
+      }
+    }
+    return regions;
   }
 
   private AccessSettings access(@Nullable MemberSettings member) throws CommandException {

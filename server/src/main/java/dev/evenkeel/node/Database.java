@@ -10,6 +10,7 @@ import dev.evenkeel.control.status.ArchiveStatus;
 import dev.evenkeel.control.status.LimitWarnings;
 import dev.evenkeel.control.status.Readiness;
 import dev.evenkeel.control.status.RegionStatus;
+import dev.evenkeel.control.status.ReplicationStatus;
 import dev.evenkeel.control.status.ScrubStatus;
 import dev.evenkeel.data.model.CapacityMode;
 import dev.evenkeel.engine.rpc.Affiliation;
@@ -25,6 +26,7 @@ import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.replication.storagenode.StorageOptions;
 import dev.evenkeel.service.expiry.TableSweep;
+import dev.evenkeel.service.globaltable.GlobalTables;
 import dev.evenkeel.service.index.Propagator;
 import dev.evenkeel.service.scrub.NodeRepair;
 import dev.evenkeel.service.scrub.ScrubOptions;
@@ -50,6 +52,7 @@ public final class Database implements AutoCloseable {
   private final LimitWarnings limits;
   private final Monitoring monitoring;
   private final Iam iam;
+  private final GlobalTables globalTables;
 
   /// Settings for a database.
   ///
@@ -80,7 +83,8 @@ public final class Database implements AutoCloseable {
       ScrubOptions scrub,
       List<NodeRepair> repairs,
       MonitoringOptions monitoring,
-      Iam.Options iam) {}
+      Iam.Options iam,
+      GlobalWiring.Options global) {}
 
   Database(
       Lifecycle lifecycle,
@@ -96,7 +100,9 @@ public final class Database implements AutoCloseable {
       Catalogue catalogue,
       LimitWarnings limits,
       Monitoring monitoring,
-      Iam iam) {
+      Iam iam,
+      GlobalTables globalTables) {
+    this.globalTables = globalTables;
     this.iam = iam;
     this.monitoring = monitoring;
     this.limits = limits;
@@ -157,6 +163,10 @@ public final class Database implements AutoCloseable {
     return iam;
   }
 
+  public GlobalTables globalTables() {
+    return globalTables;
+  }
+
   public Readiness readiness() {
     return readiness;
   }
@@ -180,7 +190,16 @@ public final class Database implements AutoCloseable {
 
   /// Creates the source of the `/status` report.
   RegionStatus status(String region, Zones zones) {
-    return new RegionStatus(region, zones, nodes, this::indexes, fleet, archive, scrub, limits);
+    return new RegionStatus(
+        region,
+        zones,
+        nodes,
+        this::indexes,
+        fleet,
+        archive,
+        scrub,
+        new ReplicationStatus(globalTables),
+        limits);
   }
 
   /// Returns the operator's view of the region's nodes and jobs.

@@ -37,8 +37,11 @@ import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.storagenode.StorageNode;
+import dev.evenkeel.service.globaltable.GlobalTables;
+import dev.evenkeel.service.globaltable.send.SendOptions;
 import dev.evenkeel.service.scrub.ScrubOptions;
 import dev.evenkeel.tools.cli.server.Launcher;
+import dev.evenkeel.tools.client.HttpPeerTransport;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -67,6 +70,10 @@ final class Node implements Launcher.Running {
   private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(2);
 
   private final Settings settings;
+
+  /// Null unless the process runs several regions.
+  private final @Nullable LocalRegions neighbours;
+
   private final Lifecycle lifecycle = new Lifecycle();
   private final Telemetry telemetry = new Telemetry();
 
@@ -86,7 +93,11 @@ final class Node implements Launcher.Running {
   private volatile @Nullable EndpointTls tls;
   private volatile @Nullable HttpEndpoint endpoint;
 
-  private Node(Settings settings) {
+  private volatile @Nullable GlobalTables globalTables;
+  private volatile @Nullable Backend backend;
+
+  private Node(Settings settings, @Nullable LocalRegions neighbours) {
+    this.neighbours = neighbours;
     this.settings = settings;
   }
 
@@ -95,9 +106,13 @@ final class Node implements Launcher.Running {
   /// @param stoppable receives the action that stops the node, before anything is opened
   /// @throws CommandException if a component cannot be opened or the node is stopped meanwhile;
   ///   everything already opened is closed
-  static Node open(Settings settings, InetAddress address, Consumer<Runnable> stoppable)
+  static Node open(
+      Settings settings,
+      InetAddress address,
+      @Nullable LocalRegions neighbours,
+      Consumer<Runnable> stoppable)
       throws CommandException {
-    Node node = new Node(settings);
+    Node node = new Node(settings, neighbours);
     stoppable.accept(node::close);
     boolean opened = false;
     try {
@@ -133,7 +148,7 @@ final class Node implements Launcher.Running {
         settings.usesDisk() ? lifecycle.add(DataDirectory.open(settings.dataDirectory())) : null;
     Path directory = locked == null ? settings.dataDirectory().toAbsolutePath() : locked.path();
     MemberSettings member = settings.member();
-    AccessRules access = AccessRules.check(settings, bind.getAddress(), directory);
+    AccessRules access = AccessRules.check(settings, bind.getAddress(), keyDirectory(directory));
     @Nullable ServerTls files = settings.tls();
     tls = files == null ? null : EndpointTls.open(files.certificate(), files.key());
     // A cluster member may wait a long time for a quorum and must pass liveness probes meanwhile. A
@@ -153,9 +168,11 @@ final class Node implements Launcher.Running {
     boolean isNewCluster =
         member != null && !member.joins().isEmpty() && opened.affiliation().identity().isEmpty();
     AccessKeys accessKeys =
-        settings.isRouterOnly()
-            ? AccessKeys.inMemory(RealEnvironment.CLOCK)
-            : AccessKeys.open(directory.resolve(DataDirectory.KEYS), RealEnvironment.CLOCK);
+        neighbours != null
+            ? neighbours.keys()
+            : settings.isRouterOnly()
+                ? AccessKeys.inMemory(RealEnvironment.CLOCK)
+                : AccessKeys.open(directory.resolve(DataDirectory.KEYS), RealEnvironment.CLOCK);
     keys = accessKeys;
     Iam.Options iam = AccessWiring.options(settings, directory, accessKeys, topology);
     Database database =
@@ -167,6 +184,7 @@ final class Node implements Launcher.Running {
                 options(archive, opened, iam)));
     lifecycle.add(topology);
     fleet = database.fleet();
+    globalTables = database.globalTables();
     RealEnvironment environment = opened.environment();
     if (member == null && !settings.keepsVersion()) {
       finalizeUpgrade(database);
@@ -200,19 +218,21 @@ final class Node implements Launcher.Running {
     MallocTrimmer memory =
         MallocTrimmer.ofProcess(() -> database.nodes().forEach(StorageNode::requestFlush));
     runner.start(BackgroundTask.every("malloc-trimmer", MallocTrimmer.POLL_INTERVAL, memory::poll));
-    Backend backend =
+    Backend started =
         new Backend(
             database.dispatcher(),
             access.gate(accessKeys, database, environment.clock()),
             telemetry,
             new State(status, monitor, database),
             environment.clock(),
-            environment.tasks()::registerEventLoop);
+            environment.tasks()::registerEventLoop,
+            new PeerGate(database.globalTables(), environment.clock(), neighbours));
+    backend = started;
     if (early != null) {
-      early.serve(backend);
+      early.serve(started);
     }
     // An early endpoint is added a second time, so that it closes before the database.
-    endpoint = lifecycle.add(early == null ? HttpEndpoint.open(httpOptions(bind), backend) : early);
+    endpoint = lifecycle.add(early == null ? HttpEndpoint.open(httpOptions(bind), started) : early);
     KeyChanges keyChanges = new KeyChanges(accessKeys, database.iam().authorizer().audit());
     runner.start(BackgroundTask.every("access-key-auditor", KEY_RELOAD_INTERVAL, keyChanges::poll));
     runner.start(
@@ -321,7 +341,37 @@ final class Node implements Launcher.Running {
             settings.scrubInterval(), settings.scrubbedPerSecond(), ScrubOptions.POLL_INTERVAL),
         opened.repairs(),
         MonitoringWiring.options(settings),
-        iam);
+        iam,
+        globalOptions());
+  }
+
+  private GlobalWiring.Options globalOptions() {
+    HttpPeerTransport transport = lifecycle.add(new HttpPeerTransport());
+    SendOptions sending = SendOptions.ofScrubRate(settings.scrubbedPerSecond());
+    return neighbours == null
+        ? new GlobalWiring.Options(transport, GlobalTables.Timing.DEFAULT, sending, null)
+        : new GlobalWiring.Options(
+            neighbours.transport(settings.region(), transport),
+            GlobalTables.Timing.LOCAL,
+            sending,
+            neighbours.faults());
+  }
+
+  /// The regions of one process keep their access keys in the directory that contains them all.
+  private Path keyDirectory(Path directory) {
+    return neighbours == null ? directory : directory.resolve("../..").normalize();
+  }
+
+  GlobalTables globalTables() {
+    return Objects.requireNonNull(globalTables);
+  }
+
+  Backend backend() {
+    return Objects.requireNonNull(backend);
+  }
+
+  CompletableFuture<Optional<String>> stopped() {
+    return stopped;
   }
 
   private HttpOptions httpOptions(InetSocketAddress bind) {

@@ -30,7 +30,10 @@ public final class NodeLauncher implements Launcher {
     // Without this, Netty would load SLF4J on every start. SLF4J is present only for the archive's
     // library.
     InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
-    return RestartingNode.open(settings, resolve(settings.bind()), stoppable);
+    InetAddress address = resolve(settings.bind());
+    return settings.regions().isEmpty()
+        ? RestartingNode.open(settings, address, stoppable)
+        : LocalRegions.open(settings, address, stoppable);
   }
 
   @Override

@@ -40,6 +40,7 @@ final class RestartingNode implements Launcher.Running {
         Node.open(
             settings,
             address,
+            null,
             action -> {
               stop = action;
               if (isClosed) {

@@ -5,13 +5,10 @@ import dev.evenkeel.cluster.admission.UsageReporter;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.CatalogueRefresher;
 import dev.evenkeel.cluster.catalogue.CatalogueWatch;
-import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.IamStore;
-import dev.evenkeel.cluster.catalogue.RegionId;
 import dev.evenkeel.cluster.catalogue.ReservedGroups;
 import dev.evenkeel.cluster.catalogue.ScrubStore;
 import dev.evenkeel.cluster.catalogue.SystemPartition;
-import dev.evenkeel.cluster.catalogue.Tombstones;
 import dev.evenkeel.cluster.message.ArchiveReport;
 import dev.evenkeel.cluster.message.KeyUsage;
 import dev.evenkeel.cluster.message.UpgradeMessage;
@@ -19,9 +16,6 @@ import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.control.alarm.OperationalRules;
 import dev.evenkeel.control.autoadmin.Autoadmin;
-import dev.evenkeel.control.autoadmin.table.Bootstrap;
-import dev.evenkeel.control.autoadmin.table.CapacityDecision;
-import dev.evenkeel.control.autoadmin.table.LedgerBootstrap;
 import dev.evenkeel.control.fleet.RegionFleet;
 import dev.evenkeel.control.membership.NodeRegistry;
 import dev.evenkeel.control.membership.RegionReplicas;
@@ -33,10 +27,8 @@ import dev.evenkeel.control.status.LimitWarnings;
 import dev.evenkeel.control.status.Readiness;
 import dev.evenkeel.control.status.ScrubStatus;
 import dev.evenkeel.control.upgrade.UpgradeService;
-import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableStreams;
-import dev.evenkeel.engine.rpc.ClusterIdentity;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.frontend.api.Arns;
 import dev.evenkeel.frontend.api.AuditLog;
@@ -56,6 +48,7 @@ import dev.evenkeel.frontend.api.backup.BackupOperations;
 import dev.evenkeel.frontend.api.capacity.TableAdmission;
 import dev.evenkeel.frontend.api.item.ItemOperations;
 import dev.evenkeel.frontend.api.item.ItemService;
+import dev.evenkeel.frontend.api.replica.ReplicaAutoScaling;
 import dev.evenkeel.frontend.api.scaling.ScalingOperations;
 import dev.evenkeel.frontend.api.statement.StatementOperations;
 import dev.evenkeel.frontend.api.stream.StreamOperations;
@@ -65,11 +58,9 @@ import dev.evenkeel.frontend.api.table.TableResolver;
 import dev.evenkeel.frontend.api.table.TableService;
 import dev.evenkeel.frontend.iam.Iam;
 import dev.evenkeel.node.Database.Options;
-import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.task.Lifecycle;
-import dev.evenkeel.platform.task.LogThrottle;
 import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.storagenode.ChangeRetention;
@@ -77,7 +68,6 @@ import dev.evenkeel.replication.storagenode.HotKeyCollector;
 import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.replication.storagenode.StreamRetention;
-import dev.evenkeel.service.archive.ArchiveRecords;
 import dev.evenkeel.service.backup.RestoreJobs;
 import dev.evenkeel.service.expiry.ExpiryBackfiller;
 import dev.evenkeel.service.expiry.ExpiryOptions;
@@ -91,20 +81,17 @@ import dev.evenkeel.service.scrub.ScrubContext;
 import dev.evenkeel.service.stream.StreamReader;
 import dev.evenkeel.service.transaction.TransactionService;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
-import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Constructs and starts the components of a [Database].
 final class Wiring {
   private static final System.Logger LOGGER = System.getLogger(Database.class.getName());
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   private final Environment environment;
   private final LocalNodes nodes;
@@ -146,15 +133,16 @@ final class Wiring {
     this.replicas = new RegionReplicas(nodes, zones);
     this.router = new RequestRouter(environment, options.telemetry(), replicas);
     this.system = new SystemPartition(router, nodes.routeService()::catalogueUpdates);
-    this.startupState = awaitStartupState();
-    this.catalogue = startupState.catalogue;
+    this.startupState =
+        StartupState.await(environment, nodes, zones, system, options, isMultiProcess);
+    this.catalogue = startupState.catalogue();
     this.region = new RegionView(nodes, zones, catalogue);
     this.lifecycle = lifecycle;
     this.runner =
         lifecycle.add(new TaskRunner(environment, options.telemetry(), region::isSystemLeader));
     this.refresher = new CatalogueRefresher(environment, catalogue);
     this.scrubs = new ScrubStore(system, catalogue);
-    this.identities = new IamStore(system, catalogue.iam(), refresher, startupState.version);
+    this.identities = new IamStore(system, catalogue.iam(), refresher, startupState.version());
     Authorizer authorizer =
         new Authorizer(
             catalogue, arns, environment.clock(), new AuditLog(environment, options.iam().audit()));
@@ -166,8 +154,8 @@ final class Wiring {
                 environment,
                 region,
                 options.archive(),
-                startupState.version,
-                startupState.archiveRecords,
+                startupState.version(),
+                startupState.archiveRecords(),
                 scrubs);
     if (archiving != null) {
       lifecycle.add(archiving.readers());
@@ -179,7 +167,7 @@ final class Wiring {
                 region,
                 router,
                 system,
-                startupState.tombstones,
+                startupState.tombstones(),
                 options.partitionBytesMax(),
                 isMultiProcess,
                 archiving == null ? null : archiving::awaitEnd));
@@ -204,18 +192,37 @@ final class Wiring {
             nodes,
             router,
             catalogue,
-            startupState.version,
+            startupState.version(),
             IndexOptions.DEFAULT.within(options.log().batchBytesMax()),
             options.telemetry());
     IndexReadBarrier readBarrier =
         new IndexReadBarrier(nodes, propagator, environment.tasks(), options.indexWait());
     startPartitionTasks(propagator, nodeRegistry);
     TableAdmission admission = startAdmission();
+    TableService tables =
+        TableService.settled(
+            environment,
+            new TableResolver(catalogue, arns, options.tablesMax()),
+            isMultiProcess ? refresher::latestPosition : () -> {},
+            replicas,
+            options.partitions());
+    GlobalWiring global =
+        new GlobalWiring(
+            options,
+            tables,
+            startupState,
+            system,
+            refresher,
+            router,
+            nodes.peers().time(),
+            autoadmin.scalingStore(),
+            admission);
+    global.start(nodes, runner, lifecycle);
     ScrubStatus scrub =
         new ScrubStatus(
             scrubs,
             catalogue,
-            startupState.version,
+            startupState.version(),
             zones,
             nodes.peers().time(),
             options.scrub().interval());
@@ -245,12 +252,16 @@ final class Wiring {
     startScrub(propagator, fleet);
     Archives archives =
         new ArchiveAdmin(
-            archiving == null ? null : archiving.records(), startupState.version, archive);
+            archiving == null ? null : archiving.records(), startupState.version(), archive);
     Monitoring monitoring =
         startMonitoring(
-            admission, fleet, new OperationalRules(region, scrub::problems, archive::problems));
+            admission,
+            fleet,
+            new OperationalRules(
+                region, scrub::problems, archive::problems, global.status()::symptoms));
     Dispatcher dispatcher =
-        operations(items, transactions, fleet, upgrades, archives, admission, monitoring);
+        operations(
+            tables, global, items, transactions, fleet, upgrades, archives, admission, monitoring);
     return new Database(
         lifecycle,
         nodes,
@@ -265,7 +276,8 @@ final class Wiring {
         catalogue,
         new LimitWarnings(catalogue, options.tablesMax()),
         monitoring,
-        iam);
+        iam,
+        global.tables());
   }
 
   /// Starts tracking catalogue changes made by other processes and the region's node list.
@@ -287,7 +299,11 @@ final class Wiring {
   private Upgrades followVersion(NodeRegistry nodeRegistry) {
     UpgradeService service =
         new UpgradeService(
-            environment.tasks(), region, nodeRegistry, startupState.version, options.affiliation());
+            environment.tasks(),
+            region,
+            nodeRegistry,
+            startupState.version(),
+            options.affiliation());
     nodes.first().dispatcher().register(UpgradeMessage.class, service);
     runner.start(service.task());
     return service;
@@ -330,16 +346,18 @@ final class Wiring {
     runner.start(new UsageReporter(buckets, new AdmissionServers(nodes), this::ageSeconds).task());
     nodes.forEach(node ->
         node.limits()
-            .enable(table -> !ReservedGroups.has(table), this::owner, startupState.enforces));
+            .enable(table -> !ReservedGroups.has(table), this::owner, startupState.enforces()));
     return new TableAdmission(
         buckets,
         environment.clock(),
-        startupState.enforces,
+        startupState.enforces(),
         () -> nodes.limits(),
         options.telemetry());
   }
 
   private Dispatcher operations(
+      TableService tables,
+      GlobalWiring global,
       ItemService items,
       TransactionService transactions,
       RegionFleet fleet,
@@ -348,13 +366,6 @@ final class Wiring {
       TableAdmission admission,
       Monitoring monitoring) {
     Tasks tasks = environment.tasks();
-    TableService tables =
-        TableService.settled(
-            environment,
-            new TableResolver(catalogue, arns, options.tablesMax()),
-            isMultiProcess ? refresher::latestPosition : () -> {},
-            replicas,
-            options.partitions());
     StreamReader streams =
         new StreamReader(catalogue, autoadmin.deleted(), router, environment.clock());
     List<Operation> all = new ArrayList<>();
@@ -367,8 +378,11 @@ final class Wiring {
             tables,
             options.endpoint(),
             new PolicyRules(
-                options.endpoint().requiresAccessKey(), startupState.version, iam.authorizer()),
-            startupState.enforces));
+                options.endpoint().requiresAccessKey(), startupState.version(), iam.authorizer()),
+            global.coordination(),
+            startupState.enforces()));
+    control.addAll(
+        ReplicaAutoScaling.operations(tables.tables(), global.tables().scaling(), tasks));
     control.addAll(
         BackupOperations.of(tables, archiving == null ? null : archiving.forBackups(autoadmin)));
     control.addAll(ScalingOperations.of(environment, catalogue, autoadmin.scalingStore(), arns));
@@ -383,8 +397,9 @@ final class Wiring {
             upgrades,
             archives,
             new ScrubOperations(
-                scrubs, catalogue, startupState.version, zones, nodes.peers().time()),
-            Stream.concat(monitoring.operations().stream(), iam.adminOperations().stream())
+                scrubs, catalogue, startupState.version(), zones, nodes.peers().time()),
+            Stream.of(monitoring.operations(), iam.adminOperations(), global.adminOperations())
+                .flatMap(List::stream)
                 .toList()));
     control.add(Operation.onVirtualThread(new ListHotKeys(catalogue, hotKeys(admission)), tasks));
     if (isMultiProcess) {
@@ -430,7 +445,7 @@ final class Wiring {
               zones,
               replicas,
               catalogue,
-              startupState.version,
+              startupState.version(),
               scrubs,
               propagator,
               archiving == null ? null : archiving.references());
@@ -449,7 +464,7 @@ final class Wiring {
                 replicas,
                 router,
                 system,
-                startupState.version,
+                startupState.version(),
                 arns,
                 admission.meters(),
                 isMultiProcess));
@@ -484,84 +499,6 @@ final class Wiring {
       system.trackChangedItems(listener);
     }
     return system != null && system.state().isServing() ? system.state().appliedSlot() : -1;
-  }
-
-  /// The state that must be read from the system partition before any request is served.
-  ///
-  /// @param enforces whether table throughput limits are enforced
-
-  private record StartupState(
-      ClusterVersion version,
-      Catalogue catalogue,
-      Tombstones tombstones,
-      boolean enforces,
-      ArchiveRecords archiveRecords) {
-    /// Reads the state, initializing it in a new region. Blocks.
-    ///
-    /// @throws ApiException if the system partition does not respond
-    /// @throws IOException if the system partition belongs to another cluster
-    static StartupState of(
-        SystemPartition system,
-        Options options,
-        boolean isMultiProcess,
-        RandomGenerator random,
-        Clock time)
-        throws IOException {
-      ClusterIdentity cluster = options.affiliation().identity();
-      ClusterVersion version = new ClusterVersion(system);
-      if (cluster.stage() == ClusterIdentity.Stage.BOOTSTRAPPING) {
-        version.raise(new ClusterVersion.State(cluster.versionMin(), cluster.versionMin()));
-      }
-      String region =
-          RegionId.of(system, () -> cluster.hasId() ? cluster.id() : RegionId.random(random));
-      options.affiliation().confirm(region);
-      version.refresh();
-      Tombstones tombstones = new Tombstones(system);
-      tombstones.initialize();
-      boolean enforces = CapacityDecision.isEnforced(system, options.capacity(), isMultiProcess);
-      LedgerBootstrap.decide(system, options.partitions());
-      ArchiveRecords archiveRecords = new ArchiveRecords(system, region, time);
-      archiveRecords.refresh();
-      return new StartupState(
-          version, Catalogue.open(system), tombstones, enforces, archiveRecords);
-    }
-  }
-
-  /// Waits until the system partition exists and has a leader, then reads the startup state.
-  private StartupState awaitStartupState() throws IOException {
-    try {
-      new Bootstrap(environment, options.affiliation(), nodes.first(), zones, SystemPartition.ID)
-          .run();
-      LogThrottle logThrottle = new LogThrottle();
-      RandomGenerator random = environment.entropy().stream("region-id");
-      while (true) {
-        try {
-          return StartupState.of(system, options, isMultiProcess, random, nodes.peers().time());
-        } catch (ApiException e) {
-          requireLog(nodes);
-          String reason = "waiting for a quorum: " + e.getMessage();
-          if (logThrottle.isNew(reason, environment.clock().monotonicNanos())) {
-            LOGGER.log(System.Logger.Level.INFO, reason);
-          }
-          environment.tasks().pause(POLL_INTERVAL);
-        }
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("the node was stopped before the region became available", e);
-    }
-  }
-
-  /// Fails if the log of every local node has failed, because none of them could ever vote.
-  private static void requireLog(LocalNodes nodes) throws IOException {
-    IOException failure = null;
-    for (StorageNode node : nodes) {
-      failure = node.log().failure();
-      if (failure == null) {
-        return;
-      }
-    }
-    throw new IOException("the log failed", failure);
   }
 
   private static void unexpected(String operation, Throwable cause) {

@@ -84,6 +84,10 @@ final class Blueprint {
     allow("service.backup", "service.archive", "service.transaction");
     allow("service.scrub", "service.archive", "service.index");
 
+    allow("service.globaltable.peer", "cluster.catalogue");
+    allow("service.globaltable.send", "service.globaltable.peer", "replication.storagenode");
+    allow("service.globaltable", "service.globaltable.peer");
+
     allow("frontend.api.wire", "data.expression");
     allow("frontend.api.capacity", "cluster.admission");
     allow("frontend.policy", "frontend.api.wire");
@@ -94,6 +98,8 @@ final class Blueprint {
     allow("frontend.api.table", "frontend.api.schema", "service.stream");
     allow("frontend.api.stream", "frontend.api.table");
     allow("frontend.api.backup", "frontend.api.table");
+    allow(
+        "frontend.api.replica", "frontend.api.table", "frontend.api.admin", "service.globaltable");
     allow("frontend.api.item", "frontend.api", "frontend.api.capacity", "service.transaction");
     allow("frontend.api.statement", "frontend.api.item", "data.partiql");
     allow("frontend.auth", "frontend.policy", "platform.text");
@@ -122,7 +128,13 @@ final class Blueprint {
     allow("control.availability", "frontend.api");
     allow("control.alarm", "control.availability", "control.membership");
     allow("control.monitor", "control.alarm", "frontend.api.admin");
-    allow("control.status", "control.fleet", "control.alarm", "frontend.http", "service.index");
+    allow(
+        "control.status",
+        "control.fleet",
+        "control.alarm",
+        "frontend.http",
+        "frontend.api.replica",
+        "service.index");
 
     allow("config", "platform.text");
 
@@ -141,6 +153,7 @@ final class Blueprint {
     allow("tools.cli.shell", "tools.transfer", "tools.cluster", "config");
     allow("tools.cli.rollout", "tools.cli.shell", "tools.rollout", "platform.runtime");
     allow("tools.cli.gameday", "tools.cli.shell", "tools.gameday", "data.monitoring");
+    allow("tools.cli.replica", "tools.cli.shell");
     allow("tools.cli.item", "tools.cli.shell");
     allow("tools.cli.admin", "tools.cli.shell", "tools.canary", "tools.push");
     allow("tools.cli.server", "tools.cli.admin", "frontend.auth");
@@ -151,6 +164,7 @@ final class Blueprint {
         "tools.cli.rollout",
         "tools.cli.gameday",
         "tools.cli.item",
+        "tools.cli.replica",
         "tools.bench");
 
     allow("node.directory", "service.scrub", "platform.runtime", "config");
@@ -159,7 +173,7 @@ final class Blueprint {
 
     LIBRARIES.put("io.netty", Set.of("frontend.http", "tools.bench", "node", "platform.runtime"));
     LIBRARIES.put("org.rocksdb", Set.of("engine.storage", "node"));
-    LIBRARIES.put("com.github.luben.zstd", Set.of("service.archive"));
+    LIBRARIES.put("com.github.luben.zstd", Set.of("service.archive", "service.globaltable.peer"));
     LIBRARIES.put("software.amazon.awssdk", Set.of("platform.runtime"));
     LIBRARIES.put(
         "tools.jackson",

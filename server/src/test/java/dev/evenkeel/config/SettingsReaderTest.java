@@ -59,7 +59,8 @@ class SettingsReaderTest {
                     null,
                     List.of(),
                     null),
-                new AccessSettings(false, null, false, null)));
+                new AccessSettings(false, null, false, null),
+                List.of()));
   }
 
   @Test

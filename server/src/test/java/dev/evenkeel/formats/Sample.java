@@ -21,6 +21,8 @@ import dev.evenkeel.replication.partition.StoreSamples;
 import dev.evenkeel.replication.replica.LogRecordSamples;
 import dev.evenkeel.replication.replica.ReplicaState;
 import dev.evenkeel.service.archive.ArchiveSamples;
+import dev.evenkeel.service.globaltable.peer.PeerCodec;
+import dev.evenkeel.service.globaltable.peer.PeerMessage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
@@ -63,6 +65,14 @@ public record Sample(String format, byte[] key, byte[] bytes) {
       case "availability-record" -> {
         WindowRecord record = WindowRecord.decode(bytes);
         yield versioned(record, record::encode);
+      }
+      case "peer-request" -> {
+        PeerCodec.Request request = PeerCodec.decodeRequest(bytes);
+        yield versioned(request, () -> PeerCodec.encode(request));
+      }
+      case "peer-response" -> {
+        PeerMessage response = PeerCodec.decode(bytes);
+        yield versioned(response, () -> PeerCodec.encode(response));
       }
       case "archive" -> ArchiveSamples.object(name(), bytes);
       case "file" -> FileSamples.file(name(), bytes);

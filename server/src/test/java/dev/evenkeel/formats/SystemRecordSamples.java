@@ -41,6 +41,8 @@ final class SystemRecordSamples {
           Map.entry("scrub-claim", "cluster.catalogue.ScrubStore#CLAIM"),
           Map.entry("iam/*/*", "cluster.catalogue.IamItem#CODEC"),
           Map.entry("sign-outs/*", "cluster.catalogue.SignOuts#CODEC"),
+          Map.entry("peers", "service.globaltable.peer.PeerStore#CODEC"),
+          Map.entry("replica-status/*", "service.globaltable.StatusStore#CODEC"),
           Map.entry("alarms", "control.alarm.AlarmBook#CODEC"),
           Map.entry("jobs", "cluster.catalogue.JobStore#CODEC"),
           Map.entry("region", "cluster.catalogue.RegionId#CODEC"),

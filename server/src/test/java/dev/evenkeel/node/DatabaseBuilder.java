@@ -25,6 +25,8 @@ import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.replication.storagenode.StorageOptions;
 import dev.evenkeel.service.archive.ArchiveOptions;
 import dev.evenkeel.service.archive.ScratchStore;
+import dev.evenkeel.service.globaltable.GlobalTables;
+import dev.evenkeel.service.globaltable.send.SendOptions;
 import dev.evenkeel.service.scrub.ScrubOptions;
 import java.io.IOException;
 import java.time.Duration;
@@ -51,6 +53,15 @@ public final class DatabaseBuilder {
       new ScrubOptions(Duration.ofDays(1), Long.MAX_VALUE, ScrubOptions.POLL_INTERVAL);
   private ArchiveWiring.@Nullable Options archive;
   private MonitoringOptions monitoring = monitoring(Duration.ZERO, null);
+
+  private GlobalWiring.Options global =
+      new GlobalWiring.Options(
+          (to, _, _) -> {
+            throw new IOException("cannot reach " + to);
+          },
+          GlobalTables.Timing.DEFAULT,
+          SendOptions.ofScrubRate(64 << 20),
+          null);
 
   public DatabaseBuilder(
       String region,
@@ -115,6 +126,12 @@ public final class DatabaseBuilder {
     return this;
   }
 
+  /// @param options null keeps the default, with which no peer is reachable
+  public DatabaseBuilder withGlobal(GlobalWiring.@Nullable Options options) {
+    global = options == null ? global : options;
+    return this;
+  }
+
   public DatabaseBuilder withCapacity(CapacityMode mode) {
     capacity = mode;
     return this;
@@ -143,7 +160,8 @@ public final class DatabaseBuilder {
         scrub,
         List.of(),
         monitoring,
-        iam());
+        iam(),
+        global);
   }
 
   /// Every database has the same cluster secret, as if the nodes had shared it.

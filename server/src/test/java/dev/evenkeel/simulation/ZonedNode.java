@@ -133,7 +133,12 @@ public final class ZonedNode {
     this.region = region;
     this.number = number;
     this.machine =
-        new SimulatedNode<>(region.simulator(), network, number, "node-" + number, this::open);
+        new SimulatedNode<>(
+            region.simulator(),
+            network,
+            number,
+            (region.name().equals(ZonedRegion.NAME) ? "" : region.name() + "-") + "node-" + number,
+            this::open);
     machine.disk().observe(bytes -> region.markers().synced(number, bytes));
     machine.whenStartFails(this::startFailed);
     machine.whenDown(this::down);
@@ -200,10 +205,10 @@ public final class ZonedNode {
   }
 
   private Database open(Environment environment, ItemStore store) throws IOException {
-    NodeFile file = NodeFile.open(environment, ZonedRegion.NAME, number, false);
+    NodeFile file = NodeFile.open(environment, region.name(), number, false);
     Hello.Sender hello =
         new Hello.Sender(
-            ZonedRegion.NAME,
+            region.name(),
             file.identity(),
             file.startCount(),
             environment.entropy().stream("process").nextLong(),
@@ -245,7 +250,7 @@ public final class ZonedNode {
               List.of(opened),
               zones,
               new DatabaseBuilder(
-                      ZonedRegion.NAME,
+                      region.name(),
                       new TableOperations.Endpoint(() -> "localhost", () -> false),
                       region.telemetry(),
                       region.log(),
@@ -257,6 +262,7 @@ public final class ZonedNode {
                   .withScrub(region.scrub())
                   .withMonitoring(region.monitoring())
                   .withAffiliation(affiliation)
+                  .withGlobal(region.global(environment))
                   .withArchive(region.archive(), region.archived(), ScratchStore::inMemory)
                   .options());
       region.opened(this, environment, database);

@@ -10,6 +10,7 @@ import dev.evenkeel.engine.paxos.Options;
 import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.node.Database;
 import dev.evenkeel.node.DatabaseBuilder;
+import dev.evenkeel.node.GlobalWiring;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.runtime.MemoryObjectStore;
@@ -31,6 +32,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -103,6 +105,7 @@ public final class ZonedRegion implements FaultTarget {
     return STORAGE.protocol().lease().toNanos();
   }
 
+  private final String name;
   private final Simulator simulator;
   private final RandomGenerator random;
   private final LogOptions log;
@@ -128,6 +131,7 @@ public final class ZonedRegion implements FaultTarget {
   private CapacityMode capacity = CapacityMode.COUNT;
   private UnaryOperator<NodeMessage> received = UnaryOperator.identity();
   private boolean healing;
+  private Function<Environment, GlobalWiring.@Nullable Options> global = _ -> null;
   private long faultDeadlineNanos = Long.MAX_VALUE;
 
   /// Creates a standalone cluster with a small log.
@@ -140,6 +144,13 @@ public final class ZonedRegion implements FaultTarget {
   /// @param count the number of nodes
   /// @param telemetry accumulates event counts across runs
   public ZonedRegion(Simulator simulator, int count, LogOptions log, Telemetry telemetry) {
+    this(NAME, simulator, count, log, telemetry);
+  }
+
+  /// Creates one of several regions in a simulation, which must differ in name.
+  public ZonedRegion(
+      String name, Simulator simulator, int count, LogOptions log, Telemetry telemetry) {
+    this.name = name;
     this.simulator = simulator;
     this.random = simulator.stream("region");
     this.log = log;
@@ -203,6 +214,19 @@ public final class ZonedRegion implements FaultTarget {
   @Override
   public Simulator simulator() {
     return simulator;
+  }
+
+  public String name() {
+    return name;
+  }
+
+  /// Connects the region to others. Takes effect when a node next starts.
+  public void global(Function<Environment, GlobalWiring.@Nullable Options> options) {
+    global = options;
+  }
+
+  GlobalWiring.@Nullable Options global(Environment environment) {
+    return global.apply(environment);
   }
 
   @Override

@@ -196,7 +196,7 @@ public final class Catalogue {
   ///   or deleted
   public Table table(String nameOrArn) {
     @Nullable Stored<Table> entry = entries.get(nameOrArn);
-    if (entry == null || !entry.value().servesItems()) {
+    if (entry == null || !entry.value().servesClients()) {
       throw ApiException.resourceNotFound();
     }
     return entry.value();
@@ -299,7 +299,7 @@ public final class Catalogue {
 
   /// Registers a listener that is called when a refresh finds that a system item with a matching
   /// key may have changed. It must not block.
-  void onItemChange(Predicate<String> keys, Runnable listener) {
+  public void onItemChange(Predicate<String> keys, Runnable listener) {
     itemListeners.add(new ItemListener(keys, listener));
   }
 

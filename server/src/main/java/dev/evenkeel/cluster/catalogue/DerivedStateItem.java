@@ -8,7 +8,9 @@ import static dev.evenkeel.cluster.catalogue.TableItem.capacity;
 import static dev.evenkeel.cluster.catalogue.TableItem.history;
 import static dev.evenkeel.cluster.catalogue.TableItem.strings;
 
+import dev.evenkeel.data.codec.GlobalTableCodec;
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.AttributeValue.B;
 import dev.evenkeel.data.model.AttributeValue.N;
 import dev.evenkeel.data.model.AttributeValue.S;
 import dev.evenkeel.data.model.DerivedState;
@@ -29,8 +31,8 @@ import org.jspecify.annotations.Nullable;
 /// Attributes: `generation`, `configured`, `indexes` [{`name`, `id`, `partitions`?, `splits`?,
 /// `partition` [name…], `sort` [name…], `projection`, `attributes` [name…], `status`,
 /// `backfilling`, `capacity` {…}, `pending` {…}?, `history` [4 numbers]}…], `stream` [label,
-/// view]?, `ended streams` [[label, view, when]…], `expiry` [attribute, status]?. An entry without
-/// this map has no derived state.
+/// view]?, `ended streams` [[label, view, when]…], `expiry` [attribute, status]?, `global` (see
+/// [GlobalTableCodec])?. An entry without this map has no derived state.
 final class DerivedStateItem {
   private DerivedStateItem() {}
 
@@ -46,6 +48,7 @@ final class DerivedStateItem {
     stored.putList("ended streams", derivation.streams().ended(), DerivedStateItem::ended);
     stored.put(
         "expiry", derivation.expiry(), it -> strings(List.of(it.attribute(), it.status().name())));
+    stored.put("global", derivation.global(), it -> B.of(GlobalTableCodec.encode(it)));
     return stored.toValue();
   }
 
@@ -64,7 +67,8 @@ final class DerivedStateItem {
         new TableStreams(
             stored.optional("stream", it -> stream(asList(it))),
             stored.list("ended streams", DerivedStateItem::ended)),
-        stored.optional("expiry", it -> expiry(asList(it))));
+        stored.optional("expiry", it -> expiry(asList(it))),
+        stored.optional("global", it -> GlobalTableCodec.decode(ItemFields.asBytes(it).array())));
   }
 
   private static AttributeValue ended(TableStreams.Ended ended) {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Caches the system records with certain key prefixes. Each access reads and decodes only the
 /// changes since the previous one. Methods block.
-final class PrefixCache<T> {
+public final class PrefixCache<T> {
   private final SystemTable items;
   private final List<String> prefixes;
   private final Function<BinaryItem, Stored<T>> decoder;
@@ -25,7 +25,7 @@ final class PrefixCache<T> {
   private long position;
 
   /// @param onDeleted receives the key of each cached record that is deleted
-  PrefixCache(
+  public PrefixCache(
       SystemTable items,
       List<String> prefixes,
       Function<BinaryItem, Stored<T>> decoder,
@@ -37,7 +37,7 @@ final class PrefixCache<T> {
   }
 
   /// Returns the current records, sorted by key.
-  List<Stored<T>> all() {
+  public List<Stored<T>> all() {
     lock.lock();
     try {
       SystemTable.Updates updates = items.updatesOrAll(position, cached::keySet);

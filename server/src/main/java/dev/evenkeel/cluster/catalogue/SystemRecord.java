@@ -29,7 +29,7 @@ public final class SystemRecord<T> {
           item -> parser.apply(item.text(name)));
     }
 
-    Stored<T> decode(BinaryItem item) {
+    public Stored<T> decode(BinaryItem item) {
       return new Stored<>(decoder.apply(ItemFields.of(item)), item);
     }
 

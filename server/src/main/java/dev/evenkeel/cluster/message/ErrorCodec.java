@@ -12,7 +12,7 @@ import java.util.Map;
 
 /// Encodes an API error inside an outcome: its AWS error name, its message and any additional
 /// members.
-final class ErrorCodec {
+public final class ErrorCodec {
   private static final int TEXT = 0x01;
   private static final int ITEM = 0x02;
   private static final int LIST = 0x03;
@@ -23,7 +23,7 @@ final class ErrorCodec {
 
   private ErrorCodec() {}
 
-  static void write(ApiException error, WireWriter out) {
+  public static void write(ApiException error, WireWriter out) {
     String message = error.getMessage();
     out.text(error.kind().shape()).bool(message != null);
     if (message != null) {
@@ -32,7 +32,7 @@ final class ErrorCodec {
     map(error.members(), out);
   }
 
-  static ApiException read(WireReader in) throws IOException {
+  public static ApiException read(WireReader in) throws IOException {
     ApiException.Kind kind = kind(in);
     String message = in.bool() ? in.text() : null;
     return ApiException.with(kind, message, map(in, 0));

@@ -13,6 +13,7 @@ import dev.evenkeel.data.model.TableSchema;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// A conditional write to one item. It is plain data, so it can be sent to a leader on another
@@ -51,6 +52,34 @@ public record ItemWrite(
 
     /// @param update the bound update expression; a missing item is created from its key
     record Modify(Update update) implements Change {}
+
+    /// A write from another region of a global table. It has no effect if the item has a higher
+    /// version.
+    ///
+    /// @param id see `GlobalDefinition`
+    /// @param sender the number of the replica that sent it
+    record Replicate(long id, int sender, VersionedItem item) implements Change {}
+
+    /// Gives the current item or its absence a new version, which overwrites the item in all
+    /// regions.
+    record Rewrite() implements Change {}
+  }
+
+  /// Returns an unconditional write to the item that has these key attributes.
+  public static ItemWrite of(TableSchema table, BinaryItem key, Change change) {
+    KeyAttribute sort = table.keys().sort();
+    return new ItemWrite(
+        table,
+        Objects.requireNonNull(
+            key.get(table.keys().partition().name()), "an item has its partition key"),
+        sort == null ? null : key.get(sort.name()),
+        null,
+        change);
+  }
+
+  /// Returns the values that identify the item within its table.
+  public List<AttributeValue> keyValues() {
+    return sort == null ? List.of(partition) : List.of(partition, sort);
   }
 
   public byte[] storedKey() {
@@ -66,7 +95,16 @@ public record ItemWrite(
 
   /// Returns the encoded size of the item for a put, otherwise 0.
   public int bytes() {
-    return change instanceof Change.Put(var item) ? item.bytes().length : 0;
+    return switch (change) {
+      case Change.Put(var item) -> item.bytes().length;
+      case Change.Replicate(_, _, var item) -> item.attributes().bytes().length;
+      default -> 0;
+    };
+  }
+
+  /// Whether the replication of a global table makes this write, not a client.
+  public boolean isOfReplication() {
+    return change instanceof Change.Replicate || change instanceof Change.Rewrite;
   }
 
   /// Whether the condition is so expensive to evaluate that it should not block other requests.
@@ -99,7 +137,8 @@ public record ItemWrite(
     return switch (change) {
       case Change.Put(var item) -> item;
       case Change.Delete _, Change.Expire _ -> null;
-      case Change.Check _ -> before;
+      case Change.Check _, Change.Rewrite _ -> before;
+      case Change.Replicate(_, _, var item) -> item.isDeleted() ? null : item.attributes();
       case Change.Modify(var update) ->
           before == null ? update.create(keyAttributes()) : update.apply(before);
     };
@@ -116,7 +155,7 @@ public record ItemWrite(
         change instanceof Change.Modify ? IndexKeys.Origin.UPDATE : IndexKeys.Origin.PUT);
   }
 
-  private Map<String, AttributeValue> keyAttributes() {
+  public Map<String, AttributeValue> keyAttributes() {
     Map<String, AttributeValue> key = new LinkedHashMap<>();
     key.put(table.keys().partition().name(), partition);
     KeyAttribute sortAttribute = table.keys().sort();

@@ -13,6 +13,7 @@ public record NotLeader(long hint, List<Partition> children)
         ReadOutcome,
         PageOutcome,
         ChangesOutcome,
+        VersionsOutcome,
         MultiReadOutcome,
         DescriptionOutcome {
   public NotLeader {

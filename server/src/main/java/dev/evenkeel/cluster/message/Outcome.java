@@ -6,5 +6,6 @@ public sealed interface Outcome
         ReadOutcome,
         PageOutcome,
         ChangesOutcome,
+        VersionsOutcome,
         MultiReadOutcome,
         DescriptionOutcome {}

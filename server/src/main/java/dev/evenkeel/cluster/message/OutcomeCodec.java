@@ -1,6 +1,7 @@
 package dev.evenkeel.cluster.message;
 
 import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.codec.GlobalTableCodec;
 import dev.evenkeel.data.codec.SchemaCodec;
 import dev.evenkeel.data.codec.WireReader;
 import dev.evenkeel.data.codec.WireWriter;
@@ -32,9 +33,11 @@ public final class OutcomeCodec {
   private static final int TOO_LARGE = 0x0a;
   private static final int OTHER_EPOCH = 0x0b;
   private static final int BATCH = 0x0c;
+  private static final int SYNCHRONIZED = 0x0d;
   private static final int ITEM = 0x11;
   private static final int PAGE = 0x21;
   private static final int CHANGES = 0x22;
+  private static final int VERSIONS = 0x23;
   private static final int READ_FAILED = 0x31;
   private static final int NOT_LEADER = 0x32;
   private static final int READ_REJECTED = 0x33;
@@ -86,6 +89,9 @@ public final class OutcomeCodec {
       case ReadOutcome.Item(var item) -> start(ITEM, bytes(item)).optionalItem(item).finish();
       case PageOutcome.Read(var page) -> page(page);
       case ChangesOutcome.Read(var page) -> changes(page);
+      case VersionsOutcome.Read(var page) -> page.write(start(VERSIONS, 0)).finish();
+      case WriteOutcome.Synchronized(var state, long mark) ->
+          start(SYNCHRONIZED, 0).bytes(state.encode()).int64(mark).finish();
       case MultiReadOutcome.Items(long slot, var items) -> {
         WireWriter out = start(MULTI_READ, bytes(items)).int64(slot).varint(items.size());
         items.forEach(out::optionalItem);
@@ -139,6 +145,9 @@ public final class OutcomeCodec {
       case ITEM -> new ReadOutcome.Item(in.optionalItem());
       case PAGE -> new PageOutcome.Read(page(in));
       case CHANGES -> new ChangesOutcome.Read(changes(in));
+      case VERSIONS -> new VersionsOutcome.Read(VersionPage.read(in));
+      case SYNCHRONIZED ->
+          new WriteOutcome.Synchronized(ReplicationState.decode(in.bytes()), in.int64());
       case MULTI_READ -> multiRead(in);
       case MULTI_READ_CONFLICT -> new MultiReadOutcome.Conflict(in.varint());
       case UPDATES -> updates(in);
@@ -355,7 +364,10 @@ public final class OutcomeCodec {
     }
     WireWriter out = start(CHANGES, bytes).varint(page.records().size());
     for (ChangeRecord record : page.records()) {
-      position(record.position(), out).int64(record.commitMicros()).bool(record.byService());
+      position(record.position(), out).int64(record.commitMicros()).int8(record.flags());
+      if (record.outgoing() != null) {
+        GlobalTableCodec.write(record.outgoing().version(), out);
+      }
       out.optionalItem(record.before()).optionalItem(record.after());
     }
     position(page.trimmed(), out.int64(page.applied())).varint(page.streams().size());
@@ -376,9 +388,22 @@ public final class OutcomeCodec {
     for (int left = in.count(); left > 0; left--) {
       ChangePosition position = position(in);
       long micros = in.int64();
-      boolean byService = in.bool();
+      int flags = in.int8();
+      if ((flags & ~ChangeRecord.FLAGS) != 0) {
+        throw in.malformed("unknown flags of a change record: " + flags);
+      }
+      ChangeRecord.@Nullable Outgoing outgoing =
+          ChangeRecord.isOutgoing(flags)
+              ? ChangeRecord.outgoing(flags, GlobalTableCodec.version(in))
+              : null;
       records.add(
-          new ChangeRecord(position, micros, in.optionalItem(), in.optionalItem(), byService));
+          new ChangeRecord(
+              position,
+              micros,
+              in.optionalItem(),
+              in.optionalItem(),
+              ChangeRecord.isByService(flags),
+              outgoing));
     }
     long applied = in.int64();
     ChangePosition trimmed = position(in);

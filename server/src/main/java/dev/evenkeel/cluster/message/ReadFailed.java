@@ -2,4 +2,9 @@ package dev.evenkeel.cluster.message;
 
 /// The read failed because of a server-side error.
 public record ReadFailed(String reason)
-    implements ReadOutcome, PageOutcome, ChangesOutcome, MultiReadOutcome, DescriptionOutcome {}
+    implements ReadOutcome,
+        PageOutcome,
+        ChangesOutcome,
+        VersionsOutcome,
+        MultiReadOutcome,
+        DescriptionOutcome {}

@@ -120,6 +120,31 @@ public sealed interface Request {
   /// @param first the group ID of the first child; the second child has the next ID
   record Split(long group, Bytes at, long first) implements Change {}
 
+  /// Passes the region's view of a global table to a partition, and commits an entry even if the
+  /// partition is idle. The response is `Synchronized`, or a failed condition if the partition has
+  /// another membership.
+  ///
+  /// @param id see `GlobalDefinition`
+  /// @param floor a floor that was computed from reports for this membership
+  /// @param mayPass whether the passes that the membership requires may start
+  /// @param verification the number of the latest requested verification
+  record Synchronize(
+      long group, long id, long membership, long floor, boolean mayPass, long verification)
+      implements Change {}
+
+  /// Reads a page of a global table's versions. The response is a [VersionsOutcome].
+  ///
+  /// @param id see `GlobalDefinition`
+  /// @param from the first position in the table, without the table ID and kind
+  /// @param to the position after the last; empty if unbounded
+  record ReadVersions(long group, long id, Bytes from, Bytes to, int entriesMax)
+      implements Request {
+    @Override
+    public boolean consistent() {
+      return true;
+    }
+  }
+
   /// A request about several items at a single point in time. The leader handles it and responds
   /// with a [MultiReadOutcome].
   sealed interface MultiRead extends Request {

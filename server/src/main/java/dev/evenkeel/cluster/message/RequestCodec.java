@@ -43,12 +43,16 @@ public final class RequestCodec {
   private static final int FIND_SPLIT_KEY = 0x1a;
   private static final int READ_UPDATES = 0x1b;
   private static final int LOAD = 0x1c;
+  private static final int SYNCHRONIZE = 0x1d;
+  private static final int READ_VERSIONS = 0x1e;
 
   private static final int PUT = 0x01;
   private static final int DELETE = 0x02;
   private static final int MODIFY = 0x03;
   private static final int EXPIRE = 0x04;
   private static final int CHECK = 0x05;
+  private static final int REPLICATE = 0x06;
+  private static final int REWRITE = 0x07;
 
   /// The typical encoded size of a request, excluding its items.
   private static final int BYTES_TYPICAL = 256;
@@ -112,6 +116,17 @@ public final class RequestCodec {
       }
       case Request.Split(long group, var at, long first) ->
           out.int8(SPLIT).int64(group).bytes(at.array()).int64(first);
+      case Request.Synchronize sync -> {
+        out.int8(SYNCHRONIZE).int64(sync.group()).int64(sync.id()).int64(sync.membership());
+        out.int64(sync.floor()).bool(sync.mayPass()).int64(sync.verification());
+      }
+      case Request.ReadVersions(long group, long id, var from, var to, int entriesMax) ->
+          out.int8(READ_VERSIONS)
+              .int64(group)
+              .int64(id)
+              .bytes(from.array())
+              .bytes(to.array())
+              .varint(entriesMax);
       case Request.ReadItems(long group, var keys) ->
           TransactionCodec.writeKeys(keys, out.int8(READ_ITEMS).int64(group));
       case Request.ValidateReads(long group, var keys, long since) ->
@@ -180,6 +195,12 @@ public final class RequestCodec {
           case DESCRIBE -> new Request.Describe(group, in.bool());
           case FIND_SPLIT_KEY -> new Request.FindSplitKey(group, in.bool());
           case SPLIT -> new Request.Split(group, new Bytes(in.bytes()), in.int64());
+          case SYNCHRONIZE ->
+              new Request.Synchronize(
+                  group, in.int64(), in.int64(), in.int64(), in.bool(), in.int64());
+          case READ_VERSIONS ->
+              new Request.ReadVersions(
+                  group, in.int64(), new Bytes(in.bytes()), new Bytes(in.bytes()), in.varint());
           case READ -> read(group, in);
           case READ_PAGE -> readPage(group, in);
           default -> throw in.malformed("unknown request " + kind);
@@ -206,6 +227,9 @@ public final class RequestCodec {
       case ItemWrite.Change.Put(var item) -> out.int8(PUT).item(item);
       case ItemWrite.Change.Delete _ -> out.int8(DELETE);
       case ItemWrite.Change.Check _ -> out.int8(CHECK);
+      case ItemWrite.Change.Rewrite _ -> out.int8(REWRITE);
+      case ItemWrite.Change.Replicate(long id, int sender, var item) ->
+          item.write(out.int8(REPLICATE).int64(id).varint(sender));
       case ItemWrite.Change.Expire(long now) -> out.int8(EXPIRE).int64(now);
       case ItemWrite.Change.Modify(var update) -> ExpressionEncoder.write(update, out.int8(MODIFY));
     }
@@ -225,6 +249,9 @@ public final class RequestCodec {
       case PUT -> new ItemWrite.Change.Put(in.item());
       case DELETE -> ItemWrite.Change.Delete.INSTANCE;
       case CHECK -> ItemWrite.Change.Check.INSTANCE;
+      case REWRITE -> new ItemWrite.Change.Rewrite();
+      case REPLICATE ->
+          new ItemWrite.Change.Replicate(in.int64(), in.varint(), VersionedItem.read(in));
       case EXPIRE -> new ItemWrite.Change.Expire(in.int64());
       case MODIFY -> new ItemWrite.Change.Modify(ExpressionDecoder.update(in));
       default -> throw in.malformed("unknown change " + kind);

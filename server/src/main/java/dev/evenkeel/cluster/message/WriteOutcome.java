@@ -61,7 +61,7 @@ public sealed interface WriteOutcome extends Outcome
   /// The item is locked by a transaction. Nothing changed.
   record Conflict() implements WriteOutcome {}
 
-  /// Outcomes that only batches and transactions can have.
+  /// Outcomes that a write to a single item cannot have.
   sealed interface MultiItem extends WriteOutcome {}
 
   /// The results of a batch write.
@@ -119,7 +119,7 @@ public sealed interface WriteOutcome extends Outcome
   }
 
   /// The actions do not fit in one log entry, so this single-group transaction must use the
-  /// two-phase protocol. Nothing changed.
+  /// two-phase protocol. As part of a batch: the write must be sent again. Nothing changed.
   record TooLarge() implements MultiItem {}
 
   /// The request's commit marker is for a different transaction epoch than the group's. Nothing
@@ -130,6 +130,11 @@ public sealed interface WriteOutcome extends Outcome
 
   /// Whether a transaction has committed.
   record CommitStatus(boolean committed) implements MultiItem {}
+
+  /// The state of a global table's partition after `Request.Synchronize`.
+  ///
+  /// @param previousMarkMicros the commit time of the previous such request
+  record Synchronized(ReplicationState state, long previousMarkMicros) implements MultiItem {}
 
   /// A server-side problem prevented the write. Nothing changed, and the caller may retry later.
   record Unavailable(String reason) implements WriteOutcome {}

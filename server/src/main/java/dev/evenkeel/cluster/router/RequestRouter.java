@@ -17,6 +17,7 @@ import dev.evenkeel.cluster.message.ReadFailed;
 import dev.evenkeel.cluster.message.ReadOutcome;
 import dev.evenkeel.cluster.message.ReadRejected;
 import dev.evenkeel.cluster.message.Request;
+import dev.evenkeel.cluster.message.VersionsOutcome;
 import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.codec.StoredKeys;
@@ -321,6 +322,12 @@ public final class RequestRouter {
       case NotLeader _ -> throw ApiException.internal(RetryingCall.NO_REPLICA_RESPONDS);
       case ReadFailed(var reason) -> throw unreadable(reason);
     };
+  }
+
+  /// Reads versions from a partition's leader. Blocks.
+  public VersionsOutcome versions(Request.ReadVersions request) {
+    lookups.lookUp(request.group(), NO_KEY);
+    return dispatch(request, VersionsOutcome.class);
   }
 
   /// Requests a description of a partition from its leader. Blocks.

@@ -20,8 +20,12 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param scrub returns the unresolved findings of scrub
 /// @param archive returns the problems of the archive
+/// @param replication returns the symptoms of global tables
 public record OperationalRules(
-    RegionView region, Supplier<List<Problem>> scrub, Supplier<List<Problem>> archive) {
+    RegionView region,
+    Supplier<List<Problem>> scrub,
+    Supplier<List<Problem>> archive,
+    Supplier<List<Symptom>> replication) {
   /// The clock offset above which a problem is reported.
   public static final Duration CLOCK_OFFSET_MAX = Duration.ofSeconds(10);
 
@@ -62,6 +66,7 @@ public record OperationalRules(
         "the archive is full, unreachable or damaged; check 'evenkeel archive status'",
         symptoms);
     region.peers().stable().forEach((node, status) -> addOfNode(node, status.disks(), symptoms));
+    symptoms.addAll(replication.get());
     return new Findings(symptoms, isKnown, outage);
   }
 

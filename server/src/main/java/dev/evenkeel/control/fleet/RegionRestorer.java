@@ -98,8 +98,8 @@ public final class RegionRestorer {
     List<String> names = new ArrayList<>();
     List<String> skipped = new ArrayList<>();
     for (Table table : system.tables()) {
-      if (!table.servesItems()) {
-        skipped.add(table.name() + " (was " + table.status() + ")");
+      if (!table.servesClients()) {
+        skipped.add(table.name() + " (was " + table.visibleStatus() + ")");
       } else if (catalogue.find(table.name()) != null) {
         skipped.add(table.name() + " (exists)");
       } else {
@@ -141,7 +141,7 @@ public final class RegionRestorer {
       ArchivedRegions.Found source, SystemTableSnapshot system, Partitioning ledger, long micros)
       throws IOException {
     for (Table table : system.tables()) {
-      if (table.servesItems()
+      if (table.servesClients()
           && source.coverage().window(table.schema().partitioning(), ledger).isInGap(micros)) {
         throw ApiException.validation(
             "The archive is missing the log of table "
@@ -165,7 +165,7 @@ public final class RegionRestorer {
     Partitioning ledger = LedgerBootstrap.decide(system, 1);
     long latest = source.latestMicros();
     for (Table table : system.tables()) {
-      if (table.servesItems()) {
+      if (table.servesClients()) {
         long known = source.coverage().window(table.schema().partitioning(), ledger).latest();
         long created = TimeUnit.MILLISECONDS.toMicros(table.identity().createdMillis());
         latest = Math.min(latest, known == 0 ? created - CLOCK_SKEW_MICROS : known);

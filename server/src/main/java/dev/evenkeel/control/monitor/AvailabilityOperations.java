@@ -38,6 +38,9 @@ record AvailabilityOperations(
     CanaryTable canaryTable,
     ClusterVersion version,
     BudgetRules rules) {
+  /// The availability that global tables are designed for.
+  private static final double GLOBAL_TARGET = 0.99999;
+
   private static final int SECONDS_MAX = 400 * 86_400;
 
   private static final Structure.Builder BUILDER = Structure.of("DescribeAvailabilityInput");
@@ -77,7 +80,11 @@ record AvailabilityOperations(
       throw Catalogue.notFound(table);
     }
     JsonOut out = JsonOut.start().string("table", table).string("history", historyState());
-    new AvailabilityReport(rules.target(), from, now, ofTable, ofRegion)
+    double target =
+        existing == null || existing.global() == null
+            ? rules.target()
+            : Math.max(GLOBAL_TARGET, rules.target());
+    new AvailabilityReport(target, from, now, ofTable, ofRegion)
         .write(out, request.get(WINDOWS, false));
     return out;
   }

@@ -35,6 +35,7 @@ public final class RegionHealth {
   private final LimitWarnings limits;
   private final ArchiveStatus archive;
   private final ScrubStatus scrub;
+  private final ReplicationStatus replication;
 
   /// The region's health at one point in time.
   ///
@@ -63,7 +64,9 @@ public final class RegionHealth {
       RegionFleet fleet,
       LimitWarnings limits,
       ArchiveStatus archive,
-      ScrubStatus scrub) {
+      ScrubStatus scrub,
+      ReplicationStatus replication) {
+    this.replication = replication;
     this.scrub = scrub;
     this.archive = archive;
     this.limits = limits;
@@ -87,6 +90,7 @@ public final class RegionHealth {
     }
     problems.addAll(scrub.problems());
     problems.addAll(archive.problems());
+    problems.addAll(replication.problems());
     problems.addAll(limits.problems());
     boolean serves = !fleet.isRouterOnly() || reachesMostLeaders(problems);
     boolean isAtRisk = verdict.state() == State.HEALTHY && scrub.hasFaults();

@@ -57,6 +57,7 @@ import java.util.stream.Stream;
 /// - `restores` lists the local replicas that are being rebuilt.
 /// - `indexes` lists the global indexes that follow a locally led partition, with their backfill
 ///   progress and backlog.
+/// - `globalTables` lists the replicas of global tables, with their lag and verification.
 /// - `fleet` lists all nodes of the region, and `jobs` its long-running changes. They may be a few
 ///   seconds old.
 ///
@@ -73,6 +74,7 @@ public final class RegionStatus {
   private final RegionFleet fleet;
   private final ArchiveStatus archive;
   private final ScrubStatus scrub;
+  private final ReplicationStatus replication;
 
   public RegionStatus(
       String region,
@@ -82,7 +84,9 @@ public final class RegionStatus {
       RegionFleet fleet,
       ArchiveStatus archive,
       ScrubStatus scrub,
+      ReplicationStatus replication,
       LimitWarnings limits) {
+    this.replication = replication;
     this.scrub = scrub;
     this.region = region;
     this.zones = zones;
@@ -90,7 +94,7 @@ public final class RegionStatus {
     this.indexes = indexes;
     this.fleet = fleet;
     this.archive = archive;
-    this.health = new RegionHealth(zones, nodes, fleet, limits, archive, scrub);
+    this.health = new RegionHealth(zones, nodes, fleet, limits, archive, scrub, replication);
   }
 
   public RegionHealth health() {
@@ -162,7 +166,8 @@ public final class RegionStatus {
     objects(out, "indexes", indexes.get().stream(), RegionStatus::index);
     archive.write(out.object("archive"));
     scrub.write(out.end().object("scrub"));
-    return out.end()
+    replication.write(out.end().array("globalTables"));
+    return out.endArray()
         .string("tolerates", verdict.tolerates().name().toLowerCase(Locale.ROOT))
         .string("state", report.state().toString())
         .strings(

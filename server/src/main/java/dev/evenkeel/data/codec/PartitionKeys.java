@@ -103,6 +103,11 @@ public final class PartitionKeys {
     return within(partition, StoredKeys.all(partition.table(), Kind.ITEM));
   }
 
+  /// Returns the key range of the partition's version records.
+  public static Range versions(Partition partition) {
+    return within(partition, StoredKeys.all(partition.table(), Kind.ITEM_VERSION));
+  }
+
   /// Returns the key range of the partition's item locks.
   public static Range locks(Partition partition) {
     return within(partition, StoredKeys.all(partition.table(), Kind.LOCK));
@@ -111,6 +116,7 @@ public final class PartitionKeys {
   /// Returns the ranges of all per-item data except locks, in key order.
   public static List<Range> ofItems(Partition partition) {
     List<Range> ranges = new ArrayList<>();
+    ranges.add(versions(partition));
     ranges.add(items(partition));
     if (partition.isWhole()) {
       ranges.add(StoredKeys.all(partition.table(), Kind.LOCAL_INDEX_ENTRY));

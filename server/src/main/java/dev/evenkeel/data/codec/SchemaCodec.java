@@ -1,6 +1,7 @@
 package dev.evenkeel.data.codec;
 
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.GlobalDefinition;
 import dev.evenkeel.data.model.GlobalIndex;
 import dev.evenkeel.data.model.KeySchema;
 import dev.evenkeel.data.model.KeySchema.KeyAttribute;
@@ -8,6 +9,7 @@ import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.model.LocalIndex;
 import dev.evenkeel.data.model.PartitionSchema;
 import dev.evenkeel.data.model.Partitioning;
+import dev.evenkeel.data.model.Replication;
 import dev.evenkeel.data.model.StreamSettings;
 import dev.evenkeel.data.model.TableSchema;
 import java.io.IOException;
@@ -31,7 +33,7 @@ public final class SchemaCodec {
           LocalIndex.Projection.INCLUDE);
 
   /// Encoded by list index, so only append new values.
-  private static final List<StreamSettings.View> VIEWS =
+  static final List<StreamSettings.View> VIEWS =
       List.of(
           StreamSettings.View.KEYS_ONLY,
           StreamSettings.View.NEW_IMAGE,
@@ -42,6 +44,13 @@ public final class SchemaCodec {
 
   /// In this version, each global index ends with its initial partition count.
   private static final int PARTITION_VERSION_DIVIDED = 0x02;
+
+  /// Like the previous version, and ends with the [Replication]. Only global tables use it.
+  private static final int PARTITION_VERSION_GLOBAL = 0x03;
+
+  /// Encoded by list index, so only append new values.
+  private static final List<Replication.Mode> MODES =
+      List.of(Replication.Mode.FILLING, Replication.Mode.WRITABLE, Replication.Mode.READ_ONLY);
 
   private static final int BYTES_TYPICAL = 128;
 
@@ -54,8 +63,12 @@ public final class SchemaCodec {
   public static void write(TableSchema table, WireWriter out) {
     out.int64(table.id()).text(table.name());
     write(table.keys(), out);
-    out.varint(table.localIndexes().size());
-    for (LocalIndex index : table.localIndexes()) {
+    writeLocalIndexes(table.localIndexes(), out);
+  }
+
+  static void writeLocalIndexes(List<LocalIndex> indexes, WireWriter out) {
+    out.varint(indexes.size());
+    for (LocalIndex index : indexes) {
       out.text(index.name()).int8(index.number());
       write(index.keys(), out);
       projection(index.projection(), index.nonKeyAttributes(), out);
@@ -65,29 +78,34 @@ public final class SchemaCodec {
   public static TableSchema table(WireReader in) throws IOException {
     long id = in.int64();
     String name = in.text();
-    KeySchema keys = keys(in);
+    return new TableSchema(id, name, keys(in), localIndexes(in));
+  }
+
+  static List<LocalIndex> localIndexes(WireReader in) throws IOException {
     int count = in.count(Limits.LOCAL_INDEXES_MAX);
     List<LocalIndex> indexes = new ArrayList<>(count);
     for (int left = count; left > 0; left--) {
       indexes.add(index(in));
     }
-    return new TableSchema(id, name, keys, indexes);
+    return indexes;
   }
 
   /// Encodes a partition schema. Storage and requests use the same encoding.
   public static byte[] encode(PartitionSchema schema) {
+    @Nullable Replication replication = schema.replication();
     boolean isDivided =
-        schema.globalIndexes().stream().anyMatch(index -> index.partitioning().initialCount() > 1);
+        replication != null
+            || schema.globalIndexes().stream()
+                .anyMatch(index -> index.partitioning().initialCount() > 1);
     WireWriter out =
         new WireWriter(BYTES_TYPICAL)
-            .int8(isDivided ? PARTITION_VERSION_DIVIDED : PARTITION_VERSION);
+            .int8(
+                replication != null
+                    ? PARTITION_VERSION_GLOBAL
+                    : isDivided ? PARTITION_VERSION_DIVIDED : PARTITION_VERSION);
     out.int64(schema.generation()).varint(schema.globalIndexes().size());
     for (GlobalIndex index : schema.globalIndexes()) {
-      out.text(index.name()).int64(index.id());
-      attributes(index.keys().partition(), out);
-      attributes(index.keys().sort(), out);
-      write(index.keys().table(), out);
-      projection(index.projection(), index.nonKeyAttributes(), out);
+      write(index, out);
       if (isDivided) {
         out.varint(index.partitioning().initialCount());
       }
@@ -99,7 +117,31 @@ public final class SchemaCodec {
     }
     String expiry = schema.expiryAttribute();
     out.bool(expiry != null);
-    return (expiry == null ? out : out.text(expiry)).finish();
+    if (expiry != null) {
+      out.text(expiry);
+    }
+    if (replication != null) {
+      out.int64(replication.id()).varint(replication.self()).int64(replication.membership());
+      out.list(replication.peers(), out::varint).oneOf(MODES, replication.mode());
+    }
+    return out.finish();
+  }
+
+  static void write(GlobalIndex index, WireWriter out) {
+    out.text(index.name()).int64(index.id());
+    attributes(index.keys().partition(), out);
+    attributes(index.keys().sort(), out);
+    write(index.keys().table(), out);
+    projection(index.projection(), index.nonKeyAttributes(), out);
+  }
+
+  private static Replication replication(WireReader in) throws IOException {
+    return new Replication(
+        in.int64(),
+        in.varint(),
+        in.int64(),
+        in.list(GlobalDefinition.REPLICAS_MAX, in::varint),
+        in.oneOf(MODES));
   }
 
   public static void write(StreamSettings stream, WireWriter out) {
@@ -107,7 +149,7 @@ public final class SchemaCodec {
   }
 
   public static StreamSettings stream(WireReader in) throws IOException {
-    return new StreamSettings(in.text(), readListed(VIEWS, in));
+    return new StreamSettings(in.text(), in.oneOf(VIEWS));
   }
 
   /// Decodes a schema read from the store, where a checksum protects it.
@@ -122,7 +164,8 @@ public final class SchemaCodec {
   public static PartitionSchema partition(byte[] encoded) throws IOException {
     WireReader in = new WireReader(encoded);
     int version = in.int8();
-    boolean isDivided = version == PARTITION_VERSION_DIVIDED;
+    boolean isGlobal = version == PARTITION_VERSION_GLOBAL;
+    boolean isDivided = isGlobal || version == PARTITION_VERSION_DIVIDED;
     if (version != PARTITION_VERSION && !isDivided) {
       throw in.malformed("unknown partition schema format version " + version);
     }
@@ -134,8 +177,9 @@ public final class SchemaCodec {
     }
     StreamSettings stream = in.bool() ? stream(in) : null;
     String expiry = in.bool() ? in.text() : null;
+    Replication replication = isGlobal ? replication(in) : null;
     in.end();
-    return new PartitionSchema(generation, indexes, stream, expiry);
+    return new PartitionSchema(generation, indexes, stream, expiry, replication);
   }
 
   /// Returns an index's initial partitioning. Every replica of a table decodes the same one, and a
@@ -150,7 +194,7 @@ public final class SchemaCodec {
     return known;
   }
 
-  private static GlobalIndex globalIndex(WireReader in) throws IOException {
+  static GlobalIndex globalIndex(WireReader in) throws IOException {
     String name = in.text();
     long id = in.int64();
     List<KeyAttribute> partition = attributes(in);
@@ -159,7 +203,7 @@ public final class SchemaCodec {
       throw in.malformed("a global index without a partition key");
     }
     GlobalIndex.Keys keys = new GlobalIndex.Keys(partition, sort, keys(in));
-    return new GlobalIndex(name, id, keys, readListed(PROJECTIONS, in), names(in));
+    return new GlobalIndex(name, id, keys, in.oneOf(PROJECTIONS), names(in));
   }
 
   private static int partitions(WireReader in) throws IOException {
@@ -239,7 +283,7 @@ public final class SchemaCodec {
     if (!keys.hasSort()) {
       throw in.malformed("a local index without a sort key");
     }
-    return new LocalIndex(name, number, keys, readListed(PROJECTIONS, in), names(in));
+    return new LocalIndex(name, number, keys, in.oneOf(PROJECTIONS), names(in));
   }
 
   private static void write(KeyAttribute attribute, WireWriter out) {
@@ -247,14 +291,6 @@ public final class SchemaCodec {
   }
 
   private static KeyAttribute attribute(WireReader in) throws IOException {
-    return new KeyAttribute(in.text(), readListed(KEY_TYPES, in));
-  }
-
-  private static <T> T readListed(List<T> values, WireReader in) throws IOException {
-    int ordinal = in.int8();
-    if (ordinal < 0 || ordinal >= values.size()) {
-      throw in.malformed(ordinal + " is not a valid index into " + values);
-    }
-    return values.get(ordinal);
+    return new KeyAttribute(in.text(), in.oneOf(KEY_TYPES));
   }
 }

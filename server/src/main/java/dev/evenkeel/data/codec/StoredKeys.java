@@ -1,6 +1,7 @@
 package dev.evenkeel.data.codec;
 
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.AttributeValue.Bytes;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -30,6 +31,8 @@ public final class StoredKeys {
 
   /// The type of record stored under a key. The numbers are persisted and must never change.
   public enum Kind {
+    /// Sorts below the kinds that belong to a group, because it belongs to an item.
+    ITEM_VERSION(0),
     ITEM(1),
     LOCAL_INDEX_ENTRY(2),
     ITEM_COLLECTION_SIZE(3),
@@ -46,7 +49,8 @@ public final class StoredKeys {
     TRIM_POSITION(14),
     SPLIT_RECORD(15),
     REPLICA_STATE(16),
-    LOST_RANGE(17);
+    LOST_RANGE(17),
+    REPLICATION_STATE(18);
 
     private final byte number;
 
@@ -220,6 +224,27 @@ public final class StoredKeys {
     byte[] key = item.clone();
     key[Long.BYTES] = Kind.LOCK.number;
     return key;
+  }
+
+  /// Returns the key of an item's version record.
+  ///
+  /// @param item the item's stored key
+  public static byte[] version(byte[] item) {
+    byte[] key = item.clone();
+    key[Long.BYTES] = Kind.ITEM_VERSION.number;
+    return key;
+  }
+
+  /// Returns the key of a table's item or version record at a position; see [PartitionKeys#place].
+  public static byte[] at(long table, Kind kind, Bytes place) {
+    ByteArrayOutputStream out = start(table, kind);
+    out.writeBytes(place.array());
+    return out.toByteArray();
+  }
+
+  /// Returns the key of a partition's progress in replicating a global table.
+  public static byte[] replicationState(long group) {
+    return start(group, Kind.REPLICATION_STATE).toByteArray();
   }
 
   /// Returns the key of the item that a lock protects.

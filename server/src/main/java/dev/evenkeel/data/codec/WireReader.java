@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.data.model.AttributeValue;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the output of a [WireWriter] as untrusted input. Every method throws an [IOException] on
@@ -91,6 +93,18 @@ public final class WireReader {
     return new String(bytes, at - length, length, UTF_8);
   }
 
+  public @Nullable String optionalText() throws IOException {
+    return bool() ? text() : null;
+  }
+
+  /// Reads a format version, which must be the expected one.
+  public void version(int expected) throws IOException {
+    int version = int8();
+    if (version != expected) {
+      throw malformed("unknown format version " + version);
+    }
+  }
+
   public BinaryItem item() throws IOException {
     return BinaryItem.parse(bytes());
   }
@@ -106,6 +120,30 @@ public final class WireReader {
       throw malformed("expected a single value");
     }
     return value;
+  }
+
+  /// Reads one element of a list.
+  @FunctionalInterface
+  public interface Element<T> {
+    T read() throws IOException;
+  }
+
+  /// Reads a count of at most `max`, and that many elements.
+  public <T> List<T> list(int max, Element<T> element) throws IOException {
+    List<T> elements = new ArrayList<>();
+    for (int left = count(max); left > 0; left--) {
+      elements.add(element.read());
+    }
+    return elements;
+  }
+
+  /// Reads a value that is encoded as its index in `values`.
+  public <T> T oneOf(List<T> values) throws IOException {
+    int index = int8();
+    if (index < 0 || index >= values.size()) {
+      throw malformed(index + " is not a valid index into " + values);
+    }
+    return values.get(index);
   }
 
   public boolean hasMore() {

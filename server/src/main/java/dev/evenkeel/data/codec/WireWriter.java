@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.data.model.AttributeValue;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Writes a message between nodes field by field, for a [WireReader] to read in the same order. The
@@ -56,6 +59,12 @@ public final class WireWriter {
     return bytes(value.getBytes(UTF_8));
   }
 
+  /// Writes a presence flag, followed by the string unless it is null.
+  public WireWriter optionalText(@Nullable String value) {
+    bool(value != null);
+    return value == null ? this : text(value);
+  }
+
   public WireWriter item(BinaryItem item) {
     return bytes(item.bytes());
   }
@@ -73,6 +82,18 @@ public final class WireWriter {
     }
     values.name(WireReader.VALUE).value(value);
     return item(values.finish());
+  }
+
+  /// Writes the number of elements, and passes each to `element`, which must write it.
+  public <T> WireWriter list(Collection<T> elements, Consumer<T> element) {
+    varint(elements.size());
+    elements.forEach(element);
+    return this;
+  }
+
+  /// Writes a value as its index in `values`.
+  public <T> WireWriter oneOf(List<T> values, T value) {
+    return int8(values.indexOf(value));
   }
 
   /// Returns the encoded message. The writer must not be used afterwards.

@@ -2,6 +2,7 @@ package dev.evenkeel.data.model;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -13,15 +14,17 @@ import org.jspecify.annotations.Nullable;
 /// @param globalIndexes the global indexes in creation order
 /// @param streams the enabled stream and any disabled streams that are still readable
 /// @param expiry the TTL settings, or null
+/// @param global null unless the table is or has been a replica of a global table
 public record DerivedState(
     long generation,
     long configured,
     List<TableIndex> globalIndexes,
     TableStreams streams,
-    @Nullable Expiry expiry) {
+    @Nullable Expiry expiry,
+    @Nullable GlobalTable global) {
   /// No indexes, streams or TTL.
   public static final DerivedState NONE =
-      new DerivedState(0, 0, List.of(), TableStreams.NONE, null);
+      new DerivedState(0, 0, List.of(), TableStreams.NONE, null, null);
 
   public DerivedState {
     globalIndexes = List.copyOf(globalIndexes);
@@ -29,7 +32,19 @@ public record DerivedState(
 
   /// Returns the schema to send to the table's partitions. It omits indexes that are being deleted.
   public PartitionSchema schema() {
-    return new PartitionSchema(generation, maintained(), streams.current(), expiryAttribute());
+    return new PartitionSchema(
+        generation, maintained(), streams.current(), expiryAttribute(), replication(global));
+  }
+
+  private static @Nullable Replication replication(@Nullable GlobalTable global) {
+    return global == null ? null : global.replication();
+  }
+
+  /// Replaces the global table state, and increments the generation if that affects the partitions.
+  public DerivedState withGlobal(@Nullable GlobalTable next) {
+    boolean isSame = Objects.equals(replication(global), replication(next));
+    return new DerivedState(
+        isSame ? generation : generation + 1, configured, globalIndexes, streams, expiry, next);
   }
 
   /// Returns the indexes that are kept up to date with the table.
@@ -50,23 +65,23 @@ public record DerivedState(
   /// Records that the partitions have reached generation `known`.
   public DerivedState configured(long known) {
     return new DerivedState(
-        generation, Math.max(configured, known), globalIndexes, streams, expiry);
+        generation, Math.max(configured, known), globalIndexes, streams, expiry, global);
   }
 
   /// Increments the generation, so that the schema is sent to the partitions even if nothing
   /// changed.
   public DerivedState nextGeneration() {
-    return new DerivedState(generation + 1, configured, globalIndexes, streams, expiry);
+    return new DerivedState(generation + 1, configured, globalIndexes, streams, expiry, global);
   }
 
   /// Replaces the streams and increments the generation.
   public DerivedState withStreams(TableStreams next) {
-    return new DerivedState(generation + 1, configured, globalIndexes, next, expiry);
+    return new DerivedState(generation + 1, configured, globalIndexes, next, expiry, global);
   }
 
   /// Replaces or clears the TTL settings and increments the generation.
   public DerivedState withExpiry(@Nullable Expiry next) {
-    return new DerivedState(generation + 1, configured, globalIndexes, streams, next);
+    return new DerivedState(generation + 1, configured, globalIndexes, streams, next, global);
   }
 
   /// Marks TTL as enabled once the backfill of existing items has finished.
@@ -74,7 +89,12 @@ public record DerivedState(
     return expiry == null
         ? this
         : new DerivedState(
-            generation, configured, globalIndexes, streams, expiry.with(Expiry.Status.ENABLED));
+            generation,
+            configured,
+            globalIndexes,
+            streams,
+            expiry.with(Expiry.Status.ENABLED),
+            global);
   }
 
   /// Returns the TTL attribute, or null if TTL is disabled or being disabled.
@@ -86,13 +106,14 @@ public record DerivedState(
   public DerivedState plus(TableIndex index) {
     List<TableIndex> all = new ArrayList<>(globalIndexes);
     all.add(index);
-    return new DerivedState(generation + 1, configured, all, streams, expiry);
+    return new DerivedState(generation + 1, configured, all, streams, expiry, global);
   }
 
   /// Marks an index as being deleted and increments the generation.
   public DerivedState deleting(String index) {
     DerivedState marked = mapIndexes(at -> at.name().equals(index) ? at.deleting() : at);
-    return new DerivedState(generation + 1, configured, marked.globalIndexes, streams, expiry);
+    return new DerivedState(
+        generation + 1, configured, marked.globalIndexes, streams, expiry, global);
   }
 
   /// Applies a change to every index without incrementing the generation. The change must not
@@ -111,6 +132,6 @@ public record DerivedState(
   }
 
   private DerivedState withIndexes(List<TableIndex> indexes) {
-    return new DerivedState(generation, configured, indexes, streams, expiry);
+    return new DerivedState(generation, configured, indexes, streams, expiry, global);
   }
 }

@@ -18,7 +18,8 @@ public enum Feature {
   ARCHIVE_JOURNAL(3, "archive journals, timelines and audits"),
   SCRUB(3, "scrub"),
   AVAILABILITY(3, "availability history, canaries and stored alarms"),
-  ACCESS_CONTROL(3, "IAM users, roles and enforced policies");
+  ACCESS_CONTROL(3, "IAM users, roles and enforced policies"),
+  GLOBAL_TABLES(3, "global tables");
 
   /// The version of a cluster that has never been finalized, and the oldest that this release
   /// supports.

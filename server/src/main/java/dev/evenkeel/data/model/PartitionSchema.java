@@ -11,11 +11,13 @@ import org.jspecify.annotations.Nullable;
 /// @param globalIndexes all maintained indexes, including those still being backfilled
 /// @param stream the enabled stream, or null
 /// @param expiryAttribute the name of the TTL attribute, or null
+/// @param replication null unless the table is global
 public record PartitionSchema(
     long generation,
     List<GlobalIndex> globalIndexes,
     @Nullable StreamSettings stream,
-    @Nullable String expiryAttribute) {
+    @Nullable String expiryAttribute,
+    @Nullable Replication replication) {
   /// No indexes, stream or TTL.
   public static final PartitionSchema NONE = new PartitionSchema(0, List.of(), null, null);
 
@@ -25,6 +27,15 @@ public record PartitionSchema(
 
   public PartitionSchema {
     globalIndexes = List.copyOf(globalIndexes);
+  }
+
+  /// Creates the schema of a regional table.
+  public PartitionSchema(
+      long generation,
+      List<GlobalIndex> globalIndexes,
+      @Nullable StreamSettings stream,
+      @Nullable String expiryAttribute) {
+    this(generation, globalIndexes, stream, expiryAttribute, null);
   }
 
   /// Whether the partition no longer serves item reads or writes. A router may still have the

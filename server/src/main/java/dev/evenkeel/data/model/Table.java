@@ -102,6 +102,30 @@ public record Table(
     return status == Status.ACTIVE || status == Status.UPDATING;
   }
 
+  /// Whether clients can use the items. A replica that is being filled or deleted serves them only
+  /// internally.
+  public boolean servesClients() {
+    return visibleStatus() == Status.ACTIVE || visibleStatus() == Status.UPDATING;
+  }
+
+  /// Returns the status that clients see, which includes changes of a global table.
+  public Status visibleStatus() {
+    @Nullable GlobalTable global = derivedState.global();
+    Status ofReplica =
+        global == null || !servesItems() ? Status.ACTIVE : global.status(global.self());
+    return ofReplica == Status.ACTIVE ? status : ofReplica;
+  }
+
+  /// Returns the table's state as a replica, or null if the table is regional.
+  public @Nullable GlobalTable global() {
+    @Nullable GlobalTable global = derivedState.global();
+    return global == null || global.isRegional() ? null : global;
+  }
+
+  public Table withGlobal(@Nullable GlobalTable next) {
+    return withDerivedState(before -> before.withGlobal(next));
+  }
+
   /// Returns a copy in which the partitioning of the table or of one global index is changed.
   ///
   /// @param number the ID of the table or index to change

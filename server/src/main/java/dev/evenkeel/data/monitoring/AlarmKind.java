@@ -20,7 +20,10 @@ public enum AlarmKind {
   DISK_SPACE_LOW("DiskSpaceLow", false, 300),
   CLOCK_SKEW("ClockSkew", false, 300),
   CERTIFICATE_EXPIRING("CertificateExpiring", false, 0),
-  TASK_FAILING("TaskFailing", false, 600);
+  TASK_FAILING("TaskFailing", false, 600),
+  REPLICATION_STALLED("ReplicationStalled", true, 120),
+  REPLICA_DAMAGE("ReplicaDamage", true, 0),
+  REPLICA_UNVERIFIED("ReplicaUnverified", false, 0);
 
   private final String label;
   private final boolean pages;

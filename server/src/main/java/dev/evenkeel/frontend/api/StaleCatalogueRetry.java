@@ -5,7 +5,6 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Structure;
 import dev.evenkeel.platform.environment.Tasks;
-import java.util.stream.Stream;
 
 /// Wraps an operation in a multi-node cluster. If a request fails in a way that a stale catalogue
 /// view could explain, refreshes the view and retries once. As a result, once one node reports a
@@ -30,8 +29,7 @@ public final class StaleCatalogueRetry implements Operation {
   /// is read-only.
   public static StaleCatalogueRetry ofControlPlane(
       Operation operation, Tasks tasks, CatalogueRefresher catalogue) {
-    boolean isReadOnly =
-        Stream.of("Describe", "List", "Get", "Check").anyMatch(operation.name()::startsWith);
+    boolean isReadOnly = !AuditLog.isChange(operation.name());
     return new StaleCatalogueRetry(operation, tasks, catalogue, !isReadOnly);
   }
 

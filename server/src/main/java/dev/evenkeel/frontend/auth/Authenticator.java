@@ -1,8 +1,10 @@
 package dev.evenkeel.frontend.auth;
 
+import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.frontend.policy.Principal;
 import dev.evenkeel.platform.environment.Clock;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /// Authenticates a request before it is served.
 @FunctionalInterface
@@ -27,6 +29,16 @@ public interface Authenticator {
                 ? pages
                 : Scope.isScaling(head) ? scaling : Scope.isIdentities(head) ? identities : tables)
             .authenticate(head, body);
+  }
+
+  /// Returns the region that a request's signature is scoped to, or null if it has no well-formed
+  /// signature.
+  static @Nullable String claimedRegion(RequestHead head) {
+    try {
+      return SignatureParser.read(head).region();
+    } catch (ApiException _) {
+      return null;
+    }
   }
 
   /// Requires a signature once there are keys. Until then, every caller is the root principal,

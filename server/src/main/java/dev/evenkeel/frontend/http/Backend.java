@@ -17,4 +17,20 @@ public record Backend(
     Telemetry telemetry,
     NodeState state,
     Clock clock,
-    Consumer<Executor> eventLoopRegistrar) {}
+    Consumer<Executor> eventLoopRegistrar,
+    Regions regions) {
+  /// Creates a backend that serves no peers.
+  public Backend(
+      Dispatcher dispatcher,
+      Gate gate,
+      Telemetry telemetry,
+      NodeState state,
+      Clock clock,
+      Consumer<Executor> eventLoopRegistrar) {
+    this(dispatcher, gate, telemetry, state, clock, eventLoopRegistrar, Regions.NONE);
+  }
+
+  public Backend with(Dispatcher other) {
+    return new Backend(other, gate, telemetry, state, clock, eventLoopRegistrar, regions);
+  }
+}

@@ -2,9 +2,11 @@ package dev.evenkeel.frontend.http;
 
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.frontend.api.Dispatcher;
+import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.admin.AdminOperations;
 import dev.evenkeel.frontend.auth.Authenticator;
 import dev.evenkeel.frontend.policy.Principal;
+import dev.evenkeel.platform.environment.PeerTransport;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
@@ -12,6 +14,7 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.util.AsciiString;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Routes a complete request to its handler.
 final class Routes {
@@ -23,6 +26,7 @@ final class Routes {
       ("{\"__type\":\"com.amazon.coral.service#AccessDeniedException\",\"message\":\"This server has"
               + " no access keys and rejects requests from this Origin. Allow it with --cors-origin.\"}\n")
           .getBytes(StandardCharsets.US_ASCII);
+  private static final int OK = 200;
   private static final int FORBIDDEN = 403;
   private static final int NOT_FOUND = 404;
 
@@ -32,6 +36,9 @@ final class Routes {
 
   /// The operation label in metrics for requests with an unknown target.
   private static final String UNKNOWN_OPERATION = "Unknown";
+
+  /// The operation label in metrics for all requests of other regions.
+  private static final String PEER_OPERATION = "Peer";
 
   private final EventLoopState loop;
   private final StatusPages pages;
@@ -56,11 +63,20 @@ final class Routes {
     } else if (method.equals(HttpMethod.POST)
         && isApiPath(head.path())
         && isOperation(request, body)) {
-      operation(exchange, request.headers(), head, body, backend.gate().authenticator());
+      Backend selected = backend.regions().select(backend, head);
+      String target =
+          AdminOperations.PATHS.getOrDefault(head.path(), request.headers().get(TARGET));
+      if (target != null && target.startsWith(PeerTransport.SERVICE)) {
+        peer(exchange, head, body, backend);
+      } else {
+        new Call(exchange, selected.dispatcher(), target)
+            .serve(head, body, selected.gate().authenticator());
+      }
     } else if (method.equals(HttpMethod.POST) && isQuery(head)) {
       query(exchange, head, body, backend.gate());
     } else if (method.equals(HttpMethod.POST) && head.path().equals(ConsolePages.API)) {
-      operation(exchange, request.headers(), head, body, backend.gate().sessions());
+      new Call(exchange, backend.dispatcher(), request.headers().get(TARGET))
+          .serve(head, body, backend.gate().sessions());
     } else if (method.equals(HttpMethod.OPTIONS)) {
       exchange.allowPreflight(preflight(request.headers()));
     } else if (!servePage(exchange, method, head, body)) {
@@ -141,73 +157,92 @@ final class Routes {
     }
   }
 
-  private void operation(
-      Exchange exchange,
-      HttpHeaders headers,
-      ParsedHead head,
-      byte[] body,
-      Authenticator authenticator) {
-    String target = AdminOperations.PATHS.getOrDefault(head.path(), headers.get(TARGET));
-    String operation = target == null ? "" : dispatcher().operation(target);
-    if (!admit(exchange, dispatcher(), operation, () -> authenticator.authenticate(head, body))) {
-      return;
-    }
-    String coding = headers.get(HttpHeaderNames.CONTENT_ENCODING);
-    if (coding == null) {
-      dispatch(exchange, operation, body);
-    } else {
-      inflate(exchange, operation, body, coding);
-    }
-  }
-
-  private void inflate(Exchange exchange, String operation, byte[] body, String coding) {
+  /// Serves another region. Only a peer's key is accepted, even if clients need no key.
+  private void peer(Exchange exchange, ParsedHead head, byte[] body, Backend backend) {
+    exchange.start(loop.meter(PEER_OPERATION), loop.nanos());
     loop.service()
-        .decompressor()
-        .start(
-            body,
-            coding,
-            inflated -> loop.execute(() -> dispatchInflated(exchange, operation, inflated)),
-            error -> dispatcher().reject(operation, error, exchange));
+        .offloadExecutor()
+        .execute(() ->
+            guarded(
+                exchange,
+                backend.dispatcher(),
+                PEER_OPERATION,
+                () -> {
+                  try {
+                    byte[] response = backend.regions().servePeer(head, body);
+                    exchange.accept(new Response(OK, response, response.length, ""));
+                  } catch (InterruptedException _) {
+                    throw ApiException.internal("the node is shutting down");
+                  }
+                }));
   }
 
-  private void dispatchInflated(Exchange exchange, String operation, byte[] body) {
-    if (exchange.holdBody(body.length)) {
-      dispatch(exchange, operation, body);
-    } else {
-      dispatcher().reject(operation, RequestDecompressor.busy(), exchange);
+  /// One request for an operation that has a JSON body.
+  private final class Call {
+    private final Exchange exchange;
+    private final Dispatcher dispatcher;
+    private final String operation;
+
+    Call(Exchange exchange, Dispatcher dispatcher, @Nullable String target) {
+      this.exchange = exchange;
+      this.dispatcher = dispatcher;
+      this.operation = target == null ? "" : dispatcher.operation(target);
+    }
+
+    void serve(ParsedHead head, byte[] body, Authenticator authenticator) {
+      if (!admit(exchange, dispatcher, operation, () -> authenticator.authenticate(head, body))) {
+        return;
+      }
+      String coding = head.header("content-encoding");
+      if (coding == null) {
+        dispatch(body);
+      } else {
+        loop.service()
+            .decompressor()
+            .start(
+                body,
+                coding,
+                inflated -> loop.execute(() -> dispatchInflated(inflated)),
+                error -> dispatcher.reject(operation, error, exchange));
+      }
+    }
+
+    private void dispatchInflated(byte[] body) {
+      if (exchange.holdBody(body.length)) {
+        dispatch(body);
+      } else {
+        dispatcher.reject(operation, RequestDecompressor.busy(), exchange);
+      }
+    }
+
+    private void dispatch(byte[] body) {
+      Runnable work = () -> dispatcher.dispatch(operation, body, exchange);
+      if (body.length < OFFLOAD_BYTES_MIN) {
+        guarded(exchange, dispatcher, operation, work);
+      } else {
+        loop.service()
+            .offloadExecutor()
+            .execute(() -> guarded(exchange, dispatcher, operation, work));
+      }
     }
   }
 
-  private void dispatch(Exchange exchange, String operation, byte[] body) {
-    if (body.length < OFFLOAD_BYTES_MIN) {
-      run(exchange, operation, body);
-    } else {
-      loop.service().offloadExecutor().execute(() -> run(exchange, operation, body));
-    }
-  }
-
-  private void run(Exchange exchange, String operation, byte[] body) {
+  /// Runs work that responds to the request, and responds with an error if it throws.
+  private static void guarded(
+      Exchange exchange, Dispatcher dispatcher, String operation, Runnable work) {
     try {
-      dispatcher().dispatch(operation, body, exchange);
+      work.run();
     } catch (ApiException error) {
-      fail(exchange, error);
+      exchange.accept(dispatcher.error(error));
     } catch (RuntimeException | Error bug) {
       LOG.log(System.Logger.Level.ERROR, operation + " failed", bug);
       if (!exchange.hasResponse()) {
-        fail(exchange, ApiException.internal("Internal server error"));
+        exchange.accept(dispatcher.error(ApiException.internal("Internal server error")));
       }
       if (bug instanceof Error error) {
         throw error;
       }
     }
-  }
-
-  private void fail(Exchange exchange, ApiException error) {
-    exchange.accept(dispatcher().error(error));
-  }
-
-  private Dispatcher dispatcher() {
-    return loop.service().backend().dispatcher();
   }
 
   private static Exchange.Preflight preflight(HttpHeaders headers) {

@@ -43,6 +43,9 @@ public final class DataDirectory implements AutoCloseable {
   /// Name of the access key directory, which may exist before the first start.
   public static final String KEYS = "keys";
 
+  /// Name of the directory that holds one data directory for each region of `--regions`.
+  public static final String REGIONS = "regions";
+
   private static final String CLUSTER = "cluster";
   private static final String NEW = ".new";
   private static final String FORMAT = "evenkeel data directory, format ";
@@ -54,7 +57,7 @@ public final class DataDirectory implements AutoCloseable {
   /// Entries allowed in an uninitialized directory: access keys, leftovers of a start that got no
   /// further than locking, and files that file systems and desktops create.
   private static final Set<String> ALLOWED_WHEN_NEW =
-      Set.of(LOCK, MARKER + NEW, KEYS, "lost+found", ".DS_Store");
+      Set.of(LOCK, MARKER + NEW, KEYS, REGIONS, "lost+found", ".DS_Store");
 
   private final Path path;
   private final FileChannel lockFile;
@@ -70,6 +73,10 @@ public final class DataDirectory implements AutoCloseable {
   ///   is not writable
   public static DataDirectory open(Path given) throws CommandException {
     Path path = requireValid(given);
+    if (Files.isDirectory(path.resolve(REGIONS)) && !Files.exists(path.resolve(MARKER))) {
+      throw CommandException.failure(
+          path + " holds several regions; pass --regions again, or choose another --data-dir");
+    }
     try {
       FileChannel lockFile = lock(path);
       try {
@@ -104,6 +111,16 @@ public final class DataDirectory implements AutoCloseable {
     } catch (IOException e) {
       throw unusable(path, e);
     }
+  }
+
+  /// Works like [#requireValid], for a directory that holds several regions.
+  public static Path requireForRegions(Path given) throws CommandException {
+    Path path = requireValid(given);
+    if (Files.exists(path.resolve(MARKER))) {
+      throw CommandException.failure(
+          path + " holds the data of a single region; choose another --data-dir for --regions");
+    }
+    return path;
   }
 
   /// Returns the version of the cluster whose data is in a directory, without locking it. A cluster

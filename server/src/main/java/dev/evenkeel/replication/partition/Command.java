@@ -46,7 +46,11 @@ public record Command(
     /// @param before the encoded old item, or null
     /// @param byService see [ChangeRecord]
     @SuppressWarnings("ArrayRecordComponent")
-    record RecordChange(int change, byte @Nullable [] before, boolean byService)
+    record RecordChange(
+        int change,
+        byte @Nullable [] before,
+        boolean byService,
+        ChangeRecord.@Nullable Outgoing outgoing)
         implements Mutation {}
 
     /// Stores the value, prefixed with this command's slot (8 bytes) and commit time (8 bytes).
@@ -65,10 +69,10 @@ public record Command(
     int records = 0;
     for (Mutation mutation : mutations) {
       switch (mutation) {
-        case Mutation.RecordChange(int change, var before, boolean byService) ->
+        case Mutation.RecordChange(int change, var before, boolean byService, var outgoing) ->
             batch.put(
                 StoredKeys.changeRecord(group, slot, records++),
-                ChangeRecord.encode(commitMicros, before, after(change), byService));
+                ChangeRecord.encode(commitMicros, before, after(change), byService, outgoing));
         case Mutation.Stamp(var key, var value) -> batch.put(key, stamped(slot, value));
         case Mutation.Put(var key, var value) -> batch.put(key, value);
         case Mutation.Delete(var key) -> batch.delete(key);
@@ -110,11 +114,14 @@ public record Command(
         case Mutation.Delete(var key) -> part(out.put(DELETE), key);
         case Mutation.Digest(long id) -> out.put(DIGEST).putLong(id);
         case Mutation.DeleteRange(var from, var to) -> part(part(out.put(DELETE_RANGE), from), to);
-        case Mutation.RecordChange(int change, var before, boolean byService) -> {
-          out.put(RECORD_CHANGE).putInt(change).put((byte) (byService ? 1 : 0));
+        case Mutation.RecordChange(int change, var before, boolean byService, var outgoing) -> {
+          out.put(RECORD_CHANGE).putInt(change).put((byte) ChangeRecord.flags(byService, outgoing));
           out.put((byte) (before == null ? 0 : 1));
           if (before != null) {
             part(out, before);
+          }
+          if (outgoing != null) {
+            outgoing.write(out);
           }
         }
       }
@@ -164,8 +171,12 @@ public record Command(
 
   private static Mutation.RecordChange recordChange(ByteBuffer in) {
     int change = in.getInt();
-    boolean byService = in.get() != 0;
-    return new Mutation.RecordChange(change, in.get() == 0 ? null : part(in), byService);
+    int flags = in.get();
+    return new Mutation.RecordChange(
+        change,
+        in.get() == 0 ? null : part(in),
+        ChangeRecord.isByService(flags),
+        ChangeRecord.Outgoing.read(flags, in));
   }
 
   private static int bytes(Mutation mutation) {
@@ -176,8 +187,11 @@ public record Command(
       case Mutation.Digest _ -> 1 + Long.BYTES;
       case Mutation.DeleteRange(var from, var to) ->
           1 + 2 * Integer.BYTES + from.length + to.length;
-      case Mutation.RecordChange(_, var before, _) ->
-          3 + Integer.BYTES + (before == null ? 0 : Integer.BYTES + before.length);
+      case Mutation.RecordChange(_, var before, _, var outgoing) ->
+          3
+              + Integer.BYTES
+              + (before == null ? 0 : Integer.BYTES + before.length)
+              + (outgoing == null ? 0 : ChangeRecord.Outgoing.BYTES);
     };
   }
 

@@ -1,5 +1,6 @@
 package dev.evenkeel.replication.partition;
 
+import dev.evenkeel.cluster.message.ChangeRecord;
 import dev.evenkeel.cluster.message.ItemWrite;
 import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.data.codec.BinaryItem;
@@ -7,6 +8,7 @@ import dev.evenkeel.data.codec.GlobalIndexEntry;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue.Bytes;
+import dev.evenkeel.data.model.ItemVersion;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.model.LocalIndex;
 import dev.evenkeel.data.model.PartitionSchema;
@@ -50,9 +52,20 @@ public final class CommandBuilder {
   /// @param item the item's latest state, or null if it does not exist
   /// @param collectionBytes the latest size of its item collection; −1 without local indexes
   /// @param schema the partition's schema
+  /// @param versioning null unless the table is global
   @SuppressWarnings("ArrayRecordComponent")
   public record ItemState(
-      byte[] key, @Nullable BinaryItem item, long collectionBytes, PartitionSchema schema) {}
+      byte[] key,
+      @Nullable BinaryItem item,
+      long collectionBytes,
+      PartitionSchema schema,
+      @Nullable Versioning versioning) {
+    /// Creates the state of an item in a regional table.
+    public ItemState(
+        byte[] key, @Nullable BinaryItem item, long collectionBytes, PartitionSchema schema) {
+      this(key, item, collectionBytes, schema, null);
+    }
+  }
 
   /// Adds the write's mutations, or leaves the builder unchanged if the write fails. Either outcome
   /// is valid only once the state it was evaluated against has been applied.
@@ -63,9 +76,21 @@ public final class CommandBuilder {
     if (write.isTooLarge()) {
       return tooLarge();
     }
+    boolean isReplicated = write.change() instanceof ItemWrite.Change.Replicate;
+    @Nullable Versioning versioning = state.versioning;
+    @Nullable WriteOutcome obstacle =
+        versioning == null
+            ? (isReplicated ? Versioning.notAPeer() : null)
+            : versioning.obstacle(write.change());
+    if (obstacle != null && !decided) {
+      return obstacle;
+    }
     boolean renewed =
         write.change() instanceof ItemWrite.Change.Expire(long now)
-            && !ItemExpiry.isDue(before, state.schema.expiryAttribute(), now);
+            && !ItemExpiry.isDue(
+                before,
+                state.schema.expiryAttribute(),
+                versioning == null ? now : ItemExpiry.clock(state.schema, versioning.floor(), now));
     if (renewed || !write.mayChange(before)) {
       return new WriteOutcome.ConditionFailed(before);
     }
@@ -76,7 +101,7 @@ public final class CommandBuilder {
     BinaryItem after;
     try {
       after = write.applyTo(before);
-      if (after != null && !decided) {
+      if (after != null && mayReject(write)) {
         write.check(after, state.schema.globalIndexes());
       }
     } catch (ApiException error) {
@@ -85,10 +110,16 @@ public final class CommandBuilder {
     if (after != null && after.size() > Limits.ITEM_BYTES_MAX) {
       return tooLarge();
     }
-    if (before == null && after == null) {
+    if (before == null && after == null && versioning == null) {
       return new WriteOutcome.Applied(null, null, Map.of(), collection);
     }
     return addMutations(write, state, after, collection);
+  }
+
+  /// Whether the limits of indexes apply. They never reject a write that another region has
+  /// accepted.
+  private boolean mayReject(ItemWrite write) {
+    return !decided && !write.isOfReplication();
   }
 
   private static WriteOutcome tooLarge() {
@@ -106,11 +137,7 @@ public final class CommandBuilder {
         after == null
             ? new Command.Mutation.Delete(key)
             : new Command.Mutation.Put(key, after.bytes()));
-    if (schema.recordsChanges() && !Objects.equals(before, after)) {
-      byte[] oldBytes = before == null ? null : before.bytes();
-      boolean byService = write.change() instanceof ItemWrite.Change.Expire;
-      add(new Command.Mutation.RecordChange(mutations.size() - 1, oldBytes, byService));
-    }
+    addRecords(write, state, after);
     if (schema.expiryAttribute() != null) {
       ItemExpiry.change(
           group, key, new ItemExpiry.Change(before, after), schema.expiryAttribute(), mutations);
@@ -133,7 +160,7 @@ public final class CommandBuilder {
       grown += entries.statsDelta().pair(index.number()).bytes();
     }
     long size = collection + grown;
-    if (!decided && size > Limits.ITEM_COLLECTION_BYTES_MAX && grown > 0) {
+    if (mayReject(write) && size > Limits.ITEM_COLLECTION_BYTES_MAX && grown > 0) {
       mutations.subList(mutationsBefore, mutations.size()).clear();
       statsDelta = statsDeltaBefore;
       return new WriteOutcome.Rejected(
@@ -143,6 +170,31 @@ public final class CommandBuilder {
     setCollectionBytes(write, size);
     halves.putAll(entries.halves());
     return new WriteOutcome.Applied(before, after, halves, size);
+  }
+
+  /// Adds the version record and the change record of the write whose mutation was added last.
+  private void addRecords(ItemWrite write, ItemState state, @Nullable BinaryItem after) {
+    int change = mutations.size() - 1;
+    boolean isUnchanged = Objects.equals(state.item, after);
+    @Nullable BinaryItem before = state.item;
+    ChangeRecord.@Nullable Outgoing outgoing = null;
+    if (state.versioning != null) {
+      ItemVersion version = state.versioning.next(write.change());
+      @Nullable BinaryItem deletedKey = after == null ? BinaryItem.of(write.keyAttributes()) : null;
+      add(
+          new Command.Mutation.Put(
+              StoredKeys.version(state.key), new VersionRecord(version, deletedKey).encode()));
+      if (!(write.change() instanceof ItemWrite.Change.Replicate)) {
+        outgoing = new ChangeRecord.Outgoing(version, isUnchanged);
+        before = isUnchanged ? deletedKey : before;
+      }
+    }
+    if (outgoing != null || (state.schema.recordsChanges() && !isUnchanged)) {
+      boolean byService = write.change() instanceof ItemWrite.Change.Expire;
+      add(
+          new Command.Mutation.RecordChange(
+              change, before == null ? null : before.bytes(), byService, outgoing));
+    }
   }
 
   private long collectionBytes(ItemWrite write, long stored) {
@@ -192,7 +244,7 @@ public final class CommandBuilder {
       case Command.Mutation.Delete(var key) -> key.length;
       case Command.Mutation.Digest _ -> 0;
       case Command.Mutation.DeleteRange(var from, var to) -> (long) from.length + to.length;
-      case Command.Mutation.RecordChange(_, var before, _) -> before == null ? 0 : before.length;
+      case Command.Mutation.RecordChange(_, var before, _, _) -> before == null ? 0 : before.length;
       case Command.Mutation.Stamp(var key, var value) -> (long) key.length + value.length;
     };
   }

@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A change that scrub makes to a partition. The leader evaluates it like any other write, against
-/// the applied state plus the entries in flight.
+/// A change that scrub or replication makes on the partition's own node. The leader evaluates it
+/// like any other write, against the applied state plus the entries in flight.
 @FunctionalInterface
 public interface Correction {
   /// @param schema the partition's latest schema

@@ -5,6 +5,8 @@ import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.Partition;
+import dev.evenkeel.data.model.PartitionSchema;
+import dev.evenkeel.data.model.Replication;
 import dev.evenkeel.engine.storage.Cursor;
 import dev.evenkeel.engine.storage.ItemStore;
 import java.io.IOException;
@@ -12,6 +14,7 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Implements Time to Live (TTL): decides when items expire, and maintains the entries that map
@@ -56,6 +59,18 @@ public final class ItemExpiry {
     }
     long second = second(item, attribute);
     return second >= firstDue(now) && second <= now;
+  }
+
+  /// Returns the time up to which a partition's items have expired, in epoch seconds. A global
+  /// table uses its floor, because a later renewal may still be on its way from another region.
+  ///
+  /// @param floor in epoch microseconds
+  public static long clock(PartitionSchema schema, long floor, long now) {
+    @Nullable Replication replication = schema.replication();
+    if (replication == null) {
+      return now;
+    }
+    return replication.sweeps() ? Math.min(now, TimeUnit.MICROSECONDS.toSeconds(floor)) : 0;
   }
 
   /// Returns the earliest expiry time that still causes a deletion.

@@ -47,8 +47,7 @@ public final class OrphanedLocks {
             case ItemWrite.Change.Put(var item) -> batch.put(key, item.bytes());
             case ItemWrite.Change.Delete _ -> batch.delete(key);
             case ItemWrite.Change.Check _ -> {}
-            case ItemWrite.Change.Modify _, ItemWrite.Change.Expire _ ->
-                throw new IllegalStateException("a lock must hold a put, delete or check");
+            default -> throw new IllegalStateException("a lock must hold a put, delete or check");
           }
         }
       }

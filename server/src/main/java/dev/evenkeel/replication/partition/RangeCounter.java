@@ -56,7 +56,7 @@ public final class RangeCounter implements AutoCloseable {
     // Open the cursors last because they must be closed, including when a later one fails to open.
     try {
       for (StoredKeys.Range range : PartitionKeys.ofItems(subrange)) {
-        if (!StoredKeys.isOf(StoredKeys.Kind.ITEM_COLLECTION_SIZE, range.from())) {
+        if (isOfItem(range.from())) {
           cursors.add(store.scan(range.from(), range.to(), false));
         }
       }
@@ -93,10 +93,12 @@ public final class RangeCounter implements AutoCloseable {
   }
 
   private boolean isCounted(byte[] key) {
-    boolean isOfItem =
-        StoredKeys.isOf(StoredKeys.Kind.ITEM, key)
-            || StoredKeys.isOf(StoredKeys.Kind.LOCAL_INDEX_ENTRY, key);
-    return isOfItem && PartitionKeys.isIn(subrange, key);
+    return isOfItem(key) && PartitionKeys.isIn(subrange, key);
+  }
+
+  private static boolean isOfItem(byte[] key) {
+    return StoredKeys.isOf(StoredKeys.Kind.ITEM, key)
+        || StoredKeys.isOf(StoredKeys.Kind.LOCAL_INDEX_ENTRY, key);
   }
 
   private static PartitionStats plus(

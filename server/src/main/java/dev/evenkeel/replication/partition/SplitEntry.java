@@ -2,6 +2,7 @@ package dev.evenkeel.replication.partition;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.evenkeel.cluster.message.ReplicationState;
 import dev.evenkeel.cluster.message.StreamSpan;
 import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.codec.SchemaCodec;
@@ -95,6 +96,13 @@ public record SplitEntry(long first, Bytes at, long micros, PartitionStats left)
       }
       if (schema.expiryAttribute() != null) {
         batch.put(StoredKeys.expiryBackfill(child.group()), PartitionKeys.items(child).from());
+      }
+      if (schema.replication() != null) {
+        ReplicationState state =
+            ReplicationState.decode(store.get(StoredKeys.replicationState(group)));
+        batch.put(
+            StoredKeys.replicationState(child.group()),
+            state.inherited(new ReplicationState.Ancestor(group, slot)).encode());
       }
       copyPositions(store, group, child.group(), batch);
     }

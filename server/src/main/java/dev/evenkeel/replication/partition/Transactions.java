@@ -10,6 +10,7 @@ import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Limits;
+import dev.evenkeel.data.model.Replication;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -46,22 +47,14 @@ final class Transactions {
     }
 
     void evaluate(
-        TransactionAction action,
-        PendingEvaluation evaluation,
-        byte[] key,
-        SpeculativeState.Known.Value known)
-        throws IOException {
+        TransactionAction action, PendingEvaluation evaluation, WriteEvaluator.LatestItem known) {
       ItemWrite write = action.write();
-      if (evaluator.locks().isLocked(key)) {
+      if (evaluator.locks().isLocked(known.key()) || evaluator.isReserved(known.key(), micros)) {
         reject(WriteOutcome.Reason.Conflict.INSTANCE);
         return;
       }
       dependsOn = Proposal.later(dependsOn, known.dependsOn());
-      WriteOutcome outcome =
-          evaluation.addTo(
-              builder,
-              new CommandBuilder.ItemState(
-                  key, known.item(), evaluator.collectionBytes(write), evaluator.schema()));
+      WriteOutcome outcome = evaluation.addTo(builder, evaluator.state(known, micros));
       if (outcome instanceof WriteOutcome.Applied applied) {
         reasons.add(WriteOutcome.Reason.None.INSTANCE);
         effects.add(WriteOutcome.Effect.of(applied));
@@ -120,16 +113,20 @@ final class Transactions {
       if (!evaluator.containsAll(keys)) {
         return Verdict.WRONG_PARTITION;
       }
-      List<SpeculativeState.Known.Value> known = evaluator.lookUpAll(writes, keys, mayTouchDisk);
+      @Nullable Replication replication = evaluator.schema().replication();
+      if (replication != null && replication.mode() != Replication.Mode.WRITABLE) {
+        return new Verdict.Respond(Versioning.readOnly(), null);
+      }
+      List<WriteEvaluator.LatestItem> known = evaluator.lookUpAll(writes, keys, mayTouchDisk);
       if (known == null) {
-        return new Verdict.OnDisk(WriteEvaluator.keysToLoad(writes));
+        return new Verdict.OnDisk(evaluator.keysToLoad(writes));
       }
       if (isExpensive(known)) {
         return new Verdict.Expensive(() -> evaluations = evaluated(known));
       }
       ActionResults results = new ActionResults(micros);
       for (int i = 0; i < keys.size(); i++) {
-        results.evaluate(actions.get(i), evaluations.get(i), keys.get(i), known.get(i));
+        results.evaluate(actions.get(i), evaluations.get(i), known.get(i));
       }
       if (results.isTooLarge()) {
         return new Verdict.Respond(
@@ -140,7 +137,7 @@ final class Transactions {
           : new Verdict.Respond(new WriteOutcome.Canceled(results.reasons), results.dependsOn);
     }
 
-    private boolean isExpensive(List<SpeculativeState.Known.Value> known) {
+    private boolean isExpensive(List<WriteEvaluator.LatestItem> known) {
       for (int i = 0; i < evaluations.size(); i++) {
         if (evaluations.get(i).isExpensive(known.get(i).item())) {
           return true;
@@ -150,7 +147,7 @@ final class Transactions {
     }
 
     /// Evaluates the expensive conditions. May run on any thread.
-    private List<PendingEvaluation> evaluated(List<SpeculativeState.Known.Value> known) {
+    private List<PendingEvaluation> evaluated(List<WriteEvaluator.LatestItem> known) {
       List<PendingEvaluation> evaluated = new ArrayList<>(evaluations.size());
       for (int i = 0; i < evaluations.size(); i++) {
         PendingEvaluation evaluation = evaluations.get(i);
@@ -192,14 +189,19 @@ final class Transactions {
     /// Returns the builder for the entry that the next change belongs to.
     CommandBuilder next() {
       if (builder.bytes() >= Request.BATCH_BYTES) {
-        all.add(builder.entry(micros));
+        all.add(builder.entry(micros()));
         builder = builder.next();
       }
       return builder;
     }
 
+    /// Returns the commit time of the entry that is being built.
+    long micros() {
+      return micros + all.size();
+    }
+
     List<Verdict.Entry> finish() {
-      all.add(builder.entry(micros));
+      all.add(builder.entry(micros()));
       return all;
     }
   }
@@ -290,9 +292,7 @@ final class Transactions {
     private void apply(byte[] lock, CommandBuilder builder) throws IOException {
       byte[] key = StoredKeys.locked(lock);
       if (!(evaluator.newest().lookUp(lock, mayTouchDisk)
-              instanceof SpeculativeState.Known.Value locked)
-          || !(evaluator.newest().lookUp(key, mayTouchDisk)
-              instanceof SpeculativeState.Known.Value known)) {
+          instanceof SpeculativeState.Known.Value locked)) {
         onDisk.addAll(List.of(lock, key));
         return;
       }
@@ -301,13 +301,12 @@ final class Transactions {
       if (write == null) {
         throw new IllegalStateException("lock is in memory but missing from the store");
       }
-      if (!evaluator.isCollectionAvailable(write, mayTouchDisk)) {
-        onDisk.addAll(WriteEvaluator.keysToLoad(List.of(write)));
+      WriteEvaluator.@Nullable LatestItem known = evaluator.lookUp(write, key, mayTouchDisk);
+      if (known == null) {
+        onDisk.addAll(evaluator.keysToLoad(List.of(write)));
         return;
       }
-      CommandBuilder.ItemState state =
-          new CommandBuilder.ItemState(
-              key, known.item(), evaluator.collectionBytes(write), evaluator.schema());
+      CommandBuilder.ItemState state = evaluator.state(known, entries.micros());
       if (!(builder.addWrite(write, state) instanceof WriteOutcome.Applied)) {
         throw new IllegalStateException("a write of a committed transaction was rejected");
       }

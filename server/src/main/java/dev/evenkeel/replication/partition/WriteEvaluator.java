@@ -3,6 +3,7 @@ package dev.evenkeel.replication.partition;
 import dev.evenkeel.cluster.message.ChangePosition;
 import dev.evenkeel.cluster.message.IndexBatch;
 import dev.evenkeel.cluster.message.ItemWrite;
+import dev.evenkeel.cluster.message.ReplicationState;
 import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.data.codec.BinaryItem;
@@ -11,12 +12,15 @@ import dev.evenkeel.data.codec.SchemaCodec;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.GlobalIndex;
+import dev.evenkeel.data.model.ItemVersion;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.PartitionSchema;
+import dev.evenkeel.data.model.Replication;
 import dev.evenkeel.engine.storage.ItemStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -30,6 +34,7 @@ public final class WriteEvaluator {
   private final SpeculativeState newest;
   private final Supplier<PartitionStats> applied;
   private final Transactions transactions;
+  private final ReplicationEvaluator replication;
 
   // State as of the latest command proposed under the current leadership.
   private PartitionSchema schema = PartitionSchema.NONE;
@@ -56,13 +61,16 @@ public final class WriteEvaluator {
     this.newest = newest;
     this.applied = applied;
     this.transactions = new Transactions(this);
+    this.replication = new ReplicationEvaluator(partition, newest);
   }
 
   /// Resets the evaluator at the start of a leadership, when no entry is in flight.
   ///
   /// @param appliedSchema the applied schema
   /// @param appliedLocks the applied transaction state
-  public void begin(PartitionSchema appliedSchema, LockTable appliedLocks) {
+  public void begin(
+      PartitionSchema appliedSchema, LockTable appliedLocks, ReplicationState appliedReplication) {
+    replication.begin(appliedReplication);
     schema = appliedSchema;
     locks = appliedLocks.copy();
     rangeCounter = null;
@@ -118,6 +126,9 @@ public final class WriteEvaluator {
       case Request.ApplyIndexBatch(_, var batch) -> (micros, _) -> applyIndexBatch(batch, micros);
       case Request.BackfillExpiry backfillExpiry ->
           (micros, _) -> backfillExpiry(backfillExpiry, micros);
+      case Request.Synchronize request ->
+          (micros, _) ->
+              replication.synchronize(request, schema.replication(), !locks.isEmpty(), micros);
       case Request.Prepare prepare -> transactions.prepare(prepare);
       case Request.Transact transact -> transactions.transact(transact);
       case Request.Finish finish -> transactions.finish(finish);
@@ -147,8 +158,8 @@ public final class WriteEvaluator {
       if (locks.isLocked(key)) {
         return new Verdict.Respond(new WriteOutcome.Conflict(), null);
       }
-      if (!(newest.lookUp(key, mayTouchDisk) instanceof SpeculativeState.Known.Value known)
-          || !isCollectionAvailable(write, mayTouchDisk)) {
+      @Nullable LatestItem known = lookUp(write, key, mayTouchDisk);
+      if (known == null) {
         return new Verdict.OnDisk(keysToLoad(List.of(write)));
       }
       BinaryItem before = known.item();
@@ -156,9 +167,7 @@ public final class WriteEvaluator {
         return new Verdict.Expensive(() -> evaluation = evaluation.evaluate(before));
       }
       CommandBuilder builder = CommandBuilder.open(group());
-      WriteOutcome outcome =
-          evaluation.addTo(
-              builder, new CommandBuilder.ItemState(key, before, collectionBytes(write), schema));
+      WriteOutcome outcome = evaluation.addTo(builder, state(known, micros));
       return builder.isEmpty()
           ? new Verdict.Respond(outcome, known.dependsOn())
           : new Verdict.Propose(List.of(builder.entry(micros)), outcome);
@@ -185,17 +194,21 @@ public final class WriteEvaluator {
       if (!containsAll(keys)) {
         return Verdict.WRONG_PARTITION;
       }
-      List<SpeculativeState.Known.Value> known = lookUpAll(writes, keys, mayTouchDisk);
+      List<LatestItem> known = lookUpBatch(writes, keys, mayTouchDisk);
       if (known == null) {
         return new Verdict.OnDisk(keysToLoad(writes));
       }
       CommandBuilder builder = CommandBuilder.open(group());
       List<WriteOutcome.Part> parts = new ArrayList<>(writes.size());
       Proposal dependsOn = null;
-      for (int i = 0; i < writes.size(); i++) {
-        parts.add(evaluatePart(builder, writes.get(i), keys.get(i), known.get(i).item()));
+      for (int i = 0; i < known.size(); i++) {
+        parts.add(evaluatePart(builder, writes.get(i), known.get(i), micros));
         dependsOn = Proposal.later(dependsOn, known.get(i).dependsOn());
       }
+      parts.addAll(
+          Collections.nCopies(
+              writes.size() - known.size(),
+              new WriteOutcome.Part.NotDone(new WriteOutcome.TooLarge())));
       WriteOutcome outcome = new WriteOutcome.Batch(parts);
       return builder.isEmpty()
           ? new Verdict.Respond(outcome, dependsOn)
@@ -203,15 +216,38 @@ public final class WriteEvaluator {
     };
   }
 
+  /// Like [#lookUpAll], but stops at a write of replication once the old items would fill an entry.
+  /// A small batch of tombstones can replace far more data than the batch of a client.
+  private @Nullable List<LatestItem> lookUpBatch(
+      List<ItemWrite> writes, List<byte[]> keys, boolean mayTouchDisk) throws IOException {
+    List<LatestItem> known = new ArrayList<>(keys.size());
+    long bytes = 0;
+    for (int i = 0;
+        i < keys.size() && (bytes < Request.BATCH_BYTES || !writes.get(i).isOfReplication());
+        i++) {
+      @Nullable LatestItem latest = lookUp(writes.get(i), keys.get(i), mayTouchDisk);
+      if (latest == null) {
+        return null;
+      }
+      known.add(latest);
+      bytes += BinaryItem.sizeOf(latest.item);
+    }
+    return known;
+  }
+
   private WriteOutcome.Part evaluatePart(
-      CommandBuilder builder, ItemWrite write, byte[] key, @Nullable BinaryItem before)
-      throws IOException {
-    if (locks.isLocked(key)) {
+      CommandBuilder builder, ItemWrite write, LatestItem known, long micros) {
+    boolean isReplicated = write.change() instanceof ItemWrite.Change.Replicate;
+    if (locks.isLocked(known.key())) {
+      if (isReplicated) {
+        replication.reserve(known.key(), micros);
+      }
       return new WriteOutcome.Part.NotDone(new WriteOutcome.Conflict());
     }
-    WriteOutcome outcome =
-        builder.addWrite(
-            write, new CommandBuilder.ItemState(key, before, collectionBytes(write), schema));
+    if (isReplicated) {
+      replication.release(known.key());
+    }
+    WriteOutcome outcome = builder.addWrite(write, state(known, micros));
     return outcome instanceof WriteOutcome.Applied done
         ? new WriteOutcome.Part.Done(WriteOutcome.Effect.of(done))
         : new WriteOutcome.Part.NotDone(outcome);
@@ -256,6 +292,7 @@ public final class WriteEvaluator {
         mutations.add(new Command.Mutation.Delete(StoredKeys.indexPosition(group(), index.id())));
       }
     }
+    replication.configure(schema.replication(), next.replication(), mutations);
     mutations.addAll(extraMutations);
     schema = next;
     return changed(micros, statsDelta, mutations);
@@ -324,48 +361,91 @@ public final class WriteEvaluator {
     return keys.stream().allMatch(key -> PartitionKeys.isIn(partition, key));
   }
 
+  /// Whether a transaction must not lock the item, because a replicated write is waiting for it.
+  boolean isReserved(byte[] key, long micros) {
+    return replication.isReserved(key, micros);
+  }
+
+  /// The latest state of an item that is about to be written.
+  ///
+  /// @param collectionBytes the size of its item collection, or −1 without local indexes
+  /// @param version see [Versioning]
+  /// @param dependsOn the latest in-flight entry that wrote the item, or null
+  @SuppressWarnings("ArrayRecordComponent")
+  record LatestItem(
+      byte[] key,
+      @Nullable BinaryItem item,
+      long collectionBytes,
+      @Nullable ItemVersion version,
+      @Nullable Proposal dependsOn) {}
+
+  /// @param micros the commit time of the write
+  CommandBuilder.ItemState state(LatestItem latest, long micros) {
+    @Nullable Replication global = schema.replication();
+    return new CommandBuilder.ItemState(
+        latest.key,
+        latest.item,
+        latest.collectionBytes,
+        schema,
+        global == null
+            ? null
+            : new Versioning(global, latest.version, replication.floor(), micros));
+  }
+
   /// Looks up the latest states of the items to be written.
   ///
   /// @param keys the items' stored keys, in the same order as the writes
   /// @return one state per write, or null if some required state is not in memory
-  @Nullable List<SpeculativeState.Known.Value> lookUpAll(
+  @Nullable List<LatestItem> lookUpAll(
       List<ItemWrite> writes, List<byte[]> keys, boolean mayTouchDisk) throws IOException {
-    List<SpeculativeState.Known.Value> known = new ArrayList<>(keys.size());
+    List<LatestItem> known = new ArrayList<>(keys.size());
     for (int i = 0; i < keys.size(); i++) {
-      if (!(newest.lookUp(keys.get(i), mayTouchDisk) instanceof SpeculativeState.Known.Value value)
-          || !isCollectionAvailable(writes.get(i), mayTouchDisk)) {
+      @Nullable LatestItem latest = lookUp(writes.get(i), keys.get(i), mayTouchDisk);
+      if (latest == null) {
         return null;
       }
-      known.add(value);
+      known.add(latest);
     }
     return known;
   }
 
-  /// Whether the result of [#collectionBytes] is available, which may require it to be in memory.
-  boolean isCollectionAvailable(ItemWrite write, boolean mayTouchDisk) throws IOException {
-    return write.table().localIndexes().isEmpty()
-        || newest.lookUp(CommandBuilder.collectionKey(write), mayTouchDisk)
-            instanceof SpeculativeState.Known.Value;
+  /// Returns null if some required state is not in memory.
+  @Nullable LatestItem lookUp(ItemWrite write, byte[] key, boolean mayTouchDisk)
+      throws IOException {
+    if (!(newest.lookUp(key, mayTouchDisk) instanceof SpeculativeState.Known.Value known)) {
+      return null;
+    }
+    long collectionBytes = -1;
+    if (!write.table().localIndexes().isEmpty()) {
+      if (!(newest.lookUp(CommandBuilder.collectionKey(write), mayTouchDisk)
+          instanceof SpeculativeState.Known.Value(var size, _))) {
+        return null;
+      }
+      collectionBytes = size == null ? 0 : ByteBuffer.wrap(size).getLong();
+    }
+    @Nullable ItemVersion version = known.value() == null ? null : ItemVersion.ZERO;
+    if (schema.replication() != null) {
+      if (!(newest.lookUp(StoredKeys.version(key), mayTouchDisk)
+          instanceof SpeculativeState.Known.Value(var stored, _))) {
+        return null;
+      }
+      version = stored == null ? version : VersionRecord.decode(stored).version();
+    }
+    return new LatestItem(key, known.item(), collectionBytes, version, known.dependsOn());
   }
 
   /// Returns the keys to load from disk before these writes can be evaluated.
-  static List<byte[]> keysToLoad(List<ItemWrite> writes) {
+  List<byte[]> keysToLoad(List<ItemWrite> writes) {
     List<byte[]> keys = new ArrayList<>();
     for (ItemWrite write : writes) {
       keys.add(write.storedKey());
+      if (schema.replication() != null) {
+        keys.add(StoredKeys.version(keys.getLast()));
+      }
       if (!write.table().localIndexes().isEmpty()) {
         keys.add(CommandBuilder.collectionKey(write));
       }
     }
     return keys;
-  }
-
-  /// Returns the latest size of the item's collection, or −1 without local indexes.
-  long collectionBytes(ItemWrite write) throws IOException {
-    if (write.table().localIndexes().isEmpty()) {
-      return -1;
-    }
-    byte[] size = newest.value(CommandBuilder.collectionKey(write)).value();
-    return size == null ? 0 : ByteBuffer.wrap(size).getLong();
   }
 }

@@ -15,13 +15,15 @@
 /// mutation = 0x01 put           ‖ key length (4) ‖ key ‖ value length (4) ‖ value
 ///          | 0x02 delete        ‖ key length (4) ‖ key
 ///          | 0x03 delete range  ‖ length (4) ‖ from ‖ length (4) ‖ to       [from, to)
-///          | 0x04 record change ‖ index of the item's mutation (4) ‖ by the service (1)
-///                               ‖ item existed (1) ‖ (length (4) ‖ old item)?
+///          | 0x04 record change ‖ index of the item's mutation (4) ‖ flags (1) ‖ item existed (1)
+///                               ‖ (length (4) ‖ old item)? ‖ item version?
 ///          | 0x05 stamp         ‖ length (4) ‖ key ‖ length (4) ‖ value
 ///                               stores slot (8) ‖ commit time (8) ‖ value
 ///          | 0x06 digest        ‖ ID (8)
-/// record   = version (1: 0x01) ‖ flags (1: 1 before, 2 after, 4 by the service) ‖ commit time (8)
-///            ‖ (length (4) ‖ item)*
+/// flags    = 1 by the service, 2 has an item version, 4 item unchanged
+/// record   = version (1: 0x01) ‖ (1 before + 2 after + 4 × flags) (1) ‖ commit time (8)
+///            ‖ (length (4) ‖ item)* ‖ item version?
+/// item version = time (8: epoch µs) ‖ replica number (4)
 /// lock     = version (1: 0x01) ‖ transaction ID (16) ‖ ledger key (text) ‖ since (8: µs)
 ///            ‖ locks an item (1) ‖ (write: see RequestCodec)?
 /// epoch    = number (8)
@@ -50,6 +52,9 @@
 /// one entry in each group and finishes with another (`Request.Prepare`, `Request.Finish`). A
 /// locked item rejects all other writes. Locks are kept both in memory ([LockTable]) and in the
 /// store.
+///
+/// In a **global table**, every write stores a [VersionRecord] with the item ([Versioning]). Only
+/// the change records of local writes have a version, so no region sends back what it has received.
 ///
 /// A **split** ([SplitEntry]) replaces a partition with two children:
 ///

@@ -1,6 +1,7 @@
 package dev.evenkeel.replication.replica;
 
 import dev.evenkeel.cluster.message.PendingTransaction;
+import dev.evenkeel.cluster.message.ReplicationState;
 import dev.evenkeel.data.codec.SchemaCodec;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.Capacity;
@@ -64,6 +65,7 @@ final class Applier implements ChosenEntry.Observer {
   private volatile ReplicaState state;
   private volatile PartitionSchema schema = PartitionSchema.NONE;
 
+  private volatile ReplicationState replication = ReplicationState.NONE;
   private LockTable locks = new LockTable();
   private volatile boolean hasPendingTransactions;
 
@@ -132,6 +134,11 @@ final class Applier implements ChosenEntry.Observer {
     return schema;
   }
 
+  /// Returns the applied replication state. Thread-safe.
+  ReplicationState replication() {
+    return replication;
+  }
+
   /// Returns the parent record, or null if the partition was not created by a split. Thread-safe.
   @Nullable ParentRecord parentRecord() {
     return parentRecord;
@@ -190,6 +197,7 @@ final class Applier implements ChosenEntry.Observer {
   void load() throws IOException {
     byte[] stored = store.get(schemaKey);
     schema = stored == null ? PartitionSchema.NONE : SchemaCodec.decodePartition(stored);
+    replication = ReplicationState.decode(store.get(StoredKeys.replicationState(group)));
     locks = LockTable.load(store, state.partition());
     hasPendingTransactions = !locks.isEmpty();
     recent = null;
@@ -218,7 +226,10 @@ final class Applier implements ChosenEntry.Observer {
     }
     for (Command.Mutation mutation : command.mutations()) {
       boolean isChangeRecord = mutation instanceof Command.Mutation.RecordChange;
-      if (isChangeRecord || isSchema(mutation) || !LockTable.isUntouchedBy(mutation)) {
+      if (isChangeRecord
+          || isSchema(mutation)
+          || isReplication(mutation)
+          || !LockTable.isUntouchedBy(mutation)) {
         return true;
       }
     }
@@ -229,12 +240,22 @@ final class Applier implements ChosenEntry.Observer {
     return mutation instanceof Command.Mutation.Put(var key, _) && Arrays.equals(key, schemaKey);
   }
 
+  private static boolean isReplication(Command.Mutation mutation) {
+    return mutation instanceof Command.Mutation.Put(var key, _)
+        && StoredKeys.isOf(StoredKeys.Kind.REPLICATION_STATE, key);
+  }
+
   private void track(TrackedCommand applied) {
     locks.apply(applied.command.mutations());
     hasPendingTransactions = !locks.isEmpty();
     for (Command.Mutation mutation : applied.command.mutations()) {
       if (mutation instanceof Command.Mutation.Put(_, var value) && isSchema(mutation)) {
         schema = SchemaCodec.decodePartition(value);
+        replication = schema.replication() == null ? ReplicationState.NONE : replication;
+        recorded = true;
+      } else if (mutation instanceof Command.Mutation.Put(_, var value)
+          && isReplication(mutation)) {
+        replication = decodeReplication(value);
         recorded = true;
       }
       recorded |= mutation instanceof Command.Mutation.RecordChange;
@@ -247,6 +268,14 @@ final class Applier implements ChosenEntry.Observer {
     RecentChanges changes = recent;
     if (changes != null) {
       changes.track(applied.command.mutations(), applied.slot);
+    }
+  }
+
+  private static ReplicationState decodeReplication(byte[] stored) {
+    try {
+      return ReplicationState.decode(stored);
+    } catch (IOException e) {
+      throw new IllegalStateException("cannot decode the replication state", e);
     }
   }
 

@@ -12,7 +12,6 @@ import dev.evenkeel.cluster.message.Page;
 import dev.evenkeel.cluster.message.PageOutcome;
 import dev.evenkeel.cluster.message.PageRead;
 import dev.evenkeel.cluster.message.PendingTransaction;
-import dev.evenkeel.cluster.message.PlacementMessage;
 import dev.evenkeel.cluster.message.ReadOutcome;
 import dev.evenkeel.cluster.message.ReplicaMessage;
 import dev.evenkeel.cluster.message.Request;
@@ -302,6 +301,7 @@ public final class StorageReplica implements LocalReplica, LogListener {
           blocking(() -> done.accept(reads.description(consistent)));
       case Request.FindSplitKey(_, var byLoad) ->
           blocking(() -> done.accept(reads.splitKey(byLoad)));
+      case Request.ReadVersions versions -> global().handle(versions, done::accept);
       case Request.ReadChanges changes -> blocking(() -> done.accept(read(changes)));
     }
   }
@@ -420,22 +420,9 @@ public final class StorageReplica implements LocalReplica, LogListener {
     step(now -> {
       participant.receive(from, message, now);
       if (message instanceof Message.Prepare || message instanceof Message.LeaderProbe) {
-        notifyNonMember(from);
+        NonMembers.notify(this, node, from);
       }
     });
-  }
-
-  /// Notifies a sender that it is no longer a member. The recipient deletes its replica, so only a
-  /// leader with a lease and a settled configuration may send this. A node that is catching up in
-  /// order to join is not notified.
-  private void notifyNonMember(long from) {
-    Configuration configuration = participant.configuration();
-    boolean isNonMember = !configuration.contains(from) && participant.lag(from) < 0;
-    // In a split group, every replica knows the final members.
-    boolean knowsMembers = state().isSplit() || (serves() && participant.isSettled());
-    if (isNonMember && knowsMembers) {
-      node.messenger().send(from, new PlacementMessage.NotMember(group, configuration));
-    }
   }
 
   @Override
@@ -519,6 +506,10 @@ public final class StorageReplica implements LocalReplica, LogListener {
 
   public ScrubAccess scrub() {
     return scrub;
+  }
+
+  public GlobalAccess global() {
+    return new GlobalAccess(this, environment.tasks());
   }
 
   Writes writes() {

@@ -9,6 +9,7 @@ import dev.evenkeel.cluster.message.TransactionAction;
 import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Capacity;
+import dev.evenkeel.data.model.Replication;
 import dev.evenkeel.engine.paxos.Lease;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.replication.partition.Command;
@@ -149,7 +150,12 @@ final class Writes {
       default -> {
         @Nullable WriteOutcome throttle = throttle(change);
         if (throttle == null) {
-          process(evaluator.of(change), Kind.of(change), done, false);
+          Kind kind = Kind.of(change);
+          process(
+              evaluator.of(change),
+              kind == Kind.ITEMS && isFilling() ? Kind.LOAD : kind,
+              done,
+              false);
         } else {
           done.accept(throttle);
         }
@@ -166,7 +172,7 @@ final class Writes {
   /// transaction and internal requests are always admitted.
   private @Nullable WriteOutcome throttle(Request.Change change) {
     return switch (change) {
-      case Request.BatchWrite batch when batch.isBulkLoad() ->
+      case Request.BatchWrite batch when batch.isBulkLoad() || isFilling() ->
           replica.limiter().mayLoad() ? null : throttled();
       case Request.BatchWrite batch -> {
         batch.writes().forEach(reads::sample);
@@ -180,6 +186,13 @@ final class Writes {
       case Request.Transact transact -> throttle(transact.actions());
       default -> null;
     };
+  }
+
+  /// Whether the partition belongs to a new replica of a global table, which is loaded like a
+  /// restored table.
+  private boolean isFilling() {
+    @Nullable Replication replication = replica.schema().replication();
+    return replication != null && replication.mode() == Replication.Mode.FILLING;
   }
 
   /// Counts index updates as load, so that an index partition splits under its table's write
@@ -302,7 +315,7 @@ final class Writes {
     if (barrier != lease.readySlot()) {
       barrier = lease.readySlot();
       lastCommitMicros = replica.state().order().clockMicros();
-      evaluator.begin(replica.schema(), replica.applier().locks());
+      evaluator.begin(replica.schema(), replica.applier().locks(), replica.applier().replication());
     }
   }
 

@@ -4,8 +4,6 @@ import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.message.ItemWrite;
 import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.data.codec.BinaryItem;
-import dev.evenkeel.data.model.AttributeValue;
-import dev.evenkeel.data.model.KeySchema.KeyAttribute;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.platform.environment.Environment;
@@ -20,7 +18,6 @@ import dev.evenkeel.replication.storagenode.StorageNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -101,7 +98,7 @@ public final class ExpirySweeper {
     byte[] next = new byte[0];
     try {
       do {
-        long now = now();
+        long now = ItemExpiry.clock(replica.schema(), replica.global().state().floor(), now());
         ItemExpiry.Page page =
             ItemExpiry.due(replica.store(), replica.partition(), next, now, PAGE);
         oldest = oldest < 0 ? page.oldestSecond() : oldest;
@@ -145,16 +142,7 @@ public final class ExpirySweeper {
   ///
   /// @param now seconds since the epoch
   static ItemWrite deletion(TableSchema table, BinaryItem item, long now) {
-    AttributeValue partition =
-        Objects.requireNonNull(
-            item.get(table.keys().partition().name()), "an item has its partition key");
-    KeyAttribute sort = table.keys().sort();
-    return new ItemWrite(
-        table,
-        partition,
-        sort == null ? null : item.get(sort.name()),
-        null,
-        new ItemWrite.Change.Expire(now));
+    return ItemWrite.of(table, item, new ItemWrite.Change.Expire(now));
   }
 
   private @Nullable Table table(long id) {

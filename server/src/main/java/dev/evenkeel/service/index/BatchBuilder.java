@@ -66,6 +66,10 @@ final class BatchBuilder {
 
   /// Applies the next change record. Records must be passed in order.
   void apply(ChangeRecord change) {
+    upTo = change.position();
+    if (!change.isChange()) {
+      return;
+    }
     BinaryItem before = change.before();
     BinaryItem after = change.after();
     BinaryItem either =
@@ -79,7 +83,6 @@ final class BatchBuilder {
     } else if (key.compareTo(backfilledTo) < 0) {
       backfillItems.put(key, after);
     }
-    upTo = change.position();
   }
 
   /// Returns the batch.

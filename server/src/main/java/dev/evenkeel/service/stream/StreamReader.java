@@ -211,7 +211,9 @@ public final class StreamReader {
       return new Records(stream, group, List.of(), reissue(iterator, iterator.after(), now));
     }
     List<ChangeRecord> visible =
-        page.records().stream().filter(record -> span.contains(record.position())).toList();
+        page.records().stream()
+            .filter(record -> record.isChange() && span.contains(record.position()))
+            .toList();
     ChangePosition reached =
         page.records().isEmpty() ? iterator.after() : page.records().getLast().position();
     return new Records(

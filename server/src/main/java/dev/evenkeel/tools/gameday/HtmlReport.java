@@ -32,6 +32,18 @@ record HtmlReport(Result result, Timeline timeline) {
   }
 
   String render() {
+    return page(
+        result,
+        new Html()
+            .add(
+                "%s<h2>Timeline</h2><div class='scroll'>%s</div>",
+                figures(), new TimelineChart(result, timeline).render())
+            .add("<p class='legend'>%s</p>", legend())
+            .add("<h2>Checks</h2>%s<h2>Faults</h2>%s%s", checks(result), faults(), alarms()));
+  }
+
+  /// Returns a page with the verdict, followed by the details.
+  static String page(Result result, Html details) {
     String verdict = result.verdict().toString();
     Html page =
         new Html()
@@ -47,11 +59,7 @@ record HtmlReport(Result result, Timeline timeline) {
                 sentence(result.site()),
                 result.started().truncatedTo(ChronoUnit.SECONDS),
                 result.scenario().seed())
-            .add(
-                "%s<h2>Timeline</h2><div class='scroll'>%s</div>",
-                figures(), new TimelineChart(result, timeline).render())
-            .add("<p class='legend'>%s</p>", legend())
-            .add("<h2>Checks</h2>%s<h2>Faults</h2>%s%s", checks(), faults(), alarms());
+            .add("%s", details);
     return page + style() + "</style></head><body><main>" + body + "</main></body></html>\n";
   }
 
@@ -111,7 +119,7 @@ record HtmlReport(Result result, Timeline timeline) {
             head, rows);
   }
 
-  private Html checks() {
+  static Html checks(Result result) {
     Html rows = new Html();
     for (Result.Check check : result.checks()) {
       String evidence = check.detail().substring(check.headline().length()).strip();

@@ -64,6 +64,9 @@ public record Result(
   /// Explains the verdict in one line.
   public String summary() {
     Verdict verdict = verdict();
+    if (verdict == Verdict.PASSED && scenario.faults().isEmpty()) {
+      return "the remaining regions stayed available, and kept every write that had reached one of them";
+    }
     if (verdict == Verdict.PASSED) {
       return "no acknowledged write was lost, no read was stale, and the cluster recovered from "
           + (events.size() == 1 ? "the fault" : "all " + events.size() + " faults");

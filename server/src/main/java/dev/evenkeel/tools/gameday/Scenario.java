@@ -5,7 +5,7 @@ import java.util.List;
 
 /// What a game day does.
 ///
-/// @param faults the faults in order
+/// @param faults the faults in order; empty for a [RegionLoss]
 /// @param seed chooses the nodes and the requests
 /// @param hold how long each fault lasts
 /// @param timeout how long the cluster may take to recover from a fault

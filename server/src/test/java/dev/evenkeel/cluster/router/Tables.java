@@ -95,6 +95,7 @@ public final class Tables {
             List.of(
                 new TableStreams.Ended(
                     new StreamSettings("before", StreamSettings.View.KEYS_ONLY), 11))),
-        new Expiry("expires", Expiry.Status.ENABLING));
+        new Expiry("expires", Expiry.Status.ENABLING),
+        null);
   }
 }

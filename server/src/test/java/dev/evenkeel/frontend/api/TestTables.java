@@ -4,11 +4,16 @@ import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.TableStatistics;
 import dev.evenkeel.cluster.router.InMemorySystemTable;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.GlobalDefinition;
+import dev.evenkeel.data.model.GlobalTable;
 import dev.evenkeel.data.model.Limits;
+import dev.evenkeel.data.model.SharedSettings;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.frontend.api.backup.BackupOperations;
 import dev.evenkeel.frontend.api.table.PolicyRules;
+import dev.evenkeel.frontend.api.table.ReplicaChanges;
 import dev.evenkeel.frontend.api.table.TableOperations;
 import dev.evenkeel.frontend.api.table.TableResolver;
 import dev.evenkeel.frontend.api.table.TableService;
@@ -67,6 +72,7 @@ public final class TestTables {
                   service,
                   new TableOperations.Endpoint(() -> "127.0.0.1:8000", () -> requiresAccessKey),
                   new PolicyRules(() -> requiresAccessKey, version, authorizer),
+                  new NoPeers(),
                   false),
               BackupOperations.of(service, null))
           .flatMap(List::stream)
@@ -130,5 +136,17 @@ public final class TestTables {
         """
             .replace("%s", name));
     settle();
+  }
+
+  private static final class NoPeers implements ReplicaChanges.Coordination {
+    @Override
+    public void add(Table table, String region, SharedSettings.Overrides overrides) {
+      throw ApiException.validation("Region " + region + " is not paired");
+    }
+
+    @Override
+    public void propose(Table table, GlobalTable global, GlobalDefinition next) {
+      throw new AssertionError("no table is global");
+    }
   }
 }

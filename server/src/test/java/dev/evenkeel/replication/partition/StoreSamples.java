@@ -7,6 +7,7 @@ import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.cluster.message.ChangePosition;
 import dev.evenkeel.cluster.message.ChangeRecord;
 import dev.evenkeel.cluster.message.IndexPosition;
+import dev.evenkeel.cluster.message.ReplicationState;
 import dev.evenkeel.cluster.message.TransactionId;
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.codec.SchemaCodec;
@@ -64,6 +65,8 @@ public final class StoreSamples {
           case "trim position" -> StoredKeys.trimPosition(7);
           case "split record" -> StoredKeys.splitRecord(7);
           case "replica state" -> StoredKeys.replicaState(7);
+          case "item version" -> StoredKeys.version(ITEM);
+          case "replication state" -> StoredKeys.replicationState(7);
           case "lost range" -> StoredKeys.all(0, Kind.LOST_RANGE).from();
           default -> throw Sample.unknown("the key of a " + name);
         };
@@ -74,7 +77,13 @@ public final class StoreSamples {
     Kind kind = kind(key);
     Decoded decoded = value(kind, key, value);
     return switch (kind) {
-      case ITEM, LOCAL_INDEX_ENTRY, ITEM_COLLECTION_SIZE, EXPIRY_ENTRY, LOCK, STREAM ->
+      case ITEM_VERSION,
+          ITEM,
+          LOCAL_INDEX_ENTRY,
+          ITEM_COLLECTION_SIZE,
+          EXPIRY_ENTRY,
+          LOCK,
+          STREAM ->
           decoded.mark("stored " + kind);
       default -> decoded.mark("stored " + kind + " with a key of " + key.length + " bytes");
     };
@@ -144,6 +153,14 @@ public final class StoreSamples {
         SplitEntry entry = SplitEntry.decode(Arrays.copyOfRange(value, Long.BYTES, value.length));
         yield new Decoded(List.of(split.slot(), entry))
             .writes(value, () -> SplitRecord.encode(split.slot(), entry));
+      }
+      case ITEM_VERSION -> {
+        VersionRecord record = VersionRecord.decode(value);
+        yield new Decoded(record).writes(value, record::encode);
+      }
+      case REPLICATION_STATE -> {
+        ReplicationState state = ReplicationState.decode(value);
+        yield new Decoded(state).writes(value, state::encode);
       }
       case LOST_RANGE -> new Decoded(List.of(key, value));
       case REPLICA_STATE -> {

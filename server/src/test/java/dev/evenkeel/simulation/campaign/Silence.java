@@ -7,7 +7,7 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /// Turns logging off, because thousands of simulated failures would flood the output.
-final class Silence implements BeforeAllCallback, AfterAllCallback {
+public final class Silence implements BeforeAllCallback, AfterAllCallback {
   private static final Logger LOGGER = Logger.getLogger("dev.evenkeel");
 
   @Override

@@ -17,52 +17,52 @@ import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 
 /// Sends requests to the processes of a simulated region. Bodies use `'` in place of `"`.
-final class Calls {
-  static final long MILLI = 1_000_000;
-  static final long SECOND = 1_000 * MILLI;
+public final class Calls {
+  public static final long MILLI = 1_000_000;
+  public static final long SECOND = 1_000 * MILLI;
 
   /// The timeout for anything that the region should be able to do.
-  static final long TIMEOUT = 60 * SECOND;
+  public static final long TIMEOUT = 60 * SECOND;
 
   /// Part of the error message that a request handler returns for an unexpected exception.
   private static final String UNEXPECTED = "because of an unknown error";
 
-  final ZonedRegion region;
-  final Simulator simulator;
+  public final ZonedRegion region;
+  public final Simulator simulator;
   private final RandomGenerator random;
   private final Set<String> operations = new TreeSet<>();
 
-  Calls(ZonedRegion region) {
+  public Calls(ZonedRegion region) {
     this.region = region;
     this.simulator = region.simulator();
     this.random = simulator.stream("calls");
   }
 
   /// Returns the names of the operations called so far.
-  Set<String> operations() {
+  public Set<String> operations() {
     return operations;
   }
 
-  static String arn(String table) {
+  public static String arn(String table) {
     return "arn:aws:dynamodb:local:000000000000:table/" + table;
   }
 
   /// Returns a CreateTable request body for a table with the string key `p`.
   ///
   /// @param more extra JSON members, each preceded by a comma
-  static String creation(String table, String more) {
+  public static String creation(String table, String more) {
     return ("{'TableName':'%s','BillingMode':'PAY_PER_REQUEST',"
             + "'AttributeDefinitions':[{'AttributeName':'p','AttributeType':'S'}],"
             + "'KeySchema':[{'AttributeName':'p','KeyType':'HASH'}]%s}")
         .formatted(table, more);
   }
 
-  static String named(String table) {
+  public static String named(String table) {
     return "{'TableName':'%s'}".formatted(table);
   }
 
   /// Returns every value of a string member, at any depth.
-  static List<String> members(ClientResponse response, String name) {
+  public static List<String> members(ClientResponse response, String name) {
     return Pattern.compile('"' + name + "\":\"([^\"]*)\"")
         .matcher(response.body())
         .results()
@@ -71,17 +71,18 @@ final class Calls {
   }
 
   /// Returns the first value of [#members], or an empty string if there is none.
-  static String member(ClientResponse response, String name) {
+  public static String member(ClientResponse response, String name) {
     return members(response, name).stream().findFirst().orElse("");
   }
 
   /// Returns a random process, preferring one that serves requests.
-  ZonedNode anyProcess() {
+  public ZonedNode anyProcess() {
     List<ZonedNode> serving = region.nodes().stream().filter(ZonedNode::serves).toList();
     return serving.isEmpty() ? region.any(random) : serving.get(random.nextInt(serving.size()));
   }
 
-  void send(ZonedNode process, String operation, String body, Consumer<ClientResponse> reply) {
+  public void send(
+      ZonedNode process, String operation, String body, Consumer<ClientResponse> reply) {
     operations.add(operation);
     region.call(
         process,
@@ -96,7 +97,7 @@ final class Calls {
   }
 
   /// Sends one request and runs the simulation until the response arrives.
-  ClientResponse once(ZonedNode process, String operation, String body) {
+  public ClientResponse once(ZonedNode process, String operation, String body) {
     ClientResponse[] response = new ClientResponse[1];
     send(process, operation, body, received -> response[0] = received);
     await(operation + " responds", () -> response[0] != null);
@@ -104,21 +105,21 @@ final class Calls {
   }
 
   /// Retries on random processes until the request succeeds.
-  ClientResponse ok(String operation, String body) {
+  public ClientResponse ok(String operation, String body) {
     return until(operation, body, ClientResponse::isOk);
   }
 
   /// Like [#ok], but also accepts an error that indicates an earlier attempt succeeded.
-  ClientResponse okOr(String error, String operation, String body) {
+  public ClientResponse okOr(String error, String operation, String body) {
     return until(operation, body, response -> response.isOk() || response.error().equals(error));
   }
 
   /// Retries on random processes until the response satisfies the predicate.
-  ClientResponse until(String operation, String body, Predicate<ClientResponse> wanted) {
+  public ClientResponse until(String operation, String body, Predicate<ClientResponse> wanted) {
     return until(this::anyProcess, operation, body, wanted);
   }
 
-  ClientResponse until(
+  public ClientResponse until(
       Supplier<ZonedNode> process,
       String operation,
       String body,
@@ -138,12 +139,12 @@ final class Calls {
     }
   }
 
-  void create(String table, String more) {
+  public void create(String table, String more) {
     okOr("ResourceInUseException", "CreateTable", creation(table, more));
     awaitActive(table);
   }
 
-  void awaitActive(String table) {
+  public void awaitActive(String table) {
     until(
         "DescribeTable",
         named(table),
@@ -151,7 +152,7 @@ final class Calls {
   }
 
   /// Deletes a table and waits until its name is free again.
-  void delete(String table) {
+  public void delete(String table) {
     until(
         "DeleteTable",
         named(table),
@@ -159,13 +160,13 @@ final class Calls {
   }
 
   /// Returns the keys of a table's items.
-  Set<String> scan(String table) {
+  public Set<String> scan(String table) {
     return new TreeSet<>(
         ok("Scan", "{'TableName':'%s','ConsistentRead':true}".formatted(table)).strings("p"));
   }
 
   /// Backs up a table, and checks the keys of a restored copy. Deletes the backup and the copy.
-  void checkBackup(String table, String copy, Set<String> keys) {
+  public void checkBackup(String table, String copy, Set<String> keys) {
     ClientResponse created =
         ok("CreateBackup", "{'TableName':'%s','BackupName':'reused'}".formatted(table));
     String backupArn = member(created, "BackupArn");
@@ -181,7 +182,7 @@ final class Calls {
     okOr("BackupNotFoundException", "DeleteBackup", backup);
   }
 
-  void await(String what, BooleanSupplier condition) {
+  public void await(String what, BooleanSupplier condition) {
     long deadline = simulator.nowNanos() + TIMEOUT;
     simulator.runUntil(
         () -> {
@@ -193,7 +194,7 @@ final class Calls {
         2 * TIMEOUT);
   }
 
-  void sleep(long nanos) {
+  public void sleep(long nanos) {
     boolean[] isOver = new boolean[1];
     simulator.after(nanos, "sleep", () -> isOver[0] = true);
     await("a sleep ends", () -> isOver[0]);

@@ -35,6 +35,11 @@ public final class ControlPlaneScenario {
   /// One in this many seeds uses transactions larger than one message.
   private static final int LARGE_TRANSACTIONS_ONE_IN = 10;
 
+  /// One in this many seeds replicates a table to another region, starting with an upgraded one.
+  private static final int OTHER_REGION_ONE_IN = 9;
+
+  private static final int OTHER_REGION_SEED = 1;
+
   /// The first seed with a large catalogue, and the first with large transactions.
   public static final long LARGE_CATALOGUE_SEED = 49;
 
@@ -99,6 +104,7 @@ public final class ControlPlaneScenario {
     }
     region.monitoring(DatabaseBuilder.monitoring(Duration.ofDays(35), null));
     new Canaries(region);
+    OtherRegion other = new OtherRegion(region, calls);
     region.start();
     for (int i = 0; i < ROUTERS; i++) {
       routers.add(region.join("", version));
@@ -147,6 +153,9 @@ public final class ControlPlaneScenario {
     operator.checkArchive();
     operator.scrub();
     operator.checkAvailability();
+    if (seed % OTHER_REGION_ONE_IN == OTHER_REGION_SEED) {
+      other.run(operator::act);
+    }
     new Tenant(calls).run(seed % 3 == 2 ? operator::act : () -> {});
     assertThat(calls.ok("DescribeUpgrade", "{}").body())
         .as("the version of a new or upgraded region")

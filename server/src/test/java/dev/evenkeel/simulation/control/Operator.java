@@ -67,6 +67,7 @@ final class Operator {
     tryOnce("VerifyArchive", "{}");
     tryOnce("SnapshotArchive", "{}");
     tryOnce("StartScrub", "{}");
+    tryOnce("InvitePeer", "{'Url':'https://local'}");
     ZonedNode node = anyNode();
     switch (random.nextInt(3)) {
       case 0 -> node.loseDisk();

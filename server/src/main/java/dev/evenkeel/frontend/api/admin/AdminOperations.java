@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// Creates the operator API's operations, which run on virtual threads.
 public final class AdminOperations {
   /// The `X-Amz-Target` service prefix of admin operations.
-  static final String SERVICE = "EvenkeelAdmin_1";
+  public static final String SERVICE = "EvenkeelAdmin_1";
 
   /// Maps each admin URL path to its equivalent `X-Amz-Target`.
   public static final Map<String, String> PATHS =
@@ -49,6 +49,15 @@ public final class AdminOperations {
           Map.entry("/admin/v1/alarm-silence", SERVICE + ".SilenceAlarm"),
           Map.entry("/admin/v1/policy-check", SERVICE + ".CheckPolicy"),
           Map.entry("/admin/v1/oidc-keys", SERVICE + ".PutOidcKeys"),
+          Map.entry("/admin/v1/peers", SERVICE + ".ListPeers"),
+          Map.entry("/admin/v1/peer-invite", SERVICE + ".InvitePeer"),
+          Map.entry("/admin/v1/peer-add", SERVICE + ".AddPeer"),
+          Map.entry("/admin/v1/peer-remove", SERVICE + ".RemovePeer"),
+          Map.entry("/admin/v1/link", SERVICE + ".SetLink"),
+          Map.entry("/admin/v1/replicas", SERVICE + ".DescribeReplicas"),
+          Map.entry("/admin/v1/replica-verify", SERVICE + ".VerifyReplicas"),
+          Map.entry("/admin/v1/replica-repair", SERVICE + ".RepairReplicas"),
+          Map.entry("/admin/v1/replica-remove-lost", SERVICE + ".RemoveLostReplicas"),
           Map.entry("/admin/v1/restore-tables", SERVICE + ".RestoreRegion"));
 
   private AdminOperations() {}

@@ -62,7 +62,7 @@ final class CreateBackup implements Operation.Blocking {
     PointInTimeRecovery.checkExists(tables, request.need(TABLE));
     BackupStore backups = rules.requireArchive().backups();
     Table table = tables.named(request.need(TABLE));
-    if (!table.servesItems()) {
+    if (!table.servesClients()) {
       throw ApiException.of(
           ApiException.Kind.TABLE_IN_USE,
           "Table is being " + table.status().name().toLowerCase(Locale.ROOT) + ": " + table.name());
@@ -77,7 +77,7 @@ final class CreateBackup implements Operation.Blocking {
     // ensures that one of the two notices the other.
     tables.catalogue().refresh();
     @Nullable Table current = tables.catalogue().owner(table.id());
-    if (current == null || !current.servesItems()) {
+    if (current == null || !current.servesClients()) {
       backups.change(id, added -> added.with(Backup.State.DELETED));
       throw PointInTimeRecovery.notFound(table.name());
     }

@@ -2,7 +2,10 @@ package dev.evenkeel.frontend.api.capacity;
 
 import dev.evenkeel.cluster.admission.NodeLimits;
 import dev.evenkeel.cluster.admission.RouterBuckets;
+import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Capacity;
+import dev.evenkeel.data.model.ProvisionedUnits;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.platform.environment.Clock;
@@ -89,6 +92,22 @@ public final class TableAdmission {
       }
     }
     settle(new Resource(table, null, true), taken, ofTable);
+  }
+
+  /// Counts a write from another region. It is never throttled, but its tokens are taken on credit.
+  public void charge(Table table, WriteOutcome.Effect effect) {
+    if (enforces) {
+      // Tokens can be taken only from buckets that exist.
+      for (ProvisionedUnits units : ProvisionedUnits.of(table)) {
+        Resource resource = new Resource(table, units.index(), true);
+        buckets.hasAny(resource.meter(), resource.rate(), resource.ceiling(), now());
+      }
+    }
+    settleWrite(
+        table,
+        0,
+        Capacity.writeHalves(effect.bytesBefore(), effect.bytesAfter()),
+        effect.indexHalves());
   }
 
   /// Takes tokens for a read.

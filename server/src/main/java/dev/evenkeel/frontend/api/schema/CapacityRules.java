@@ -29,7 +29,7 @@ public record CapacityRules(
     @Nullable Members warm) {
   public static final String TABLE = "table";
   private static final String INVALID = "One or more parameter values were invalid: ";
-  private static final long UNITS_MAX = 1_000_000_000_000L;
+  static final long UNITS_MAX = 1_000_000_000_000L;
   private static final String INITIAL_THROUGHPUT =
       "initial throughput for OnDemand. See: https://docs.aws.amazon.com/amazondynamodb/latest/"
           + "developerguide/on-demand-capacity-mode.html#on-demand-capacity-mode-initial";

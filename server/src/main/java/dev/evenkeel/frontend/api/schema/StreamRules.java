@@ -3,6 +3,7 @@ package dev.evenkeel.frontend.api.schema;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.DerivedState;
 import dev.evenkeel.data.model.StreamSettings;
+import dev.evenkeel.data.model.Table;
 import dev.evenkeel.frontend.api.schema.TableShapes.Stream;
 import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Members;
@@ -49,6 +50,14 @@ public record StreamRules(boolean given, StreamSettings.@Nullable View view) {
       throw ApiException.validation(INVALID + offWithView);
     }
     return new StreamRules(true, view == null ? null : StreamSettings.View.valueOf(view));
+  }
+
+  /// @throws ApiException a ValidationException if the request disables the stream that replication
+  ///   needs
+  public void checkKept(Table table) {
+    if (given && view == null && table.global() != null) {
+      throw ApiException.validation("Disabling Stream is not allowed for a Global Table replica.");
+    }
   }
 
   /// Applies the specification to a new table.

@@ -5,7 +5,7 @@ import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
 import java.util.List;
 
-/// Shapes of unsupported features: vector indexes and replicas in other regions. They are declared
+/// Shapes of unsupported features: vector indexes and witnesses of global tables. They are declared
 /// in full so that a malformed request gets the same error as on AWS before the feature is
 /// rejected.
 public final class UnsupportedShapes {
@@ -14,8 +14,6 @@ public final class UnsupportedShapes {
 
   public static final Shape<List<Members>> VECTOR_INDEXES = Shape.list(vectorIndex("VectorIndex"));
   public static final Shape<List<Members>> VECTOR_INDEX_UPDATES = Shape.list(vectorIndexUpdate());
-  public static final Shape<List<Members>> REPLICA_UPDATES =
-      Shape.list(replicaUpdate(), 1, TableShapes.UNBOUNDED);
   public static final Shape<List<Members>> WITNESS_UPDATES = Shape.list(witnessUpdate(), 1, 1);
 
   private UnsupportedShapes() {}
@@ -41,39 +39,6 @@ public final class UnsupportedShapes {
     any.optional("Create", vectorIndex("CreateVectorIndexAction"));
     any.optional("Delete", named("DeleteVectorIndexAction"));
     return any.build();
-  }
-
-  private static Structure replicaUpdate() {
-    Structure.Builder leave = Structure.of("DisassociateReplicationGroupMemberAction");
-    leave.required("RegionName", REGION);
-    leave.required("DisassociationMode", Shape.enumeration("WAIT_FOR_REPLICATION"));
-    Structure.Builder any = Structure.of("ReplicationGroupUpdate");
-    any.optional("Create", replica("CreateReplicationGroupMemberAction"));
-    any.optional("Update", replica("UpdateReplicationGroupMemberAction"));
-    any.optional("Delete", region("DeleteReplicationGroupMemberAction"));
-    any.optional("Disassociate", leave.build());
-    return any.build();
-  }
-
-  private static Structure replica(String name) {
-    Structure.Builder reads = Structure.of("ProvisionedThroughputOverride");
-    reads.optional("ReadCapacityUnits", POSITIVE);
-    Structure readOverride = reads.build();
-    Structure.Builder maximum = Structure.of("OnDemandThroughputOverride");
-    maximum.optional("MaxReadRequestUnits", Shape.number());
-    Structure maximumOverride = maximum.build();
-    Structure.Builder index = Structure.of("ReplicaGlobalSecondaryIndex");
-    index.required("IndexName", TableShapes.INDEX_NAME);
-    index.optional("ProvisionedThroughputOverride", readOverride);
-    index.optional("OnDemandThroughputOverride", maximumOverride);
-    Structure.Builder replica = Structure.of(name);
-    replica.required("RegionName", REGION);
-    replica.optional("KMSMasterKeyId", Shape.string());
-    replica.optional("ProvisionedThroughputOverride", readOverride);
-    replica.optional("OnDemandThroughputOverride", maximumOverride);
-    replica.optional("GlobalSecondaryIndexes", Shape.list(index.build(), 1, TableShapes.UNBOUNDED));
-    replica.optional("TableClassOverride", TableShapes.TABLE_CLASS);
-    return replica.build();
   }
 
   private static Structure witnessUpdate() {

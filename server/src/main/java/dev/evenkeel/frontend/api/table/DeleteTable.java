@@ -9,6 +9,7 @@ import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.schema.TableShapes;
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Structure;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Marks a table for deletion. Autoadmin then drops its partitions and removes it from the
@@ -21,7 +22,10 @@ final class DeleteTable implements Operation.Blocking {
   private final TableJson json;
   private final TableWaiter waiter;
 
-  DeleteTable(TableResolver tables, TableJson json, TableWaiter waiter) {
+  private final ReplicaChanges replicas;
+
+  DeleteTable(TableResolver tables, TableJson json, TableWaiter waiter, ReplicaChanges replicas) {
+    this.replicas = replicas;
     this.tables = tables;
     this.json = json;
     this.waiter = waiter;
@@ -56,10 +60,15 @@ final class DeleteTable implements Operation.Blocking {
               TableStates.checkChangeable(table);
               TableStates.checkNoIndexCreating(table);
               checkUnprotected(table);
-              return table.with(Table.Status.DELETING);
+              return table.global() != null && table.global().isMember()
+                  ? table
+                  : table.with(Table.Status.DELETING);
             });
-    waiter.await(deleted);
-    return json.deleted(deleted);
+    if (deleted.status() != Table.Status.DELETING) {
+      replicas.delete(deleted, Objects.requireNonNull(deleted.global()));
+    }
+    waiter.await(deleted, _ -> true);
+    return json.deleted(deleted.with(Table.Status.DELETING));
   }
 
   private static void checkUnprotected(Table table) {

@@ -4,16 +4,15 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.ApiException.Kind;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.frontend.api.Operation;
-import dev.evenkeel.frontend.api.schema.TableShapes;
 import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
 import java.util.List;
 import java.util.Locale;
 
-/// Read operations for resources that cannot be created yet, such as exports, imports and global
-/// tables. They respond as AWS does when none exist, so that tools that enumerate all resources can
-/// finish.
+/// Read operations for resources that cannot be created: exports, imports, and global tables of
+/// version 2017.11.29. They respond as AWS does when none exist, so that tools that enumerate all
+/// resources can finish.
 final class PlaceholderOperations {
   private static final Shape<String> ARN = Shape.string(37, 1024);
   private static final Shape<String> TABLE_NAME =
@@ -21,7 +20,7 @@ final class PlaceholderOperations {
 
   private PlaceholderOperations() {}
 
-  static List<Operation.Blocking> operations(TableResolver tables) {
+  static List<Operation.Blocking> operations() {
     return List.of(
         listExports(),
         describe("DescribeExport", "Export", Kind.EXPORT_NOT_FOUND),
@@ -29,8 +28,7 @@ final class PlaceholderOperations {
         describe("DescribeImport", "Import", Kind.IMPORT_NOT_FOUND),
         listGlobalTables(),
         globalTable("DescribeGlobalTable", Kind.GLOBAL_TABLE_NOT_FOUND, "Global table not found: "),
-        globalTable("DescribeGlobalTableSettings", Kind.GLOBAL_TABLE_NOT_FOUND, ""),
-        describeTableReplicaAutoScaling(tables));
+        globalTable("DescribeGlobalTableSettings", Kind.GLOBAL_TABLE_NOT_FOUND, ""));
   }
 
   private static Operation.Blocking listExports() {
@@ -78,18 +76,6 @@ final class PlaceholderOperations {
         operation,
         input.build(),
         request -> ApiException.of(kind, start + noGlobalTable(request.need(name))));
-  }
-
-  private static Operation.Blocking describeTableReplicaAutoScaling(TableResolver tables) {
-    TableShapes.TableNameInput input =
-        new TableShapes.TableNameInput("DescribeTableReplicaAutoScalingInput");
-    return new NotFoundOperation(
-        "DescribeTableReplicaAutoScaling",
-        input.shape,
-        request ->
-            ApiException.of(
-                Kind.RESOURCE_NOT_FOUND,
-                noGlobalTable(tables.arns().tableName(request.need(input.tableName)))));
   }
 
   private static String noGlobalTable(String name) {

@@ -12,6 +12,8 @@ final class RequestedChanges {
 
   /// The kinds of change. The exclusive ones come first, in the order in which AWS reports them.
   enum Part {
+    REPLICAS,
+    DISASSOCIATION_PROTECTION,
     ENCRYPTION,
     TABLE_CLASS,
     DELETION_PROTECTION,
@@ -43,6 +45,12 @@ final class RequestedChanges {
   void checkCombination() {
     if (given.size() < 2) {
       return;
+    }
+    if (given.contains(Part.REPLICAS)) {
+      throw invalid("Replica modification" + ALONE);
+    }
+    if (given.contains(Part.DISASSOCIATION_PROTECTION)) {
+      throw invalid("DisassociationProtection modification" + ALONE);
     }
     if (given.contains(Part.ENCRYPTION)) {
       throw invalid("Server-Side Encryption modification" + ALONE);

@@ -29,7 +29,7 @@ public final class ResourceIds {
     return Backup.newId(createdMillis, next());
   }
 
-  private long next() {
+  public long next() {
     lock.lock();
     try {
       return random.nextLong();

@@ -54,13 +54,16 @@ public final class TableJson {
     definitions(table, out);
     out.string("TableName", table.name());
     keys(table.schema().keys(), out);
-    out.string("TableStatus", table.status().name());
+    out.string("TableStatus", table.visibleStatus().name());
     out.seconds("CreationDateTime", table.identity().createdMillis());
     capacity(table, out);
     identity(table, out);
     localIndexes(table, out);
     globalIndexes(table, out);
     stream(table.derivedState().streams(), table.arn(), out);
+    if (table.global() != null) {
+      ReplicaJson.write(table.global(), out);
+    }
     TableSettings.ChosenClass chosen = table.settings().tableClass();
     if (chosen != null) {
       out.object("TableClassSummary").string("TableClass", chosen.tableClass().name());

@@ -19,19 +19,24 @@ public final class TableOperations {
 
   /// @param enforces whether throughput limits are enforced
   public static List<Operation> of(
-      TableService service, Endpoint endpoint, PolicyRules policies, boolean enforces) {
+      TableService service,
+      Endpoint endpoint,
+      PolicyRules policies,
+      ReplicaChanges.Coordination coordination,
+      boolean enforces) {
     Environment environment = service.environment();
     TableResolver tables = service.tables();
     TableJson json = service.json();
     TableWaiter waiter = service.waiter();
+    ReplicaChanges replicas = new ReplicaChanges(service, coordination);
 
-    List<Operation.Blocking> operations = new ArrayList<>(PlaceholderOperations.operations(tables));
+    List<Operation.Blocking> operations = new ArrayList<>(PlaceholderOperations.operations());
     operations.addAll(
         List.of(
             new CreateTable(service, policies),
             new DescribeTable(tables, json, waiter),
-            new UpdateTable(service, enforces),
-            new DeleteTable(tables, json, waiter),
+            new UpdateTable(service, replicas, enforces),
+            new DeleteTable(tables, json, waiter, replicas),
             new ListTables(tables.catalogue()),
             new TagResource(tables),
             new UntagResource(tables),
@@ -39,7 +44,7 @@ public final class TableOperations {
             new DescribeLimits(),
             new DescribeEndpoints(endpoint.address()),
             new DescribeTimeToLive(tables),
-            new UpdateTimeToLive(tables, waiter),
+            new UpdateTimeToLive(replicas, waiter),
             new DescribeContributorInsights(tables),
             new UpdateContributorInsights(environment.clock(), tables),
             new ListContributorInsights(tables),

@@ -13,7 +13,8 @@ final class TableStates {
 
   /// @throws ApiException a ResourceInUseException unless the table is ACTIVE
   static void checkChangeable(Table table) {
-    switch (table.status()) {
+    // A change of a global table blocks only further shared changes, which the coordinator rejects.
+    switch (table.servesClients() ? table.status() : table.visibleStatus()) {
       case ACTIVE -> {}
       case CREATING -> throw inUse("created", table);
       case UPDATING -> throw inUse("updated", table);

@@ -49,7 +49,7 @@ public interface TableWaiter {
   ///
   /// @return false on timeout
   default boolean awaitStable(String nameOrArn) {
-    return await(nameOrArn, table -> table.status() != Table.Status.ACTIVE, BEFORE_REQUEST);
+    return await(nameOrArn, table -> table.visibleStatus() != Table.Status.ACTIVE, BEFORE_REQUEST);
   }
 
   /// Waits for other changes to finish, then applies a change to the table.

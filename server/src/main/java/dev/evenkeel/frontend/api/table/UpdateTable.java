@@ -14,6 +14,7 @@ import dev.evenkeel.frontend.api.schema.EncryptionRules;
 import dev.evenkeel.frontend.api.schema.GlobalIndexShape;
 import dev.evenkeel.frontend.api.schema.GlobalIndexUpdates;
 import dev.evenkeel.frontend.api.schema.InitialPartitions;
+import dev.evenkeel.frontend.api.schema.ReplicaUpdate;
 import dev.evenkeel.frontend.api.schema.StreamRules;
 import dev.evenkeel.frontend.api.schema.TableShapes;
 import dev.evenkeel.frontend.api.schema.UnsupportedParameters;
@@ -48,7 +49,7 @@ final class UpdateTable implements Operation.Blocking {
   private static final Member<Members> ENCRYPTION =
       INPUT.optional("SSESpecification", TableShapes.Encryption.SHAPE);
   private static final Member<List<Members>> REPLICA_UPDATES =
-      INPUT.optional("ReplicaUpdates", UnsupportedShapes.REPLICA_UPDATES);
+      INPUT.optional("ReplicaUpdates", ReplicaUpdate.LIST);
   private static final Member<String> TABLE_CLASS =
       INPUT.optional("TableClass", TableShapes.TABLE_CLASS);
   private static final Member<Boolean> DELETION_PROTECTION =
@@ -74,9 +75,11 @@ final class UpdateTable implements Operation.Blocking {
   private final TableJson json;
   private final TableWaiter waiter;
   private final InitialPartitions partitions;
+  private final ReplicaChanges replicas;
   private final boolean limitsDecreases;
 
-  UpdateTable(TableService service, boolean limitsDecreases) {
+  UpdateTable(TableService service, ReplicaChanges replicas, boolean limitsDecreases) {
+    this.replicas = replicas;
     this.clock = service.environment().clock();
     this.tables = service.tables();
     this.json = service.json();
@@ -97,7 +100,17 @@ final class UpdateTable implements Operation.Blocking {
 
   @Override
   public void needs(Members request, Needs needs) {
-    needs.table(request.need(TABLE_NAME));
+    String table = request.need(TABLE_NAME);
+    needs.table(table);
+    for (ReplicaUpdate update : ReplicaUpdate.all(request.get(REPLICA_UPDATES, List.of()))) {
+      if (update.action() == ReplicaUpdate.Action.CREATE) {
+        // The new replica is a copy of every item, under another region's policies.
+        needs.table("dynamodb:CreateTableReplica", table, null, Needs.Keys.NONE);
+        needs.table("dynamodb:Scan", table, null, Needs.Keys.NONE);
+      } else if (update.action() != ReplicaUpdate.Action.UPDATE) {
+        needs.table("dynamodb:DeleteTableReplica", table, null, Needs.Keys.NONE);
+      }
+    }
   }
 
   @Override
@@ -119,17 +132,29 @@ final class UpdateTable implements Operation.Blocking {
     StreamRules stream = StreamRules.ofUpdate(request, STREAM);
     boolean usesKmsKey = EncryptionRules.requestsKmsKey(request, ENCRYPTION, tables.arns());
     parts.checkCombination();
+    if (request.has(REPLICA_UPDATES)) {
+      return json.respond(
+          "TableDescription",
+          replicas.update(
+              request.need(TABLE_NAME),
+              ReplicaUpdate.only(request.need(REPLICA_UPDATES), tables.arns().region())));
+    }
+    if (request.has(DISASSOCIATION_PROTECTION)) {
+      return json.respond(
+          "TableDescription",
+          replicas.protect(request.need(TABLE_NAME), request.need(DISASSOCIATION_PROTECTION)));
+    }
     capacity.checkQuota(tables.arns().region());
     long nowMillis = clock.wallMillis();
     int count = partitions.count(indexes.requestedForNewIndex());
     long newIndex = indexes.creates() ? tables.catalogue().newTableId(count) : 0;
     Table updated =
-        waiter.change(
-            tables,
+        replicas.change(
             request.need(TABLE_NAME),
             table -> {
               indexes.checkOneAtATime(table);
               TableStates.checkChangeable(table);
+              stream.checkKept(table);
               Table next =
                   table
                       .withSettings(settings -> changed(request, capacity, usesKmsKey, settings))
@@ -153,6 +178,8 @@ final class UpdateTable implements Operation.Blocking {
       Members request, CapacityRules capacity, GlobalIndexUpdates indexes) {
     boolean onDemand = "PAY_PER_REQUEST".equals(capacity.mode());
     return new RequestedChanges()
+        .with(Part.REPLICAS, request.has(REPLICA_UPDATES))
+        .with(Part.DISASSOCIATION_PROTECTION, request.has(DISASSOCIATION_PROTECTION))
         .with(Part.ENCRYPTION, request.has(ENCRYPTION))
         .with(Part.TABLE_CLASS, request.has(TABLE_CLASS))
         .with(Part.DELETION_PROTECTION, request.has(DELETION_PROTECTION))
@@ -195,11 +222,12 @@ final class UpdateTable implements Operation.Blocking {
     if (request.has(VECTOR_INDEX_UPDATES) && !request.need(VECTOR_INDEX_UPDATES).isEmpty()) {
       UnsupportedParameters.reject(request, VECTOR_INDEX_UPDATES);
     }
-    UnsupportedParameters.reject(request, REPLICA_UPDATES);
-    UnsupportedParameters.reject(request, CONSISTENCY);
+    if ("STRONG".equals(request.get(CONSISTENCY))) {
+      throw ApiException.notSupported(
+          "MultiRegionConsistency STRONG (multi-Region strong consistency)");
+    }
     UnsupportedParameters.reject(request, WITNESS_UPDATES);
     UnsupportedParameters.reject(request, GLOBAL_MODE);
-    UnsupportedParameters.reject(request, DISASSOCIATION_PROTECTION);
   }
 
   private static void checkAnythingGiven(Members request, RequestedChanges parts) {

@@ -27,11 +27,11 @@ final class UpdateTimeToLive implements Operation.Blocking {
       INPUT.required("TimeToLiveSpecification", SPECIFICATION.build());
   private static final Structure SHAPE = INPUT.build();
 
-  private final TableResolver tables;
+  private final ReplicaChanges replicas;
   private final TableWaiter waiter;
 
-  UpdateTimeToLive(TableResolver tables, TableWaiter waiter) {
-    this.tables = tables;
+  UpdateTimeToLive(ReplicaChanges replicas, TableWaiter waiter) {
+    this.replicas = replicas;
     this.waiter = waiter;
   }
 
@@ -56,8 +56,7 @@ final class UpdateTimeToLive implements Operation.Blocking {
     boolean enabled = requested.need(ENABLED);
     String attribute = requested.need(ATTRIBUTE);
     Table updated =
-        waiter.change(
-            tables,
+        replicas.change(
             request.need(TABLE_NAME),
             table -> {
               TableStates.checkChangeable(table);

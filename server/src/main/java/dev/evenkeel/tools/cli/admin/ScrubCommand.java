@@ -138,7 +138,7 @@ public final class ScrubCommand extends ClientCommand {
         if (!isTrue(run, "running")) {
           return status;
         }
-        showProgress(
+        ProgressLine.show(
             context,
             ProgressLine.bar(compared(run), JobLines.number(run, "total"))
                 + compared(run)
@@ -148,14 +148,7 @@ public final class ScrubCommand extends ClientCommand {
         Thread.sleep(POLL_INTERVAL);
       }
     } finally {
-      showProgress(context, "");
-    }
-  }
-
-  private static void showProgress(CommandContext context, String text) {
-    if (context.isErrTerminal()) {
-      context.err().print(ProgressLine.CLEAR + text);
-      context.err().flush();
+      ProgressLine.show(context, "");
     }
   }
 

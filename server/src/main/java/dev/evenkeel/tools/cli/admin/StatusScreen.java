@@ -5,6 +5,7 @@ import dev.evenkeel.tools.cli.shell.ByteSizes;
 import dev.evenkeel.tools.cli.shell.TextTable;
 import dev.evenkeel.tools.client.Responses;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -50,6 +51,7 @@ final class StatusScreen {
     layout();
     archive();
     scrub();
+    globalTables();
     lines.add("");
     List<AttributeValue> nodes = list("fleet");
     lines.addAll((nodes.size() > NODES_MAX ? byZone(nodes) : NodesCommand.table(nodes)).lines());
@@ -119,6 +121,35 @@ final class StatusScreen {
                       + findings
                       + (findings == 1 ? " finding" : " findings")
                       + ": see 'evenkeel scrub --status'"));
+    }
+  }
+
+  private void globalTables() {
+    List<Map<String, AttributeValue>> tables = Responses.objects(status.get("globalTables"));
+    if (!tables.isEmpty()) {
+      List<Map<String, AttributeValue>> replicas =
+          tables.stream()
+              .flatMap(table -> Responses.objects(table.get("replicas")).stream())
+              .toList();
+      long lag =
+          replicas.stream()
+              .mapToLong(replica -> Responses.number(replica.get("lagMillis")))
+              .max()
+              .orElse(0);
+      String verified =
+          replicas.stream()
+              .map(replica -> Responses.text(replica.get("verified")))
+              .min(Comparator.naturalOrder())
+              .orElse("");
+      lines.add(
+          "  global tables: "
+              + (replicas.stream().allMatch(replica -> replica.containsKey("lagMillis"))
+                  ? "highest lag " + lag + " ms"
+                  : "lag unknown")
+              + "; "
+              + (verified.isEmpty()
+                  ? "not all replicas are verified yet"
+                  : "oldest verification " + verified));
     }
   }
 

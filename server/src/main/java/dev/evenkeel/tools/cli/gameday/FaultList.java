@@ -16,6 +16,9 @@ final class FaultList {
   static final List<Fault.Kind> DEFAULT =
       Stream.of(Fault.Kind.values()).filter(kind -> kind != Fault.Kind.CRASH).toList();
 
+  /// A scenario of its own, which cannot be combined with faults.
+  static final String LOSE_REGION = "lose-region";
+
   private static final int FAULTS_MAX = 1_000;
   private static final Pattern ENTRY = Pattern.compile("([^:]*)(?::([1-9][0-9]{0,3}))?");
 
@@ -52,6 +55,9 @@ final class FaultList {
                     + "'; choose from "
                     + Stream.of(Fault.Kind.values())
                         .map(Fault.Kind::label)
-                        .collect(Collectors.joining(", "))));
+                        .collect(Collectors.joining(", "))
+                    + ", or "
+                    + LOSE_REGION
+                    + " alone"));
   }
 }

@@ -16,6 +16,7 @@ import dev.evenkeel.tools.client.Transport;
 import dev.evenkeel.tools.cluster.Timing;
 import dev.evenkeel.tools.gameday.Fault;
 import dev.evenkeel.tools.gameday.GameDay;
+import dev.evenkeel.tools.gameday.RegionLoss;
 import dev.evenkeel.tools.gameday.Result;
 import dev.evenkeel.tools.gameday.Scenario;
 import dev.evenkeel.tools.gameday.Site;
@@ -59,7 +60,7 @@ public final class GameDayCommand extends ClientCommand {
   @Parameters(
       paramLabel = "FAULT[:COUNT]",
       description =
-          "power-off, crash, lose-zone, freeze, cut-link, fill-disk, overload or lose-archive (default: each once, except crash).")
+          "power-off, crash, lose-zone, freeze, cut-link, fill-disk, overload or lose-archive (default: each once, except crash), or lose-region alone.")
   private List<String> faults = new ArrayList<>();
 
   @Option(
@@ -102,8 +103,9 @@ public final class GameDayCommand extends ClientCommand {
   @Override
   protected int run(DynamoClient client)
       throws ClientException, CommandException, InterruptedException {
-    List<Fault.Kind> kinds = FaultList.parse(faults);
-    Scenario scenario = scenario(kinds.isEmpty() ? FaultList.DEFAULT : kinds);
+    boolean losesRegion = faults.equals(List.of(FaultList.LOSE_REGION));
+    List<Fault.Kind> kinds = losesRegion ? List.of() : FaultList.parse(faults);
+    Scenario scenario = scenario(faults.isEmpty() ? FaultList.DEFAULT : kinds);
     Path folder = report.toAbsolutePath().getParent();
     if (folder == null
         || !Files.isDirectory(folder)
@@ -112,6 +114,9 @@ public final class GameDayCommand extends ClientCommand {
       throw CommandException.usage("--report: cannot write the file " + report);
     }
     try (Interruption interruption = new Interruption()) {
+      if (losesRegion) {
+        return loseRegion(scenario);
+      }
       if (real.isSelected()) {
         local.requireUnused();
         if (kinds.isEmpty()) {
@@ -141,6 +146,16 @@ public final class GameDayCommand extends ClientCommand {
     }
   }
 
+  private int loseRegion(Scenario scenario)
+      throws ClientException, CommandException, IOException, InterruptedException {
+    if (hasEndpointOption() || real.isSelected() || real.isPartlySelected()) {
+      throw CommandException.usage(
+          FaultList.LOSE_REGION + " runs only on disposable local regions");
+    }
+    Result result = local.loseRegion(scenario, this::log);
+    return finish(result, RegionLoss.report(result));
+  }
+
   private static Transport transport(Target like) {
     return HttpTransport.like(like).withTimeout(REQUEST_TIMEOUT);
   }
@@ -158,7 +173,7 @@ public final class GameDayCommand extends ClientCommand {
       throw CommandException.usage("--rate: must be from 20 to " + RATE_MAX);
     }
     // Each fault is followed by its recovery and a pause.
-    if (kinds.size() * (holdTime.toSeconds() + 20) * rate > REQUESTS_MAX) {
+    if (Math.max(1, kinds.size()) * (holdTime.toSeconds() + 20) * rate > REQUESTS_MAX) {
       throw CommandException.usage(
           "the scenario would send more than 5 million requests; use fewer faults, or lower --hold or --rate");
     }
@@ -173,6 +188,10 @@ public final class GameDayCommand extends ClientCommand {
     interruption.onSignal(day::interrupt);
     log("game day on " + site.description() + ", with seed " + scenario.seed());
     Result result = day.run();
+    return finish(result, day.report(result));
+  }
+
+  private int finish(Result result, String html) throws IOException {
     print("");
     TextTable checks = new TextTable(Integer.MAX_VALUE);
     checks.add(List.of("CHECK", "RESULT", "DETAILS"));
@@ -189,7 +208,7 @@ public final class GameDayCommand extends ClientCommand {
             + ": "
             + result.summary()
             + ".");
-    Files.writeString(report, day.report(result));
+    Files.writeString(report, html);
     print("The report is in " + report + ".");
     return switch (result.verdict()) {
       case PASSED -> ExitCodes.OK;

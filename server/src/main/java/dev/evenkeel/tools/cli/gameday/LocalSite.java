@@ -3,20 +3,26 @@ package dev.evenkeel.tools.cli.gameday;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.platform.runtime.DirectoryTrees;
+import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.tools.client.ClientException;
+import dev.evenkeel.tools.cluster.Timing;
 import dev.evenkeel.tools.gameday.Fault;
 import dev.evenkeel.tools.gameday.LocalCluster;
+import dev.evenkeel.tools.gameday.RegionLoss;
+import dev.evenkeel.tools.gameday.Result;
 import dev.evenkeel.tools.gameday.Scenario;
 import dev.evenkeel.tools.gameday.Site;
 import dev.evenkeel.tools.gameday.disk.PreloadLibrary;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -84,6 +90,53 @@ final class LocalSite {
       } else {
         DirectoryTrees.delete(directory);
       }
+    }
+  }
+
+  /// Starts a process with several regions for the scenario, and deletes it afterwards.
+  Result loseRegion(Scenario scenario, Consumer<String> log)
+      throws ClientException, CommandException, IOException, InterruptedException {
+    if (nodes != NODES_DEFAULT) {
+      throw CommandException.usage("--nodes cannot be used with " + FaultList.LOSE_REGION);
+    }
+    Path directory = Files.createTempDirectory("evenkeel-gameday-");
+    Path ready = directory.resolve("endpoint");
+    Path output = directory.resolve("log.txt");
+    List<String> start =
+        List.of(
+            "start",
+            "--regions",
+            String.join(",", RegionLoss.REGIONS),
+            "--port",
+            "0",
+            "--exit-with-parent",
+            "--ready-file",
+            ready.toString());
+    ProcessBuilder builder =
+        new ProcessBuilder(Stream.concat(command().stream(), start.stream()).toList())
+            .directory(directory.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(output.toFile());
+    // The settings of the operator's real servers must not apply here.
+    builder.environment().keySet().removeIf(name -> name.startsWith("EVENKEEL_"));
+    Process server = builder.start();
+    try {
+      Timing timing = new Timing(RealEnvironment.CLOCK, Thread::sleep);
+      timing.await(
+          scenario.timeout(),
+          () ->
+              Files.exists(ready) || !server.isAlive()
+                  ? Optional.empty()
+                  : Optional.of("starting"));
+      if (!Files.exists(ready)) {
+        throw new IOException("the regions have not started: " + Files.readString(output).strip());
+      }
+      log.accept("game day on three local regions, with seed " + scenario.seed());
+      return new RegionLoss(URI.create(Files.readString(ready).strip()), scenario, timing, log)
+          .run();
+    } finally {
+      server.destroyForcibly().waitFor();
+      DirectoryTrees.delete(directory);
     }
   }
 

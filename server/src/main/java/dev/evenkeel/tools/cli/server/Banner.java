@@ -8,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The startup banner, printed when the node is ready. It fits on one screen and includes a command
@@ -25,7 +26,7 @@ public final class Banner {
         "  endpoint   " + endpoint,
         "  browser    " + endpoint + "/console",
         "  data       " + data(settings),
-        "  region     " + settings.region() + zones(settings),
+        regions(settings, node),
         "  access     " + access(node, settings),
         "",
         "Try it:",
@@ -62,6 +63,16 @@ public final class Banner {
     return settings.inMemory()
         ? "in memory (lost when the process exits)"
         : settings.dataDirectory().toAbsolutePath().normalize() + " (every write synced to disk)";
+  }
+
+  private static String regions(Settings settings, Launcher.Running node) {
+    if (settings.regions().isEmpty()) {
+      return "  region     " + settings.region() + zones(settings);
+    }
+    return "  regions    "
+        + settings.regions().stream()
+            .map(name -> name + " (port " + node.port(name) + ")")
+            .collect(Collectors.joining(", "));
   }
 
   private static String zones(Settings settings) {

@@ -39,6 +39,11 @@ public interface Launcher {
     /// Returns the listen address, with the actual port if port 0 was requested.
     InetSocketAddress address();
 
+    /// Returns the port of one of the regions that `--regions` names.
+    default int port(String region) {
+      return address().getPort();
+    }
+
     /// Returns the host name from the node's certificate that clients must use, or null without
     /// TLS.
     default @Nullable String certifiedHost() {

@@ -71,4 +71,12 @@ public final class ProgressLine implements AutoCloseable {
       context.err().print(CLEAR);
     }
   }
+
+  /// Replaces the progress line, if standard error is a terminal.
+  public static void show(CommandContext context, String text) {
+    if (context.isErrTerminal()) {
+      context.err().print(CLEAR + text);
+      context.err().flush();
+    }
+  }
 }

@@ -1,0 +1,20 @@
+package dev.evenkeel.data.model;
+
+/// Orders the writes to one item of a global table. The higher version wins.
+///
+/// @param micros the time of the write in epoch microseconds; above that of the replaced version
+/// @param replica the number of the replica that accepted the write
+public record ItemVersion(long micros, int replica) implements Comparable<ItemVersion> {
+  /// The version of an item that was written before its table became global.
+  public static final ItemVersion ZERO = new ItemVersion(0, 0);
+
+  public boolean isAbove(ItemVersion other) {
+    return compareTo(other) > 0;
+  }
+
+  @Override
+  public int compareTo(ItemVersion other) {
+    int byTime = Long.compare(micros, other.micros);
+    return byTime != 0 ? byTime : Integer.compare(replica, other.replica);
+  }
+}

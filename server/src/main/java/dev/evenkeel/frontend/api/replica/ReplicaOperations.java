@@ -1,0 +1,124 @@
+package dev.evenkeel.frontend.api.replica;
+
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.GlobalDefinition;
+import dev.evenkeel.data.model.GlobalTable;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.frontend.api.admin.JsonOperation;
+import dev.evenkeel.frontend.api.wire.JsonOut;
+import dev.evenkeel.frontend.api.wire.Member;
+import dev.evenkeel.frontend.api.wire.Members;
+import dev.evenkeel.frontend.api.wire.Shape;
+import dev.evenkeel.frontend.api.wire.Structure;
+import dev.evenkeel.service.globaltable.GlobalTables;
+import dev.evenkeel.service.globaltable.ReplicaHealth;
+import dev.evenkeel.service.globaltable.peer.PeerClient;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// The admin operations that report on global tables, verify and repair them, and remove lost
+/// regions.
+public record ReplicaOperations(GlobalTables tables) {
+  private static final Shape<String> NAME = Shape.string(1, 1_024);
+
+  private static final Structure.Builder DESCRIBE = Structure.of("DescribeReplicasInput");
+  private static final Member<String> DESCRIBED = DESCRIBE.optional("TableName", NAME);
+  private static final Structure DESCRIBE_INPUT = DESCRIBE.build();
+
+  private static final Structure.Builder VERIFY = Structure.of("VerifyReplicasInput");
+  private static final Member<String> VERIFIED = VERIFY.required("TableName", NAME);
+  private static final Structure VERIFY_INPUT = VERIFY.build();
+
+  private static final Structure.Builder REPAIR = Structure.of("RepairReplicasInput");
+  private static final Member<String> REPAIRED = REPAIR.required("TableName", NAME);
+  private static final Member<String> FROM = REPAIR.required("From", NAME);
+  private static final Structure REPAIR_INPUT = REPAIR.build();
+
+  private static final Structure.Builder REMOVE = Structure.of("RemoveLostReplicasInput");
+  private static final Member<String> REDUCED = REMOVE.required("TableName", NAME);
+  private static final Member<List<String>> LOST =
+      REMOVE.required("Regions", Shape.list(NAME, 1, GlobalDefinition.REPLICAS_MAX));
+  private static final Structure REMOVE_INPUT = REMOVE.build();
+
+  public List<JsonOperation> all() {
+    return List.of(
+        new JsonOperation("DescribeReplicas", DESCRIBE_INPUT, this::describe),
+        new JsonOperation("VerifyReplicas", VERIFY_INPUT, this::verify),
+        new JsonOperation("RepairReplicas", REPAIR_INPUT, this::repair),
+        new JsonOperation("RemoveLostReplicas", REMOVE_INPUT, this::removeLost));
+  }
+
+  private Table table(String name) {
+    Table table = tables.region().catalogue().named(name);
+    if (table.global() == null) {
+      throw ApiException.validation("Table " + table.name() + " has no replicas in other regions");
+    }
+    return table;
+  }
+
+  /// Names damaged items only in the description of one table, which needs a permission on that
+  /// table.
+  private JsonOut describe(Members request) {
+    tables.region().refresher().catchUp();
+    @Nullable String name = request.get(DESCRIBED);
+    JsonOut out =
+        JsonOut.start()
+            .string("region", tables.region().client().pairing().self().region())
+            .array("tables");
+    for (Table table : name == null ? tables.tables() : List.of(table(name))) {
+      ReplicaHealth health = ReplicaHealth.of(table, tables.statuses().read(table));
+      HealthJson.write(health, out.object());
+      if (name != null) {
+        writeFindings(health, out);
+      }
+      out.end();
+    }
+    return out.endArray();
+  }
+
+  private static void writeFindings(ReplicaHealth health, JsonOut out) {
+    out.array("findings");
+    for (ReplicaHealth.Finding finding : health.findings()) {
+      out.object()
+          .string("kind", finding.damage().kind().name().toLowerCase(Locale.ROOT))
+          .string("region", finding.region())
+          .string("comparedWith", finding.finder())
+          .name("key")
+          .item(finding.damage().key())
+          .end();
+    }
+    out.endArray();
+  }
+
+  private JsonOut verify(Members request) {
+    Table table = table(request.need(VERIFIED));
+    GlobalTable global = Objects.requireNonNull(table.global());
+    if (!global.isSettled() || !global.isMember()) {
+      throw ApiException.of(
+          ApiException.Kind.RESOURCE_IN_USE,
+          "Table " + table.name() + " cannot be verified while its replicas are changing");
+    }
+    return JsonOut.start().number("verification", tables.verify(table));
+  }
+
+  private JsonOut repair(Members request) {
+    Table table = table(request.need(REPAIRED));
+    GlobalTable global = Objects.requireNonNull(table.global());
+    GlobalDefinition.@Nullable Replica source = global.definition().find(request.need(FROM));
+    if (source == null) {
+      throw ApiException.validation(
+          "Table " + table.name() + " has no replica in " + request.need(FROM));
+    }
+    return JsonOut.start()
+        .number(
+            "rewritten",
+            PeerClient.orFail(source.region(), () -> tables.repair(table, global, source)).size());
+  }
+
+  private JsonOut removeLost(Members request) {
+    tables.definitions().removeLost(table(request.need(REDUCED)), request.need(LOST));
+    return JsonOut.start();
+  }
+}

@@ -1,0 +1,279 @@
+package dev.evenkeel.simulation.global;
+
+import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.codec.StoredKeys;
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.engine.storage.Batch;
+import dev.evenkeel.engine.storage.Cursor;
+import dev.evenkeel.engine.storage.ItemStore;
+import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.simulation.ClientResponse;
+import dev.evenkeel.simulation.control.Calls;
+import dev.evenkeel.tools.client.Responses;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// One region of a [World], with the requests of its clients and operators for the table `global`.
+public final class Site {
+  public static final String TABLE = "global";
+  public static final String NAMED = Calls.named(TABLE);
+
+  public final Calls calls;
+  private long clockOffsetMicros;
+
+  Site(Calls calls) {
+    this.calls = calls;
+    // A machine keeps its time across a restart.
+    calls.region.whenOpened((node, _, _) -> node.machine().jumpClock(clockOffsetMicros));
+  }
+
+  public String name() {
+    return calls.region.name();
+  }
+
+  @Override
+  public String toString() {
+    return name();
+  }
+
+  String url() {
+    return "https://" + name();
+  }
+
+  /// Starts again with a new token after a failure, which may have used up the old one.
+  public void pairWith(Site other) {
+    for (int attempt = 0; attempt < 20; attempt++) {
+      if (once("AddPeer", "{'Url':'%s','Token':'%s'}".formatted(url(), other.invite())).isOk()) {
+        return;
+      }
+    }
+    throw new AssertionError("cannot pair " + this + " with " + other);
+  }
+
+  String invite() {
+    return Calls.member(calls.ok("InvitePeer", "{'Url':'%s'}".formatted(url())), "token");
+  }
+
+  ClientResponse once(String operation, String body) {
+    return calls.once(calls.anyProcess(), operation, body);
+  }
+
+  void jumpClock(long micros) {
+    clockOffsetMicros += micros;
+    calls.region.nodes().stream()
+        .filter(node -> node.machine().service() != null)
+        .forEach(node -> node.machine().jumpClock(micros));
+  }
+
+  long seconds() {
+    return calls.anyProcess().machine().wallMicros().orElseThrow() / 1_000_000;
+  }
+
+  static String replicaUpdate(String action, Site site) {
+    return "{'TableName':'global','ReplicaUpdates':[{'%s':{'RegionName':'%s'}}]}"
+        .formatted(action, site);
+  }
+
+  public void addReplica(Site other) {
+    startAdding(other);
+    awaitReplicas(other, true);
+    other.calls.awaitActive(TABLE);
+  }
+
+  void startAdding(Site other) {
+    calls.until(
+        "UpdateTable",
+        replicaUpdate("Create", other),
+        response -> response.isOk() || replicas().contains(other.name()));
+  }
+
+  public void removeReplica(Site other) {
+    calls.until(
+        "UpdateTable",
+        replicaUpdate("Delete", other),
+        response -> response.isOk() || !replicas().contains(other.name()));
+    awaitReplicas(other, false);
+    other.awaitGone();
+  }
+
+  void awaitGone() {
+    calls.until(
+        "DescribeTable", NAMED, response -> response.error().equals("ResourceNotFoundException"));
+  }
+
+  void awaitReplicas(Site other, boolean isListed) {
+    calls.until(
+        "DescribeTable",
+        NAMED,
+        response ->
+            Calls.member(response, "TableStatus").equals("ACTIVE")
+                && Calls.members(response, "RegionName").contains(other.name()) == isListed);
+  }
+
+  public void removeLost(Site lost) {
+    calls.until(
+        "RemoveLostReplicas",
+        "{'TableName':'global','Regions':['%s']}".formatted(lost),
+        response -> response.isOk() || !replicas().contains(lost.name()));
+  }
+
+  List<String> replicas() {
+    return Calls.members(describe(), "RegionName");
+  }
+
+  ClientResponse describe() {
+    return calls.ok("DescribeTable", NAMED);
+  }
+
+  void enableExpiry() {
+    calls.until(
+        "UpdateTimeToLive",
+        "{'TableName':'global','TimeToLiveSpecification':{'Enabled':true,'AttributeName':'ttl'}}",
+        response -> response.isOk() || response.body().contains("already enabled"));
+  }
+
+  /// Adds the index `byValue`.
+  void addIndex() {
+    calls.until(
+        "UpdateTable",
+        """
+        {'TableName':'global','AttributeDefinitions':[{'AttributeName':'v','AttributeType':'S'}],
+         'GlobalSecondaryIndexUpdates':[{'Create':{'IndexName':'byValue','Projection':{'ProjectionType':'ALL'},
+         'KeySchema':[{'AttributeName':'v','KeyType':'HASH'}]}}]}\
+        """,
+        response -> response.isOk() || describe().body().contains("byValue"));
+  }
+
+  static String key(String key) {
+    return "'TableName':'global','Key':{'p':{'S':'%s'}}".formatted(key);
+  }
+
+  /// @param more further attributes, each preceded by a comma
+  static String item(String key, String value, String more) {
+    return "'TableName':'global','Item':{'p':{'S':'%s'},'v':{'S':'%s'}%s}"
+        .formatted(key, value, more);
+  }
+
+  public void put(String key, String value) {
+    calls.ok("PutItem", "{" + item(key, value, "") + "}");
+  }
+
+  void delete(String key) {
+    calls.ok("DeleteItem", "{" + key(key) + "}");
+  }
+
+  @Nullable String get(String key) {
+    return calls.ok("GetItem", "{" + key(key) + ",'ConsistentRead':true}").string("v");
+  }
+
+  /// @param value null to wait until the item is absent
+  public void awaitValue(String key, @Nullable String value) {
+    calls.until(
+        "GetItem",
+        "{" + key(key) + ",'ConsistentRead':true}",
+        response -> response.isOk() && Objects.equals(response.string("v"), value));
+  }
+
+  /// Returns the value of each item by key.
+  Map<String, String> items() {
+    return items(calls.ok("Scan", "{'TableName':'global','ConsistentRead':true}"));
+  }
+
+  static Map<String, String> items(ClientResponse scan) {
+    Map<String, String> items = new TreeMap<>();
+    for (Map<String, AttributeValue> item : Responses.objects(scan.json().get("Items"))) {
+      items.put(
+          Responses.text(Responses.members(item.get("p")).get("S")),
+          Responses.text(Responses.members(item.get("v")).get("S")));
+    }
+    return items;
+  }
+
+  /// Compares all regions, and returns the description that has the findings.
+  public ClientResponse verify() {
+    calls.ok("VerifyReplicas", NAMED);
+    return calls.until(
+        "DescribeReplicas", NAMED, response -> response.body().contains("\"verifying\":false"));
+  }
+
+  long hits(String probe) {
+    return calls.region.telemetry().probes().counts().getOrDefault(probe, 0L);
+  }
+
+  /// Returns the local table, as a process has it that is running.
+  Table table() {
+    calls.await("a process has the table", () -> tables().findAny().isPresent());
+    return tables().findFirst().orElseThrow();
+  }
+
+  private Stream<Table> tables() {
+    return calls.region.nodes().stream()
+        .flatMap(node -> Stream.ofNullable(node.machine().service()))
+        .flatMap(database ->
+            Stream.ofNullable(database.globalTables().region().catalogue().find(TABLE)));
+  }
+
+  /// Returns the values of all version records in the stores of running nodes.
+  List<byte[]> versionRecords() {
+    StoredKeys.Range range = StoredKeys.all(table().id(), StoredKeys.Kind.ITEM_VERSION);
+    List<byte[]> records = new ArrayList<>();
+    for (ItemStore store : stores()) {
+      try (Cursor cursor = store.scan(range.from(), range.to(), false)) {
+        while (cursor.next()) {
+          records.add(cursor.value());
+        }
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+    return records;
+  }
+
+  boolean hasTombstones() {
+    return versionRecords().stream().anyMatch(VersionHistory::isTombstone);
+  }
+
+  /// Changes an item in every store, beneath the log. A null value removes it.
+  void damage(String key, @Nullable String value) {
+    calls.region.expectFindings();
+    byte[] stored = StoredKeys.item(table().id(), new AttributeValue.S(key), null);
+    write(
+        stored,
+        value == null
+            ? null
+            : BinaryItem.of(
+                    Map.of("p", new AttributeValue.S(key), "v", new AttributeValue.S(value)))
+                .bytes());
+  }
+
+  void write(byte[] key, byte @Nullable [] value) {
+    for (ItemStore store : stores()) {
+      try (Batch batch = store.batch()) {
+        if (value == null) {
+          batch.delete(key);
+        } else {
+          batch.put(key, value);
+        }
+        store.write(batch);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
+
+  private List<ItemStore> stores() {
+    return calls.region.nodes().stream()
+        .flatMap(node -> Stream.ofNullable(node.storage()))
+        .flatMap(storage -> storage.replicas().stream().limit(1))
+        .map(StorageReplica::store)
+        .toList();
+  }
+}
