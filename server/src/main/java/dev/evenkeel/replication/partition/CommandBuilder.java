@@ -27,6 +27,11 @@ public final class CommandBuilder {
   private final boolean decided;
   private PartitionStats statsDelta = PartitionStats.NONE;
 
+  /// The size of the first `measured` mutations.
+  private long bytes;
+
+  private int measured;
+
   /// The item collection sizes after the writes added so far, by stored key.
   private final Map<Bytes, Long> collections = new HashMap<>(0);
 
@@ -231,9 +236,8 @@ public final class CommandBuilder {
 
   /// Returns the approximate size of the entry.
   long bytes() {
-    long bytes = 0;
-    for (Command.Mutation mutation : mutations) {
-      bytes += bytes(mutation);
+    for (; measured < mutations.size(); measured++) {
+      bytes += bytes(mutations.get(measured));
     }
     return bytes;
   }

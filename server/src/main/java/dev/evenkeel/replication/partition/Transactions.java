@@ -176,34 +176,8 @@ final class Transactions {
     return new ItemWrite(write.table(), write.partition(), write.sort(), null, change);
   }
 
-  /// Collects the log entries of one request, starting a new entry whenever one is full.
-  private final class Entries {
-    private final List<Verdict.Entry> all = new ArrayList<>(1);
-    private final long micros;
-    private CommandBuilder builder = CommandBuilder.ofDecided(evaluator.group());
-
-    Entries(long micros) {
-      this.micros = micros;
-    }
-
-    /// Returns the builder for the entry that the next change belongs to.
-    CommandBuilder next() {
-      if (builder.bytes() >= Request.BATCH_BYTES) {
-        all.add(builder.entry(micros()));
-        builder = builder.next();
-      }
-      return builder;
-    }
-
-    /// Returns the commit time of the entry that is being built.
-    long micros() {
-      return micros + all.size();
-    }
-
-    List<Verdict.Entry> finish() {
-      all.add(builder.entry(micros()));
-      return all;
-    }
+  private Entries entries(long micros) {
+    return new Entries(CommandBuilder.ofDecided(evaluator.group()), micros);
   }
 
   /// See [Request.Prepare].
@@ -211,7 +185,7 @@ final class Transactions {
     return new AtomicActions(
         request.actions(),
         evaluated -> {
-          Entries entries = new Entries(evaluated.micros);
+          Entries entries = entries(evaluated.micros);
           for (ItemWrite decided : evaluated.decided) {
             LockRecord lock = new LockRecord(request.transaction(), evaluated.micros, decided);
             entries
@@ -252,7 +226,7 @@ final class Transactions {
   WriteEvaluator.Evaluation finish(Request.Finish request) {
     return (micros, mayTouchDisk) -> {
       Finisher finisher =
-          new Finisher(new Entries(Math.max(micros, request.commitMicros())), mayTouchDisk);
+          new Finisher(entries(Math.max(micros, request.commitMicros())), mayTouchDisk);
       Collection<byte[]> locks = evaluator.locks().of(request.transaction());
       for (byte[] lock : locks) {
         finisher.end(lock, request.commits());

@@ -77,11 +77,11 @@ public final class VersionScan implements AutoCloseable {
         return new Result(new VersionPage(floor, entries, place), found);
       }
       VersionRecord record = new VersionRecord(ItemVersion.ZERO, null);
-      if (place.equals(version)) {
+      if (Objects.equals(place, version)) {
         record = VersionRecord.decode(versions.value());
         version = advance(versions);
       }
-      boolean exists = place.equals(item);
+      boolean exists = Objects.equals(place, item);
       @Nullable BinaryItem attributes =
           exists ? BinaryItem.wrap(items.value()) : record.deletedKey();
       item = exists ? advance(items) : item;

@@ -186,8 +186,8 @@ public final class WriteEvaluator {
                 null);
   }
 
-  /// Evaluates writes to distinct items. The successful ones form one entry, and each write gets
-  /// its own outcome.
+  /// Evaluates writes to distinct items. Each write gets its own outcome. Old images and local
+  /// index entries can make the result too large for one log entry.
   private Evaluation batch(List<ItemWrite> writes) {
     List<byte[]> keys = writes.stream().map(ItemWrite::storedKey).toList();
     return (micros, mayTouchDisk) -> {
@@ -198,11 +198,12 @@ public final class WriteEvaluator {
       if (known == null) {
         return new Verdict.OnDisk(keysToLoad(writes));
       }
-      CommandBuilder builder = CommandBuilder.open(group());
+      Entries entries = new Entries(CommandBuilder.open(group()), micros);
       List<WriteOutcome.Part> parts = new ArrayList<>(writes.size());
       Proposal dependsOn = null;
       for (int i = 0; i < known.size(); i++) {
-        parts.add(evaluatePart(builder, writes.get(i), known.get(i), micros));
+        CommandBuilder builder = entries.next();
+        parts.add(evaluatePart(builder, writes.get(i), known.get(i), entries.micros()));
         dependsOn = Proposal.later(dependsOn, known.get(i).dependsOn());
       }
       parts.addAll(
@@ -210,14 +211,15 @@ public final class WriteEvaluator {
               writes.size() - known.size(),
               new WriteOutcome.Part.NotDone(new WriteOutcome.TooLarge())));
       WriteOutcome outcome = new WriteOutcome.Batch(parts);
-      return builder.isEmpty()
+      return entries.isEmpty()
           ? new Verdict.Respond(outcome, dependsOn)
-          : new Verdict.Propose(List.of(builder.entry(micros)), outcome);
+          : new Verdict.Propose(entries.finish(), outcome);
     };
   }
 
   /// Like [#lookUpAll], but stops at a write of replication once the old items would fill an entry.
-  /// A small batch of tombstones can replace far more data than the batch of a client.
+  /// This bounds the memory: a small batch of tombstones can replace far more data than the batch
+  /// of a client.
   private @Nullable List<LatestItem> lookUpBatch(
       List<ItemWrite> writes, List<byte[]> keys, boolean mayTouchDisk) throws IOException {
     List<LatestItem> known = new ArrayList<>(keys.size());

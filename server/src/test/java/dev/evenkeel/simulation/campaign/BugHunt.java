@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 /// Runs seeds with an injected bug until one fails, and prints the seed and the failure as a row of
@@ -63,13 +64,21 @@ public final class BugHunt {
   /// Fails if every test in the class passes with the bug injected. The class must do all its setup
   /// in its constructor.
   static void requireCaughtByTests(InjectedBug bug, Class<?> tests) throws Exception {
+    requireCaughtByTests(bug, tests, _ -> true);
+  }
+
+  /// @param isSelected selects the test methods to run, by name
+  static void requireCaughtByTests(InjectedBug bug, Class<?> tests, Predicate<String> isSelected)
+      throws Exception {
     Class<?> mutant = MutantLoader.inject(bug).loadClass(tests.getName());
     Constructor<?> constructor = mutant.getDeclaredConstructor();
     constructor.setAccessible(true);
     long startNanos = System.nanoTime();
     List<String> failed = new ArrayList<>();
     for (Method test : mutant.getDeclaredMethods()) {
-      if (test.isAnnotationPresent(Test.class) && fails(test, constructor.newInstance())) {
+      if (test.isAnnotationPresent(Test.class)
+          && isSelected.test(test.getName())
+          && fails(test, constructor.newInstance())) {
         failed.add(test.getName());
       }
     }

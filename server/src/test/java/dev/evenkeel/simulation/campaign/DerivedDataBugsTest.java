@@ -47,8 +47,8 @@ class DerivedDataBugsTest {
         new InjectedBug(
             "TTL deletes an item whose expiration time was extended",
             "replication/partition/CommandBuilder.java",
-            "&& !ItemExpiry.isDue(before, state.schema.expiryAttribute(), now);",
-            "&& before == null && now > 0;"));
+            "if (renewed || !write.mayChange(before)) {",
+            "if ((renewed && before == null) || !write.mayChange(before)) {"));
   }
 
   /// Runs the scenario for one seed. Invoked through the class loader that contains the injected

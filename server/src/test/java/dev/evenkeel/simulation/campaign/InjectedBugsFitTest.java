@@ -20,6 +20,7 @@ class InjectedBugsFitTest {
             DerivedDataBugsTest.bugs(),
             ArchiveBugsTest.bugs(),
             ControlPlaneBugsTest.faults().flatMap(fault -> fault.bugs().stream()).distinct(),
+            GlobalTableBugsTest.bugs().map(GlobalTableBugsTest.Mutant::bug),
             IndexBugsTest.bugs(),
             IndexBugsTest.bugsOfOutages(),
             IndexBugsTest.bugsOfTargets(),

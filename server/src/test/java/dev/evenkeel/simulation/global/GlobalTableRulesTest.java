@@ -109,6 +109,36 @@ public class GlobalTableRulesTest {
   }
 
   @Test
+  void aReplicatedWriteWaitsForATransactionThatHasCheckedTheItem() {
+    east.jumpClock(60 * SECOND_MICROS);
+    west.calls.create("other", "");
+    for (int round = 0; round < 10; round++) {
+      String key = "k" + round;
+      west.put(key, "checked");
+      east.awaitValue(key, "checked");
+      east.calls.send(
+          east.calls.anyProcess(),
+          "PutItem",
+          "{" + Site.item(key, "replicated", "") + "}",
+          _ -> {});
+      west.calls.until(
+          "TransactWriteItems",
+          """
+          {'TransactItems':[{'Put':{'TableName':'other','Item':{'p':{'S':'p'}}}},
+           {'Update':{%s,'UpdateExpression':'SET seen = v','ConditionExpression':'v = :v',
+            'ExpressionAttributeValues':{':v':{'S':'checked'}}}}]}\
+          """
+              .formatted(Site.key(key)),
+          response -> response.body().contains("ConditionalCheckFailed"));
+      assertThat(
+              west.calls
+                  .ok("GetItem", "{" + Site.key(key) + ",'ConsistentRead':true}")
+                  .string("seen"))
+          .isNull();
+    }
+  }
+
+  @Test
   void aLateRequestDoesNotReviveAnItemWhoseTombstoneIsGone() {
     List<World.Delivery> sent = world.record(GlobalTableRulesTest::isReplicate);
     east.put("k", "v");
@@ -174,8 +204,9 @@ public class GlobalTableRulesTest {
     world.sites().forEach(site -> site.jumpClock(25 * 3_600 * SECOND_MICROS));
     east.calls.await(
         "the parent is dropped", () -> east.table().schema().partitioning().retained().isEmpty());
-    sleep(5);
+    sleep(10);
     assertThat(east.versionRecords()).hasSize(1);
+    assertThat(west.hits("global.damage-found")).isZero();
   }
 
   @Test
@@ -225,6 +256,8 @@ public class GlobalTableRulesTest {
   @Test
   void survivorsAgreeOnALostRegionsLastWritesAndFenceIt() {
     east.addReplica(north);
+    // No regular verification may bring the item to the other survivor.
+    world.drop(request -> request.operation().equals("Compare"));
     world.cut(east, north);
     east.put("k", "reached one survivor");
     west.awaitValue("k", "reached one survivor");
@@ -234,6 +267,8 @@ public class GlobalTableRulesTest {
     east.put("unsent", "v");
     sleep(5);
     west.removeLost(east);
+    sleep(10);
+    world.drop(_ -> false);
     north.awaitValue("k", "reached one survivor");
     redeliver(List.copyOf(late));
     world.heal();
@@ -382,13 +417,16 @@ public class GlobalTableRulesTest {
     keys.forEach(key -> east.put(key, large));
     east.addReplica(north);
     keys.forEach(key -> north.awaitValue(key, large));
-    // One small batch of tombstones replaces more than fits in a log entry.
-    world.cut(east, north);
-    keys.forEach(east::delete);
-    // The stream drops the deletions, so a pass sends them together.
-    world.sites().forEach(site -> site.jumpClock(25 * 3_600 * SECOND_MICROS));
-    sleep(10);
-    world.heal();
+    // One small batch replaces more than fits in a log entry.
+    String deletions =
+        keys.stream()
+            .map("{'DeleteRequest':{'Key':{'p':{'S':'%s'}}}}"::formatted)
+            .collect(Collectors.joining(","));
+    assertThat(
+            east.calls
+                .ok("BatchWriteItem", "{'RequestItems':{'global':[" + deletions + "]}}")
+                .body())
+        .doesNotContain("DeleteRequest");
     keys.forEach(key -> north.awaitValue(key, null));
   }
 

@@ -1,0 +1,41 @@
+package dev.evenkeel.replication.partition;
+
+import dev.evenkeel.cluster.message.Request;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Collects the log entries of one request, starting a new entry whenever one is full.
+final class Entries {
+  private final List<Verdict.Entry> all = new ArrayList<>(1);
+  private final long micros;
+  private CommandBuilder builder;
+
+  /// @param micros the commit time of the first entry
+  Entries(CommandBuilder first, long micros) {
+    this.builder = first;
+    this.micros = micros;
+  }
+
+  /// Returns the builder for the entry that the next change belongs to.
+  CommandBuilder next() {
+    if (builder.bytes() >= Request.BATCH_BYTES) {
+      all.add(builder.entry(micros()));
+      builder = builder.next();
+    }
+    return builder;
+  }
+
+  /// Returns the commit time of the entry that is being built.
+  long micros() {
+    return micros + all.size();
+  }
+
+  boolean isEmpty() {
+    return all.isEmpty() && builder.isEmpty();
+  }
+
+  List<Verdict.Entry> finish() {
+    all.add(builder.entry(micros()));
+    return all;
+  }
+}
