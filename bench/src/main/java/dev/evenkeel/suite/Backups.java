@@ -1,13 +1,10 @@
 package dev.evenkeel.suite;
 
 import dev.evenkeel.tools.bench.BenchFailure;
-import dev.evenkeel.tools.bench.Operation;
 import dev.evenkeel.tools.bench.Workload;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -19,10 +16,6 @@ final class Backups {
   private static final double RESTORED_MIN = 3;
   private static final int ZONES = 3;
   private static final String SOURCE = "source";
-  private static final Duration WAIT_MAX = Duration.ofMinutes(5);
-  private static final long POLL_NANOS = 10_000_000;
-  private static final long IDLE_CHECK_NANOS = 500_000_000;
-  private static final double IDLE = 0.1;
   private static final Pattern ARN = Pattern.compile("\"BackupArn\":\"([^\"]+)\"");
 
   private final Server server;
@@ -52,7 +45,7 @@ final class Backups {
     // Round -1 warms up both paths, so that compiled code is measured.
     for (int round = -1; round < rounds; round++) {
       double one = restoreRate(backup);
-      double other = write();
+      double other = Tables.batchWriteRate(server, ITEMS);
       if (round >= 0) {
         restored.add(one);
         written.add(other);
@@ -81,7 +74,7 @@ final class Backups {
   }
 
   static void awaitAvailable(Server server, String arn) throws IOException, BenchFailure {
-    await(
+    Tables.await(
         server,
         "DescribeBackup",
         "{\"BackupArn\":\"" + arn + "\"}",
@@ -93,7 +86,7 @@ final class Backups {
     server.call(
         "RestoreTableFromBackup",
         "{\"BackupArn\":\"" + arn + "\",\"TargetTableName\":\"" + table + "\"}");
-    await(
+    Tables.await(
         server, "DescribeTable", "{\"TableName\":\"" + table + "\"}", "\"TableStatus\":\"ACTIVE\"");
   }
 
@@ -120,60 +113,8 @@ final class Backups {
     long from = System.nanoTime();
     restore(server, backup, "restored");
     double rate = ITEMS / 1e3 / seconds(from);
-    delete("restored");
+    Tables.delete(server, "restored");
     return rate;
-  }
-
-  /// Fills a new table through BatchWriteItem and returns the rate in thousands of items per
-  /// second.
-  private double write() throws IOException, BenchFailure {
-    server.call(
-        "CreateTable",
-        "{\"TableName\":\"written\",\"BillingMode\":\"PAY_PER_REQUEST\",\"AttributeDefinitions\":"
-            + "[{\"AttributeName\":\"pk\",\"AttributeType\":\"S\"}],"
-            + "\"KeySchema\":[{\"AttributeName\":\"pk\",\"KeyType\":\"HASH\"}]}");
-    await(server, "DescribeTable", "{\"TableName\":\"written\"}", "\"TableStatus\":\"ACTIVE\"");
-    double rate =
-        load(Workload.BATCH, "written").run(ITEMS / Operation.BATCHED).throughput()
-            * Operation.BATCHED
-            / 1e3;
-    delete("written");
-    return rate;
-  }
-
-  private void delete(String table) throws IOException, BenchFailure {
-    server.call("DeleteTable", "{\"TableName\":\"" + table + "\"}");
-    long from = System.nanoTime();
-    while (server.call("ListTables", "{}").contains("\"" + table + "\"")) {
-      pause(from, table + " is not deleted");
-    }
-    awaitIdle();
-  }
-
-  /// Waits until the server has finished cleaning up, which would otherwise slow down the next
-  /// round.
-  private void awaitIdle() throws IOException {
-    long used = IDLE_CHECK_NANOS;
-    while (used > IDLE_CHECK_NANOS * IDLE) {
-      long before = server.process().cpuNanos();
-      LockSupport.parkNanos(IDLE_CHECK_NANOS);
-      used = server.process().cpuNanos() - before;
-    }
-  }
-
-  private static void await(Server server, String operation, String body, String text)
-      throws IOException, BenchFailure {
-    long from = System.nanoTime();
-    while (!server.call(operation, body).contains(text)) {
-      pause(from, operation + " response does not contain " + text);
-    }
-  }
-
-  private static void pause(long from, String timeoutMessage) throws BenchFailure {
-    if (System.nanoTime() - from > WAIT_MAX.toNanos()) {
-      throw new BenchFailure("%s after %s", timeoutMessage, WAIT_MAX);
-    }
-    LockSupport.parkNanos(POLL_NANOS);
   }
 
   private Load load(Workload workload, String table) {

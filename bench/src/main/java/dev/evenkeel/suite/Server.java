@@ -87,8 +87,7 @@ record Server(ChildProcess process, int port, Duration timeToFirstResponse)
     return reply;
   }
 
-  /// Returns the values of the named unlabeled metrics in the given order, with 0 for a missing
-  /// metric.
+  /// Returns the values of the named series in the given order, with 0 for a missing metric.
   double[] metrics(List<String> names) throws IOException {
     double[] values = new double[names.size()];
     try (InputStream in =

@@ -58,6 +58,13 @@ class GameDayTest {
 
   @Test
   @Tag("chaos")
+  void losingARegionLosesOnlyItsUnsentWrites() throws Exception {
+    assertThat(run(0, "lose-region", "--hold", "3s", "--rate", "60"))
+        .contains("The game day passed");
+  }
+
+  @Test
+  @Tag("chaos")
   void powerOffsLoseNothing() throws Exception {
     assertThat(run(0, POWER_OFFS, "--hold", "2s")).containsPattern("unsynced: [1-9]");
   }

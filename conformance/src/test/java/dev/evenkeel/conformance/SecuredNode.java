@@ -15,9 +15,13 @@ public final class SecuredNode implements AutoCloseable {
   private final AccessClient root;
   private final Path directory;
 
-  public SecuredNode(Path directory, String region) throws Exception {
+  /// @param regions all are served on one port
+  public SecuredNode(Path directory, String... regions) throws Exception {
     this.directory = directory;
-    Settings settings = SettingsFixture.of(directory.resolve("data"), "region=" + region);
+    Settings settings =
+        SettingsFixture.of(
+            directory.resolve("data"),
+            (regions.length == 1 ? "region=" : "regions=") + String.join(",", regions));
     AccessKey key = new NodeLauncher().accessKeys(settings).add();
     node = new NodeLauncher().start(settings, _ -> {});
     root =

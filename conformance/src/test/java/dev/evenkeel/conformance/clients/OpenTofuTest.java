@@ -27,21 +27,8 @@ class OpenTofuTest {
 
   @Test
   void appliesChangesAndDestroys(@TempDir Path directory) throws Exception {
-    Tool.in(directory).require("OpenTofu is not installed", TIMEOUT, List.of("tofu", "version"));
-    Files.copy(Path.of("src/test/applications/opentofu/main.tf"), directory.resolve("main.tf"));
     try (SecuredNode node = new SecuredNode(directory, REGION)) {
-      Tool tofu =
-          node.tool(REGION)
-              .with("AWS_ACCESS_KEY_ID", node.root().id())
-              .with("AWS_SECRET_ACCESS_KEY", node.root().secret());
-      tofu.require(
-          "the AWS provider is not installed",
-          TIMEOUT,
-          List.of(
-              "sh",
-              "-c",
-              "tofu init -plugin-dir=\"$(dirname \"$(command -v tofu)\")/../plugins\""));
-
+      Tool tofu = initialize(node, directory, "main.tf");
       run(tofu, "apply", "-auto-approve");
       run(tofu, "plan", "-detailed-exitcode");
       String[] key = run(tofu, "output", "-raw", "credentials").split(" ", -1);
@@ -57,6 +44,39 @@ class OpenTofuTest {
       assertThat(run(tofu, "destroy", "-auto-approve", MORE)).contains("11 destroyed");
       assertThat(node.root().iam("ListUsers").ok().all("UserName")).isEmpty();
     }
+  }
+
+  @Test
+  void addsAndRemovesTheReplicasOfAGlobalTable(@TempDir Path directory) throws Exception {
+    try (SecuredNode node = new SecuredNode(directory, REGION, "eu-west-1", "us-west-2")) {
+      Tool tofu = initialize(node, directory, "replicas.tf");
+      String other = "-var=replicas=[\"eu-west-1\",\"us-west-2\"]";
+      List<String> list = List.of("aws", "dynamodb", "list-tables", "--region", "us-west-2");
+
+      run(tofu, "apply", "-auto-approve");
+      run(tofu, "plan", "-detailed-exitcode");
+      assertThat(tofu.run(TIMEOUT, list).orFail().output()).doesNotContain("orders");
+      run(tofu, "apply", "-auto-approve", other);
+      run(tofu, "plan", "-detailed-exitcode", other);
+      assertThat(tofu.run(TIMEOUT, list).orFail().output()).contains("orders");
+      assertThat(run(tofu, "destroy", "-auto-approve", other)).contains("1 destroyed");
+      assertThat(tofu.run(TIMEOUT, list).orFail().output()).doesNotContain("orders");
+    }
+  }
+
+  private static Tool initialize(SecuredNode node, Path directory, String file) throws Exception {
+    Tool.in(directory).require("OpenTofu is not installed", TIMEOUT, List.of("tofu", "version"));
+    Files.copy(Path.of("src/test/applications/opentofu", file), directory.resolve(file));
+    Tool tofu =
+        node.tool(REGION)
+            .with("AWS_ACCESS_KEY_ID", node.root().id())
+            .with("AWS_SECRET_ACCESS_KEY", node.root().secret());
+    tofu.require(
+        "the AWS provider is not installed",
+        TIMEOUT,
+        List.of(
+            "sh", "-c", "tofu init -plugin-dir=\"$(dirname \"$(command -v tofu)\")/../plugins\""));
+    return tofu;
   }
 
   private static String run(Tool tofu, String command, String... arguments) throws Exception {

@@ -4,7 +4,11 @@ import static dev.evenkeel.conformance.Values.item;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.conformance.Clients;
+import dev.evenkeel.node.AccessClient;
+import dev.evenkeel.node.NodeLauncher;
+import dev.evenkeel.tools.cli.server.Launcher;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -15,6 +19,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,6 +76,46 @@ final class ReleasedPartitionsTest {
       ddb.restoreTableToPointInTime(
           r -> r.sourceTableName(PARCELS).targetTableName("latest").useLatestRestorableTime(true));
       assertParcels(ddb, "latest", DELIVERED + 1);
+    }
+  }
+
+  @Test
+  void aReleasedTableBecomesGlobal() throws Exception {
+    Archive archive =
+        partitioned().filter(each -> each.form() == Form.REGION).findFirst().orElseThrow();
+    try (ReleasedRegion region = ReleasedRegion.start(archive.form(), archive.unpack(home));
+        Launcher.Running other =
+            new NodeLauncher()
+                .start(
+                    SettingsFixture.of(home.resolve("other"), "region=other", "zones=1"), _ -> {});
+        DynamoDbClient ddb = Clients.sync(region.endpoint());
+        DynamoDbClient replica =
+            Clients.sync(URI.create("http://127.0.0.1:" + other.address().getPort()))) {
+      AccessClient first = new AccessClient(region.endpoint(), "", "", "");
+      AccessClient second = first.at(URI.create("http://127.0.0.1:" + other.address().getPort()));
+      String invite = "{'Url':'%s'}".formatted(first.endpoint());
+      AccessClient.await(
+          "the upgrade is finalized",
+          () -> first.call("EvenkeelAdmin_1.InvitePeer", invite).status() == 200);
+      String token = first.call("EvenkeelAdmin_1.InvitePeer", invite).get("token");
+      second
+          .call(
+              "EvenkeelAdmin_1.AddPeer",
+              "{'Url':'%s','Token':'%s'}".formatted(second.endpoint(), token))
+          .ok();
+
+      ddb.updateTable(r ->
+          r.tableName(PARCELS)
+              .replicaUpdates(update -> update.create(create -> create.regionName("other"))));
+      assertParcels(replica, PARCELS, DELIVERED);
+      replica.putItem(r -> r.tableName(PARCELS).item(parcel(DELIVERED, "delivered")));
+      AccessClient.await(
+          "the write is replicated",
+          () ->
+              ddb.scan(r -> r.tableName(PARCELS).indexName("by-depot"))
+                  .items()
+                  .contains(parcel(DELIVERED, "delivered")));
+      assertParcels(ddb, PARCELS, DELIVERED + 1);
     }
   }
 

@@ -57,7 +57,7 @@ public record ReplicaHealth(Table table, GlobalTable global, ReplicaStatus statu
   /// Returns the lag of this region's writes to a peer, or null if it has not been measured.
   public @Nullable Duration lag(GlobalDefinition.Replica peer) {
     RegionReport.@Nullable Link link = status.report().link(peer.number());
-    return link == null || !status.problem().isEmpty()
+    return link == null || !global.isMember() || !status.problem().isEmpty()
         ? null
         : Duration.of(link.lagMicros(), ChronoUnit.MICROS);
   }

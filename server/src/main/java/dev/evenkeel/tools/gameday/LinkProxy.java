@@ -10,7 +10,7 @@ import java.util.function.BooleanSupplier;
 /// Forwards the TCP connections that one local node opens to another, and can stop forwarding in
 /// each direction. Like a network that drops packets, it closes nothing and delivers the data once
 /// the link works again.
-final class LinkProxy implements AutoCloseable {
+public final class LinkProxy implements AutoCloseable {
   private static final int BUFFER_BYTES = 16_384;
   private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
@@ -21,7 +21,7 @@ final class LinkProxy implements AutoCloseable {
 
   /// @param isOutboundCut whether the data from the connecting node is held
   /// @param isInboundCut whether the data for that node is held
-  LinkProxy(int targetPort, BooleanSupplier isOutboundCut, BooleanSupplier isInboundCut)
+  public LinkProxy(int targetPort, BooleanSupplier isOutboundCut, BooleanSupplier isInboundCut)
       throws IOException {
     this.targetPort = targetPort;
     this.isOutboundCut = isOutboundCut;
@@ -29,7 +29,7 @@ final class LinkProxy implements AutoCloseable {
   }
 
   /// Starts forwarding, and returns the port to connect to.
-  int start() {
+  public int start() {
     Thread.startVirtualThread(this::accept);
     return listener.getLocalPort();
   }

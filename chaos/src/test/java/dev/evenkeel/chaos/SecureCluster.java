@@ -1,0 +1,112 @@
+package dev.evenkeel.chaos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.tools.client.Credentials;
+import dev.evenkeel.tools.client.DynamoClient;
+import dev.evenkeel.tools.client.Target;
+import dev.evenkeel.tools.client.Trust;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Three nodes with TLS and access keys, set up by `evenkeel init` and operated through the CLI.
+final class SecureCluster implements AutoCloseable {
+  static final int NODES = 3;
+
+  private final Path directory;
+  private final String region;
+  private final int[] ports = new int[NODES];
+  private final Map<String, String> environment = new HashMap<>();
+  private final List<Process> processes = new ArrayList<>();
+
+  SecureCluster(Path parent, String region) throws Exception {
+    this.directory = parent.resolve(region);
+    this.region = region;
+    List<String> init =
+        new ArrayList<>(List.of("init", "--dir", directory.toString(), "--region", region));
+    for (int node = 0; node < NODES; node++) {
+      ports[node] = ServerProcess.freePort();
+      init.add("localhost:" + ports[node] + ":" + ServerProcess.freePort());
+    }
+    run(init.toArray(String[]::new));
+    for (String line : Files.readAllLines(directory.resolve("client/env.sh"))) {
+      if (line.startsWith("export ")) {
+        String[] assignment = line.substring("export ".length()).split("=", 2);
+        environment.put(assignment[0], assignment[1]);
+      }
+    }
+  }
+
+  void launch() throws IOException {
+    for (int node = 0; node < NODES; node++) {
+      processes.add(launch(node));
+    }
+  }
+
+  private Process launch(int node) throws IOException {
+    return Executable.CURRENT
+        .shortLived()
+        .start(
+            home(node),
+            List.of(
+                "start",
+                "--config",
+                "evenkeel.properties",
+                "--capacity",
+                "count",
+                "--partitions",
+                "3"));
+  }
+
+  void killAndRestart(int node) throws IOException {
+    processes.get(node).destroyForcibly().onExit().join();
+    processes.set(node, launch(node));
+  }
+
+  Path home(int node) {
+    return directory.resolve("node-" + (node + 1));
+  }
+
+  int port(int node) {
+    return ports[node];
+  }
+
+  DynamoClient client(int node) throws IOException {
+    Credentials key =
+        new Credentials(
+            environment.get("AWS_ACCESS_KEY_ID"), environment.get("AWS_SECRET_ACCESS_KEY"), null);
+    return new DynamoClient(
+        new Target(
+            URI.create("https://localhost:" + ports[node]), region, key, Trust.of(environment)),
+        Duration.ofMinutes(1));
+  }
+
+  Executable.Result attempt(String... arguments) throws IOException, InterruptedException {
+    return Executable.CURRENT.run(environment, arguments);
+  }
+
+  /// Runs a command that must succeed, and returns its output.
+  String run(String... arguments) throws IOException, InterruptedException {
+    Executable.Result result = attempt(arguments);
+    assertThat(result.status()).as(result.output()).isZero();
+    return result.output();
+  }
+
+  void stop() {
+    processes.forEach(Process::destroy);
+    processes.forEach(process -> process.onExit().join());
+    processes.clear();
+  }
+
+  @Override
+  public void close() {
+    processes.forEach(process -> process.destroyForcibly().onExit().join());
+  }
+}
