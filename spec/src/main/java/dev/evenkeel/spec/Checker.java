@@ -35,6 +35,8 @@ final class Checker {
               "CanceledNeverHappens",
               "AnsweredIsVisible",
               "ReadIsWhole"),
+          "Eventual",
+          List.of("Converges", "NeverBack", "NoFalseAlarm"),
           "Split",
           List.of(
               "Agreement",
