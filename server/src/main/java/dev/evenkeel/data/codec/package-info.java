@@ -41,6 +41,8 @@
 ///              sort key
 /// stream bound      = partition (8) ‖ 0x0d ‖ label (UTF-8) ‖ 0x00 ‖ (0x00 start | 0x01 end)
 /// item lock         = the item's key, with kind 0x08
+/// item version      = the item's key, with kind 0x00
+/// replication state = partition (8) ‖ 0x12
 /// transaction mark  = partition (8) ‖ 0x09 ‖ transaction id (16)
 /// partition metadata = partition (8) ‖ one of
 ///              0x04 schema               0x07 TTL backfill progress
