@@ -81,7 +81,7 @@ class TwoClustersTest {
           "contact between the regions",
           () -> !east.attempt("replicas").output().contains("unreachable"));
       Executable.Result verified = east.attempt("replicas", "verify", "orders");
-      assertThat(verified.output()).contains("{\"id\":\"victim\"}");
+      assertThat(verified.output()).contains("\"victim\"}} in west differs from east");
       assertThat(verified.status()).isOne();
       east.run("replicas", "repair", "orders", "--from", "east");
       assertThat(items(west)).isEqualTo(expected);

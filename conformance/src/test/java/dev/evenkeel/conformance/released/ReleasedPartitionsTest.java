@@ -34,6 +34,7 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 import software.amazon.awssdk.services.dynamodb.model.BackupSummary;
 import software.amazon.awssdk.services.dynamodb.model.PointInTimeRecoveryStatus;
+import software.amazon.awssdk.services.dynamodb.model.ReplicationGroupUpdate;
 import software.amazon.awssdk.services.dynamodb.waiters.DynamoDbWaiter;
 
 /// Checks the split table, backup, archived log and auto scaling target of released versions.
@@ -106,7 +107,10 @@ final class ReleasedPartitionsTest {
 
       ddb.updateTable(r ->
           r.tableName(PARCELS)
-              .replicaUpdates(update -> update.create(create -> create.regionName("other"))));
+              .replicaUpdates(
+                  ReplicationGroupUpdate.builder()
+                      .create(create -> create.regionName("other"))
+                      .build()));
       assertParcels(replica, PARCELS, DELIVERED);
       replica.putItem(r -> r.tableName(PARCELS).item(parcel(DELIVERED, "delivered")));
       AccessClient.await(
