@@ -39,6 +39,7 @@
     <picocli.version>4.7.7</picocli.version>
     <caffeine.version>3.3.1</caffeine.version>
     <nimbus.version>10.10</nimbus.version>
+    <ion.version>1.11.11</ion.version>
     <zstd.version>1.6.0-1</zstd.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jspecify.version>1.0.1</jspecify.version>

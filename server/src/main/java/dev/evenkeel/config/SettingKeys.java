@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 
@@ -178,6 +179,22 @@ public final class SettingKeys {
           "URL",
           ArchiveSetting::endpoint,
           "Endpoint of an S3-compatible archive server, as http://host:port (default: AWS S3).");
+
+  public static final SettingKey<Map<String, ArchiveLocation>> BUCKETS =
+      define(
+          Kind.LIST,
+          "buckets",
+          "NAME[=file:PATH],...",
+          "",
+          BucketSettings::parse,
+          "Buckets that exports and imports may use (default: any name, as a directory under buckets/ in the data directory; none in a multi-node cluster).");
+
+  public static final SettingKey<URI> BUCKETS_ENDPOINT =
+      optional(
+          "buckets-endpoint",
+          "URL",
+          ArchiveSetting::endpoint,
+          "Endpoint of the S3-compatible server that has those buckets (default: AWS S3).");
 
   public static final SettingKey<Long> ARCHIVE_MAX =
       optional(

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// @param capacity whether table throughput limits are enforced
 /// @param archive where backups are stored
 /// @param archiveLimits the archive's size limits
+/// @param buckets the buckets for exports and imports
 /// @param tls the TLS files for client connections, or null for plain HTTP
 /// @param member this node's settings in a multi-node cluster, or null for a single-process cluster
 /// @param corsOrigins origins besides loopback that may use a server without access keys, or `*`
@@ -48,6 +49,7 @@ public record Settings(
     CapacityMode capacity,
     ArchiveLocation archive,
     ArchiveLimits archiveLimits,
+    BucketSettings buckets,
     @Nullable ServerTls tls,
     @Nullable MemberSettings member,
     Set<String> corsOrigins,
@@ -88,6 +90,7 @@ public record Settings(
             ? archive
             : defaultArchive(directory),
         archiveLimits,
+        buckets,
         tls,
         member,
         corsOrigins,

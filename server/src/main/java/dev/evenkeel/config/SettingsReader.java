@@ -16,6 +16,8 @@ import static dev.evenkeel.config.SettingKeys.AVAILABILITY_DAYS;
 import static dev.evenkeel.config.SettingKeys.AVAILABILITY_TARGET;
 import static dev.evenkeel.config.SettingKeys.BIND;
 import static dev.evenkeel.config.SettingKeys.BOOTSTRAP;
+import static dev.evenkeel.config.SettingKeys.BUCKETS;
+import static dev.evenkeel.config.SettingKeys.BUCKETS_ENDPOINT;
 import static dev.evenkeel.config.SettingKeys.CAPACITY;
 import static dev.evenkeel.config.SettingKeys.CERT;
 import static dev.evenkeel.config.SettingKeys.CLIENT_URL;
@@ -136,6 +138,7 @@ public final class SettingsReader {
         capacity,
         archive,
         archiveLimits(archive),
+        buckets(member, archive, dataDirectory),
         serverTls(),
         member,
         get(CORS_ORIGIN),
@@ -251,6 +254,30 @@ public final class SettingsReader {
     }
     throw error(
         ARCHIVE_ENDPOINT, " applies only to an archive in a bucket; pass --archive s3://bucket");
+  }
+
+  private BucketSettings buckets(
+      @Nullable MemberSettings member, ArchiveLocation archive, Path dataDirectory)
+      throws CommandException {
+    if (!isSet(BUCKETS)) {
+      rejectIfSet(List.of(BUCKETS_ENDPOINT), " needs --buckets");
+      Path directory = dataDirectory.toAbsolutePath().resolve(BucketSettings.DIRECTORY);
+      boolean hasArchive =
+          new BucketSettings(Map.of("", new ArchiveLocation.Directory(directory)), null)
+                  .exposing(archive)
+              != null;
+      return new BucketSettings(Map.of(), member != null || hasArchive ? null : directory);
+    }
+    BucketSettings buckets =
+        BucketSettings.of(get(BUCKETS), isSet(BUCKETS_ENDPOINT) ? get(BUCKETS_ENDPOINT) : null);
+    for (ArchiveLocation secret : List.of(archive, new ArchiveLocation.Directory(dataDirectory))) {
+      @Nullable String name = buckets.exposing(secret);
+      if (name != null) {
+        throw error(
+            BUCKETS, ": " + name + " must be separate from the archive and the data directory");
+      }
+    }
+    return buckets;
   }
 
   private ArchiveLimits archiveLimits(ArchiveLocation archive) throws CommandException {

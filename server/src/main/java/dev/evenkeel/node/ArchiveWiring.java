@@ -5,6 +5,7 @@ import dev.evenkeel.cluster.catalogue.IamStore;
 import dev.evenkeel.cluster.catalogue.RegionId;
 import dev.evenkeel.cluster.catalogue.ScrubFinding;
 import dev.evenkeel.cluster.catalogue.ScrubStore;
+import dev.evenkeel.cluster.catalogue.TransferStore;
 import dev.evenkeel.cluster.message.ArchiveReport;
 import dev.evenkeel.cluster.message.PlacementMessage;
 import dev.evenkeel.cluster.router.RequestRouter;
@@ -22,7 +23,9 @@ import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.frontend.api.Arns;
 import dev.evenkeel.frontend.api.backup.BackupOperations;
+import dev.evenkeel.frontend.format.TextFormats;
 import dev.evenkeel.node.directory.ScratchDirectory;
+import dev.evenkeel.platform.environment.Bucket;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.runtime.FileObjectStore;
@@ -50,6 +53,8 @@ import dev.evenkeel.service.archive.SpaceMonitor;
 import dev.evenkeel.service.backup.BackupWriter;
 import dev.evenkeel.service.backup.Preloader;
 import dev.evenkeel.service.backup.RestoreCoordinator;
+import dev.evenkeel.service.transfer.ImportErrors;
+import dev.evenkeel.service.transfer.TransferWorker;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -175,7 +180,8 @@ final class ArchiveWiring {
 
   /// Returns the archive options. An archive in the data directory cannot survive the loss of that
   /// disk, so by default it covers only tables with point-in-time recovery.
-  static Options options(Settings settings, ObjectStore objects) throws IOException {
+  static Options options(Settings settings, ObjectStore objects, Bucket.Resolver buckets)
+      throws IOException {
     ArchiveOptions log =
         settings.isArchiveConfigured()
             ? ArchiveOptions.DEFAULT
@@ -186,13 +192,19 @@ final class ArchiveWiring {
             settings.archiveLimits().archiveInterval(), settings.archiveLimits().verifyInterval()),
         settings.usesDisk()
             ? new ScratchDirectory(settings.dataDirectory().toAbsolutePath())
-            : ScratchStore::inMemory);
+            : ScratchStore::inMemory,
+        buckets);
   }
 
   /// The archive's object store and settings.
   ///
   /// @param stores opens scratch stores for rebuilding tables
-  record Options(ObjectStore objects, ArchiveOptions log, ScratchStore.Opener stores) {}
+  /// @param buckets the buckets for exports and imports, which work through the archive
+  record Options(
+      ObjectStore objects,
+      ArchiveOptions log,
+      ScratchStore.Opener stores,
+      Bucket.Resolver buckets) {}
 
   /// See [RecoveryWindowCache#awaitEnd].
   boolean awaitEnd(Table table, long neededMicros) {
@@ -208,6 +220,14 @@ final class ArchiveWiring {
         region.catalogue()::ledger,
         region.peers().time(),
         windows::of);
+  }
+
+  Bucket.Resolver buckets() {
+    return options.buckets;
+  }
+
+  ImportErrors importErrors() {
+    return new ImportErrors(objects);
   }
 
   RegionRestorer restorer(Autoadmin autoadmin, Arns arns, IamStore identities) {
@@ -229,6 +249,7 @@ final class ArchiveWiring {
       Lifecycle lifecycle,
       Telemetry telemetry,
       Autoadmin autoadmin,
+      TransferStore transfers,
       RequestRouter router) {
     ArchiveContext context =
         new ArchiveContext(
@@ -238,6 +259,7 @@ final class ArchiveWiring {
             region.localNodes(),
             region.catalogue(),
             autoadmin.backups(),
+            transfers,
             version,
             objects,
             records,
@@ -255,6 +277,7 @@ final class ArchiveWiring {
     runner.start(
         new RestoreCoordinator(context, router, new GroupFactory(autoadmin.partitions())).task());
     runner.start(new ArchiveCleaner(context, this::referenceMicros).task());
+    new TransferWorker(context, options.buckets, new TextFormats()).start(runner);
     references = new ReferenceReplicas(context, archiver);
     ArchiveWatch watch = new ArchiveWatch(context);
     runner.start(watch.task());

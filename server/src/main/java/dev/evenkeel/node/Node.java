@@ -334,7 +334,9 @@ final class Node implements Launcher.Running {
         settings.partitions(),
         settings.partitionBytesMax(),
         settings.capacity(),
-        archive == null ? null : ArchiveWiring.options(settings, archive),
+        archive == null
+            ? null
+            : ArchiveWiring.options(settings, archive, Buckets.open(settings.buckets(), lifecycle)),
         opened.affiliation(),
         settings.tablesMax(),
         new ScrubOptions(

@@ -9,6 +9,7 @@ import dev.evenkeel.cluster.catalogue.IamStore;
 import dev.evenkeel.cluster.catalogue.ReservedGroups;
 import dev.evenkeel.cluster.catalogue.ScrubStore;
 import dev.evenkeel.cluster.catalogue.SystemPartition;
+import dev.evenkeel.cluster.catalogue.TransferStore;
 import dev.evenkeel.cluster.message.ArchiveReport;
 import dev.evenkeel.cluster.message.KeyUsage;
 import dev.evenkeel.cluster.message.UpgradeMessage;
@@ -56,8 +57,11 @@ import dev.evenkeel.frontend.api.table.PolicyRules;
 import dev.evenkeel.frontend.api.table.TableOperations;
 import dev.evenkeel.frontend.api.table.TableResolver;
 import dev.evenkeel.frontend.api.table.TableService;
+import dev.evenkeel.frontend.api.transfer.TransferOperations;
+import dev.evenkeel.frontend.api.transfer.TransferRequests;
 import dev.evenkeel.frontend.iam.Iam;
 import dev.evenkeel.node.Database.Options;
+import dev.evenkeel.platform.environment.Bucket;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.task.Lifecycle;
@@ -110,6 +114,7 @@ final class Wiring {
   private final RegionView region;
   private final CatalogueRefresher refresher;
   private final @Nullable ArchiveWiring archiving;
+  private final TransferStore transfers;
   private final Autoadmin autoadmin;
   private final ScrubStore scrubs;
   private final IamStore identities;
@@ -147,6 +152,7 @@ final class Wiring {
         new Authorizer(
             catalogue, arns, environment.clock(), new AuditLog(environment, options.iam().audit()));
     this.iam = new Iam(environment, options.iam(), identities, authorizer, Wiring::unexpected);
+    this.transfers = new TransferStore(system);
     this.archiving =
         options.archive() == null
             ? null
@@ -239,6 +245,7 @@ final class Wiring {
                 new RestoreJobs(catalogue),
                 autoadmin.splits(),
                 autoadmin.backups(),
+                transfers,
                 scrub),
             archiving == null ? null : archiving.restorer(autoadmin, arns, identities));
     nodes.peers().serveVerdicts(fleet.verdicts()::respond);
@@ -372,19 +379,18 @@ final class Wiring {
     all.addAll(ItemOperations.of(items, transactions.coordinator(), tasks));
     all.addAll(StatementOperations.of(items, transactions.coordinator(), tasks));
     all.addAll(StreamOperations.of(streams, arns, tasks));
+    PolicyRules policies =
+        new PolicyRules(
+            options.endpoint().requiresAccessKey(), startupState.version(), iam.authorizer());
     List<Operation> control = new ArrayList<>();
     control.addAll(
         TableOperations.of(
-            tables,
-            options.endpoint(),
-            new PolicyRules(
-                options.endpoint().requiresAccessKey(), startupState.version(), iam.authorizer()),
-            global.coordination(),
-            startupState.enforces()));
+            tables, options.endpoint(), policies, global.coordination(), startupState.enforces()));
     control.addAll(
         ReplicaAutoScaling.operations(tables.tables(), global.tables().scaling(), tasks));
     control.addAll(
         BackupOperations.of(tables, archiving == null ? null : archiving.forBackups(autoadmin)));
+    control.addAll(transferOperations(tables, policies));
     control.addAll(ScalingOperations.of(environment, catalogue, autoadmin.scalingStore(), arns));
     control.addAll(
         AdminOperations.of(
@@ -412,6 +418,18 @@ final class Wiring {
         admission.meters());
   }
 
+  private List<Operation> transferOperations(TableService tables, PolicyRules policies) {
+    TransferRequests requests =
+        new TransferRequests(
+            transfers,
+            archiving == null ? Bucket.Resolver.NONE : archiving.buckets(),
+            startupState.version(),
+            archiving == null ? null : archiving.forBackups(autoadmin),
+            tables.ids());
+    return TransferOperations.of(
+        tables, policies, requests, archiving == null ? null : archiving.importErrors());
+  }
+
   private LongFunction<List<KeyUsage>> hotKeys(TableAdmission admission) {
     if (!isMultiProcess) {
       return table -> KeyUsage.top(admission.hot().of(table));
@@ -426,7 +444,7 @@ final class Wiring {
       return new ArchiveStatus(nodes, null);
     }
     Supplier<ArchiveReport> report =
-        archiving.start(runner, lifecycle, options.telemetry(), autoadmin, router);
+        archiving.start(runner, lifecycle, options.telemetry(), autoadmin, transfers, router);
     if (isMultiProcess) {
       nodes.peers().setArchiveReportSource(report);
     }

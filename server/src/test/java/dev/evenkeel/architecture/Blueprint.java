@@ -47,6 +47,7 @@ final class Blueprint {
 
     allowOnly("data.model");
     allowOnly("data.codec", "data.model");
+    allowOnly("data.text", "data.model");
     allowOnly("data.expression", "data.codec", "data.model");
     allowOnly("data.monitoring", "data.codec", "data.model", "platform.telemetry");
     allowOnly("data.partiql", "data.expression", "data.codec", "data.model");
@@ -82,6 +83,7 @@ final class Blueprint {
     allow("service.index", "replication.storagenode", "cluster.catalogue");
     allow("service.archive", "replication.storagenode", "cluster.catalogue");
     allow("service.backup", "service.archive", "service.transaction");
+    allow("service.transfer", "service.backup", "data.text");
     allow("service.scrub", "service.archive", "service.index");
 
     allow("service.globaltable.peer", "cluster.catalogue");
@@ -101,6 +103,13 @@ final class Blueprint {
     allow(
         "frontend.api.replica", "frontend.api.table", "frontend.api.admin", "service.globaltable");
     allow("frontend.api.item", "frontend.api", "frontend.api.capacity", "service.transaction");
+    allow(
+        "frontend.api.transfer",
+        "frontend.api.backup",
+        "frontend.api.item",
+        "frontend.api.admin",
+        "service.transfer");
+    allow("frontend.format", "frontend.api.wire", "service.transfer", "platform.text");
     allow("frontend.api.statement", "frontend.api.item", "data.partiql");
     allow("frontend.auth", "frontend.policy", "platform.text");
     allow("frontend.iam", "frontend.api.admin", "frontend.auth");
@@ -139,7 +148,7 @@ final class Blueprint {
     allow("config", "platform.text");
 
     // The client works with any DynamoDB endpoint and knows nothing about the server.
-    allow("tools.client", "platform.pem");
+    allow("tools.client", "platform.pem", "data.text");
     allow("tools.transfer", "tools.client");
     allow("tools.bench", "tools.client");
     allow("tools.canary", "tools.client", "data.monitoring");
@@ -173,12 +182,16 @@ final class Blueprint {
 
     LIBRARIES.put("io.netty", Set.of("frontend.http", "tools.bench", "node", "platform.runtime"));
     LIBRARIES.put("org.rocksdb", Set.of("engine.storage", "node"));
-    LIBRARIES.put("com.github.luben.zstd", Set.of("service.archive", "service.globaltable.peer"));
+    LIBRARIES.put(
+        "com.github.luben.zstd",
+        Set.of("service.archive", "service.globaltable.peer", "service.transfer"));
+    LIBRARIES.put("com.amazon.ion", Set.of("frontend.format"));
     LIBRARIES.put("software.amazon.awssdk", Set.of("platform.runtime"));
     LIBRARIES.put(
         "tools.jackson",
         Set.of(
             "frontend.api",
+            "frontend.format",
             "frontend.auth",
             "frontend.iam",
             "frontend.policy",

@@ -40,6 +40,7 @@ class SettingsReaderTest {
                 CapacityMode.AS_FOUNDED,
                 new ArchiveLocation.Directory(Path.of("evenkeel-data", "archive").toAbsolutePath()),
                 new ArchiveLimits(0, 10L << 30, false, Duration.ofSeconds(5), Duration.ofDays(1)),
+                new BucketSettings(Map.of(), Path.of("evenkeel-data", "buckets").toAbsolutePath()),
                 null,
                 null,
                 Set.of(),

@@ -18,6 +18,7 @@ import dev.evenkeel.frontend.auth.Issuer;
 import dev.evenkeel.frontend.iam.Iam;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.ObjectStore;
+import dev.evenkeel.platform.runtime.MemoryBucket;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.NodeFile;
@@ -139,7 +140,8 @@ public final class DatabaseBuilder {
 
   public DatabaseBuilder withArchive(
       ObjectStore objects, ArchiveOptions options, ScratchStore.Opener stores) {
-    archive = new ArchiveWiring.Options(objects, options, stores);
+    archive =
+        new ArchiveWiring.Options(objects, options, stores, name -> MemoryBucket.in(objects, name));
     return this;
   }
 

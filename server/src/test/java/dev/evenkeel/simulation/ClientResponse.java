@@ -1,10 +1,10 @@
 package dev.evenkeel.simulation;
 
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.Responses;
-import dev.evenkeel.tools.client.SyntaxException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -103,6 +103,12 @@ public record Backup(
         id, table.name(), table, nowMillis, Type.SYSTEM, moment, State.CREATING, List.of(), "");
   }
 
+  /// Creates the backup into which an import sorts its items. Its moment belongs to no region, so
+  /// it is hidden and temporary, but retains no log.
+  public static Backup ofImport(String id, Table table, long nowMillis) {
+    return asOf(new Moment("", 1, 0, 0), id, table, nowMillis);
+  }
+
   /// Whether this is the final backup taken when the table was deleted.
   public boolean isFinal() {
     return type == Type.SYSTEM && moment == null;

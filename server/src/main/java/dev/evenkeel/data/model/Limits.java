@@ -35,6 +35,7 @@ public final class Limits {
   public static final int REQUEST_TOKEN_CHARS_MAX = 36;
   public static final int BODY_BYTES_MAX = 16 * 1024 * 1024;
   public static final int TABLES_MAX = 2_500;
+  public static final int IMPORT_OBJECTS_MAX = 50_000;
 
   /// AWS's per-table quota of read or write capacity units. Evenkeel does not enforce it on
   /// provisioned capacity.

@@ -5,7 +5,7 @@ package dev.evenkeel.data.model;
 ///
 /// @param backup the ID of the backup being restored
 /// @param backupArn the backup's ARN; empty for a point-in-time restore
-/// @param sourceArn the ARN of the table that was backed up
+/// @param sourceArn the ARN of the table that was backed up; empty for an import
 /// @param restoreMillis the time of the request, or the target time of a point-in-time restore, in
 ///   epoch milliseconds
 /// @param phase the current phase
@@ -52,6 +52,16 @@ public record RestoreState(
   public RestoreState stalled(String reason) {
     return new RestoreState(
         backup, backupArn, sourceArn, restoreMillis, phase, done, total, reason);
+  }
+
+  /// Returns the state of a table that an import loads. Its items are first sorted into a backup
+  /// with the import's ID.
+  public static RestoreState ofImport(String id, long millis) {
+    return new RestoreState(id, "", "", millis, Phase.LOADING, 0, 0, "");
+  }
+
+  public boolean isImport() {
+    return sourceArn.isEmpty();
   }
 
   public boolean isStalled() {

@@ -1,5 +1,6 @@
 package dev.evenkeel.node.directory;
 
+import dev.evenkeel.config.BucketSettings;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.rpc.Affiliation;
@@ -54,10 +55,11 @@ public final class DataDirectory implements AutoCloseable {
   private static final Pattern CLUSTER_TEXT =
       Pattern.compile("(new)|(bootstrapping|member) ([0-9a-z]+)");
 
-  /// Entries allowed in an uninitialized directory: access keys, leftovers of a start that got no
-  /// further than locking, and files that file systems and desktops create.
+  /// Entries allowed in an uninitialized directory: access keys, files to import, leftovers of a
+  /// start that got no further than locking, and files that file systems and desktops create.
   private static final Set<String> ALLOWED_WHEN_NEW =
-      Set.of(LOCK, MARKER + NEW, KEYS, REGIONS, "lost+found", ".DS_Store");
+      Set.of(
+          LOCK, MARKER + NEW, KEYS, REGIONS, BucketSettings.DIRECTORY, "lost+found", ".DS_Store");
 
   private final Path path;
   private final FileChannel lockFile;

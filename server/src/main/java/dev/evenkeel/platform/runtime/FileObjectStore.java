@@ -45,10 +45,10 @@ public final class FileObjectStore implements ObjectStore {
   @Override
   public void put(String name, byte[] content) throws IOException {
     Path path = path(name);
-    Path directory = Objects.requireNonNull(path.getParent(), "object path has no parent");
     quota.reserve(content.length);
     try {
-      write(directory, path, content);
+      write(
+          path, path.resolveSibling(path.getFileName() + "-" + UUID.randomUUID() + PART), content);
     } catch (IOException e) {
       String reason = String.valueOf(e.getMessage());
       boolean isFull = reason.contains("No space left") || reason.contains("quota exceeded");
@@ -56,11 +56,15 @@ public final class FileObjectStore implements ObjectStore {
     }
   }
 
-  private static void write(Path directory, Path path, byte[] content) throws IOException {
+  /// Replaces a file atomically and durably.
+  ///
+  /// @param part the temporary file, in the same directory
+  static void write(Path path, Path part, byte[] content) throws IOException {
+    Path directory = Objects.requireNonNull(path.getParent(), "object path has no parent");
     if (!Files.isDirectory(directory)) {
       DurableDirectories.create(directory);
     }
-    Path part = directory.resolve(path.getFileName() + "-" + UUID.randomUUID() + PART);
+
     try {
       try (FileChannel channel =
           FileChannel.open(part, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {

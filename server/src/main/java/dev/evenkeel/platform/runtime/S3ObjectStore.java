@@ -54,7 +54,7 @@ public final class S3ObjectStore implements ObjectStore, AutoCloseable {
     store(name, content);
   }
 
-  private PutObjectResponse store(String name, byte[] content) throws IOException {
+  PutObjectResponse store(String name, byte[] content) throws IOException {
     CRC32C crc = new CRC32C();
     crc.update(content);
     byte[] sum = ByteBuffer.allocate(Integer.BYTES).putInt((int) crc.getValue()).array();
@@ -178,7 +178,7 @@ public final class S3ObjectStore implements ObjectStore, AutoCloseable {
     return bucket.root() + name;
   }
 
-  private <T> T call(Function<S3Client, T> request) throws IOException {
+  <T> T call(Function<S3Client, T> request) throws IOException {
     S3Client s3 = client();
     try {
       return request.apply(s3);

@@ -13,6 +13,7 @@ import dev.evenkeel.replication.partition.SplitEntry;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Rebuilds a partition outside its group from an archived snapshot and the entries after it.
 /// Applies entries with the same code as a live replica.
@@ -23,6 +24,12 @@ public final class Replay {
 
   private final ItemStore store;
   private ReplicaState state;
+  private Observer observer = _ -> {};
+
+  /// Receives the commands that a replay applies.
+  public interface Observer {
+    void onCommand(Command command) throws IOException;
+  }
 
   private Replay(ItemStore store, ReplicaState state) {
     this.store = store;
@@ -53,6 +60,10 @@ public final class Replay {
       throw new IOException("the archived split has no child " + group);
     }
     return new Replay(store, ReplicaState.decode(group, stored));
+  }
+
+  public void observe(Observer next) {
+    observer = next;
   }
 
   public Partition partition() {
@@ -87,9 +98,13 @@ public final class Replay {
         if (entry.slot() != state.appliedSlot() + 1) {
           throw new IOException("the archived log is missing slot " + (state.appliedSlot() + 1));
         }
-        if (committed(entry) > micros) {
+        @Nullable Command command = accepted(entry);
+        if ((command == null ? splitMicros(entry) : command.commitMicros()) > micros) {
           write(batch);
           return false;
+        }
+        if (command != null) {
+          observer.onCommand(command);
         }
         if (ChosenEntry.needsOwnBatch(entry)) {
           write(batch);
@@ -107,16 +122,20 @@ public final class Replay {
     batch.clear();
   }
 
-  /// Returns the entry's commit time in epoch microseconds, or 0 if the entry changes no data.
-  private long committed(Entry entry) {
-    return switch (entry.value()) {
-      case Value.Command(var bytes) -> {
-        Command command = Command.decode(ByteBuffer.wrap(bytes));
-        yield state.accepts(command) ? command.commitMicros() : 0;
-      }
-      case Value.Split split -> SplitEntry.decode(split.children()).micros();
-      case Value.Noop _, Value.Reconfigure _ -> 0;
-    };
+  /// Returns the entry's command, or null if it has none that takes effect.
+  private @Nullable Command accepted(Entry entry) {
+    if (entry.value() instanceof Value.Command(var bytes)) {
+      Command command = Command.decode(ByteBuffer.wrap(bytes));
+      return state.accepts(command) ? command : null;
+    }
+    return null;
+  }
+
+  /// Returns the time of a split in epoch microseconds, or 0 for any other entry.
+  private static long splitMicros(Entry entry) {
+    return entry.value() instanceof Value.Split split
+        ? SplitEntry.decode(split.children()).micros()
+        : 0;
   }
 
   /// Returns the latest commit time among the entries in epoch microseconds, or 0 if none has one.

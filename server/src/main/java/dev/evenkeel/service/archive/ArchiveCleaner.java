@@ -105,8 +105,8 @@ public final class ArchiveCleaner {
     }
   }
 
-  /// Whether the backup is the expired final backup of a deleted table, or a point-in-time backup
-  /// whose target table does not exist.
+  /// Whether the backup is the expired final backup of a deleted table, or a temporary backup that
+  /// no restore or transfer uses.
   private boolean isObsolete(Backup backup) {
     long now = context.time().wallMillis();
     if (backup.moment() == null) {
@@ -115,7 +115,9 @@ public final class ArchiveCleaner {
     return now - backup.createdMillis() > TARGET_TABLE_GRACE.toMillis()
         && context.catalogue().tables().stream()
             .map(Table::restoreState)
-            .noneMatch(each -> each != null && each.backup().equals(backup.id()));
+            .noneMatch(each -> each != null && each.backup().equals(backup.id()))
+        && context.transfers().all().stream()
+            .noneMatch(each -> each.isRunning() && backup.id().startsWith(each.id()));
   }
 
   private void clean(RegionArchive archive) throws IOException {

@@ -5,6 +5,8 @@ import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.cluster.catalogue.TableSelection;
+import dev.evenkeel.cluster.catalogue.Transfer;
+import dev.evenkeel.cluster.catalogue.TransferStore;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.RestoreState;
 import dev.evenkeel.data.model.Table;
@@ -36,6 +38,7 @@ public record ArchiveContext(
     LocalNodes localNodes,
     Catalogue catalogue,
     BackupStore backups,
+    TransferStore transfers,
     ClusterVersion version,
     ObjectStore objects,
     ArchiveRecords records,
@@ -64,17 +67,22 @@ public record ArchiveContext(
     return new RegionArchive(objects, records.cached().timeline().id());
   }
 
-  /// Returns the user tables whose log is archived. The source of a point-in-time restore is
-  /// included until the restore has its items, even if recovery is disabled in the meantime.
+  /// Returns the user tables whose log is archived. The source of a point-in-time restore or an
+  /// export is included until its items have been read, even if recovery is disabled in the
+  /// meantime.
   List<Table> archivedTables() {
-    Stream<Table> restoreSources =
+    Stream<String> restoreSources =
         loading.tables().stream()
             .map(table -> Objects.requireNonNull(table.restoreState()))
-            .filter(restore -> restore.backupArn().isEmpty())
-            .map(RestoreState::sourceArn)
+            .filter(restore -> restore.backupArn().isEmpty() && !restore.isImport())
+            .map(RestoreState::sourceArn);
+    Stream<String> exportSources =
+        transfers.cachedRunning().stream().filter(Transfer::isExport).map(Transfer::tableArn);
+    Stream<Table> sources =
+        Stream.concat(restoreSources, exportSources)
             .distinct()
             .flatMap(arn -> Stream.ofNullable(catalogue.find(arn)))
             .filter(table -> !options.covers(table));
-    return Stream.concat(covered.tables().stream(), restoreSources).toList();
+    return Stream.concat(covered.tables().stream(), sources).toList();
   }
 }

@@ -64,6 +64,15 @@ public final class ChunkedObject implements Closeable {
     }
   }
 
+  /// Writes records of any size as the object with the given number. Unlike a sequence, it may have
+  /// several writers.
+  public static void write(ObjectSink archive, String directory, int object, List<byte[]> all)
+      throws IOException {
+    Records records = new Records();
+    all.forEach(records::add);
+    records.write(archive, name(directory, object));
+  }
+
   /// Reads the records of one numbered object.
   ///
   /// @throws IOException if the object is missing or corrupt

@@ -25,6 +25,11 @@ public final class PartitionRebuilder {
   private final long micros;
   private final ScratchStore.Opener stores;
 
+  /// The rebuild starts from snapshots up to this time.
+  private long baseMicros;
+
+  private Replay.Observer observer = _ -> {};
+
   /// Receives a rebuilt partition. The store is deleted after the call returns.
   public interface Visitor {
     void visit(ItemStore store, Partition partition) throws IOException;
@@ -41,7 +46,16 @@ public final class PartitionRebuilder {
     this.archive = reader.archive();
     this.table = table;
     this.micros = micros;
+    this.baseMicros = micros;
     this.stores = stores;
+  }
+
+  /// Makes the rebuild replay at least all commands after an earlier time, and pass them to an
+  /// observer.
+  public PartitionRebuilder observing(long sinceMicros, Replay.Observer next) {
+    baseMicros = sinceMicros;
+    observer = next;
+    return this;
   }
 
   /// Rebuilds all partitions that existed at the target time, in key order.
@@ -66,7 +80,7 @@ public final class PartitionRebuilder {
     }
     long group = partition.group();
     @Nullable Split split = table.end(group);
-    if ((split == null || archive.replacedFrom(table, group) > micros)
+    if ((split == null || archive.replacedFrom(table, group) > baseMicros)
         && rebuildFromBase(partition, wanted, visitor)) {
       return;
     }
@@ -83,7 +97,7 @@ public final class PartitionRebuilder {
       throws IOException {
     long group = partition.group();
     ArchivedHistory history = reader.history(group);
-    @Nullable PartitionSnapshot snapshot = archive.group(group).snapshot(micros);
+    @Nullable PartitionSnapshot snapshot = archive.group(group).snapshot(baseMicros);
     ChainCheck chain =
         snapshot == null
             ? new ChainCheck(group, 0, null)
@@ -119,6 +133,7 @@ public final class PartitionRebuilder {
   /// completeness, because its tail may be lost.
   private void replayLog(Replay replay, ChainCheck chain, List<LogBatch> firstPlan)
       throws IOException {
+    replay.observe(observer);
     long group = replay.partition().group();
     ArchivedHistory history = reader.history(group);
     BooleanSupplier isComplete =
@@ -150,7 +165,7 @@ public final class PartitionRebuilder {
       if (!wanted.test(child)) {
         continue;
       }
-      if (archive.independentFrom(table, child.group()) <= micros) {
+      if (archive.independentFrom(table, child.group()) <= baseMicros) {
         take(child, wanted, visitor);
       } else {
         Replay next = Replay.ofChild(store, child.group());

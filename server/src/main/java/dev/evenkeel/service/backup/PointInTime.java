@@ -16,10 +16,11 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /// Reads the items that tables had at one point in time from the archived log. Thread-safe. Methods
 /// block.
-final class PointInTime implements AutoCloseable {
+public final class PointInTime implements AutoCloseable {
   private final ArchiveContext context;
   private final Backup.Moment moment;
   private final ArchivedLedger ledger;
@@ -28,11 +29,11 @@ final class PointInTime implements AutoCloseable {
   private volatile long asOfNanos;
 
   /// Receives the items of one partition.
-  interface Visitor {
+  public interface Visitor {
     void visit(Partition partition, Cursor items) throws IOException;
   }
 
-  PointInTime(ArchiveContext context, Backup.Moment moment) {
+  public PointInTime(ArchiveContext context, Backup.Moment moment) {
     this.context = context;
     this.moment = moment;
     this.ledger = new ArchivedLedger(moment, context.stores());
@@ -47,8 +48,20 @@ final class PointInTime implements AutoCloseable {
   void read(
       Partitioning table, Predicate<Partition> wanted, ScratchStore.Opener stores, Visitor visitor)
       throws IOException {
+    read(table, wanted, stores, UnaryOperator.identity(), visitor);
+  }
+
+  /// Like the other `read`, but lets the caller configure the rebuilder.
+  public void read(
+      Partitioning table,
+      Predicate<Partition> wanted,
+      ScratchStore.Opener stores,
+      UnaryOperator<PartitionRebuilder> configure,
+      Visitor visitor)
+      throws IOException {
     try (ArchiveReader reader = context.readers().open(moment.region(), asOfNanos)) {
-      new PartitionRebuilder(reader, table, moment.micros(), stores)
+      configure
+          .apply(new PartitionRebuilder(reader, table, moment.micros(), stores))
           .rebuild(
               wanted,
               (store, partition) -> {

@@ -215,7 +215,7 @@ public final class RestoreCoordinator {
     }
     if (backup.state() != Backup.State.AVAILABLE) {
       Backup.@Nullable Moment moment = backup.moment();
-      if (moment == null || isAwaited(backup, moment)) {
+      if (moment == null || restore.isImport() || isAwaited(backup, moment)) {
         return false;
       }
       @Nullable Preloading direct =

@@ -17,7 +17,8 @@ public final class RestoreJobs implements JobSource {
   private final TableSelection restoring;
 
   public RestoreJobs(Catalogue catalogue) {
-    this.restoring = catalogue.select(table -> table.restoreState() != null);
+    this.restoring =
+        catalogue.select(table -> table.restoreState() != null && !table.restoreState().isImport());
   }
 
   @Override

@@ -1,10 +1,10 @@
 package dev.evenkeel.tools.canary;
 
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.Responses;
-import dev.evenkeel.tools.client.SyntaxException;
 import dev.evenkeel.tools.client.Transport;
 import java.io.IOException;
 import java.net.DatagramPacket;

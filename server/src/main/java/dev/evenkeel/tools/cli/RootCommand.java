@@ -15,6 +15,7 @@ import dev.evenkeel.tools.cli.admin.DrainCommand;
 import dev.evenkeel.tools.cli.admin.ForgetRoutesCommand;
 import dev.evenkeel.tools.cli.admin.HealthCommand;
 import dev.evenkeel.tools.cli.admin.HotCommand;
+import dev.evenkeel.tools.cli.admin.ImportErrorsCommand;
 import dev.evenkeel.tools.cli.admin.JobsCommand;
 import dev.evenkeel.tools.cli.admin.MoveCommand;
 import dev.evenkeel.tools.cli.admin.NodesCommand;
@@ -132,6 +133,7 @@ public final class RootCommand implements Runnable {
     commands.put("split", () -> new SplitCommand(context));
     commands.put("nodes", () -> new NodesCommand(context));
     commands.put("jobs", () -> new JobsCommand(context));
+    commands.put("import-errors", () -> new ImportErrorsCommand(context));
     commands.put("move", () -> new MoveCommand(context));
     commands.put("transfer", () -> new TransferCommand(context));
     commands.put("forget-routes", () -> new ForgetRoutesCommand(context));

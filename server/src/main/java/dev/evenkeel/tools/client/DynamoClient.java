@@ -1,6 +1,7 @@
 package dev.evenkeel.tools.client;
 
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.platform.task.Backoff;
 import java.io.IOException;
 import java.io.OutputStream;

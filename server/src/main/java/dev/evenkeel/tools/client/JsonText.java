@@ -3,6 +3,7 @@ package dev.evenkeel.tools.client;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.Numbers;
+import dev.evenkeel.data.text.SyntaxException;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.math.BigDecimal;

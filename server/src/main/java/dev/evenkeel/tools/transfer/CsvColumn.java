@@ -1,8 +1,8 @@
 package dev.evenkeel.tools.transfer;
 
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.tools.client.DynamoJson;
-import dev.evenkeel.tools.client.SyntaxException;
 import dev.evenkeel.tools.transfer.Cells.Kind;
 import dev.evenkeel.tools.transfer.ReadingOptions.Decimal;
 import java.util.List;

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.Numbers;
+import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.tools.client.DynamoJson;
 import dev.evenkeel.tools.client.JsonText;
-import dev.evenkeel.tools.client.SyntaxException;
 import dev.evenkeel.tools.client.TableShape;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;

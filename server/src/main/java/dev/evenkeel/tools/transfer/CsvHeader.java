@@ -1,7 +1,8 @@
 package dev.evenkeel.tools.transfer;
 
 import dev.evenkeel.data.model.AttributeValue;
-import dev.evenkeel.tools.client.SyntaxException;
+import dev.evenkeel.data.text.CsvReader;
+import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.tools.client.TableShape;
 import java.io.IOException;
 import java.util.ArrayList;

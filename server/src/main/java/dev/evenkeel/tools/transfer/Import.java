@@ -2,10 +2,11 @@ package dev.evenkeel.tools.transfer;
 
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.Limits;
+import dev.evenkeel.data.text.SizeLimits;
+import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.Responses;
-import dev.evenkeel.tools.client.SyntaxException;
 import dev.evenkeel.tools.client.TableShape;
 import java.io.IOException;
 import java.nio.file.Files;

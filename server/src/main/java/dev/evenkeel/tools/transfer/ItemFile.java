@@ -3,10 +3,11 @@ package dev.evenkeel.tools.transfer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.text.BinaryFormats;
+import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.platform.text.Decoding;
 import dev.evenkeel.platform.text.FileEncoding;
 import dev.evenkeel.tools.client.JsonText;
-import dev.evenkeel.tools.client.SyntaxException;
 import dev.evenkeel.tools.client.TableShape;
 import dev.evenkeel.tools.transfer.JsonSplitter.Layout;
 import java.io.BufferedInputStream;

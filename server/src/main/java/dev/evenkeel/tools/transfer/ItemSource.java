@@ -1,6 +1,6 @@
 package dev.evenkeel.tools.transfer;
 
-import dev.evenkeel.tools.client.SyntaxException;
+import dev.evenkeel.data.text.SyntaxException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;

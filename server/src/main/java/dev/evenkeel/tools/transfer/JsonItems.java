@@ -1,9 +1,11 @@
 package dev.evenkeel.tools.transfer;
 
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.text.SizeLimits;
+import dev.evenkeel.data.text.SyntaxException;
+import dev.evenkeel.data.text.TextCursor;
 import dev.evenkeel.tools.client.DynamoJson;
 import dev.evenkeel.tools.client.JsonText;
-import dev.evenkeel.tools.client.SyntaxException;
 import dev.evenkeel.tools.client.TableShape;
 import dev.evenkeel.tools.transfer.JsonSplitter.Chunk;
 import dev.evenkeel.tools.transfer.JsonSplitter.Layout;

@@ -1,6 +1,8 @@
 package dev.evenkeel.tools.transfer;
 
-import dev.evenkeel.tools.client.SyntaxException;
+import dev.evenkeel.data.text.SizeLimits;
+import dev.evenkeel.data.text.SyntaxException;
+import dev.evenkeel.data.text.TextCursor;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Set;

@@ -2,7 +2,7 @@ package dev.evenkeel.tools.transfer;
 
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.Numbers;
-import dev.evenkeel.tools.client.SyntaxException;
+import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.tools.client.TableShape;
 
 /// Encodes an item's key as a string that is unique to that key.

@@ -1,9 +1,9 @@
 package dev.evenkeel.tools.transfer;
 
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.Responses;
-import dev.evenkeel.tools.client.SyntaxException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -13,7 +13,7 @@
 /// - Memory use does not grow with the file size. Properties of the whole file, such as its
 ///   encoding and column types, are determined in a separate pass.
 /// - Ambiguous input is never guessed. If a cell has two possible meanings ([Cells]), a
-///   [dev.evenkeel.tools.client.SyntaxException] names the line and the option that resolves it.
+///   [dev.evenkeel.data.text.SyntaxException] names the line and the option that resolves it.
 /// - No input is skipped or changed silently: a record is imported as written, rejected with a
 ///   reason, or covered by a warning. [SizeLimits] bounds the memory of a single record.
 /// - Every item survives a round trip through every format unchanged.

@@ -156,6 +156,7 @@ public final class ControlPlaneScenario {
     if (seed % OTHER_REGION_ONE_IN == OTHER_REGION_SEED) {
       other.run(operator::act);
     }
+    new ExportedTables(calls).check(seed % 3 == 1 ? operator::act : () -> {});
     new Tenant(calls).run(seed % 3 == 2 ? operator::act : () -> {});
     assertThat(calls.ok("DescribeUpgrade", "{}").body())
         .as("the version of a new or upgraded region")

@@ -6,7 +6,7 @@ import dev.evenkeel.frontend.api.wire.Members;
 
 /// An operation of the operator API. It needs the action `evenkeel:<name>`, on the table that the
 /// request names, if any.
-interface AdminOperation extends Operation.Blocking {
+public interface AdminOperation extends Operation.Blocking {
   @Override
   default String service() {
     return AdminOperations.SERVICE;

@@ -58,6 +58,7 @@ public final class AdminOperations {
           Map.entry("/admin/v1/replica-verify", SERVICE + ".VerifyReplicas"),
           Map.entry("/admin/v1/replica-repair", SERVICE + ".RepairReplicas"),
           Map.entry("/admin/v1/replica-remove-lost", SERVICE + ".RemoveLostReplicas"),
+          Map.entry("/admin/v1/import-errors", SERVICE + ".ListImportErrors"),
           Map.entry("/admin/v1/restore-tables", SERVICE + ".RestoreRegion"));
 
   private AdminOperations() {}

@@ -36,7 +36,7 @@ public final class BackupOperations {
       Supplier<Partitioning> ledger,
       Clock time,
       Function<Table, RecoveryWindow> windows) {
-    Backup.Moment at(long micros) {
+    public Backup.Moment at(long micros) {
       return Backup.Moment.of(timeline.get(), ledger.get(), micros);
     }
   }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The times to which a table can be restored: the configured recovery period, limited to what the
 /// archive contains. Times are in epoch microseconds.
-record RestorableTimes(RecoveryWindow window, long earliest, long now, boolean isFull) {
+public record RestorableTimes(RecoveryWindow window, long earliest, long now, boolean isFull) {
   private static final long MILLI = 1_000;
 
   /// Tolerance for clients that send times in whole seconds.
@@ -19,7 +19,7 @@ record RestorableTimes(RecoveryWindow window, long earliest, long now, boolean i
   private static final long LAG_MAX = 30 * SECOND;
 
   /// Computes the restorable times of a table. Blocks.
-  static RestorableTimes of(
+  public static RestorableTimes of(
       Table table, TableSettings.Recovery recovery, BackupOperations.Archive archive) {
     RecoveryWindow window = archive.windows().apply(table);
     long now = archive.time().wallMicros();
@@ -45,7 +45,7 @@ record RestorableTimes(RecoveryWindow window, long earliest, long now, boolean i
   /// @param chosenMillis null for the latest possible time
   /// @param isDeleted whether the table no longer exists
   /// @throws ApiException if the table cannot be restored to that time
-  long restoreTime(@Nullable Long chosenMillis, boolean isDeleted) {
+  public long restoreTime(@Nullable Long chosenMillis, boolean isDeleted) {
     if (window.latest() == 0) {
       throw ApiException.of(
           ApiException.Kind.POINT_IN_TIME_RECOVERY_UNAVAILABLE,

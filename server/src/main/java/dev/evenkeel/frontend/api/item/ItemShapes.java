@@ -17,7 +17,7 @@ public final class ItemShapes {
   static final Shape<BinaryItem> ITEM =
       Shape.delegated("PutItemInputAttributeMap", ItemJsonReader::read);
   static final Shape<BinaryItem> KEY = Shape.delegated("Key", ItemJsonReader::read);
-  static final Shape<BinaryItem> VALUES =
+  public static final Shape<BinaryItem> VALUES =
       Shape.delegated("ExpressionAttributeValueMap", ItemJsonReader::readSubstitutions);
   static final Shape<BinaryItem> START_KEY = Shape.delegated("Key", ItemJsonReader::readStartKey);
   static final Shape<AttributeValue> VALUE =
@@ -25,7 +25,7 @@ public final class ItemShapes {
   static final Shape<String> ATTRIBUTE_NAME = Shape.string(0, Limits.ATTRIBUTE_NAME_BYTES_MAX);
   static final Shape<List<String>> ATTRIBUTE_NAMES =
       Shape.list(ATTRIBUTE_NAME, 1, Integer.MAX_VALUE);
-  static final Shape<SequencedMap<String, String>> NAMES =
+  public static final Shape<SequencedMap<String, String>> NAMES =
       Shape.map(Shape.string(), ATTRIBUTE_NAME);
   static final Shape<String> INDEX_NAME = Shape.name(3, 255);
   static final Shape<String> CONDITIONAL_OPERATOR = Shape.enumeration("AND", "OR");

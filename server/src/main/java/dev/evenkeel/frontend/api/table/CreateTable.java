@@ -139,6 +139,14 @@ final class CreateTable implements Operation.Blocking {
 
   @Override
   public Response run(Members request) {
+    Table table = newTable(request, 1);
+    add(table);
+    waiter.await(table);
+    return json.respond("TableDescription", table);
+  }
+
+  /// Validates a request, and returns its table without adding it.
+  Table newTable(Members request, int partitionsMin) {
     rejectUnsupportedFeatures(request);
     TableSpec spec = parse(request);
     SortedMap<String, String> tags = TagRules.tags(request.get(TAGS, List.of()));
@@ -148,26 +156,26 @@ final class CreateTable implements Operation.Blocking {
         policy == null ? null : policies.written(policy, null, nowMillis);
     waiter.awaitStable(spec.name());
     checkNew(spec.name());
-    int count = partitions.count(spec.settings().capacity().warm());
+    int count = Math.max(partitionsMin, partitions.count(spec.settings().capacity().warm()));
     TableSchema schema =
         new TableSchema(catalogue.newTableId(count), spec.name(), spec.keys(), spec.indexes())
             .withPartitionCount(count);
-    Table table =
-        new Table(
-            new Table.Identity(schema, ids.table(), arns.table(spec.name()), nowMillis),
-            spec.definitions(),
-            spec.settings().createdAt(nowMillis),
-            derivation(spec, nowMillis),
-            tags,
-            written,
-            Table.Status.CREATING);
+    return new Table(
+        new Table.Identity(schema, ids.table(), arns.table(spec.name()), nowMillis),
+        spec.definitions(),
+        spec.settings().createdAt(nowMillis),
+        derivation(spec, nowMillis),
+        tags,
+        written,
+        Table.Status.CREATING);
+  }
+
+  void add(Table table) {
     if (!catalogue.create(table)) {
       // Wait first, because a client that learns that the table exists will use it next.
-      waiter.awaitStable(spec.name());
-      throw exists(spec.name());
+      waiter.awaitStable(table.name());
+      throw exists(table.name());
     }
-    waiter.await(table);
-    return json.respond("TableDescription", table);
   }
 
   private static void rejectUnsupportedFeatures(Members request) {

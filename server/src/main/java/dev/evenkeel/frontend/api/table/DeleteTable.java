@@ -54,7 +54,7 @@ final class DeleteTable implements Operation.Blocking {
             request.need(INPUT.tableName),
             table -> {
               @Nullable RestoreState restoration = table.restoreState();
-              if (restoration != null && restoration.isStalled()) {
+              if (restoration != null && (restoration.isStalled() || restoration.isImport())) {
                 return abandonRestore(table);
               }
               TableStates.checkChangeable(table);

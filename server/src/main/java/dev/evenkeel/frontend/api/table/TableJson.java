@@ -78,7 +78,7 @@ public final class TableJson {
           .end();
     }
     RestoreState restoration = table.restoreState();
-    if (restoration != null) {
+    if (restoration != null && !restoration.isImport()) {
       out.object("RestoreSummary");
       if (!restoration.backupArn().isEmpty()) {
         out.string("SourceBackupArn", restoration.backupArn());

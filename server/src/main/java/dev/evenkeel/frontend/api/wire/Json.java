@@ -41,7 +41,7 @@ public final class Json {
   /// Returns a parser positioned before the first token.
   ///
   /// @throws ApiException a SerializationException if the body is not valid UTF-8
-  static JsonParser parser(byte[] body) {
+  public static JsonParser parser(byte[] body) {
     if (looksLikeUtf16(body) || !UnicodeText.isWellFormed(body)) {
       throw malformed();
     }

@@ -8,6 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 
 /// Writes the JSON body of one response. Members with null values are omitted.
 ///
@@ -166,6 +168,17 @@ public final class JsonOut {
   /// Closes the current array.
   public JsonOut endArray() {
     generator.writeEndArray();
+    return this;
+  }
+
+  /// Copies the members of a JSON object into the current one.
+  public JsonOut members(String object) {
+    try (JsonParser parser = Json.parser(object.getBytes(StandardCharsets.UTF_8))) {
+      parser.nextToken();
+      while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
+        generator.copyCurrentStructure(parser);
+      }
+    }
     return this;
   }
 

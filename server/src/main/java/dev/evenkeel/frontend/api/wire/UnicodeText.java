@@ -9,7 +9,7 @@ import java.nio.ByteOrder;
 /// keys collide.
 ///
 /// Runs as a separate pass before parsing. Source: RFC 3629, section 4; RFC 8259, section 7.
-final class UnicodeText {
+public final class UnicodeText {
   private static final VarHandle LONGS =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
   private static final long ONES = 0x0101010101010101L;
@@ -24,7 +24,7 @@ final class UnicodeText {
   private UnicodeText() {}
 
   /// Whether the bytes are valid UTF-8 and every escaped surrogate is paired.
-  static boolean isWellFormed(byte[] json) {
+  public static boolean isWellFormed(byte[] json) {
     int at = afterPlain(json, 0);
     while (at < json.length) {
       byte first = json[at];

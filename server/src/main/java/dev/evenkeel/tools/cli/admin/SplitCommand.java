@@ -2,13 +2,13 @@ package dev.evenkeel.tools.cli.admin;
 
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.cli.shell.KeyArguments;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.DynamoJson;
 import dev.evenkeel.tools.client.Responses;
-import dev.evenkeel.tools.client.SyntaxException;
 import dev.evenkeel.tools.client.TableShape;
 import java.util.Map;
 import java.util.regex.Pattern;

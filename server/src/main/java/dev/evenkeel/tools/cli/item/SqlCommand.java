@@ -2,6 +2,7 @@ package dev.evenkeel.tools.cli.item;
 
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.tools.cli.shell.ClientCommand;
 import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.cli.shell.ItemPrinter;
@@ -10,7 +11,6 @@ import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.DynamoJson;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.Responses;
-import dev.evenkeel.tools.client.SyntaxException;
 import dev.evenkeel.tools.transfer.PlainJson;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

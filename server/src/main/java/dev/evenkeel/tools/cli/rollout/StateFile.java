@@ -1,9 +1,9 @@
 package dev.evenkeel.tools.cli.rollout;
 
 import dev.evenkeel.config.CommandException;
+import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.platform.runtime.DurableDirectories;
 import dev.evenkeel.tools.client.JsonText;
-import dev.evenkeel.tools.client.SyntaxException;
 import dev.evenkeel.tools.rollout.SavedRollout;
 import java.io.IOException;
 import java.nio.ByteBuffer;

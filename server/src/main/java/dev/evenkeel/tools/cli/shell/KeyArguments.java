@@ -2,9 +2,9 @@ package dev.evenkeel.tools.cli.shell;
 
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.tools.client.DynamoJson;
 import dev.evenkeel.tools.client.JsonText;
-import dev.evenkeel.tools.client.SyntaxException;
 import dev.evenkeel.tools.client.TableShape;
 import dev.evenkeel.tools.transfer.PlainJson;
 import java.util.LinkedHashMap;

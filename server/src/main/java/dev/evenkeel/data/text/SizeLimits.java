@@ -1,4 +1,4 @@
-package dev.evenkeel.tools.transfer;
+package dev.evenkeel.data.text;
 
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.Limits;
@@ -6,11 +6,11 @@ import dev.evenkeel.data.model.Numbers;
 import java.util.Map;
 
 /// Detects records that cannot be a valid item before they can fill the heap or a request.
-final class SizeLimits {
-  static final String TOO_LARGE = "the item is too large; the limit is 400 KB";
+public final class SizeLimits {
+  public static final String TOO_LARGE = "the item is too large; the limit is 400 KB";
 
   /// Leaves room for the largest item with escapes, type descriptors and indentation.
-  static final int RECORD_CHARS_MAX = 8 << 20;
+  public static final int RECORD_CHARS_MAX = 8 << 20;
 
   /// Each comma or opening bracket accounts for at least one byte of an item. The extra 10 % is for
   /// the type descriptors of small values.
@@ -19,7 +19,7 @@ final class SizeLimits {
   private SizeLimits() {}
 
   /// Whether the text of a record or cell is too long, or holds too many values, to be parsed.
-  static boolean isTooLarge(CharSequence text) {
+  public static boolean isTooLarge(CharSequence text) {
     return text.length() > RECORD_CHARS_MAX
         || (text.length() > SEPARATORS_MAX
             && text.chars().filter(c -> c == ',' || c == '[' || c == '{').count() > SEPARATORS_MAX);
@@ -27,7 +27,7 @@ final class SizeLimits {
 
   /// Returns a lower bound on a value's size by DynamoDB's rules. The server performs the exact
   /// check.
-  static long bytesMin(AttributeValue value) {
+  public static long bytesMin(AttributeValue value) {
     return switch (value) {
       case AttributeValue.S(var text) -> text.length();
       case AttributeValue.N(var number) -> Numbers.size(number);

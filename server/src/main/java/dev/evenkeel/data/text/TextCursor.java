@@ -1,12 +1,12 @@
-package dev.evenkeel.tools.transfer;
+package dev.evenkeel.data.text;
 
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.Reader;
 
 /// Reads text one character at a time and tracks the position. LF, CR and CRLF each end a line.
-final class TextCursor implements Closeable {
-  static final int END = -1;
+public final class TextCursor implements Closeable {
+  public static final int END = -1;
 
   private final Reader text;
   private final char[] buffer = new char[64 * 1024];
@@ -16,12 +16,12 @@ final class TextCursor implements Closeable {
   private long line = 1;
   private int previous;
 
-  TextCursor(Reader text) {
+  public TextCursor(Reader text) {
     this.text = text;
   }
 
   /// Returns the next character without consuming it, or [#END].
-  int peek() throws IOException {
+  public int peek() throws IOException {
     if (at == length) {
       bufferOffset += length;
       length = Math.max(0, text.read(buffer));
@@ -31,7 +31,7 @@ final class TextCursor implements Closeable {
   }
 
   /// Consumes and returns the next character, or [#END].
-  int take() throws IOException {
+  public int take() throws IOException {
     int next = peek();
     if (next != END) {
       at++;
@@ -42,22 +42,22 @@ final class TextCursor implements Closeable {
   }
 
   /// Consumes the next character if it is `expected`.
-  boolean takeIf(char expected) throws IOException {
+  public boolean takeIf(char expected) throws IOException {
     return peek() == expected && take() != END;
   }
 
-  boolean isAtLineEnd() throws IOException {
+  public boolean isAtLineEnd() throws IOException {
     int next = peek();
     return next == END || next == '\n' || next == '\r';
   }
 
   /// Returns the line number of the next character, counted from 1.
-  long line() {
+  public long line() {
     return line;
   }
 
   /// Returns the number of characters consumed.
-  long offset() {
+  public long offset() {
     return bufferOffset + at;
   }
 

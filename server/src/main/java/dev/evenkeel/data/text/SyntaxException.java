@@ -1,4 +1,4 @@
-package dev.evenkeel.tools.client;
+package dev.evenkeel.data.text;
 
 /// Malformed input, such as invalid JSON or an invalid item. The message is meant for the user.
 public final class SyntaxException extends Exception {

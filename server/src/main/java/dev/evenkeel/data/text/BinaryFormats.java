@@ -1,13 +1,12 @@
-package dev.evenkeel.tools.transfer;
+package dev.evenkeel.data.text;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.evenkeel.tools.client.SyntaxException;
 import java.util.Map;
 
 /// Recognises common files that are not text, so that the error can say what to do with them.
-final class BinaryFormats {
-  static final int PREFIX_BYTES = 4096;
+public final class BinaryFormats {
+  public static final int PREFIX_BYTES = 4096;
 
   private static final String ZIP = "PK\3\4";
   private static final String EXCEL = "this is an Excel workbook; save it as CSV";
@@ -29,7 +28,7 @@ final class BinaryFormats {
   private BinaryFormats() {}
 
   /// @param prefix the first [#PREFIX_BYTES] bytes of a file
-  static void reject(byte[] prefix) throws SyntaxException {
+  public static void reject(byte[] prefix) throws SyntaxException {
     String start = new String(prefix, ISO_8859_1);
     if (start.startsWith(ZIP) && (start.contains("xl/") || start.contains("[Content_Types]"))) {
       throw new SyntaxException(EXCEL);

@@ -1,6 +1,5 @@
-package dev.evenkeel.tools.transfer;
+package dev.evenkeel.data.text;
 
-import dev.evenkeel.tools.client.SyntaxException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.Reader;
@@ -11,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Parses CSV as spreadsheets write it: cells that contain delimiters, line breaks or quotes are
 /// quoted. Lines may end in LF, CR or CRLF.
-final class CsvReader implements Closeable {
+public final class CsvReader implements Closeable {
   /// The memory that a cell needs besides its text, in characters.
   private static final int CELL_OVERHEAD = 16;
 
@@ -24,26 +23,27 @@ final class CsvReader implements Closeable {
   private long rowChars;
 
   private String problem = "";
+  private long rowLine = 1;
 
   /// @param line the line on which the row starts, counted from 1
   /// @param cells empty if the row is too large
   /// @param problem why the row must be rejected; empty for a valid row
-  record Row(long line, List<String> cells, String problem) {
+  public record Row(long line, List<String> cells, String problem) {
     /// Returns the cell in a column, or an empty string if the row is too short.
-    String cell(int column) {
+    public String cell(int column) {
       return column < cells.size() ? cells.get(column) : "";
     }
   }
 
   /// @param isSpaced whether a space after a delimiter is part of the delimiter
-  CsvReader(Reader text, char delimiter, boolean isSpaced) {
+  public CsvReader(Reader text, char delimiter, boolean isSpaced) {
     this.text = new TextCursor(text);
     this.isSpaced = isSpaced;
     this.delimiter = delimiter;
   }
 
   /// Returns the next non-blank row, or null at the end of the file.
-  @Nullable Row next() throws IOException, SyntaxException {
+  public @Nullable Row next() throws IOException, SyntaxException {
     while (text.peek() != TextCursor.END) {
       Row row = row();
       if (!row.problem().isEmpty() || row.cells().stream().anyMatch(each -> !each.isBlank())) {
@@ -53,8 +53,13 @@ final class CsvReader implements Closeable {
     return null;
   }
 
+  /// Returns the line on which the latest row starts, even if it could not be read.
+  public long line() {
+    return rowLine;
+  }
+
   private Row row() throws IOException, SyntaxException {
-    long line = text.line();
+    rowLine = text.line();
     rowChars = 0;
     problem = "";
     List<String> cells = new ArrayList<>();
@@ -75,8 +80,8 @@ final class CsvReader implements Closeable {
       }
     } while (separator == delimiter);
     return isTooLarge
-        ? new Row(line, List.of(), SizeLimits.TOO_LARGE)
-        : new Row(line, cells, problem);
+        ? new Row(rowLine, List.of(), SizeLimits.TOO_LARGE)
+        : new Row(rowLine, cells, problem);
   }
 
   private void readCell() throws IOException, SyntaxException {
@@ -117,7 +122,7 @@ final class CsvReader implements Closeable {
   }
 
   /// Whether every delimiter in the first lines is followed by a space.
-  static boolean isSpaced(String beginning, char delimiter) {
+  public static boolean isSpaced(String beginning, char delimiter) {
     String lines =
         beginning
             .lines()

@@ -1,0 +1,90 @@
+package dev.evenkeel.frontend.api.transfer;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import dev.evenkeel.cluster.catalogue.Transfer;
+import dev.evenkeel.cluster.catalogue.TransferStore;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.frontend.api.Arns;
+import dev.evenkeel.frontend.api.Needs;
+import dev.evenkeel.frontend.api.Operation;
+import dev.evenkeel.frontend.api.Response;
+import dev.evenkeel.frontend.api.wire.JsonOut;
+import dev.evenkeel.frontend.api.wire.Member;
+import dev.evenkeel.frontend.api.wire.Members;
+import dev.evenkeel.frontend.api.wire.Shape;
+import dev.evenkeel.frontend.api.wire.Structure;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// ListExports or ListImports. The newest transfer comes first.
+final class ListTransfers implements Operation.Blocking {
+  private static final int PAGE_MAX = 25;
+
+  /// The model requires hexadecimal tokens of at least 112 digits for imports.
+  private static final int TOKEN_BYTES = 56;
+
+  private final TransferStore transfers;
+  private final Arns arns;
+  private final boolean isExport;
+  private final Member<String> table;
+  private final Member<Integer> limit;
+  private final Member<String> token;
+  private final Structure input;
+
+  ListTransfers(TransferStore transfers, Arns arns, boolean isExport) {
+    this.transfers = transfers;
+    this.arns = arns;
+    this.isExport = isExport;
+    Structure.Builder builder = Structure.of(isExport ? "ListExportsInput" : "ListImportsInput");
+    this.table = builder.optional("TableArn", Shape.tableName());
+    this.limit = builder.optional(isExport ? "MaxResults" : "PageSize", Shape.integer(1, PAGE_MAX));
+    this.token =
+        builder.optional(
+            "NextToken", isExport ? Shape.string() : Shape.string(2 * TOKEN_BYTES, 1024));
+    this.input = builder.build();
+  }
+
+  @Override
+  public String name() {
+    return isExport ? "ListExports" : "ListImports";
+  }
+
+  @Override
+  public Structure input() {
+    return input;
+  }
+
+  @Override
+  public void needs(Members request, Needs needs) {
+    needs.table(request.get(table));
+  }
+
+  @Override
+  public Response run(Members request) {
+    @Nullable String name = request.has(table) ? arns.tableName(request.need(table)) : null;
+    @Nullable String after = request.get(token);
+    if (after != null && !after.matches("[0-9a-f]{" + 2 * TOKEN_BYTES + "}")) {
+      throw ApiException.validation("Invalid NextToken");
+    }
+    List<Transfer> rest =
+        transfers.all().reversed().stream()
+            .filter(each ->
+                each.isExport() == isExport && (name == null || each.tableName().equals(name)))
+            .filter(each -> after == null || token(each).compareTo(after) < 0)
+            .toList();
+    List<Transfer> page = rest.subList(0, Math.min(rest.size(), request.get(limit, PAGE_MAX)));
+    JsonOut out = JsonOut.start().array(isExport ? "ExportSummaries" : "ImportSummaryList");
+    page.forEach(each -> TransferJson.summarize(each, out));
+    return Response.ok(
+        out.endArray()
+            .string("NextToken", page.size() < rest.size() ? token(page.getLast()) : null));
+  }
+
+  /// Tokens sort like IDs.
+  private static String token(Transfer transfer) {
+    return HexFormat.of().formatHex(Arrays.copyOf(transfer.id().getBytes(US_ASCII), TOKEN_BYTES));
+  }
+}

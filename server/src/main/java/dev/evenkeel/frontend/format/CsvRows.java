@@ -1,0 +1,145 @@
+package dev.evenkeel.frontend.format;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.evenkeel.cluster.catalogue.Transfer;
+import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.KeySchema;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.data.text.CsvReader;
+import dev.evenkeel.data.text.SyntaxException;
+import dev.evenkeel.service.transfer.ItemFormats;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+/// Reads items from CSV by the rules of AWS: a key of the table or an index has its declared type,
+// every other column is a string, and an empty cell is no attribute.
+import java.nio.charset.CodingErrorAction;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+final class CsvRows {
+  /// Stands for invalid UTF-8. Valid text never contains an unpaired surrogate.
+  private static final char INVALID = Character.MIN_LOW_SURROGATE;
+
+  private final Transfer.Import source;
+  private final Table table;
+  private final CsvReader rows;
+  private final Map<String, AttributeValue.Type> types = new HashMap<>();
+
+  CsvRows(Transfer.Import source, Table table, InputStream text) {
+    this.source = source;
+    this.table = table;
+    this.rows =
+        new CsvReader(
+            new InputStreamReader(
+                text,
+                UTF_8
+                    .newDecoder()
+                    .onMalformedInput(CodingErrorAction.REPLACE)
+                    .replaceWith(String.valueOf(INVALID))),
+            source.delimiter(),
+            false);
+    table.definitions().forEach(key -> types.put(key.name(), key.type()));
+  }
+
+  void read(ItemFormats.Sink sink) throws IOException {
+    List<String> header = source.header();
+    try {
+      for (CsvReader.@Nullable Row row = rows.next(); row != null; row = rows.next()) {
+        if (header.isEmpty()) {
+          header = cells(row);
+          checkHeader(header);
+        } else {
+          add(header, row, sink);
+        }
+      }
+    } catch (SyntaxException | ItemFormats.MalformedException | ApiException e) {
+      sink.reject(rows.line(), e.getMessage() + "; the rest of the object was skipped");
+    }
+  }
+
+  private void checkHeader(List<String> header) {
+    for (KeySchema.KeyAttribute key : table.schema().keys().attributes()) {
+      if (!header.contains(key.name())) {
+        throw ApiException.validation(
+            "the header has no column '"
+                + key.name()
+                + "': check the delimiter and the spelling, and remove any lines above the header; its columns are "
+                + header.subList(0, Math.min(header.size(), 5)));
+      }
+    }
+    Set<String> seen = new HashSet<>();
+    for (String name : header) {
+      if (!name.isEmpty() && !seen.add(name)) {
+        throw ApiException.validation("the header has the column '" + name + "' twice");
+      }
+    }
+  }
+
+  private static List<String> cells(CsvReader.Row row) {
+    if (!row.problem().isEmpty()) {
+      throw ApiException.validation(row.problem());
+    }
+    for (String cell : row.cells()) {
+      if (cell.indexOf(INVALID) >= 0 && !UTF_8.newEncoder().canEncode(cell)) {
+        throw ApiException.validation(Utf8Text.INVALID);
+      }
+    }
+    return row.cells();
+  }
+
+  private void add(List<String> header, CsvReader.Row row, ItemFormats.Sink sink)
+      throws IOException {
+    BinaryItem item;
+    try {
+      item = item(header, cells(row));
+    } catch (ApiException e) {
+      sink.reject(row.line(), String.valueOf(e.getMessage()));
+      return;
+    }
+    sink.accept(row.line(), item);
+  }
+
+  private BinaryItem item(List<String> header, List<String> cells) {
+    if (cells.size() < header.size() && !header.get(cells.size()).isEmpty()) {
+      throw ApiException.validation(
+          "the row has " + cells.size() + " cells, but the header has " + header.size());
+    }
+    Map<String, AttributeValue> attributes = new LinkedHashMap<>();
+    for (int column = 0; column < cells.size(); column++) {
+      String name = column < header.size() ? header.get(column) : "";
+      if (cells.get(column).isEmpty()) {
+        continue;
+      }
+      if (name.isEmpty()) {
+        throw ApiException.validation("cell " + (column + 1) + " has no column in the header");
+      }
+      attributes.put(name, value(name, cells.get(column)));
+    }
+    return BinaryItem.of(attributes);
+  }
+
+  private AttributeValue value(String name, String cell) {
+    try {
+      return switch (types.getOrDefault(name, AttributeValue.Type.S)) {
+        case N -> AttributeValue.N.of(cell);
+        case B -> AttributeValue.B.of(Base64.getDecoder().decode(cell));
+        default -> new AttributeValue.S(cell);
+      };
+    } catch (ApiException e) {
+      throw ApiException.validation(
+          "the key " + name + " is not a valid number: " + e.getMessage());
+    } catch (IllegalArgumentException _) {
+      throw ApiException.validation("the key " + name + " is not valid Base64");
+    }
+  }
+}

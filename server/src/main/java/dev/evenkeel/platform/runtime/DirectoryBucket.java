@@ -1,0 +1,107 @@
+package dev.evenkeel.platform.runtime;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.evenkeel.engine.paxos.Entry;
+import dev.evenkeel.platform.environment.Bucket;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+/// A bucket whose objects are the files in a directory. No key can reach outside it, because
+// symbolic links below the directory are never followed.
+///
+/// @param root an absolute path; created by the first put
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+import java.util.zip.CRC32C;
+
+public record DirectoryBucket(Path root) implements Bucket {
+  private static final int NAME_BYTES_MAX = 255;
+  private static final String PART = ".evenkeel-part-";
+
+  @Override
+  public List<Entry> list(String prefix, int max) throws IOException {
+    if (!Files.isDirectory(root)) {
+      throw new RejectedException(
+          "S3NoSuchBucket", "The bucket's directory does not exist: " + root);
+    }
+    int slash = prefix.lastIndexOf('/');
+    Path base = root.toRealPath();
+    Path start = slash < 0 ? base : path(base, prefix.substring(0, slash));
+    if (!Files.isDirectory(start)) {
+      return List.of();
+    }
+    try (Stream<Path> files =
+        Files.find(
+            start,
+            Integer.MAX_VALUE,
+            (file, attributes) ->
+                attributes.isRegularFile()
+                    && key(base, file).startsWith(prefix)
+                    && !String.valueOf(file.getFileName()).startsWith(PART))) {
+      return files
+          .limit(max)
+          .map(file -> new Entry(key(base, file), file.toFile().length()))
+          .toList();
+    } catch (UncheckedIOException e) {
+      throw new IOException("cannot list " + start, e);
+    }
+  }
+
+  private static String key(Path base, Path file) {
+    return base.relativize(file).toString();
+  }
+
+  @Override
+  public InputStream open(String key) throws IOException {
+    try {
+      return Files.newInputStream(path(root, key));
+    } catch (NoSuchFileException _) {
+      throw new RejectedException("S3NoSuchKey", "The object was deleted: " + key);
+    }
+  }
+
+  @Override
+  public String put(String key, byte[] content) throws IOException {
+    Path path = path(root, key);
+    // Readers such as Spark ignore names that start with a dot.
+    FileObjectStore.write(path, path.resolveSibling(PART + UUID.randomUUID()), content);
+    CRC32C sum = new CRC32C();
+    sum.update(content);
+    return HexFormat.of().toHexDigits((int) sum.getValue());
+  }
+
+  private static Path path(Path base, String key) throws RejectedException {
+    Path path = base;
+    for (String name : key.split("/", -1)) {
+      if (name.isEmpty()
+          || name.equals(".")
+          || name.equals("..")
+          || name.getBytes(UTF_8).length > NAME_BYTES_MAX) {
+        throw invalid(key);
+      }
+      try {
+        path = path.resolve(name);
+      } catch (InvalidPathException _) {
+        throw invalid(key);
+      }
+      if (Files.isSymbolicLink(path)) {
+        throw invalid(key);
+      }
+    }
+    return path;
+  }
+
+  private static RejectedException invalid(String key) {
+    return new RejectedException(
+        "S3AccessDenied",
+        "A bucket in a directory cannot have this key, because a part is empty, '.', '..', too long or a symbolic link: "
+            + key);
+  }
+}

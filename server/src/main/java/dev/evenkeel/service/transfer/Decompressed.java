@@ -1,0 +1,152 @@
+package dev.evenkeel.service.transfer;
+
+import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
+import dev.evenkeel.cluster.catalogue.Transfer;
+import dev.evenkeel.platform.environment.Bucket;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PushbackInputStream;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.zip.GZIPInputStream;
+/// The uncompressed content of an object. It tells damaged content, which is a
+// [ItemFormats.MalformedException], from a failure of the bucket, which is worth a retry.
+import org.jspecify.annotations.Nullable;
+
+final class Decompressed extends InputStream {
+  private static final int BUFFER_BYTES = 64 << 10;
+
+  /// Gzip cannot exceed half of this ratio, and real data in Zstandard stays far below it.
+  private static final long RATIO_MAX = 2_000;
+
+  private static final long BYTES_ALWAYS_ALLOWED = 64 << 20;
+  private static final byte[] GZIP = {0x1f, (byte) 0x8b};
+  private static final byte[] ZSTD = {0x28, (byte) 0xb5, 0x2f, (byte) 0xfd};
+
+  private final Share share;
+  private final Source source;
+  private final Transfer.Compression compression;
+  private @Nullable InputStream content;
+  private long bytes;
+
+  /// Remembers a failure, because a decompressor may wrap or ignore it.
+  private static final class Source extends FilterInputStream {
+    private final long size;
+    private long bytes;
+    private @Nullable IOException failure;
+
+    Source(InputStream in, long size) {
+      super(in);
+      this.size = size;
+    }
+
+    @Override
+    public int read() throws IOException {
+      byte[] one = new byte[1];
+      return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
+    }
+
+    @Override
+    public int read(byte[] into, int offset, int length) throws IOException {
+      try {
+        int count = in.read(into, offset, length);
+        bytes += Math.max(0, count);
+        return count;
+      } catch (IOException e) {
+        failure = e;
+        throw e;
+      }
+    }
+
+    /// `GZIPInputStream` may look for a further member only if this is positive.
+    @Override
+    public int available() {
+      return bytes < size ? 1 : 0;
+    }
+  }
+
+  Decompressed(Share share, Bucket.Entry object, Transfer.Compression compression)
+      throws IOException {
+    this.share = share;
+    this.source = new Source(share.bucket().open(object.key()), object.bytes());
+    this.compression = compression;
+  }
+
+  long bytes() {
+    return bytes;
+  }
+
+  @Override
+  public int read() throws IOException {
+    byte[] one = new byte[1];
+    return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
+  }
+
+  @Override
+  public int read(byte[] into, int offset, int length) throws IOException {
+    share.checkNotCancelled();
+    int count;
+    try {
+      if (content == null) {
+        content = open();
+      }
+      count = content.read(into, offset, length);
+    } catch (ItemFormats.MalformedException e) {
+      throw e;
+    } catch (IOException e) {
+      throw Objects.requireNonNullElseGet(
+          source.failure,
+          () ->
+              new ItemFormats.MalformedException(
+                  "the " + compression + " data is damaged or incomplete: " + e.getMessage()));
+    }
+    if (source.failure != null) {
+      throw source.failure;
+    }
+    bytes += Math.max(0, count);
+    if (bytes > BYTES_ALWAYS_ALLOWED + RATIO_MAX * source.bytes) {
+      throw new ItemFormats.MalformedException(
+          "the object expands to more than " + RATIO_MAX + " times its size");
+    }
+    return count;
+  }
+
+  private InputStream open() throws IOException {
+    PushbackInputStream in = new PushbackInputStream(source, ZSTD.length);
+    byte[] start = in.readNBytes(ZSTD.length);
+    in.unread(start);
+    Transfer.Compression found =
+        Arrays.equals(start, ZSTD)
+            ? Transfer.Compression.ZSTD
+            : Arrays.equals(Arrays.copyOf(start, GZIP.length), GZIP)
+                ? Transfer.Compression.GZIP
+                : Transfer.Compression.NONE;
+    // Parallel Zstandard compressors start with a skippable frame, which has another magic number.
+    boolean isSkippable =
+        compression == Transfer.Compression.ZSTD
+            && start.length == ZSTD.length
+            && start[1] == 0x2a
+            && start[2] == 0x4d
+            && start[3] == 0x18;
+    if (start.length > 0 && found != compression && !isSkippable) {
+      throw new ItemFormats.MalformedException(
+          "InputCompressionType is "
+              + compression
+              + ", but the object is "
+              + (found == Transfer.Compression.NONE
+                  ? "not compressed"
+                  : "compressed with " + found));
+    }
+    return switch (start.length == 0 ? found : compression) {
+      case NONE -> in;
+      case GZIP -> new GZIPInputStream(in, BUFFER_BYTES);
+      case ZSTD -> new ZstdInputStreamNoFinalizer(in);
+    };
+  }
+
+  @Override
+  public void close() throws IOException {
+    Objects.requireNonNullElse(content, source).close();
+  }
+}

@@ -1,0 +1,194 @@
+package dev.evenkeel.service.transfer;
+
+import dev.evenkeel.cluster.catalogue.Transfer;
+import dev.evenkeel.cluster.catalogue.TransferState;
+import dev.evenkeel.cluster.catalogue.TransferState.Counts;
+import dev.evenkeel.cluster.catalogue.TransferState.Stage;
+/// Performs the shares of an import: an external merge sort whose result is a backup. Methods
+// block.
+///
+import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.codec.PartitionKeys;
+import dev.evenkeel.data.codec.WireReader;
+import dev.evenkeel.data.codec.WireWriter;
+import dev.evenkeel.data.model.Backup;
+import dev.evenkeel.data.model.Limits;
+import dev.evenkeel.data.model.Partition;
+import dev.evenkeel.data.model.Partitioning;
+import dev.evenkeel.platform.environment.Bucket;
+import dev.evenkeel.service.archive.ChunkedObject;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+final class ImportStages {
+
+  /// The memory for the items of one sort, including an estimate of each one's overhead.
+  private static final int SORTED_BYTES = 32 << 20;
+
+  private static final int ITEM_OVERHEAD = 100;
+  private static final int MERGED_MAX = 8;
+
+  /// The objects of a share add up to at least this, so that small objects do not make small runs.
+  private static final long SHARE_BYTES_MIN = 4 << 20;
+
+  private final Share share;
+  private final Transfer.Import spec;
+  private int runsWritten;
+
+  ImportStages(Share share, Transfer.Import spec) {
+    this.share = share;
+    this.spec = spec;
+  }
+
+  /// Divides the objects into shares.
+  Share.Result list() throws IOException {
+    List<Bucket.Entry> objects =
+        new ArrayList<>(share.bucket().list(spec.prefix(), Limits.IMPORT_OBJECTS_MAX + 1));
+    if (objects.size() > Limits.IMPORT_OBJECTS_MAX) {
+      throw new Bucket.RejectedException(
+          "S3ObjectLimitExceeded",
+          "An import can read at most " + Limits.IMPORT_OBJECTS_MAX + " objects");
+    }
+    objects.sort(Comparator.comparing(Bucket.Entry::key));
+    long shareBytes =
+        Math.max(
+            SHARE_BYTES_MIN,
+            objects.stream().mapToLong(Bucket.Entry::bytes).sum() / (TransferState.SHARES_MAX - 1)
+                + 1);
+    List<byte[]> entries = new ArrayList<>();
+    int number = 0;
+    long bytes = 0;
+    for (Bucket.Entry object : objects) {
+      if (bytes >= shareBytes) {
+        number++;
+        bytes = 0;
+      }
+      bytes += object.bytes();
+      entries.add(
+          new WireWriter(object.key().length())
+              .varint(number)
+              .text(object.key())
+              .int64(object.bytes())
+              .finish());
+    }
+    ChunkedObject.write(share.archive().archive().sink(), share.temporary("objects"), 0, entries);
+    return new Share.Result(Counts.NONE, Stage.READ, number + 1);
+  }
+
+  /// Returns the objects of each share. There is at least one share.
+  private SortedMap<Integer, List<Bucket.Entry>> objects() throws IOException {
+    SortedMap<Integer, List<Bucket.Entry>> objects = new TreeMap<>();
+    objects.put(0, new ArrayList<>());
+    for (byte[] entry :
+        ChunkedObject.read(share.archive().objects(), share.temporary("objects"), 0)) {
+      WireReader in = new WireReader(entry);
+      objects
+          .computeIfAbsent(in.varint(), _ -> new ArrayList<>())
+          .add(new Bucket.Entry(in.text(), in.int64()));
+    }
+    return objects;
+  }
+
+  /// The key ranges that are sorted separately. They are the table's partitions, unless those are
+  /// too many.
+  private Partitioning ranges() {
+    Partitioning table = share.backup().table().schema().partitioning();
+    return new Partitioning(
+        table.table(), Math.min(table.initialCount(), TransferState.SHARES_MAX));
+  }
+
+  /// Parses objects, and writes their items as sorted runs.
+  Share.Result read() throws IOException {
+    Sorter sorter = new Sorter();
+    ObjectReader reader = new ObjectReader(share, spec, sorter::add);
+    for (Bucket.Entry object : objects().getOrDefault(share.number(), List.of())) {
+      reader.read(object);
+    }
+    sorter.flush();
+    Counts counts = reader.finish();
+    share.save(sorter.runs);
+    return new Share.Result(counts, Stage.MERGE, ranges().count());
+  }
+
+  private final class Sorter {
+    private final List<Run.Keyed> items = new ArrayList<>();
+    private final List<byte[]> runs = new ArrayList<>();
+    private long bytes;
+
+    void add(BinaryItem item) throws IOException {
+      items.add(Run.Keyed.of(share.backup().table().schema(), item));
+      bytes += (long) item.bytes().length + items.getLast().key().length + ITEM_OVERHEAD;
+      if (bytes >= SORTED_BYTES) {
+        flush();
+      }
+    }
+
+    void flush() throws IOException {
+      items.sort(Comparator.naturalOrder());
+      List<Partition> ranges = ranges().all();
+      for (int range = 0, from = 0; from < items.size(); range++) {
+        int to = from;
+        while (to < items.size() && PartitionKeys.isIn(ranges.get(range), items.get(to).key())) {
+          to++;
+        }
+        Iterator<Run.Keyed> part = items.subList(from, to).iterator();
+        if (part.hasNext()) {
+          runs.add(
+              Run.write(share, range, runsWritten++, () -> part.hasNext() ? part.next() : null)
+                  .encode());
+        }
+        from = to;
+      }
+      items.clear();
+      bytes = 0;
+    }
+  }
+
+  /// Merges the runs of one range into a part of the backup. The restore begins once the backup has
+  /// all its parts.
+  Share.Result merge() throws IOException {
+    Partition range = ranges().partition(share.number());
+    if (!share.backup().covered().test(range)) {
+      List<Run> runs = runs();
+      while (runs.size() != 1) {
+        runs = mergeOnce(runs);
+      }
+      Run run = runs.getFirst();
+      Backup.Part part =
+          new Backup.Part(range, run.directory(), run.chunks(), run.items(), run.bytes());
+      share.archive().backups().change(share.backup().id(), backup -> backup.plus(List.of(part)));
+    }
+    return new Share.Result(Counts.NONE, Stage.LOAD, 1);
+  }
+
+  private List<Run> runs() throws IOException {
+    List<Run> runs = new ArrayList<>();
+    for (int number : objects().keySet()) {
+      for (byte[] encoded : share.saved(number)) {
+        Run run = Run.decode(encoded);
+        if (run.range() == share.number()) {
+          runs.add(run);
+        }
+      }
+    }
+    return runs;
+  }
+
+  /// Merges adjacent runs, so that the last of several items with one key wins.
+  private List<Run> mergeOnce(List<Run> runs) throws IOException {
+    List<Run> merged = new ArrayList<>();
+    for (int from = 0; from == 0 || from < runs.size(); from += MERGED_MAX) {
+      List<Run> group = runs.subList(from, Math.min(runs.size(), from + MERGED_MAX));
+      merged.add(
+          group.size() == 1
+              ? group.getFirst()
+              : Run.write(share, share.number(), runsWritten++, Run.merged(share, group)));
+    }
+    return merged;
+  }
+}

@@ -1,0 +1,56 @@
+package dev.evenkeel.service.transfer;
+
+import dev.evenkeel.cluster.catalogue.Transfer;
+import dev.evenkeel.cluster.catalogue.TransferState;
+import dev.evenkeel.data.model.Backup;
+import dev.evenkeel.platform.environment.Bucket;
+import dev.evenkeel.service.archive.ArchiveContext;
+import dev.evenkeel.service.archive.ChunkedObject;
+import dev.evenkeel.service.archive.RegionArchive;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/// One attempt at one share of a transfer's stage. Methods block.
+///
+/// @param backup the transfer's temporary backup
+/// @param nonce a random number that distinguishes this attempt from all others
+/// @param isCancelled whether the result is no longer needed
+record Share(
+    ArchiveContext archive,
+    ItemFormats formats,
+    Bucket bucket,
+    Transfer transfer,
+    Backup backup,
+    int number,
+    long nonce,
+    BooleanSupplier isCancelled) {
+  /// What a share has counted, and the stage that follows its own.
+  record Result(TransferState.Counts counts, TransferState.Stage next, int shares) {}
+
+  void checkNotCancelled() throws IOException {
+    if (isCancelled.getAsBoolean()) {
+      throw new IOException("the work was cancelled");
+    }
+  }
+
+  /// Returns the name of a temporary object or directory in the archive.
+  String temporary(String name) {
+    return RegionArchive.backupDirectory(backup) + name;
+  }
+
+  ChunkedObject create(String directory) {
+    return new ChunkedObject(archive.archive().sink(), directory);
+  }
+
+  /// Stores this share's result for the next stage. It replaces the result of another attempt
+  /// atomically.
+  void save(List<byte[]> records) throws IOException {
+    ChunkedObject.write(archive.archive().sink(), temporary("share-" + number), 0, records);
+  }
+
+  /// Returns what a share of the previous stage has saved.
+  List<byte[]> saved(int share) throws IOException {
+    return ChunkedObject.read(archive.objects(), temporary("share-" + share), 0);
+  }
+}

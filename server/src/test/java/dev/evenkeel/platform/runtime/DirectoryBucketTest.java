@@ -1,0 +1,62 @@
+package dev.evenkeel.platform.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.evenkeel.platform.environment.Bucket;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class DirectoryBucketTest {
+  @TempDir private Path parent;
+  private Bucket bucket;
+
+  @BeforeEach
+  void createBucketNextToASecret() throws IOException {
+    Path secret =
+        Files.writeString(
+            Files.createDirectory(parent.resolve("private")).resolve("secret"), "secret");
+    bucket = new DirectoryBucket(parent.resolve("bucket"));
+    for (String key : List.of("data/a", "data2/b", "data.bak", "other")) {
+      bucket.put(key, new byte[] {1});
+    }
+    Files.createSymbolicLink(parent.resolve("bucket/link"), secret.getParent());
+    Files.createSymbolicLink(parent.resolve("bucket/data/link"), secret);
+  }
+
+  @Test
+  void aPrefixIsPlainTextAndLinksAreNotListed() throws IOException {
+    assertThat(bucket.list("data", 10))
+        .extracting(Bucket.Entry::key)
+        .containsExactlyInAnyOrder("data/a", "data2/b", "data.bak");
+    assertThat(bucket.list("data/", 10)).containsExactly(new Bucket.Entry("data/a", 1));
+    assertThat(bucket.list("", 10)).hasSize(4);
+    assertThat(bucket.list("missing/", 10)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "../private/secret",
+        "data/../../private/secret",
+        "/etc/secret",
+        "link/secret",
+        "data/link",
+        "a\0/b"
+      })
+  void noKeyLeavesTheDirectory(String key) {
+    assertThatThrownBy(() -> bucket.open(key)).isInstanceOf(Bucket.RejectedException.class);
+    assertThatThrownBy(() -> bucket.put(key, new byte[0]))
+        .isInstanceOf(Bucket.RejectedException.class);
+    assertThatThrownBy(() -> bucket.list(key + "/", 1))
+        .isInstanceOf(Bucket.RejectedException.class);
+    assertThat(parent.resolve("private/secret")).hasContent("secret");
+  }
+}
