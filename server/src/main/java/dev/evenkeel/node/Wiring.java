@@ -247,7 +247,8 @@ final class Wiring {
             catalogue,
             router,
             admission,
-            (table, index) -> readBarrier.barrier(table.partitioning(), index.partitioning()));
+            (table, index) -> readBarrier.barrier(table.partitioning(), index.partitioning()),
+            startupState.version());
     ArchiveStatus archive = startArchive();
     startScrub(propagator, fleet);
     Archives archives =

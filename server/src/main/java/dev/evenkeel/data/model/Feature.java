@@ -14,6 +14,7 @@ public enum Feature {
   CLUSTER_IDENTITY(3, "cluster IDs and cluster versions"),
   INDEX_CHECKPOINTS(3, "global index checkpoints"),
   UNBOUNDED_RECORDS(3, "tables and backups with this many partitions"),
+  STRICT_START_KEYS(3, "rejecting a start key that no item can follow"),
   LEDGER_SPLITS(3, "a transaction ledger that has been split"),
   ARCHIVE_JOURNAL(3, "archive journals, timelines and audits"),
   SCRUB(3, "scrub"),

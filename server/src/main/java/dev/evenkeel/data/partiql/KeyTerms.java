@@ -6,8 +6,11 @@ import dev.evenkeel.data.expression.Operand;
 import dev.evenkeel.data.expression.Path;
 import dev.evenkeel.data.expression.SortRange;
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.Limits;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Extracts constraints on a key attribute from the individual terms of a condition.
@@ -53,6 +56,28 @@ final class KeyTerms {
     }
     @Nullable SortRange range = range(term, attribute);
     return range == null ? null : List.of(range);
+  }
+
+  /// Returns the distinct keys that an OR of equalities and IN lists allows for the attribute.
+  /// Returns null for any other term, and if there are more keys than one IN list can hold.
+  static @Nullable List<SortRange> alternatives(Condition term, String attribute) {
+    if (!(term instanceof Condition.Or(List<Condition> terms))) {
+      return null;
+    }
+    Set<SortRange> keys = new LinkedHashSet<>();
+    for (Condition each : terms) {
+      @Nullable List<SortRange> ranges =
+          each instanceof Condition.Or ? alternatives(each, attribute) : ranges(each, attribute);
+      if (ranges == null || !areEqualities(ranges)) {
+        return null;
+      }
+      keys.addAll(ranges);
+    }
+    return keys.size() > Limits.IN_OPERANDS_MAX ? null : List.copyOf(keys);
+  }
+
+  static boolean areEqualities(List<SortRange> ranges) {
+    return ranges.stream().allMatch(range -> range.operator() == SortRange.Operator.EQ);
   }
 
   /// Whether the term excludes values of the attribute, using NOT or `<>`.

@@ -33,8 +33,12 @@ final class ReadPlanner {
   /// One branch of an OR.
   ///
   /// @param sorts null for all sort keys
+  /// @param listed whether an IN list supplies several keys
   private record Branch(
-      List<SortRange> partitions, @Nullable List<SortRange> sorts, List<Condition> rest) {}
+      List<SortRange> partitions,
+      @Nullable List<SortRange> sorts,
+      List<Condition> rest,
+      boolean listed) {}
 
   /// @param isTable whether `keys` is a table's key schema, so that a full key identifies one item
   /// @throws ApiException a ValidationException if a key has the wrong type or the ordering is not
@@ -59,7 +63,7 @@ final class ReadPlanner {
         return item;
       }
     }
-    boolean listed = branches.size() < ranges.size();
+    boolean listed = branches.stream().anyMatch(Branch::listed);
     return planner.ordered(
         new ReadPlan.Ranges(ranges, planner.merged(branches, ranges, where), listed, false, false),
         orderBy);
@@ -112,13 +116,29 @@ final class ReadPlanner {
         rest.add(term);
       }
     }
-    return partitions == null ? null : new Branch(partitions, sorts, rest);
+    if (partitions == null) {
+      return null;
+    }
+    boolean listed = partitions.size() > 1 || (sorts != null && sorts.size() > 1);
+    return new Branch(partitions, sorts == null ? takeAlternatives(rest) : sorts, rest, listed);
+  }
+
+  /// Removes the first term like `(sk = a OR sk = b)` and returns its keys, or returns null.
+  private @Nullable List<SortRange> takeAlternatives(List<Condition> terms) {
+    KeySchema.@Nullable KeyAttribute sort = keys.sort();
+    for (int i = 0; sort != null && i < terms.size(); i++) {
+      @Nullable List<SortRange> sorts = KeyTerms.alternatives(terms.get(i), sort.name());
+      if (sorts != null) {
+        terms.remove(i);
+        return sorts;
+      }
+    }
+    return null;
   }
 
   private static @Nullable List<SortRange> equalities(Condition term, String attribute) {
     @Nullable List<SortRange> ranges = KeyTerms.ranges(term, attribute);
-    if (ranges == null
-        || ranges.stream().anyMatch(range -> range.operator() != SortRange.Operator.EQ)) {
+    if (ranges == null || !KeyTerms.areEqualities(ranges)) {
       return null;
     }
     if (ranges.size() > PARTITIONS_MAX) {

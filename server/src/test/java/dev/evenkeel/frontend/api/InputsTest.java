@@ -61,7 +61,8 @@ final class InputsTest {
                 false,
                 () -> new NodeLimits(() -> 0, () -> 0),
                 new Telemetry()),
-            (table, index) -> null);
+            (table, index) -> null,
+            tables.version);
     operations.addAll(
         ItemOperations.of(items, transactions.coordinator(), tables.environment.tasks()));
     operations.addAll(

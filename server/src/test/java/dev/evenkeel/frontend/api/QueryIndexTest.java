@@ -144,6 +144,15 @@ final class QueryIndexTest {
   }
 
   @Test
+  void lastAdmittedKeyOfAnIndexIsReturnedAndAccepted() {
+    String query =
+        "'IndexName':'all','Limit':1,'KeyConditionExpression':'h = :h AND s = :s','ExpressionAttributeValues':{':h':{'S':'a'},':s':{'S':'y'}}";
+    String key = "{'h':{'S':'a'},'r':{'N':'2'},'s':{'S':'y'}}";
+    assertThat(database.ok("Query", query)).endsWith("'LastEvaluatedKey':" + key + "}");
+    assertThat(database.ok("Query", query + ",'ExclusiveStartKey':" + key)).contains("'Count':0");
+  }
+
+  @Test
   void indexScanReadsOnlyIndexEntries() {
     assertThat(database.ok("Scan", "'IndexName':'keys'"))
         .isEqualTo(

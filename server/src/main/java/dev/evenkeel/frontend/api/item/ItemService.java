@@ -1,10 +1,12 @@
 package dev.evenkeel.frontend.api.item;
 
 import dev.evenkeel.cluster.catalogue.Catalogue;
+import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.message.ItemWrite;
 import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.data.expression.Expressions;
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.GlobalIndex;
 import dev.evenkeel.data.model.LocalIndex;
 import dev.evenkeel.data.model.Table;
@@ -27,9 +29,15 @@ public final class ItemService {
   private final AdmittedRouter router;
   private final IndexWait indexWait;
   private final Expressions expressions;
+  private final ClusterVersion version;
 
   public ItemService(
-      Catalogue catalogue, RequestRouter router, TableAdmission admission, IndexWait indexWait) {
+      Catalogue catalogue,
+      RequestRouter router,
+      TableAdmission admission,
+      IndexWait indexWait,
+      ClusterVersion version) {
+    this.version = version;
     this.catalogue = catalogue;
     this.admission = admission;
     this.router = new AdmittedRouter(router, catalogue, admission);
@@ -44,6 +52,12 @@ public final class ItemService {
   /// Wraps a transaction coordinator with admission control.
   public AdmittedTransactions admitted(Coordinator coordinator) {
     return new AdmittedTransactions(coordinator, catalogue, admission);
+  }
+
+  /// Whether Query rejects a start key that no item can follow. Nodes of older releases return such
+  /// keys, so clients must be able to use them until the upgrade is finalized.
+  boolean rejectsFinalStartKeys() {
+    return version.allows(Feature.STRICT_START_KEYS);
   }
 
   Expressions expressions() {

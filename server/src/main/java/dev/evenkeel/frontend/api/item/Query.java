@@ -6,6 +6,7 @@ import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.expression.IndexCondition;
 import dev.evenkeel.data.expression.KeyCondition;
+import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.GlobalIndex;
 import dev.evenkeel.data.model.KeySchema;
@@ -113,6 +114,15 @@ public final class Query implements Operation {
         .declare(needs);
   }
 
+  /// Unlike Scan, Query prefixes every error about Select that the request alone shows.
+  private static Selection selection(Members in, SearchParameters parameters) {
+    try {
+      return parameters.selection(in.get(SELECT), in.has(INDEX_NAME));
+    } catch (ApiException error) {
+      throw error.counted();
+    }
+  }
+
   private SearchRange source(Table table, Members in) {
     @Nullable GlobalIndex global = service.globalIndex(table, in.get(INDEX_NAME), false);
     return global == null
@@ -134,7 +144,7 @@ public final class Query implements Operation {
     service.count(reply.caller(), in.need(TABLE_NAME), false);
     SearchParameters parameters = new SearchParameters(service.expressions(), in, SEARCH);
     parameters.requireKeys();
-    Selection selection = parameters.selection(in.get(SELECT), in.has(INDEX_NAME));
+    Selection selection = selection(in, parameters);
     String tableName = in.need(TABLE_NAME);
     Table table = service.tableEntry(tableName);
     GlobalIndex global =
@@ -160,16 +170,25 @@ public final class Query implements Operation {
     CompletableFuture<Void> caughtUp = service.whenCaughtUp(table.schema(), query);
     Page page = caughtUp == null ? admitted.fromMemory(read) : null;
     if (page != null) {
-      reply.complete(() -> response.of(page, reply.budget()));
+      reply.complete(() -> response.of(trimmed(page, query, read), reply.budget()));
     } else {
       Supplier<Response> found =
           () -> {
             ItemService.await(caughtUp);
             PageRead bounded = read.withBytesMax(reply.budget().reservePage(read.bytesMax()));
-            return response.of(admitted.read(bounded, reply::isAbandoned), reply.budget());
+            return response.of(
+                trimmed(admitted.read(bounded, reply::isAbandoned), query, read), reply.budget());
           };
       tasks.fork(name(), () -> reply.complete(found));
     }
+  }
+
+  /// Removes the page's last key if the key condition admits no further key.
+  private static Page trimmed(Page page, SearchRange source, PageRead read) {
+    @Nullable BinaryItem last = page.last();
+    return last != null && source.endsAt(source.keyOf(last), read.range(), read.descending())
+        ? new Page(page.items(), page.evaluated(), page.bytes(), page.fetchedBytes(), null)
+        : page;
   }
 
   /// @param range the keys to read
@@ -183,12 +202,14 @@ public final class Query implements Operation {
     parameters.rejectKeysInFilter(query.keys());
     parameters.requireScalars(table);
     BinaryItem startKey = in.get(EXCLUSIVE_START_KEY);
-    return new Target(
-        query,
-        condition.partition(),
-        startKey == null
-            ? query.of(condition)
-            : query.after(startKey, condition, !in.get(SCAN_INDEX_FORWARD, true)));
+    if (startKey == null) {
+      return new Target(query, condition.partition(), query.of(condition));
+    }
+    boolean descending = !in.get(SCAN_INDEX_FORWARD, true);
+    if (service.rejectsFinalStartKeys()) {
+      query.rejectFinalKey(startKey, condition, descending);
+    }
+    return new Target(query, condition.partition(), query.after(startKey, condition, descending));
   }
 
   private static Target target(

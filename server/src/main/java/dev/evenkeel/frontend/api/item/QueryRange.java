@@ -79,6 +79,17 @@ public record QueryRange(TableSchema table, @Nullable LocalIndex index) implemen
     return after(startKey, of(condition), collection(condition), descending);
   }
 
+  /// Rejects an ExclusiveStartKey that no item can follow. Query never returns such a key.
+  void rejectFinalKey(BinaryItem startKey, KeyCondition condition, boolean descending) {
+    if (endsAt(startKey, of(condition), descending)) {
+      @Nullable SortRange sort = condition.sort();
+      throw ApiException.validation(
+          sort == null || sort.operator() == SortRange.Operator.EQ
+              ? "The provided exclusive start key is invalid"
+              : OUTSIDE_SORT_RANGE);
+    }
+  }
+
   @Override
   public byte[] storedKey(Map<String, AttributeValue> given) {
     ItemKeys.Key key = ItemKeys.ofKey(table.keys(), only(table.keys(), given));

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// global index ([GlobalRange]).
 public sealed interface SearchRange permits QueryRange, GlobalRange {
   String INVALID = "The provided starting key is invalid";
+  String OUTSIDE_SORT_RANGE = "The provided starting key does not match the range key predicate";
 
   /// Returns the partitions that hold the keys.
   Partitioning partitioning();
@@ -56,7 +57,7 @@ public sealed interface SearchRange permits QueryRange, GlobalRange {
     if (!isWithin(stored, range)) {
       throw ApiException.validation(
           isWithin(stored, collection)
-              ? "The provided starting key does not match the range key predicate"
+              ? OUTSIDE_SORT_RANGE
               : "The provided starting key is outside query boundaries based on provided"
                   + " conditions");
     }
@@ -74,6 +75,20 @@ public sealed interface SearchRange permits QueryRange, GlobalRange {
     return isWithin(stored, segment)
         ? new StoredKeys.Range(StoredKeys.successor(stored), segment.to())
         : null;
+  }
+
+  /// Whether a key is the last one that a range admits, so that no page can follow it. Always false
+  /// for an index, where several entries can have the same index key.
+  ///
+  /// @throws ApiException a ValidationException if the key does not match the schema
+  default boolean endsAt(BinaryItem key, StoredKeys.Range range, boolean descending) {
+    if (!(this instanceof QueryRange local) || local.index() != null) {
+      return false;
+    }
+    byte[] stored = storedKey(key);
+    return descending
+        ? Arrays.equals(stored, range.from())
+        : Arrays.equals(StoredKeys.after(stored), range.to());
   }
 
   /// Returns the LastEvaluatedKey for an item.

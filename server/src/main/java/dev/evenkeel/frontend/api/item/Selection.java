@@ -43,7 +43,7 @@ public record Selection(boolean countOnly, @Nullable Projection projection, bool
     }
     if ("ALL_PROJECTED_ATTRIBUTES".equals(select) && !indexed) {
       throw ApiException.validation(
-          INVALID + "ALL_PROJECTED_ATTRIBUTES can be used only when Querying using an IndexName");
+          "ALL_PROJECTED_ATTRIBUTES can be used only when Querying using an IndexName");
     }
     return new Selection("COUNT".equals(select), projection, "ALL_ATTRIBUTES".equals(select));
   }

@@ -70,13 +70,18 @@ record StatementSearch(
     if (from != null && first >= parts.size()) {
       throw StatementToken.mismatch();
     }
+    @Nullable BinaryItem startKey = from == null ? null : from.last();
+    if (startKey != null && search.range().endsAt(startKey, parts.get(first).range, descending)) {
+      first++;
+      startKey = null;
+    }
     for (int i = first; i < parts.size(); i++) {
       boolean enough = left <= 0 || bytesLeft <= 0 || i - first >= RANGES_MAX;
       if (enough || (i > first && abandoned.getAsBoolean())) {
         return new Found(items, consumed, new StatementToken(i, null));
       }
       Part part = parts.get(i);
-      @Nullable BinaryItem last = from == null || i > first ? null : from.last();
+      @Nullable BinaryItem last = i > first ? null : startKey;
       StoredKeys.Range range =
           last == null
               ? part.range
@@ -90,7 +95,9 @@ record StatementSearch(
       consumed.add(search.range().consumed(search.tableName(), page, consistent));
       if (page.last() != null) {
         BinaryItem key = search.range().keyOf(page.last());
-        return new Found(items, consumed, new StatementToken(i, key));
+        boolean isComplete =
+            i == parts.size() - 1 && search.range().endsAt(key, part.range, descending);
+        return new Found(items, consumed, isComplete ? null : new StatementToken(i, key));
       }
       left -= page.evaluated();
       bytesLeft -= page.bytes() + page.fetchedBytes();

@@ -7,7 +7,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.cluster.admission.NodeLimits;
 import dev.evenkeel.cluster.admission.RouterBuckets;
+import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.IamEntity;
+import dev.evenkeel.cluster.router.InMemorySystemTable;
 import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.control.membership.RegionReplicas;
 import dev.evenkeel.engine.storage.MemoryItemStore;
@@ -68,7 +70,8 @@ public final class AuthorizationCost {
                     false,
                     () -> new NodeLimits(() -> 0, () -> 0),
                     new Telemetry()),
-                (_, _) -> null));
+                (_, _) -> null,
+                new ClusterVersion(new InMemorySystemTable())));
   }
 
   public static void main(String[] args) throws Exception {

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -169,6 +170,47 @@ final class QueryTest {
         .isEqualTo("ValidationException: " + message);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          r = :v              | true  | 1 | exclusive start key is invalid
+          r = :v              | false | 1 | exclusive start key is invalid
+          r <= :v             | true  | 2 | starting key does not match the range key predicate
+          r >= :v             | false | 4 | starting key does not match the range key predicate
+          r BETWEEN :h AND :v | true  | 2 | starting key does not match the range key predicate
+          r <= :v             | false | 1 |
+          r >= :v             | true  | 1 |
+          begins_with(r, :v)  | false | 2 |
+          """)
+  void lastAdmittedKeyIsNeitherReturnedNorAccepted(
+      String range, boolean forward, int limit, @Nullable String error) {
+    String query =
+        "'KeyConditionExpression':'h = :h AND %s','ExpressionAttributeValues':{':h':{'S':'a'},':v':{'S':'ab'}},'ScanIndexForward':%s,'Limit':%d"
+            .formatted(range, forward, limit);
+    String key = "{'h':{'S':'a'},'r':{'S':'ab'}}";
+    String page = database.ok("Query", query);
+    if (error == null) {
+      assertThat(page).endsWith("'LastEvaluatedKey':" + key + "}");
+      database.ok("Query", query + ",'ExclusiveStartKey':" + key);
+    } else {
+      assertThat(page).endsWith("'ScannedCount':" + limit + "}");
+      assertThat(database.rejection("Query", query + ",'ExclusiveStartKey':" + key))
+          .isEqualTo("ValidationException: The provided " + error);
+    }
+  }
+
+  @Test
+  void tableWithoutSortKeyHasOnePage() {
+    database.create("Flat", "h:S");
+    database.ok("PutItem", "{'TableName':'Flat','Item':{'h':{'S':'a'}}}");
+    String query = "{'TableName':'Flat','Limit':1," + ALL;
+    assertThat(database.ok("Query", query + "}")).endsWith("'Count':1,'ScannedCount':1}");
+    assertThat(database.rejection("Query", query + ",'ExclusiveStartKey':{'h':{'S':'a'}}}"))
+        .isEqualTo("ValidationException: The provided exclusive start key is invalid");
+  }
+
   @Test
   void startKeyMustSatisfySortKeyCondition() {
     String later =
@@ -223,7 +265,7 @@ final class QueryTest {
           'KeyConditionExpression':'r = :h'                        | Query condition missed key schema element: h
           'KeyConditionExpression':'h = :h AND x = :h'             | Query condition missed key schema element: r
           'KeyConditionExpression':'h = :h','FilterExpression':'r = :h' | Filter Expression can only contain non-primary key attributes: Primary key attribute: r
-          'KeyConditionExpression':'h = :h','Select':'ALL_PROJECTED_ATTRIBUTES' | One or more parameter values were invalid: ALL_PROJECTED_ATTRIBUTES can be used only when Querying using an IndexName
+          'KeyConditionExpression':'h = :h','Select':'ALL_PROJECTED_ATTRIBUTES' | 1 validation error detected: ALL_PROJECTED_ATTRIBUTES can be used only when Querying using an IndexName
           'KeyConditionExpression':'h = :h','IndexName':'nope'     | The table does not have the specified index: nope
           'KeyConditionExpression':'h = :h','Limit':0              | 1 validation error detected: Value at 'Limit' failed to satisfy constraint: Member must have value greater than or equal to 1
           """)
@@ -240,7 +282,7 @@ final class QueryTest {
             database.rejection(
                 "Query", ALL + ",'ProjectionExpression':'r','Select':'" + select + "'"))
         .startsWith(
-            "ValidationException: Cannot specify the ProjectionExpression when choosing to get");
+            "ValidationException: 1 validation error detected: Cannot specify the ProjectionExpression when choosing to get");
   }
 
   @ParameterizedTest
