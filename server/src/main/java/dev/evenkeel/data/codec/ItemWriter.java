@@ -21,7 +21,7 @@ public final class ItemWriter {
   private static final int BYTES_INITIAL = 1024;
 
   /// Maximum number of open containers: the item itself, the API's nesting limit, and one spare.
-  private static final int FRAMES_MAX = Limits.NESTING_LEVELS_MAX + 2;
+  private static final int FRAMES_MAX = Limits.SUBSTITUTION_LEVELS_MAX + 2;
 
   /// Space reserved at the front for the version, size and count, which are written last.
   private static final int HEADER_BYTES_MAX = 1 + 2 * VARINT_BYTES_MAX;
@@ -30,6 +30,8 @@ public final class ItemWriter {
 
   /// Up to this many members are sorted in place without boxing, which covers most items.
   private static final int INSERTION_SORT_MAX = 32;
+
+  private int levelsMax = Limits.NESTING_LEVELS_MAX;
 
   private byte[] bytes = new byte[BYTES_INITIAL];
   private int at = HEADER_BYTES_MAX;
@@ -278,15 +280,21 @@ public final class ItemWriter {
     frameStarts[depth] = startsUsed;
   }
 
+  /// Creates a writer for ExpressionAttributeValues, which may be nested deeper than an item. The
+  /// result must not be stored or sent to another node.
+  public static ItemWriter forSubstitutions() {
+    ItemWriter writer = new ItemWriter();
+    writer.levelsMax = Limits.SUBSTITUTION_LEVELS_MAX;
+    return writer;
+  }
+
   /// In a list, each value starts a new member. In a map, the preceding name has already started
   /// it.
   ///
   /// @throws ApiException a ValidationException if the value is nested too deeply
   private void beginValue() {
-    if (depth >= Limits.NESTING_LEVELS_MAX) {
-      throw ApiException.validation(
-          "Nesting Levels have exceeded supported limits: Attributes in the item have nested levels"
-              + " beyond supported limit");
+    if (depth >= levelsMax) {
+      throw ApiException.nestedTooDeeply();
     }
     if (frameTag[depth] == Tags.L) {
       member();

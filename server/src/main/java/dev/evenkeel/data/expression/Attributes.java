@@ -36,7 +36,9 @@ final class Attributes {
           collect(List.of(value, low, high), paths);
       case Condition.In(Operand value, List<Operand> candidates) -> {
         collect(List.of(value), paths);
-        collect(candidates, paths);
+        if (!(candidates instanceof LiteralSet)) {
+          collect(candidates, paths);
+        }
       }
       case Condition.Predicate(Operand.Call call) -> collect(call.arguments(), paths);
     }

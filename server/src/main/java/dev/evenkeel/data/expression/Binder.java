@@ -1,10 +1,15 @@
 package dev.evenkeel.data.expression;
 
+import dev.evenkeel.data.model.AttributeValue;
 import java.util.ArrayList;
 import java.util.List;
 
 /// Replaces aliases with names and placeholders with values, from left to right.
 final class Binder {
+  /// An operand that never has a value, and so equals no attribute.
+  static final Operand NO_VALUE =
+      new Operand.Call(Function.SIZE, List.of(new Operand.Literal(AttributeValue.Null.INSTANCE)));
+
   private final ExpressionKind kind;
   private final ExpressionScope scope;
 
@@ -20,6 +25,16 @@ final class Binder {
       case Operand.Literal literal -> literal;
       case Operand.Call call -> bind(call);
     };
+  }
+
+  /// Binds an operand that is tested for equality with `other`. A value that is nested deeper than
+  /// any item equals no attribute. It cannot be sent to a replica, so [#NO_VALUE] replaces it.
+  Operand bindCompared(Operand operand, Operand other) {
+    return other instanceof Path
+            && operand instanceof Operand.Placeholder(String name)
+            && scope.useIfTooDeep(name)
+        ? NO_VALUE
+        : bind(operand);
   }
 
   Operand.Call bind(Operand.Call call) {

@@ -12,7 +12,7 @@ import java.util.List;
 public enum ComparisonOperator {
   EQ(1, 1),
   NE(1, 1),
-  IN(1, Limits.IN_OPERANDS_MAX),
+  IN(1, Limits.LEGACY_IN_VALUES_MAX),
   LE(1, 1),
   LT(1, 1),
   GE(1, 1),

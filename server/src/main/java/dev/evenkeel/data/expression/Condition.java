@@ -45,7 +45,7 @@ public sealed interface Condition extends Term {
 
   record In(Operand value, List<Operand> candidates) implements Condition {
     public In {
-      candidates = List.copyOf(candidates);
+      candidates = LiteralSet.copyOf(candidates);
     }
   }
 

@@ -34,15 +34,20 @@ final class ConditionBinder {
   }
 
   private Condition comparison(Condition.Comparison unbound) {
-    Operand left = binder.bind(unbound.left());
-    Operand right = binder.bind(unbound.right());
+    boolean orders = unbound.comparator().orders();
+    Operand left =
+        orders ? binder.bind(unbound.left()) : binder.bindCompared(unbound.left(), unbound.right());
+    Operand right =
+        orders
+            ? binder.bind(unbound.right())
+            : binder.bindCompared(unbound.right(), unbound.left());
     String comparator = unbound.comparator().text();
     checks.counts(left);
     checks.counts(right);
     checks.distinct(comparator, List.of(left, right));
     checks.types(left);
     checks.types(right);
-    if (unbound.comparator().orders()) {
+    if (orders) {
       checks.ordered(comparator, left);
       checks.ordered(comparator, right);
     }
@@ -63,7 +68,8 @@ final class ConditionBinder {
 
   private Condition in(Operand value, List<Operand> candidates) {
     Operand bound = binder.bind(value);
-    List<Operand> boundCandidates = binder.bind(candidates);
+    List<Operand> boundCandidates =
+        candidates.stream().map(each -> binder.bindCompared(each, value)).toList();
     checks.counts(bound);
     boundCandidates.forEach(checks::counts);
     checks.types(bound);

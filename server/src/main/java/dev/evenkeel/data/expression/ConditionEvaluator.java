@@ -97,6 +97,9 @@ final class ConditionEvaluator {
     if (value == null) {
       return false;
     }
+    if (candidates instanceof LiteralSet literals) {
+      return literals.containsValue(value);
+    }
     for (Operand candidate : candidates) {
       if (value.equals(value(candidate, item))) {
         return true;

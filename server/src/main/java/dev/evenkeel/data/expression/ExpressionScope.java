@@ -23,9 +23,29 @@ public final class ExpressionScope {
   private final Map<String, AttributeValue> values;
   private final Set<String> used = new HashSet<>();
 
+  /// The placeholders whose values are nested deeper than any item.
+  private final Set<String> tooDeep = new HashSet<>();
+
   private ExpressionScope(Map<String, String> names, Map<String, AttributeValue> values) {
     this.names = names;
     this.values = values;
+    values.forEach((placeholder, value) -> {
+      if (exceeds(value, Limits.NESTING_LEVELS_MAX)) {
+        tooDeep.add(placeholder);
+      }
+    });
+  }
+
+  /// Whether the value has more than this many levels.
+  private static boolean exceeds(AttributeValue value, int levels) {
+    return levels == 0
+        || switch (value) {
+          case AttributeValue.L list ->
+              list.values().stream().anyMatch(each -> exceeds(each, levels - 1));
+          case AttributeValue.M map ->
+              map.values().values().stream().anyMatch(each -> exceeds(each, levels - 1));
+          default -> false;
+        };
   }
 
   /// Returns a scope with no names or values.
@@ -112,8 +132,20 @@ public final class ExpressionScope {
           "An expression attribute value used in expression is not defined; attribute value: "
               + placeholder);
     }
+    if (tooDeep.contains(placeholder)) {
+      throw ApiException.nestedTooDeeply();
+    }
     used.add(placeholder);
     return value;
+  }
+
+  /// Whether the placeholder's value is nested deeper than any item. If so, marks it as used.
+  boolean useIfTooDeep(String placeholder) {
+    if (!tooDeep.contains(placeholder)) {
+      return false;
+    }
+    used.add(placeholder);
+    return true;
   }
 
   private void checkUsed(String parameter, Set<String> keys) {

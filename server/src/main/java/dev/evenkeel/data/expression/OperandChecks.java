@@ -72,8 +72,9 @@ final class OperandChecks {
   }
 
   /// Checks the operand types of each function, innermost first.
+  @SuppressWarnings("ReferenceEquality") // A request's own `size(:null)` must still be rejected.
   void types(Operand operand) {
-    if (operand instanceof Operand.Call call) {
+    if (operand instanceof Operand.Call call && operand != Binder.NO_VALUE) {
       call.arguments().forEach(this::types);
       function(call);
     }

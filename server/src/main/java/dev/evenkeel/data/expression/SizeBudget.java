@@ -3,15 +3,19 @@ package dev.evenkeel.data.expression;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.Limits;
+import dev.evenkeel.data.model.Numbers;
+import java.nio.charset.StandardCharsets;
 
 /// Tracks how many more bytes an update may write. All new values end up in one item, so the update
 /// is rejected as soon as they alone exceed the item size limit.
 final class SizeBudget {
+  private static final long CONTAINER_BYTES = 3;
+
   private long remaining = Limits.ITEM_BYTES_MAX;
 
   /// @throws ApiException a ValidationException if the value exceeds the remaining budget
   void take(AttributeValue value) {
-    remaining -= sizeAtLeast(value);
+    remaining -= size(value);
     if (remaining < 0) {
       throw ApiException.updateTooLarge();
     }
@@ -21,27 +25,31 @@ final class SizeBudget {
   /// written.
   static long literals(Operand operand) {
     return switch (operand) {
-      case Operand.Literal(AttributeValue value) -> sizeAtLeast(value);
+      case Operand.Literal(AttributeValue value) -> size(value);
       case Operand.Call call -> call.arguments().stream().mapToLong(SizeBudget::literals).sum();
       case Path _, Operand.Placeholder _ -> 0;
     };
   }
 
-  /// Returns a lower bound on the value's size as DynamoDB calculates it, without encoding the
-  /// value.
-  private static long sizeAtLeast(AttributeValue value) {
+  static long utf8(String text) {
+    return text.getBytes(StandardCharsets.UTF_8).length;
+  }
+
+  /// Returns the value's size as DynamoDB calculates it.
+  private static long size(AttributeValue value) {
     return switch (value) {
-      case AttributeValue.S(var text) -> text.length();
+      case AttributeValue.S(var text) -> utf8(text);
       case AttributeValue.B(var blob) -> blob.length();
-      case AttributeValue.N _, AttributeValue.Bool _, AttributeValue.Null _ -> 1;
+      case AttributeValue.N(var number) -> Numbers.size(number);
+      case AttributeValue.Bool _, AttributeValue.Null _ -> 1;
       case AttributeValue.SS(var texts) -> {
         long size = 0;
         for (String text : texts) {
-          size += text.length();
+          size += utf8(text);
         }
         yield size;
       }
-      case AttributeValue.NS(var numbers) -> numbers.size();
+      case AttributeValue.NS(var numbers) -> numbers.stream().mapToLong(Numbers::size).sum();
       case AttributeValue.BS(var blobs) -> {
         long size = 0;
         for (AttributeValue.Bytes blob : blobs) {
@@ -50,16 +58,16 @@ final class SizeBudget {
         yield size;
       }
       case AttributeValue.L(var values) -> {
-        long size = values.size();
+        long size = CONTAINER_BYTES + values.size();
         for (AttributeValue each : values) {
-          size += sizeAtLeast(each);
+          size += size(each);
         }
         yield size;
       }
       case AttributeValue.M(var values) -> {
-        long size = values.size();
+        long size = CONTAINER_BYTES + values.size();
         for (var member : values.entrySet()) {
-          size += member.getKey().length() + sizeAtLeast(member.getValue());
+          size += utf8(member.getKey()) + size(member.getValue());
         }
         yield size;
       }

@@ -89,12 +89,13 @@ public final class Update {
     return after;
   }
 
-  /// Whether the literals in the SET actions alone exceed the item size limit.
+  /// Whether the attribute names and literals in the SET actions alone exceed the item size limit.
   public boolean isTooLarge() {
     long bytes = 0;
     for (UpdateAction action : actions) {
-      if (action instanceof UpdateAction.Set(Path _, Operand value)) {
-        bytes += SizeBudget.literals(value);
+      if (bytes <= Limits.ITEM_BYTES_MAX
+          && action instanceof UpdateAction.Set(Path path, Operand value)) {
+        bytes += (path.isNested() ? 0 : SizeBudget.utf8(path.head())) + SizeBudget.literals(value);
       }
     }
     return bytes > Limits.ITEM_BYTES_MAX;

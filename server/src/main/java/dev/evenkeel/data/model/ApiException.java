@@ -164,6 +164,13 @@ public final class ApiException extends RuntimeException {
     return of(Kind.RESOURCE_NOT_FOUND, "Requested resource not found");
   }
 
+  /// Creates the error for a value that is nested deeper than an item allows.
+  public static ApiException nestedTooDeeply() {
+    return validation(
+        "Nesting Levels have exceeded supported limits: Attributes in the item have nested levels"
+            + " beyond supported limit");
+  }
+
   /// Creates the error for an update that would exceed the item size limit.
   public static ApiException updateTooLarge() {
     return validation("Item size to update has exceeded the maximum allowed size");

@@ -14,9 +14,16 @@ public final class Limits {
   /// Maximum nesting depth of a value. Top-level attribute values are at level 1.
   public static final int NESTING_LEVELS_MAX = 32;
 
+  /// Maximum nesting depth of a value that a condition compares an attribute with.
+  public static final int SUBSTITUTION_LEVELS_MAX = NESTING_LEVELS_MAX + 1;
+
   public static final int EXPRESSION_BYTES_MAX = 4096;
   public static final int EXPRESSION_OPERATORS_MAX = 300;
   public static final int IN_OPERANDS_MAX = 100;
+
+  /// Maximum number of values for `IN` in a legacy condition. AWS documents no limit.
+  public static final int LEGACY_IN_VALUES_MAX = 100_000;
+
   public static final int PLACEHOLDER_BYTES_MAX = 255;
   public static final int SUBSTITUTION_BYTES_MAX = 2 * 1024 * 1024;
 

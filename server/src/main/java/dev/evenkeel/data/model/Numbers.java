@@ -22,6 +22,9 @@ public final class Numbers {
   private static final String OVERFLOW =
       "Number overflow. Attempting to store a number with magnitude larger than supported range";
 
+  private static final String UNDERFLOW =
+      "Number underflow. Attempting to store a number with magnitude smaller than supported range";
+
   private Numbers() {}
 
   /// Parses a number in the wire format: an optional sign, digits with an optional decimal point,
@@ -29,6 +32,16 @@ public final class Numbers {
   ///
   /// @throws ApiException a ValidationException if the text is not a number or is out of range
   public static BigDecimal parse(String text) {
+    return parse(text, false);
+  }
+
+  /// Like [#parse], but for a PartiQL parameter, where an exponent that does not fit in an `int`
+  /// counts as malformed.
+  public static BigDecimal parseParameter(String text) {
+    return parse(text, true);
+  }
+
+  private static BigDecimal parse(String text, boolean isParameter) {
     if (text.length() > TEXT_CHARS_MAX || !isDecimal(text)) {
       throw ApiException.validation(NOT_A_NUMBER + abbreviated(text));
     }
@@ -37,7 +50,8 @@ public final class Numbers {
       value = new BigDecimal(text);
     } catch (NumberFormatException _) {
       // The exponent does not fit in an int.
-      throw ApiException.validation(NOT_A_NUMBER + abbreviated(text));
+      String outOfRange = text.contains("e-") || text.contains("E-") ? UNDERFLOW : OVERFLOW;
+      throw ApiException.validation(isParameter ? NOT_A_NUMBER + abbreviated(text) : outOfRange);
     }
     return value.signum() == 0 ? zero(value) : checked(value);
   }
@@ -115,8 +129,7 @@ public final class Numbers {
       return OVERFLOW;
     }
     if (exponent < EXPONENT_MIN) {
-      return "Number underflow. Attempting to store a number with magnitude smaller than supported"
-          + " range";
+      return UNDERFLOW;
     }
     return null;
   }

@@ -5,6 +5,7 @@ import dev.evenkeel.cluster.message.ItemWrite;
 import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.codec.GlobalIndexEntry;
+import dev.evenkeel.data.codec.LocalIndexItems;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue.Bytes;
@@ -115,6 +116,9 @@ public final class CommandBuilder {
     if (after != null && after.size() > Limits.ITEM_BYTES_MAX) {
       return tooLarge();
     }
+    if (outgrowsLocalIndex(write, before, after)) {
+      return tooLarge();
+    }
     if (before == null && after == null && versioning == null) {
       return new WriteOutcome.Applied(null, null, Map.of(), collection);
     }
@@ -125,6 +129,17 @@ public final class CommandBuilder {
   /// accepted.
   private boolean mayReject(ItemWrite write) {
     return !decided && !write.isOfReplication();
+  }
+
+  /// Whether an update makes the item and a local index entry exceed their shared size limit. A
+  /// stored item that already exceeds the limit may change, but not grow. A client's put is checked
+  /// before it is sent, so the puts of a restore are never rejected.
+  private boolean outgrowsLocalIndex(
+      ItemWrite write, @Nullable BinaryItem before, @Nullable BinaryItem after) {
+    return mayReject(write)
+        && write.change() instanceof ItemWrite.Change.Modify
+        && LocalIndexItems.excessBytes(write.table(), after)
+            > LocalIndexItems.excessBytes(write.table(), before);
   }
 
   private static WriteOutcome tooLarge() {

@@ -2,17 +2,16 @@ package dev.evenkeel.replication.partition;
 
 import dev.evenkeel.cluster.message.ItemWrite;
 import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.codec.LocalIndexItems;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.Capacity;
 import dev.evenkeel.data.model.KeySchema.KeyAttribute;
 import dev.evenkeel.data.model.LocalIndex;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Computes the local secondary index updates for one item change.
@@ -90,16 +89,6 @@ final class LocalIndexEntries {
     byte[] key =
         StoredKeys.localIndexEntry(
             write.table().id(), write.partition(), index.number(), sort, write.sort());
-    return new IndexEntry(sort, key, projected(index, item));
-  }
-
-  private BinaryItem projected(LocalIndex index, BinaryItem item) {
-    if (index.projection() == LocalIndex.Projection.ALL) {
-      return item;
-    }
-    Set<String> kept = new HashSet<>(index.nonKeyAttributes());
-    write.table().keys().attributes().forEach(attribute -> kept.add(attribute.name()));
-    index.keys().attributes().forEach(attribute -> kept.add(attribute.name()));
-    return item.only(kept);
+    return new IndexEntry(sort, key, LocalIndexItems.projected(write.table(), index, item));
   }
 }

@@ -13,6 +13,7 @@ import dev.evenkeel.data.expression.AttributeUpdate.Action;
 import dev.evenkeel.data.expression.LegacyParameters.ConditionalOperator;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.KeySchema;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -282,8 +283,23 @@ class LegacyParametersTest {
     assertThatThrownBy(() -> LegacyParameters.filter(filter, null)).hasMessage(problem);
     assertThatThrownBy(() -> LegacyParameters.expected(expected, null)).hasMessage(problem);
     assertThatThrownBy(() ->
-            new AttributeCondition(ComparisonOperator.IN, Collections.nCopies(101, s("x"))).on("a"))
+            new AttributeCondition(ComparisonOperator.IN, Collections.nCopies(100_001, s("x")))
+                .on("a"))
         .hasMessage(INVALID + "Invalid number of argument(s) for the IN ComparisonOperator");
+  }
+
+  @Test
+  void inAcceptsManyValues() {
+    List<AttributeValue> values = new ArrayList<>();
+    for (int i = 0; i < 27_500; i++) {
+      values.add(n(Integer.toString(2 * i)));
+    }
+    Condition in = new AttributeCondition(ComparisonOperator.IN, values).on("a");
+    assertThat(in.test(item(Map.entry("a", n("54998.0"))))).isTrue();
+    assertThat(in.test(item(Map.entry("a", n("7"))))).isFalse();
+    assertThat(in.test(item(Map.entry("a", s("2"))))).isFalse();
+    assertThat(in.test(null)).isFalse();
+    assertThat(in.attributes()).containsExactly("a");
   }
 
   @Test

@@ -50,6 +50,53 @@ final class ItemLimitsTest {
   }
 
   @Test
+  void reportsOversizedSetBeforeFailedCondition() {
+    String set =
+        "'Key':{'h':{'S':'a'}},'UpdateExpression':'SET w = :w','ConditionExpression':'attribute_exists(h)','ExpressionAttributeValues':{':w':{'S':'%s'}}";
+    int max = Limits.ITEM_BYTES_MAX;
+    for (String text : new String[] {"x".repeat(max), "é".repeat(max / 2)}) {
+      assertThat(database.rejection("UpdateItem", set.formatted(text)))
+          .isEqualTo(
+              "ValidationException: Item size to update has exceeded the maximum allowed size");
+    }
+    assertThat(database.rejection("UpdateItem", set.formatted("x".repeat(max - 1))))
+        .startsWith("ConditionalCheckFailedException");
+  }
+
+  @Test
+  void itemSharesSizeLimitWithLocalIndexEntry() {
+    database.create("Indexed", "h:S r:S", "all x:S ALL", "keys y:S KEYS_ONLY");
+    String key = "'h':{'S':'a'},'r':{'S':'a'}";
+    String put = "{'TableName':'Indexed','Item':{" + key + ",'%s':{'S':'a'},'v':{'S':'%s'}}}";
+    int half = Limits.ITEM_BYTES_MAX / 2 - "haraxav".length();
+    database.ok("PutItem", put.formatted("x", "v".repeat(half)));
+    assertThat(database.rejection("PutItem", put.formatted("x", "v".repeat(half + 1))))
+        .isEqualTo("ValidationException: Item size has exceeded the maximum allowed size");
+    database.ok("PutItem", put.formatted("y", "v".repeat(380_000)));
+    assertThat(
+            database.rejection(
+                "UpdateItem",
+                "{'TableName':'Indexed','Key':{" + key + "},'UpdateExpression':'SET x = y'}"))
+        .isEqualTo(
+            "ValidationException: Item size to update has exceeded the maximum allowed size");
+  }
+
+  @Test
+  void conditionsCompareWithValuesThatNoItemCanHold() {
+    database.ok("PutItem", item(around("{'S':'x'}", 31)));
+    String delete =
+        "'Key':{'h':{'S':'a'}},'ConditionExpression':'%s','ExpressionAttributeValues':{':v':%s}";
+    String deep = around("{'S':'x'}", 32);
+    for (String condition : new String[] {"v = :v", ":v = v", "v IN (:v)"}) {
+      assertThat(database.rejection("DeleteItem", delete.formatted(condition, deep)))
+          .startsWith("ConditionalCheckFailedException");
+    }
+    assertThat(database.rejection("DeleteItem", delete.formatted("v = :v", around(deep, 1))))
+        .isEqualTo(TOO_DEEP);
+    database.ok("DeleteItem", delete.formatted("v <> :v", deep));
+  }
+
+  @Test
   void documentsNest32LevelsDeep() {
     database.ok("PutItem", item(nested(32)));
     assertThat(database.rejection("PutItem", item(nested(33)))).isEqualTo(TOO_DEEP);
@@ -161,6 +208,8 @@ final class ItemLimitsTest {
           """
           1E126   | 1 validation error detected: Number overflow. Attempting to store a number with magnitude larger than supported range
           -1E126  | 1 validation error detected: Number overflow. Attempting to store a number with magnitude larger than supported range
+          1e99999999999 | 1 validation error detected: Number overflow. Attempting to store a number with magnitude larger than supported range
+          1e-99999999999 | 1 validation error detected: Number underflow. Attempting to store a number with magnitude smaller than supported range
           9.9E-131 | 1 validation error detected: Number underflow. Attempting to store a number with magnitude smaller than supported range
           123456789012345678901234567890123456789E100 | 1 validation error detected: Number overflow. Attempting to store a number with magnitude larger than supported range
           123456789012345678901234567890123456789 | 1 validation error detected: Attempting to store more than 38 significant digits in a Number

@@ -7,13 +7,17 @@ import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.message.Transaction;
 import dev.evenkeel.cluster.message.TransactionAction;
 import dev.evenkeel.cluster.message.TransactionId;
+import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.codec.StoredKeys;
+import dev.evenkeel.data.expression.ExpressionScope;
+import dev.evenkeel.data.expression.Expressions;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.KeySchema;
 import dev.evenkeel.data.model.KeySchema.KeyAttribute;
 import dev.evenkeel.data.model.LocalIndex;
 import dev.evenkeel.data.model.Partition;
+import dev.evenkeel.data.model.PartitionSchema;
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.engine.storage.Batch;
 import dev.evenkeel.engine.storage.DiskStores;
@@ -23,7 +27,9 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -99,5 +105,50 @@ class WriteEvaluatorTest {
                           WRITE.storedKey(), StoredKeys.itemCollectionSize(GROUP, KEY)));
       assertThat(evaluator.of(change).evaluate(1, true)).isInstanceOf(Verdict.Propose.class);
     }
+  }
+
+  @Test
+  void itemThatExceedsTheLimitWithItsIndexEntryCanBeRestoredButCannotGrow() {
+    LocalIndex all =
+        new LocalIndex(
+            "byO", 1, TABLE.localIndexes().getFirst().keys(), LocalIndex.Projection.ALL, List.of());
+    TableSchema table = new TableSchema(GROUP, "tab", TABLE.keys(), List.of(all));
+    BinaryItem large =
+        BinaryItem.of(
+            Map.of(
+                "p",
+                KEY,
+                "s",
+                KEY,
+                "o",
+                KEY,
+                "n",
+                KEY,
+                "v",
+                new AttributeValue.S("v".repeat(380_000))));
+    Function<ItemWrite.Change, WriteOutcome> evaluate =
+        change -> {
+          ItemWrite write = ItemWrite.of(table, large, change);
+          return CommandBuilder.open(GROUP)
+              .addWrite(
+                  write,
+                  new CommandBuilder.ItemState(write.storedKey(), large, 0, PartitionSchema.NONE));
+        };
+
+    assertThat(
+            List.of(
+                new ItemWrite.Change.Put(large),
+                new ItemWrite.Change.Rewrite(),
+                ItemWrite.Change.Delete.INSTANCE,
+                update("SET n = o"),
+                update("REMOVE n")))
+        .allSatisfy(
+            change -> assertThat(evaluate.apply(change)).isInstanceOf(WriteOutcome.Applied.class));
+    assertThat(evaluate.apply(update("SET m = o"))).isInstanceOf(WriteOutcome.Rejected.class);
+  }
+
+  private static ItemWrite.Change update(String expression) {
+    return new ItemWrite.Change.Modify(
+        new Expressions().update(expression, ExpressionScope.empty()));
   }
 }

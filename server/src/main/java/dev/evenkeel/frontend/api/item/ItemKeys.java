@@ -2,6 +2,7 @@ package dev.evenkeel.frontend.api.item;
 
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.codec.IndexKeys;
+import dev.evenkeel.data.codec.LocalIndexItems;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.GlobalIndex;
@@ -48,6 +49,9 @@ public final class ItemKeys {
       }
     }
     IndexKeys.check(table, globalIndexes, item, IndexKeys.Origin.PUT);
+    if (LocalIndexItems.excessBytes(table, item) > 0) {
+      throw ItemWrites.tooLarge();
+    }
     return checked(keys, item);
   }
 

@@ -21,8 +21,12 @@ public final class ItemWrites {
   /// Checks the item size limit. Call before looking up the table.
   public static void checkSize(BinaryItem item) {
     if (item.size() > Limits.ITEM_BYTES_MAX) {
-      throw ApiException.complete("Item size has exceeded the maximum allowed size");
+      throw tooLarge();
     }
+  }
+
+  static ApiException tooLarge() {
+    return ApiException.complete("Item size has exceeded the maximum allowed size");
   }
 
   public static ItemWrite put(Table table, BinaryItem item, @Nullable Condition condition) {

@@ -21,7 +21,7 @@ final class StatementShapes {
   /// empty number.
   private static AttributeValue parameter(JsonParser parser) {
     try {
-      return ItemJsonReader.readValue(parser);
+      return ItemJsonReader.readParameter(parser);
     } catch (ApiException problem) {
       String text = String.valueOf(problem.getMessage());
       throw text.endsWith(": ")

@@ -46,7 +46,7 @@ public final class ItemJsonReader {
 
   /// Reads ExpressionAttributeValues, whose names are value placeholders.
   public static BinaryItem readSubstitutions(JsonParser parser) {
-    ValidatingItemWriter item = new ValidatingItemWriter();
+    ValidatingItemWriter item = ValidatingItemWriter.forSubstitutions();
     expectMap(parser);
     for (@Nullable String key = parser.nextName(); key != null; key = parser.nextName()) {
       parser.nextToken();
@@ -71,7 +71,15 @@ public final class ItemJsonReader {
 
   /// Reads one attribute value. The parser must be at its first token.
   public static AttributeValue readValue(JsonParser parser) {
-    ValidatingItemWriter item = new ValidatingItemWriter();
+    return single(parser, new ValidatingItemWriter());
+  }
+
+  /// Reads one parameter of a PartiQL statement.
+  public static AttributeValue readParameter(JsonParser parser) {
+    return single(parser, ValidatingItemWriter.forParameter());
+  }
+
+  private static AttributeValue single(JsonParser parser, ValidatingItemWriter item) {
     item.name(ONLY);
     value(parser, item);
     AttributeValue value = item.finish().get(ONLY);

@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.io.JsonStringEncoder;
@@ -27,7 +28,8 @@ import tools.jackson.core.io.JsonStringEncoder;
 final class ValidatingItemWriter {
   private static final String INVALID = "One or more parameter values were invalid: ";
 
-  private final ItemWriter writer = new ItemWriter();
+  private final ItemWriter writer;
+  private final Function<String, BigDecimal> numberParser;
   private @Nullable ApiException problem;
 
   /// Collects numbers as spelled in the request; null if not needed.
@@ -39,7 +41,26 @@ final class ValidatingItemWriter {
 
   /// @param numbers receives the numbers as spelled in the request
   ValidatingItemWriter(@Nullable List<String> numbers) {
+    this(new ItemWriter(), Numbers::parse, numbers);
+  }
+
+  private ValidatingItemWriter(
+      ItemWriter writer,
+      Function<String, BigDecimal> numberParser,
+      @Nullable List<String> numbers) {
+    this.writer = writer;
+    this.numberParser = numberParser;
     this.numbers = numbers;
+  }
+
+  /// Creates a writer for ExpressionAttributeValues.
+  static ValidatingItemWriter forSubstitutions() {
+    return new ValidatingItemWriter(ItemWriter.forSubstitutions(), Numbers::parse, null);
+  }
+
+  /// Creates a writer for a PartiQL parameter.
+  static ValidatingItemWriter forParameter() {
+    return new ValidatingItemWriter(new ItemWriter(), Numbers::parseParameter, null);
   }
 
   /// @param error a ValidationException; only the first is kept
@@ -90,7 +111,7 @@ final class ValidatingItemWriter {
     if (numbers != null) {
       numbers.add(text);
     }
-    write(() -> writer.number(Numbers.parse(text)));
+    write(() -> writer.number(numberParser.apply(text)));
   }
 
   void binary(byte[] blob) {
@@ -135,7 +156,7 @@ final class ValidatingItemWriter {
     write(writer::startNumberSet);
     write(() -> {
       List<BigDecimal> numbers = new ArrayList<>(elements.size());
-      elements.forEach(each -> numbers.add(Numbers.parse(each)));
+      elements.forEach(each -> numbers.add(numberParser.apply(each)));
       if (new HashSet<>(numbers).size() < numbers.size()) {
         throw ApiException.validation(INVALID + "Input collection contains duplicates.");
       }
