@@ -5,6 +5,8 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Structure;
 import dev.evenkeel.platform.environment.Tasks;
+import java.util.List;
+import java.util.Map;
 
 /// Wraps an operation in a multi-node cluster. If a request fails in a way that a stale catalogue
 /// view could explain, refreshes the view and retries once. As a result, once one node reports a
@@ -97,8 +99,17 @@ public final class StaleCatalogueRetry implements Operation {
         && switch (error.kind()) {
           case RESOURCE_NOT_FOUND, TABLE_NOT_FOUND, RESOURCE_IN_USE -> true;
           case OBJECT_NOT_FOUND, SCALED_NOT_FOUND -> true;
+          case TRANSACTION_CANCELED -> reportsMissingTable(error);
           default -> false;
         };
+  }
+
+  /// ExecuteTransaction reports a missing table as a cancellation reason.
+  private static boolean reportsMissingTable(ApiException canceled) {
+    return canceled.members().get("CancellationReasons") instanceof List<?> reasons
+        && reasons.stream()
+            .anyMatch(each ->
+                each instanceof Map<?, ?> reason && "ResourceNotFound".equals(reason.get("Code")));
   }
 
   private boolean refreshAndRun(Members members, Reply reply) {

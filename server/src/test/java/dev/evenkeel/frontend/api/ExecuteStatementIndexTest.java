@@ -75,7 +75,8 @@ final class ExecuteStatementIndexTest {
     assertThat(rejection("SELECT * FROM Tab.nope", "'ConsistentRead':true"))
         .isEqualTo("ValidationException: The table does not have the specified index");
     assertThat(rejection("SELECT * FROM Tab.\"by-two\" WHERE g = 'a'"))
-        .contains("A statement on an index with keys of several attributes is not supported");
+        .contains(
+            "PartiQL statements cannot be executed on tables with multi-attribute HASH keys or multi-attribute RANGE keys.");
     assertThat(rejection("SELECT p FROM Tab.\"by-g\" WHERE g = 'a' AND (v = 1 OR w = 2)"))
         .isEqualTo(
             "ValidationException: One or more parameter values were invalid: Secondary index by-g does not project one or more filter attributes: [v, w]");

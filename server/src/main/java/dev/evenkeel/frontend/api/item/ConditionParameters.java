@@ -70,7 +70,10 @@ public record ConditionParameters(Expressions expressions, Members in, Keys keys
     @Nullable Condition legacy = legacy();
     ExpressionScope scope = scope();
     @Nullable Condition condition = condition(legacy, scope);
-    scope.checkAllUsed();
+    // Without an expression, transactions ignore placeholders. Other writes have rejected them.
+    if (in.has(keys.expression)) {
+      scope.checkAllUsed();
+    }
     return condition;
   }
 

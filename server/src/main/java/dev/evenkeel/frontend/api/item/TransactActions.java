@@ -61,7 +61,6 @@ final class TransactActions {
         ItemWrite.Change change,
         boolean changes) {
       ConditionParameters parsed = of(in, expressions);
-      parsed.checkCombination();
       BinaryItem found = in.need(key);
       return new ParsedAction(
           in.need(tableName),
@@ -125,7 +124,6 @@ final class TransactActions {
 
     static ParsedAction parse(Members in, Expressions expressions) {
       ConditionParameters parsed = PARAMETERS.of(in, expressions);
-      parsed.checkCombination();
       BinaryItem item = in.need(ITEM);
       ItemWrites.checkSize(item);
       return new ParsedAction(

@@ -97,7 +97,6 @@ public final class TransactGetItems implements Operation.WithCaller {
   private @Nullable Projection projection(Members get) {
     ProjectionParameters parameters =
         new ProjectionParameters(service.expressions(), get, PROJECTION);
-    parameters.checkCombination();
     get.requireValid(KEY);
     return parameters.projection();
   }
@@ -145,10 +144,11 @@ public final class TransactGetItems implements Operation.WithCaller {
     for (int i = 0; i < items.size(); i++) {
       BinaryItem item = items.get(i);
       Projection projection = projections.get(i);
+      BinaryItem shown = item == null || projection == null ? item : projection.apply(item);
       out.object();
-      if (item != null) {
+      if (shown != null && shown.count() > 0) {
         out.name("Item");
-        out.item(projection == null ? item : projection.apply(item));
+        out.item(shown);
       }
       out.end();
     }

@@ -95,6 +95,8 @@ public final class TransactionErrors {
       case ITEM_COLLECTION_SIZE_LIMIT_EXCEEDED -> "ItemCollectionSizeLimitExceeded";
       case PROVISIONED_THROUGHPUT_EXCEEDED -> "ProvisionedThroughputExceeded";
       case THROTTLING, REQUEST_LIMIT_EXCEEDED -> "ThrottlingError";
+      case DUPLICATE_ITEM -> "DuplicateItem";
+      case RESOURCE_NOT_FOUND -> "ResourceNotFound";
       default -> "ValidationError";
     };
   }

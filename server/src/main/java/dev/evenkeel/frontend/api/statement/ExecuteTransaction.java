@@ -2,6 +2,7 @@ package dev.evenkeel.frontend.api.statement;
 
 import dev.evenkeel.cluster.message.ItemWrite;
 import dev.evenkeel.cluster.message.TransactionAction;
+import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue;
@@ -102,11 +103,7 @@ public final class ExecuteTransaction implements Operation.WithCaller {
     List<BoundStatement> statements = new ArrayList<>();
     for (int i = 0; i < requests.size(); i++) {
       Members request = requests.get(i);
-      statements.add(
-          atPosition(
-              i,
-              () ->
-                  BoundStatement.of(request.need(STATEMENT), request.get(PARAMETERS, List.of()))));
+      statements.add(atPosition(i, () -> bind(request)));
     }
     long reads = statements.stream().filter(BoundStatement.Select.class::isInstance).count();
     if (reads > 0 && reads < statements.size()) {
@@ -114,7 +111,37 @@ public final class ExecuteTransaction implements Operation.WithCaller {
           "A transaction must contain either only reads, or only writes and EXISTS checks");
     }
     statements.forEach(statement -> preparation.count(caller, statement));
+    requireTables(statements);
     return reads > 0 ? read(in, statements, budget) : write(in, requests, statements);
+  }
+
+  private static BoundStatement bind(Members request) {
+    BoundStatement statement =
+        BoundStatement.of(request.need(STATEMENT), request.get(PARAMETERS, List.of()));
+    if (statement instanceof BoundStatement.Select select && select.index() != null) {
+      throw ApiException.validation("Reads on indices are not supported within transactions.");
+    }
+    return statement;
+  }
+
+  /// @throws ApiException a TransactionCanceledException if a table does not exist
+  private void requireTables(List<BoundStatement> statements) {
+    List<WriteOutcome.Reason> reasons = new ArrayList<>();
+    for (int i = 0; i < statements.size(); i++) {
+      String table = statements.get(i).table();
+      try {
+        atPosition(i, () -> preparation.tableEntry(table));
+        reasons.add(WriteOutcome.Reason.None.INSTANCE);
+      } catch (ApiException problem) {
+        if (problem.kind() != ApiException.Kind.RESOURCE_NOT_FOUND) {
+          throw problem;
+        }
+        reasons.add(new WriteOutcome.Reason.Rejected(problem));
+      }
+    }
+    if (reasons.stream().anyMatch(WriteOutcome.Reason.Rejected.class::isInstance)) {
+      throw TransactionErrors.of(new WriteResult.Canceled(reasons));
+    }
   }
 
   /// Runs a validation step and prefixes any validation error with the statement's position.
@@ -180,8 +207,22 @@ public final class ExecuteTransaction implements Operation.WithCaller {
           response(in, List.of(), TransactionCapacity.written(tables, actions, effects));
       case WriteResult.Repeated _ ->
           response(in, List.of(), TransactionCapacity.repeated(tables, actions, service.router()));
+      case WriteResult.Canceled(var reasons) -> throw canceled(statements, reasons);
       default -> throw TransactionErrors.of(result);
     };
+  }
+
+  /// Reports the failed condition of an INSERT as a duplicate item.
+  private static ApiException canceled(
+      List<BoundStatement> statements, List<WriteOutcome.Reason> reported) {
+    List<WriteOutcome.Reason> reasons = new ArrayList<>(reported);
+    for (int i = 0; i < reasons.size(); i++) {
+      if (reasons.get(i) instanceof WriteOutcome.Reason.ConditionFailed
+          && statements.get(i) instanceof BoundStatement.Insert) {
+        reasons.set(i, new WriteOutcome.Reason.Rejected(PreparedStatement.duplicateItem()));
+      }
+    }
+    return TransactionErrors.of(new WriteResult.Canceled(reasons));
   }
 
   private ItemWrite write(BoundStatement statement) {

@@ -18,6 +18,12 @@ sealed interface PreparedStatement {
   /// Returns the table name as written in the statement.
   String tableName();
 
+  /// Returns the error for an INSERT of a key that already exists.
+  static ApiException duplicateItem() {
+    return ApiException.of(
+        ApiException.Kind.DUPLICATE_ITEM, "Duplicate primary key exists in table");
+  }
+
   /// @param insert whether this is an INSERT, for which a failed condition means that the item
   ///   already exists
   /// @param returned selects the attributes that the statement returns
@@ -27,8 +33,7 @@ sealed interface PreparedStatement {
     /// @throws ApiException for any outcome other than `Applied`
     WriteOutcome.Applied applied(WriteOutcome outcome, @Nullable String onFailure) {
       if (insert && outcome instanceof WriteOutcome.ConditionFailed) {
-        throw ApiException.of(
-            ApiException.Kind.DUPLICATE_ITEM, "Duplicate primary key exists in table");
+        throw duplicateItem();
       }
       return WriteResponse.applied(outcome, onFailure);
     }

@@ -83,7 +83,7 @@ final class StatementPreparation {
     service.count(caller, statement.table(), !(statement instanceof BoundStatement.Select));
   }
 
-  private Table tableEntry(String tableName) {
+  Table tableEntry(String tableName) {
     if (!tableName.startsWith("arn:") && !Shape.isTableName(tableName)) {
       throw ApiException.validation(
           "A table name must have 3 to 255 letters, digits, '-', '_' or '.': " + tableName);
@@ -166,7 +166,9 @@ final class StatementPreparation {
     List<KeySchema.KeyAttribute> partition = index.keys().partition();
     List<KeySchema.KeyAttribute> sort = index.keys().sort();
     if (partition.size() > 1 || sort.size() > 1) {
-      throw ApiException.notSupported("A statement on an index with keys of several attributes");
+      throw ApiException.validation(
+          "PartiQL statements cannot be executed on tables with multi-attribute HASH keys or"
+              + " multi-attribute RANGE keys.");
     }
     return select.plan(
         new KeySchema(partition.getFirst(), sort.isEmpty() ? null : sort.getFirst()));

@@ -69,4 +69,22 @@ class TransactGetItemsTest {
     assertThat(database.rejection("TransactGetItems", items()))
         .contains("Member must have length greater than or equal to 1");
   }
+
+  @Test
+  void omitsItemIfProjectionMatchesNothing() {
+    assertThat(
+            database.ok(
+                "TransactGetItems",
+                items(get("'Key':{'h':{'S':'a'}},'ProjectionExpression':'nope'"))))
+        .startsWith("{'Responses':[{}],");
+  }
+
+  @Test
+  void ignoresNamesWithoutExpression() {
+    assertThat(
+            database.ok(
+                "TransactGetItems",
+                items(get("'Key':{'h':{'S':'a'}},'ExpressionAttributeNames':{'#w':'w'}"))))
+        .contains("'v':{'S':'1'}");
+  }
 }

@@ -331,4 +331,16 @@ class TransactWriteItemsTest {
         .isEqualTo("ProvisionedThroughputExceededException: Too much.");
     assertThat(database.throttles("ThrottledRequests")).isEqualTo(1);
   }
+
+  @Test
+  void ignoresPlaceholdersWithoutExpression() {
+    String unused =
+        "'ExpressionAttributeNames':{'#v':'v'},'ExpressionAttributeValues':{':v':{'S':'x'}}";
+    database.ok(
+        "TransactWriteItems",
+        items(
+            "{'Put':{'TableName':'Tab','Item':{'h':{'S':'a'},'v':{'S':'1'}}," + unused + "}}",
+            "{'Delete':{'TableName':'Tab','Key':{'h':{'S':'b'}}," + unused + "}}"));
+    assertThat(value("a")).isEqualTo("1");
+  }
 }

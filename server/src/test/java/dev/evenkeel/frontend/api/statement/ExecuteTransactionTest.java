@@ -85,4 +85,30 @@ final class ExecuteTransactionTest {
     assertThat(database.rejection("ExecuteTransaction", request(write + " RETURNING ALL OLD *")))
         .endsWith("RETURNING is not supported in a transaction");
   }
+
+  @Test
+  void reportsDuplicateItemsAndMissingTablesAsReasons() {
+    String write = "DELETE FROM Tab WHERE h = 'a' AND r = 1";
+    assertThat(
+            database.rejectionBody(
+                "ExecuteTransaction", request(write, "INSERT INTO Other VALUE {'k': 'o'}")))
+        .contains("TransactionCanceledException", "[None, DuplicateItem]");
+    assertThat(
+            database.rejectionBody(
+                "ExecuteTransaction", request(write, "DELETE FROM Nope WHERE k = 'o'")))
+        .contains("TransactionCanceledException", "[None, ResourceNotFound]");
+    assertThat(
+            database.rejectionBody(
+                "ExecuteTransaction", request("SELECT * FROM Nope WHERE k = 'o'")))
+        .contains("TransactionCanceledException", "[ResourceNotFound]");
+  }
+
+  @Test
+  void rejectsIndexReads() {
+    assertThat(
+            database.rejection(
+                "ExecuteTransaction", request("SELECT * FROM Tab.byN WHERE h = 'a'")))
+        .isEqualTo(
+            "ValidationException: Validation failed in TransactStatements[0]: Reads on indices are not supported within transactions.");
+  }
 }
