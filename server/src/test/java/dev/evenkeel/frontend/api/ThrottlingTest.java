@@ -62,6 +62,17 @@ final class ThrottlingTest {
   }
 
   @Test
+  void failedConditionConsumesCapacityForTheItemSize() {
+    create("'ProvisionedThroughput':{'ReadCapacityUnits':5,'WriteCapacityUnits':400}", "");
+    database.ok("PutItem", "'Item':" + LARGE);
+    String delete = "'Key':{'h':{'S':'a'}},'ConditionExpression':'attribute_not_exists(h)'";
+
+    // At 293 WCU each, these requests cost more than five minutes of burst capacity.
+    assertThat(Stream.generate(() -> database.rejection("DeleteItem", delete)).limit(500).toList())
+        .anyMatch(error -> error.startsWith("ProvisionedThroughputExceededException"));
+  }
+
+  @Test
   void readsAndWritesAreThrottledIndependently() {
     createProvisioned();
     exhaustCapacity();

@@ -171,9 +171,15 @@ public final class AdmittedRouter {
   private void settle(Table table, long taken, WriteOutcome outcome) {
     switch (outcome) {
       case WriteOutcome.Applied applied -> settle(table, taken, WriteOutcome.Effect.of(applied));
-      // A failed condition still consumes capacity, and a write with an unknown outcome may have.
-      case WriteOutcome.ConditionFailed _, WriteOutcome.Unknown _ ->
-          admission.settleWrite(table, taken, taken, Map.of());
+      // A failed condition consumes capacity for the size of the stored item or the new item.
+      case WriteOutcome.ConditionFailed(var item) ->
+          admission.settleWrite(
+              table,
+              taken,
+              Math.max(taken, Capacity.writeHalves(BinaryItem.sizeOf(item), 0)),
+              Map.of());
+      // A write with an unknown outcome may have consumed capacity.
+      case WriteOutcome.Unknown _ -> admission.settleWrite(table, taken, taken, Map.of());
       default -> admission.settleWrite(table, taken, 0, Map.of());
     }
   }
