@@ -21,7 +21,7 @@ final class KeyRanges {
 
   static KeyCondition match(SequencedMap<String, SortRange> ranges, KeySchema keys) {
     if (ranges.size() > 2) {
-      throw ApiException.validation("Conditions can be of length 1 or 2 only");
+      throw tooManyConditions(ranges.size(), keys.size());
     }
     SortRange partition = range(ranges, keys.partition());
     checkTypes(partition, keys.partition());
@@ -52,6 +52,10 @@ final class KeyRanges {
       return new IndexCondition(
           List.of(one.partition()), sorted == null ? List.of() : List.of(sorted));
     }
+    int attributes = keys.partition().size() + keys.sort().size();
+    if (ranges.size() > attributes) {
+      throw tooManyConditions(ranges.size(), attributes);
+    }
     List<AttributeValue> partition = new ArrayList<>();
     for (SortRange range : equalities(ranges, keys.partition())) {
       partition.add(range.operand());
@@ -65,6 +69,15 @@ final class KeyRanges {
               + " bytes");
     }
     return new IndexCondition(partition, sort(ranges, keys));
+  }
+
+  private static ApiException tooManyConditions(int conditions, int attributes) {
+    return ApiException.validation(
+        "The number of query conditions ("
+            + conditions
+            + ") exceeds the number of key attributes defined in the schema ("
+            + attributes
+            + ")");
   }
 
   private static List<SortRange> equalities(

@@ -152,6 +152,8 @@ final class ConditionCompiler {
       case Term.Arithmetic(String operator, Term _, Term _, Token _) ->
           throw unsupportedOperator(operator);
       case Term.Negative _ -> throw unsupportedOperator("-");
+      case Term.Missing _ ->
+          throw ApiException.validation("MISSING must be compared using IS operator");
       default -> new Operand.Literal(values.of(term));
     };
   }

@@ -203,7 +203,7 @@ final class StatementParser {
     Token at = tokens.peek();
     Term value = terms.term();
     if (tokens.acceptWord("RETURNING")) {
-      throw ApiException.validation("INSERT does not support RETURNING");
+      throw ApiException.validation("RETURNING is not supported in INSERT");
     }
     if (single) {
       return new Statement.Insert(table, value);

@@ -107,6 +107,7 @@ final class UpdateCompiler {
   }
 
   private static ApiException unsupportedOperator(String operator) {
-    return ApiException.validation("Unsupported operator in SET: " + operator);
+    return ApiException.validation(
+        "Unsupported operator in Update Expression. Operator: " + operator);
   }
 }

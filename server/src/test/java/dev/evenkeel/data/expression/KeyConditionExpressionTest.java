@@ -85,7 +85,7 @@ class KeyConditionExpressionTest {
             + " match schema type",
         "pk = :empty | One or more parameter values are not valid. The AttributeValue for a key"
             + " attribute cannot contain an empty string value. Key: pk",
-        "pk = :s AND sk = :n5 AND another = :s | Conditions can be of length 1 or 2 only",
+        "pk = :s AND sk = :n5 AND another = :s | The number of query conditions (3) exceeds the number of key attributes defined in the schema (2)",
         "((pk = :s)) | Invalid KeyConditionExpression: The expression has redundant parentheses;",
         "pk = :x | Invalid KeyConditionExpression: An expression attribute value used in expression"
             + " is not defined; attribute value: :x"

@@ -217,7 +217,7 @@ class StatementParserTest {
           SELECT * FROM T WHERE a=1 GROUP BY a   │ Unsupported clause: GROUP at 1:27:5
           SELECT DISTINCT a FROM T               │ Unsupported clause: DISTINCT at 1:8:8
           UPDATE T.i SET a = 1                   │ This operation is not supported on an index
-          INSERT INTO T VALUE {} RETURNING ALL OLD * │ INSERT does not support RETURNING
+          INSERT INTO T VALUE {} RETURNING ALL OLD * │ RETURNING is not supported in INSERT
           DELETE FROM T RETURNING ALL OLD a      │ RETURNING supports only *
           """)
   void rejectsUnsupportedSyntax(String text, String message) {

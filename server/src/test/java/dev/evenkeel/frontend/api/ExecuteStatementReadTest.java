@@ -75,6 +75,8 @@ final class ExecuteStatementReadTest {
           h = 'a' AND r IN [5, 1, 7]                     │ [1, 5]
           h = 'a' AND n IN (20, 40)                      │ [2, 4]
           h = 'a' AND NOT n IN [20, 40]                  │ [1, 3, 5]
+          h = 'a' AND (r = 4 OR r IN [1, 4]) AND n > 10  │ [4]
+          h = 'a' AND (r = 1 OR r > 4)                   │ [1, 5]
           h = 'a' AND (r = 1 OR n = 50)                  │ [1, 5]
           h = 'a' AND r = 1 OR h = 'a' AND r = 4         │ [1, 4]
           h = 'a' AND r < 2 OR h = 'a' AND r > 4         │ [1, 5]
@@ -124,7 +126,7 @@ final class ExecuteStatementReadTest {
         .isEqualTo("{'Items':[{'h':{'S':'b'},'k':{'L':[{'S':'x'},{'S':'y'}]},'k[1]':{'S':'y'}}]}");
     assertThat(run("SELECT absent FROM Tab WHERE h = 'b'")).isEqualTo("{'Items':[{}]}");
     assertThat(rejection("SELECT m.h, h FROM Tab"))
-        .isEqualTo("ValidationException: An attribute is selected twice: h");
+        .isEqualTo("ValidationException: Duplicate identifiers in select clause: h");
   }
 
   @Test
@@ -188,6 +190,28 @@ final class ExecuteStatementReadTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '│',
+      textBlock =
+          """
+          r IN [2, 4]                        │ 2 │ 4
+          (r = 4 OR r = 2)                   │ 2 │ 4
+          (r = 4 OR r = 2) ORDER BY r DESC   │ 4 │ 2
+          r <= 2                             │ 1 │ 2
+          r BETWEEN 2 AND 3 ORDER BY r DESC  │ 3 │ 2
+          """)
+  void pagesEndAtTheLastAdmittedKey(String range, int first, int second) {
+    String statement = "SELECT * FROM Tab WHERE h = 'a' AND " + range;
+    String page = run(statement, "'Limit':1");
+    assertThat(sortKeys(page)).containsExactly(first);
+    Matcher token = TOKEN.matcher(page);
+    assertThat(token.find()).isTrue();
+    page = run(statement, "'Limit':1,'NextToken':'" + token.group(1) + "'");
+    assertThat(sortKeys(page)).containsExactly(second);
+    assertThat(page).doesNotContain("NextToken", "LastEvaluatedKey");
+  }
+
   private List<Integer> inPages(String statement, int limit) {
     List<Integer> found = new ArrayList<>();
     String more = "'Limit':" + limit;
@@ -233,14 +257,13 @@ final class ExecuteStatementReadTest {
                     statement,
                     "'NextToken':'" + token + "','ConsistentRead':true,'Parameters':[{'S':'a'}]")))
         .containsExactly(3, 4, 5);
-    String mismatch =
-        "ValidationException: The NextToken belongs to another statement or other parameters";
+    String mismatch = "ValidationException: NextToken does not match request";
     String given = "'NextToken':'" + token + "'";
     assertThat(rejection(statement, given, "'Parameters':[{'S':'b'}]")).isEqualTo(mismatch);
     assertThat(rejection("SELECT * FROM Tab", given)).isEqualTo(mismatch);
     assertThat(rejection("DELETE FROM Tab WHERE h = 'a' AND r = 1", given)).isEqualTo(mismatch);
     assertThat(rejection("SELECT * FROM Tab WHERE h = 'a' AND r = 1", given)).isEqualTo(mismatch);
-    String invalid = "ValidationException: The NextToken was not issued by this server";
+    String invalid = "ValidationException: Invalid NextToken";
     for (int i = 0; i < token.length(); i++) {
       char other = token.charAt(i) == 'A' ? 'B' : 'A';
       String altered = token.substring(0, i) + other + token.substring(i + 1);
@@ -292,6 +315,7 @@ final class ExecuteStatementReadTest {
           SELECT * FROM Tab WHERE contains(n, 1) > 1        │ ValidationException: The function is not allowed to be used this way in an expression; function: contains
           SELECT * FROM Tab WHERE n + 1 = 2                 │ ValidationException: Unsupported operator in Condition Expression. Operator: +
           SELECT * FROM Tab WHERE n LIKE 'x'                │ ValidationException: Unsupported operator in Condition Expression. Operator: like
+          SELECT * FROM Tab WHERE n = MISSING               │ ValidationException: MISSING must be compared using IS operator
           SELECT * FROM Tab WHERE n IS INT                  │ ValidationException: Unsupported type for IS: INT; expected one of [MISSING, NULL, BOOLEAN, BLOB, STRING, NUMERIC, STRUCT, TUPLE, LIST]
           SELECT * FROM Tab WHERE n = 1e126                 │ ValidationException: Number overflow. Attempting to store a number with magnitude larger than supported range under root
           SELECT * FROM Tab WHERE n = [1, 1e-131]           │ ValidationException: Number underflow. Attempting to store a number with magnitude smaller than supported range under root[1]

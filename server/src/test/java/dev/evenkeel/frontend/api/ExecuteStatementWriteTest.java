@@ -203,7 +203,7 @@ final class ExecuteStatementWriteTest {
           UPDATE Tab SET ss = set_add(ss, <<1>>) WHERE #      │ An operand in the update expression has an incorrect data type
           UPDATE Tab SET n = set_add(n, <<1>>) WHERE #        │ An operand in the update expression has an incorrect data type
           UPDATE Tab SET n = if_not_exists(n, 1) WHERE #      │ Unrecognized function: if_not_exists at 1:20:13
-          UPDATE Tab SET n = n * 2 WHERE #                    │ Unsupported operator in SET: *
+          UPDATE Tab SET n = n * 2 WHERE #                    │ Unsupported operator in Update Expression. Operator: *
           UPDATE Tab SET n = 'x' + 1 WHERE #                  │ Incorrect operand type for operator or function; operator or function: +, operand type: S
           UPDATE Tab SET n = none + 1 WHERE #                 │ The provided expression refers to an attribute that does not exist in the item
           UPDATE Tab SET none.x = 1 WHERE #                   │ The document path provided in the update expression is invalid for update

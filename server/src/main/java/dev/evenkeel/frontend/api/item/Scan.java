@@ -180,11 +180,7 @@ final class Scan implements Operation {
       }
       if (number >= total) {
         throw ApiException.validation(
-            "The Segment parameter is zero-based and must be less than parameter TotalSegments:"
-                + " Segment: "
-                + number
-                + " is not less than TotalSegments: "
-                + total);
+            "The Segment parameter is zero-based and must be less than parameter TotalSegments");
       }
       return new Segment(number, total);
     }

@@ -71,13 +71,12 @@ record StatementToken(int range, @Nullable BinaryItem last) {
       }
       return parsed;
     } catch (IOException | IllegalArgumentException _) {
-      throw ApiException.validation("The NextToken was not issued by this server");
+      throw ApiException.validation("Invalid NextToken");
     }
   }
 
   static ApiException mismatch() {
-    return ApiException.validation(
-        "The NextToken belongs to another statement or other parameters");
+    return ApiException.validation("NextToken does not match request");
   }
 
   private static byte[] digest(byte[] bytes, int length) {

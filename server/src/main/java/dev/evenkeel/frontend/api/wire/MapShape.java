@@ -55,7 +55,8 @@ final class MapShape<V> extends Shape<SequencedMap<String, V>> {
     return Violations.ofLength(entries.size(), min, max);
   }
 
-  /// Reports a key's violations at the map's path, and a value's violations at the entry's path.
+  /// Reports an invalid key or empty list at the map's path, and other violations at the entry's
+  /// path.
   @Override
   void checkWithin(SequencedMap<String, V> entries, Violations violations) {
     boolean reported = false;
@@ -68,6 +69,12 @@ final class MapShape<V> extends Shape<SequencedMap<String, V>> {
         reported = true;
       }
       @Nullable V entryValue = entry.getValue();
+      if (entryValue instanceof List<?> list
+          && list.isEmpty()
+          && !value.violated(entryValue).isEmpty()) {
+        violations.addOfPart(format(entries), "Map value", value.constraints());
+        return;
+      }
       violations.enterElement(entry.getKey());
       if (entryValue == null) {
         violations.addAbsent();

@@ -44,6 +44,13 @@ final class BatchWriteItemTest {
   }
 
   @Test
+  void rejectsEmptyListForTable() {
+    assertThat(database.rejection("BatchWriteItem", "{'RequestItems':{'Tab':[]}}"))
+        .isEqualTo(
+            "ValidationException: 1 validation error detected: Value '{Tab=[]}' at 'requestItems' failed to satisfy constraint: Map value must satisfy constraint: [Member must have length less than or equal to 25, Member must have length greater than or equal to 1]");
+  }
+
+  @Test
   void limitsBatchTo25Requests() {
     assertThat(database.ok("BatchWriteItem", "{'RequestItems':{'Tab':" + puts(25) + "}}"))
         .isEqualTo("{'UnprocessedItems':{}}");
