@@ -149,7 +149,7 @@ class UpdateExpressionTest {
   @Test
   void detectsOversizedLiteralsWithoutItem() {
     ExpressionScope scope =
-        ExpressionScope.of(null, Map.of(":half", s("x".repeat(204_800)), ":one", s("x")));
+        ExpressionScope.of(null, Map.of(":half", s("x".repeat(204_799)), ":one", s("x")));
     assertThat(EXPRESSIONS.update("SET a = :half, b = :half", scope).isTooLarge()).isFalse();
     assertThat(EXPRESSIONS.update("SET a = :half, b = :half, c = :one", scope).isTooLarge())
         .isTrue();

@@ -193,6 +193,13 @@ public final class ModelCases {
       String constraint,
       Object value,
       UnaryOperator<Object> embed) {
+    if (position.at.matches("RequestItems\\.[^.]+\\.member") && List.of().equals(value)) {
+      String problem =
+          "' at 'requestItems' failed to satisfy constraint: Map value must satisfy constraint: "
+              + texts(shape);
+      add(position.at, embed.apply(value), problem, false);
+      return;
+    }
     if (!position.listed && isReportedAlone(position.at, constraint, value)) {
       boolean ofUpdate = position.at.equals("ReturnValues");
       String problem =

@@ -210,7 +210,7 @@ final class StructureTest {
           {"TableName":"abc","Map":{"K":["","long"]}} | Value '[, long]' at 'map.K.member' failed to satisfy constraint: Member must satisfy constraint: [Member must have length less than or equal to 3]
           {"TableName":"abc","Map":{"a":[],"b":null}} | Value null at 'map.b.member' failed to satisfy constraint: Member must not be null
           {"TableName":"abc","Map":{"a":[],"b":[],"c":[]}} | Value '{a=[], b=[], c=[]}' at 'map' failed to satisfy constraint: Member must have length less than or equal to 2
-          {"TableName":"abc","Tables":{"Ok-":[]}}   | Value '[]' at 'tables.Ok-.member' failed to satisfy constraint: Member must have length greater than or equal to 1
+          {"TableName":"abc","Tables":{"Ok-":[]}}   | Value '{Ok-=[]}' at 'tables' failed to satisfy constraint: Map value must satisfy constraint: [Member must have length less than or equal to 25, Member must have length greater than or equal to 1]
           {"TableName":"abc","Tables":{"ab":[1 ],"":[2]}} | Value '{"ab":[1],"":[2]}' at 'tables' failed to satisfy constraint: Map keys must satisfy constraint: [Member must have length less than or equal to 255, Member must have length greater than or equal to 3, Member must satisfy regular expression pattern: [a-zA-Z0-9_.-]+]
           {"TableName":"abc","Names":["abc","a;"]}  | Value '[abc, a;]' at 'names' failed to satisfy constraint: Member must satisfy constraint: [Member must have length less than or equal to 255, Member must have length greater than or equal to 3, Member must satisfy regular expression pattern: [a-zA-Z0-9_.-]+]
           {"TableName":"abc","Two":{}}              | Value null at 'two.keyType' failed to satisfy constraint: Member must not be null
