@@ -26,14 +26,14 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClientBuilder;
 import software.amazon.awssdk.services.dynamodb.model.ProvisionedThroughputExceededException;
 import software.amazon.awssdk.services.dynamodb.model.ThrottlingReason;
 
-/// Tests how the SDK sees throttling when a table with five capacity units is overloaded on a node
+/// Tests how the SDK sees throttling when a table with one capacity unit is overloaded on a node
 /// that enforces throughput.
 class ThrottlingTest {
   private static final String TABLE = "small";
-  private static final long UNITS = 5;
+  private static final long UNITS = 1;
 
-  /// More writes than a five-unit table accepts before it has accumulated burst capacity.
-  private static final int WRITES_MAX = 100;
+  /// More writes than the burst capacity of the table allows.
+  private static final int WRITES_MAX = 1_000;
 
   @TempDir Path directory;
   private Launcher.Running node;

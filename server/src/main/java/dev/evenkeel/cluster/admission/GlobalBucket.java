@@ -23,7 +23,7 @@ final class GlobalBucket {
   private static final double NANOS = 1e9;
 
   /// How many seconds of unused provisioned throughput are saved as burst capacity.
-  private static final double BURST_SECONDS = 300;
+  static final long BURST_SECONDS = 300;
 
   /// On-demand tables save only enough tokens to smooth out the timing of router reports.
   private static final double SMOOTHING_SECONDS = 5;
@@ -99,6 +99,11 @@ final class GlobalBucket {
     this.rate = terms.rate();
     this.level = rate * first.ageSeconds();
     this.refilledAt = now;
+  }
+
+  /// Returns the per-second rate that is available after the given time without traffic.
+  static double rateAfterIdle(long rate, long idleSeconds) {
+    return rate * (1 + Math.min(idleSeconds, BURST_SECONDS) / SPREAD_SECONDS);
   }
 
   /// Records a router's usage and returns its next grant.

@@ -31,12 +31,16 @@ final class Meter {
 
   private final AtomicInteger unanswered = new AtomicInteger();
 
-  /// Until the first grant arrives, the bucket starts with one second's worth of tokens and refills
-  /// at the table's full rate.
-  Meter(long number, Usage.Terms terms, long now) {
+  /// Until the first grant arrives, the bucket refills at the table's full rate. It starts with the
+  /// tokens that the table may use in one second, including burst capacity.
+  ///
+  /// @param idleSeconds how long this router has not used the table
+  Meter(long number, Usage.Terms terms, long idleSeconds, long now) {
     this.number = number;
     this.terms = terms;
-    this.bucket = new TokenBucket(terms.rate(), terms.rate(), now);
+    double tokens =
+        GlobalBucket.rateAfterIdle(terms.rate(), terms.isProvisioned() ? idleSeconds : 0);
+    this.bucket = new TokenBucket(terms.rate(), tokens, now);
   }
 
   long number() {
@@ -103,12 +107,14 @@ final class Meter {
       setRate(last.fallbackRate());
     }
     return new Usage(
-        number,
-        terms,
-        admitted,
-        demand,
-        bucket.debt(),
-        last == null ? ages.applyAsLong(Usage.number(number)) : 0);
+        number, terms, admitted, demand, bucket.debt(), last == null ? savedSeconds(ages) : 0);
+  }
+
+  /// As in DynamoDB, a provisioned table has its full burst capacity from the start.
+  private long savedSeconds(LongUnaryOperator ages) {
+    return terms.isProvisioned()
+        ? GlobalBucket.BURST_SECONDS
+        : ages.applyAsLong(Usage.number(number));
   }
 
   /// Whether the meter has unreported usage or was used recently.

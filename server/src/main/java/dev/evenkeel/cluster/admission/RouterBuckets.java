@@ -3,7 +3,9 @@ package dev.evenkeel.cluster.admission;
 import dev.evenkeel.cluster.message.Grant;
 import dev.evenkeel.cluster.message.Usage;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +15,10 @@ import org.jspecify.annotations.Nullable;
 public final class RouterBuckets {
   private volatile Meters meters = Meters.NONE;
   private final ReentrantLock lock = new ReentrantLock();
+
+  /// The seconds since each meter was discarded, until its burst capacity would be full again.
+  /// Without this, every short pause would earn a full burst. Guarded by `lock`.
+  private final Map<Long, Long> idleSeconds = new HashMap<>();
 
   /// Takes tokens for a request before it is forwarded.
   ///
@@ -57,7 +63,9 @@ public final class RouterBuckets {
     try {
       @Nullable Meter known = meters.find(meter);
       if (known == null) {
-        known = new Meter(meter, terms, now);
+        known =
+            new Meter(
+                meter, terms, idleSeconds.getOrDefault(meter, GlobalBucket.BURST_SECONDS), now);
         meters = meters.with(known);
       }
       return known;
@@ -66,7 +74,8 @@ public final class RouterBuckets {
     }
   }
 
-  /// Returns the usage of all active meters since the last call, and discards the idle meters.
+  /// Returns the usage of all active meters since the last call, and discards the idle meters. Call
+  /// once per second.
   ///
   /// @param ages maps a table or index ID to its age in seconds
   public List<Usage> collectUsage(LongUnaryOperator ages) {
@@ -79,13 +88,16 @@ public final class RouterBuckets {
         idle.add(meter);
       }
     }
-    if (!idle.isEmpty()) {
-      lock.lock();
-      try {
+    lock.lock();
+    try {
+      idleSeconds.replaceAll((_, seconds) -> seconds + 1);
+      idleSeconds.values().removeIf(seconds -> seconds >= GlobalBucket.BURST_SECONDS);
+      if (!idle.isEmpty()) {
+        idle.forEach(meter -> idleSeconds.put(meter.number(), 0L));
         meters = meters.without(idle);
-      } finally {
-        lock.unlock();
       }
+    } finally {
+      lock.unlock();
     }
     return usages;
   }

@@ -16,7 +16,7 @@
 /// **Global admission control** (GAC) divides a table's rate among the routers according to their
 /// demand. It counts consumed capacity, not granted capacity, so an error in one second is
 /// corrected in the following seconds. Burst capacity belongs to the table: up to 300 s of unused
-/// provisioned throughput.
+/// provisioned throughput. A new table starts with all of it.
 ///
 /// **Nodes** shed load when requests queue up, either at their executors or between proposing a
 /// write and applying it ([CommitDelay]). They throttle the heaviest table, and only while another

@@ -7,8 +7,8 @@ package dev.evenkeel.cluster.message;
 /// @param used the capacity admitted and consumed
 /// @param demand `used` plus the rejected requests
 /// @param debt the capacity admitted beyond the router's tokens and not yet repaid
-/// @param ageSeconds the table's age if the router has not used it recently, otherwise 0. If no
-///   other router has used it either, the table has been saving burst capacity for that long
+/// @param ageSeconds how many seconds of throughput the table has saved, unless another router has
+///   used it; 0 if this router has used it recently
 public record Usage(long meter, Terms terms, long used, long demand, long debt, long ageSeconds) {
   /// The per-second throughput limits of a table or index.
   ///

@@ -17,7 +17,9 @@ import java.util.concurrent.atomic.AtomicLong;
 /// Floods a table that has little capacity. Its requests are not part of the measured traffic,
 /// which should not be affected.
 final class Overload implements Site.Undo {
-  private static final int CAPACITY_UNITS = 10;
+  /// Low enough that even a short flood exceeds the burst capacity.
+  private static final int CAPACITY_UNITS = 1;
+
   private static final int CLIENTS = 8;
   private static final String PAYLOAD = "x".repeat(900);
 

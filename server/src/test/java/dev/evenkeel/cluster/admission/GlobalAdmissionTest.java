@@ -33,6 +33,15 @@ final class GlobalAdmissionTest {
     }
   }
 
+  /// Returns a table that has used up its initial burst capacity.
+  private Traffic drained(long units) {
+    Traffic table = table(units);
+    run(table, units, 4, 4 * STEPS_PER_MINUTE);
+    run(table, units, 1.1, STEPS_PER_MINUTE);
+    table.reset();
+    return table;
+  }
+
   /// Returns the admitted traffic as a fraction of the table's rate over ten minutes.
   private static double share(Traffic table, long units) {
     return table.admitted / (2.0 * units * 60 * MINUTES);
@@ -41,7 +50,7 @@ final class GlobalAdmissionTest {
   @ParameterizedTest
   @CsvSource({"5, 1.1", "5, 3", "100, 1.05", "1000, 2", "40000, 1.3"})
   void overloadedTableGetsExactlyItsRate(long units, double load) {
-    Traffic table = table(units);
+    Traffic table = drained(units);
 
     run(table, units, load, MINUTES * STEPS_PER_MINUTE);
 
@@ -75,7 +84,7 @@ final class GlobalAdmissionTest {
   @ParameterizedTest
   @CsvSource({"5, 1.1", "5, 3", "100, 1.1", "100, 2", "1000, 1.1", "40000, 3"})
   void rateHoldsWhileServersAreUnreachable(long units, double load) {
-    Traffic table = table(units);
+    Traffic table = drained(units);
     run(table, units, load, STEPS_PER_MINUTE);
     table.reset();
 
@@ -87,7 +96,7 @@ final class GlobalAdmissionTest {
 
   @Test
   void rateHoldsWhenServersLoseTheirState() {
-    Traffic table = table(1_000);
+    Traffic table = drained(1_000);
 
     for (int minute = 0; minute < MINUTES; minute++) {
       run(table, 1_000, 2, STEPS_PER_MINUTE);
@@ -99,9 +108,7 @@ final class GlobalAdmissionTest {
 
   @Test
   void shareOfLostRouterIsRedistributed() {
-    Traffic table = table(1_000);
-    run(table, 1_000, 2, STEPS_PER_MINUTE);
-    table.reset();
+    Traffic table = drained(1_000);
 
     for (int i = 0; i < STEPS_PER_MINUTE; i++) {
       fleet.step();
@@ -113,7 +120,7 @@ final class GlobalAdmissionTest {
 
   @Test
   void unusedRateIsSavedForBurst() {
-    Traffic table = table(150);
+    Traffic table = drained(150);
     run(table, 150, 0.01, 5 * STEPS_PER_MINUTE);
     table.reset();
 
@@ -128,6 +135,7 @@ final class GlobalAdmissionTest {
 
   @Test
   void requestLargerThanTheRatePassesAndIsPaidBack() {
+    run(drained(5), 5, 0, 2 * STEPS_PER_SECOND);
     Traffic large = new Traffic(fleet, TABLE, 2 * 5, PROVISIONED, 2 * 400);
     Traffic small = new Traffic(fleet, TABLE, 2 * 5, PROVISIONED, 2);
     while (large.requested == 0) {
@@ -167,7 +175,7 @@ final class GlobalAdmissionTest {
 
   @Test
   void rateChangeTakesEffectImmediately() {
-    run(table(100), 100, 1, STEPS_PER_MINUTE);
+    run(drained(100), 100, 1, STEPS_PER_MINUTE);
     Traffic raised = table(1_000);
 
     run(raised, 1_000, 1, STEPS_PER_MINUTE);
@@ -223,9 +231,21 @@ final class GlobalAdmissionTest {
   }
 
   @Test
-  void unusedTableAccumulatesBurstCapacity() {
+  void shortPausesEarnNoExtraBurstCapacity() {
+    Traffic table = drained(5);
+    for (int i = 0; i < 30; i++) {
+      run(table, 5, 0, 19 * STEPS_PER_SECOND);
+      for (int step = 0; step < STEPS_PER_SECOND; step++) {
+        fleet.step();
+        table.send(2 * 1_000, () -> 0);
+      }
+    }
+    assertThat(share(table, 5)).isLessThan(1.0);
+  }
+
+  @Test
+  void newTableStartsWithItsBurstCapacity() {
     Traffic table = table(150);
-    run(table, 150, 0, 10 * STEPS_PER_MINUTE);
 
     run(table, 150, 4, 10 * STEPS_PER_MINUTE);
 

@@ -22,7 +22,7 @@ final class ThrottlingTest {
   private static final String ITEM = "{'h':{'S':'a'},'x':{'S':'b'}}";
 
   /// Large enough to put a low-capacity table's token bucket in debt for minutes.
-  private static final String LARGE = "{'h':{'S':'a'},'v':{'S':'" + "v".repeat(300_000) + "'}}";
+  private static final String LARGE = "{'h':{'S':'a'},'v':{'S':'" + "v".repeat(400_000) + "'}}";
 
   @RegisterExtension final TestDatabase database = TestDatabase.enforcing();
 
@@ -39,15 +39,29 @@ final class ThrottlingTest {
   }
 
   private void createProvisioned() {
-    create("'ProvisionedThroughput':{'ReadCapacityUnits':5,'WriteCapacityUnits':5}", "");
+    create(units(1, 1), "");
   }
 
   private void exhaustCapacity() {
     database.ok("PutItem", "'Item':" + LARGE);
   }
 
+  private void exhaustReadCapacity() {
+    database.ok(
+        "TransactGetItems",
+        "{'TransactItems':[{'Get':{'TableName':'Tab','Key':{'h':{'S':'a'}}}}]}");
+  }
+
   private static String reason(String reason, String resource) {
     return "'ThrottlingReasons':[{'reason':'" + reason + "','resource':'" + resource + "'}]";
+  }
+
+  @Test
+  void newTableHasBurstCapacity() {
+    create(units(5, 5), "");
+    for (int i = 0; i < 100; i++) {
+      database.ok("PutItem", "'Item':" + ITEM);
+    }
   }
 
   @Test
@@ -66,7 +80,7 @@ final class ThrottlingTest {
     createProvisioned();
     exhaustCapacity();
 
-    database.ok("GetItem", "'Key':{'h':{'S':'a'}},'ConsistentRead':true");
+    exhaustReadCapacity();
 
     assertThat(database.rejectionBody("GetItem", "'Key':{'h':{'S':'a'}}"))
         .contains(reason("TableReadProvisionedThroughputExceeded", TABLE));
@@ -102,7 +116,7 @@ final class ThrottlingTest {
         ",'GlobalSecondaryIndexes':[{'IndexName':'byX',"
             + "'KeySchema':[{'AttributeName':'x','KeyType':'HASH'}],"
             + "'Projection':{'ProjectionType':'ALL'},"
-            + "'ProvisionedThroughput':{'ReadCapacityUnits':5,'WriteCapacityUnits':5}}]");
+            + "'ProvisionedThroughput':{'ReadCapacityUnits':1,'WriteCapacityUnits':1}}]");
     database.ok("PutItem", "'Item':" + LARGE.replace("'v'", "'x':{'S':'b'},'v'"));
 
     assertThat(database.rejectionBody("PutItem", "'Item':" + ITEM))
@@ -130,7 +144,7 @@ final class ThrottlingTest {
     createProvisioned();
     database.create("Other", "h:S");
     exhaustCapacity();
-    database.ok("GetItem", "'Key':{'h':{'S':'a'}}");
+    exhaustReadCapacity();
     String keys = "{'Keys':[{'h':{'S':'a'}}]}";
 
     assertThat(
