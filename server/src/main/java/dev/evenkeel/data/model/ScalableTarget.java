@@ -47,6 +47,14 @@ public record ScalableTarget(
       @Nullable Long outCooldownSeconds,
       @Nullable Long inCooldownSeconds,
       boolean onlyOut) {
+    private static final double PERCENT_MIN = 10;
+    private static final double PERCENT_MAX = 90;
+
+    /// Whether DynamoDB accepts this target utilization.
+    public static boolean isValid(double percent) {
+      return percent >= PERCENT_MIN && percent <= PERCENT_MAX;
+    }
+
     /// Returns a copy with the given creation time, for a policy that replaces an existing one.
     public TargetTracking createdAt(long millis) {
       return new TargetTracking(

@@ -41,6 +41,13 @@ class LostRegionTest {
         {"TableName":"one","TimeToLiveSpecification":{"Enabled":true,"AttributeName":"e"}}\
         """);
     lost.call(
+        "UpdateTable",
+        """
+        {"TableName":"one","BillingMode":"PROVISIONED",
+         "ProvisionedThroughput":{"ReadCapacityUnits":70,"WriteCapacityUnits":70}}\
+        """);
+    lost.awaitActive("one");
+    lost.call(
         "AutoScaling.RegisterScalableTarget",
         """
         {"ServiceNamespace":"dynamodb","ResourceId":"table/one",

@@ -12,8 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The shape of one capacity's change in UpdateTableReplicaAutoScaling.
 final class AutoScalingUpdate {
-  private static final double PERCENT_MIN = 20;
-  private static final double PERCENT_MAX = 90;
+
   private static final Shape<Integer> SECONDS = Shape.integer(Integer.MIN_VALUE, Integer.MAX_VALUE);
 
   private static final Structure.Builder TRACKING =
@@ -85,10 +84,10 @@ final class AutoScalingUpdate {
   private static ScalableTarget.TargetTracking policy(Members policy, String defaultName) {
     Members tracking = policy.need(CONFIGURATION);
     double percent = tracking.need(TARGET);
-    if (!(percent >= PERCENT_MIN && percent <= PERCENT_MAX)
+    if (!ScalableTarget.TargetTracking.isValid(percent)
         || Math.min(tracking.get(IN, 0), tracking.get(OUT, 0)) < 0) {
       throw ApiException.validation(
-          "TargetValue must be between 20 and 90, and cooldowns cannot be negative");
+          "TargetValue must be between 10 and 90, and cooldowns cannot be negative");
     }
     return new ScalableTarget.TargetTracking(
         policy.get(NAME, defaultName),

@@ -45,6 +45,7 @@ final class DescribeScalableTargets implements ScalingOperation {
   @Override
   public Response run(Members request) {
     List<String> resources = request.get(RESOURCES, List.of());
+    TargetId.checkFilter(!resources.isEmpty(), request.has(DIMENSION));
     List<Scalable> found =
         scalables.all().stream()
             .filter(scalable -> scalable.scaling().target() != null)

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 
 /// Lists the scaling activities of the last six weeks, newest first.
 final class DescribeScalingActivities implements ScalingOperation {
@@ -55,10 +56,11 @@ final class DescribeScalingActivities implements ScalingOperation {
 
   @Override
   public Response run(Members request) {
+    Predicate<TargetId> filter = FILTER.of(request);
     long since = clock.wallMillis() - SHOWN_MILLIS;
     List<Entry> found =
         scalables.all().stream()
-            .filter(scalable -> FILTER.includes(request, scalable.name()))
+            .filter(scalable -> filter.test(scalable.name()))
             .flatMap(scalable ->
                 scalable.scaling().activities().stream().map(each -> new Entry(scalable, each)))
             .filter(entry -> entry.activity().startMillis() >= since)

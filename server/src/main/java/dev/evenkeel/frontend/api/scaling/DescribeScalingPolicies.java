@@ -10,6 +10,7 @@ import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Structure;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Lists the scaling policies of tables and indexes.
@@ -45,13 +46,14 @@ final class DescribeScalingPolicies implements ScalingOperation {
 
   @Override
   public Response run(Members request) {
+    Predicate<TargetId> filter = FILTER.of(request);
     List<String> names = request.get(NAMES, List.of());
     List<Policy> found = new ArrayList<>();
     for (Scalable scalable : scalables.all()) {
       @Nullable ScalableTarget target = scalable.scaling().target();
       @Nullable TargetTracking policy = target == null ? null : target.policy();
       if (policy != null
-          && FILTER.includes(request, scalable.name())
+          && filter.test(scalable.name())
           && (names.isEmpty() || names.contains(policy.name()))) {
         found.add(new Policy(scalable.units(), policy));
       }

@@ -10,6 +10,7 @@ import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Structure;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Lists the scheduled actions of tables and indexes.
@@ -45,11 +46,12 @@ final class DescribeScheduledActions implements ScalingOperation {
 
   @Override
   public Response run(Members request) {
+    Predicate<TargetId> filter = FILTER.of(request);
     List<String> names = request.get(NAMES, List.of());
     List<Scheduled> found = new ArrayList<>();
     for (Scalable scalable : scalables.all()) {
       @Nullable ScalableTarget target = scalable.scaling().target();
-      if (target != null && FILTER.includes(request, scalable.name())) {
+      if (target != null && filter.test(scalable.name())) {
         target.actions().stream()
             .filter(action -> names.isEmpty() || names.contains(action.name()))
             .forEach(action -> found.add(new Scheduled(scalable.units(), action)));

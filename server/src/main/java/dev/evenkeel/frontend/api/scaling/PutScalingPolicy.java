@@ -35,8 +35,6 @@ final class PutScalingPolicy implements ScalingOperation {
   private static final Structure SHAPE = INPUT.build();
 
   private static final Pattern PRINTABLE = Pattern.compile("\\p{Print}+");
-  private static final double PERCENT_MIN = 20;
-  private static final double PERCENT_MAX = 90;
 
   private final Clock clock;
   private final Scalables scalables;
@@ -166,8 +164,13 @@ final class PutScalingPolicy implements ScalingOperation {
 
   private static TargetTracking policy(String name, Members configuration, long nowMillis) {
     double percent = configuration.need(Configuration.TARGET);
-    if (!(percent >= PERCENT_MIN && percent <= PERCENT_MAX)) {
-      throw ApiException.validation("TargetValue must be between 20 and 90 for DynamoDB");
+    if (!TargetTracking.isValid(percent)) {
+      throw ApiException.validation(
+          "For predefined metric type "
+              + configuration.need(Configuration.METRIC).need(Metric.TYPE)
+              + ", target value must be between '10.0' and '90.0', but was '"
+              + percent
+              + "'.");
     }
     return new TargetTracking(
         name,

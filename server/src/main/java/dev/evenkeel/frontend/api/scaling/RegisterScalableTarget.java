@@ -6,6 +6,7 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.ProvisionedUnits;
 import dev.evenkeel.data.model.ScalableTarget;
 import dev.evenkeel.data.model.ScalableTarget.Suspended;
+import dev.evenkeel.data.model.TableSettings;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.frontend.api.wire.Member;
@@ -16,6 +17,7 @@ import dev.evenkeel.platform.environment.Environment;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -114,6 +116,11 @@ final class RegisterScalableTarget implements ScalingOperation {
           ApiException.Kind.SCALED_NOT_FOUND,
           "DynamoDB " + (ofIndex ? "index" : "table") + " does not exist: " + name.resource());
     }
+    TableSettings settings = units.table().settings();
+    if (Objects.requireNonNullElse(settings.pending(), settings.capacity()).onDemand()) {
+      throw ApiException.validation(
+          "Validation failed for scalable target. Reason: PAY_PER_REQUEST table mode is not scalable.");
+    }
     return units;
   }
 
@@ -122,7 +129,7 @@ final class RegisterScalableTarget implements ScalingOperation {
       Members request, @Nullable ScalableTarget before, long nowMillis) {
     if (before == null && !(request.has(MIN) && request.has(MAX))) {
       throw ApiException.validation(
-          "MinCapacity and MaxCapacity are required to register a scalable target");
+          (request.has(MIN) ? "Maximum" : "Minimum") + " capacity must be specified");
     }
     long min = request.has(MIN) || before == null ? request.need(MIN) : before.min();
     long max = request.has(MAX) || before == null ? request.need(MAX) : before.max();
@@ -130,7 +137,7 @@ final class RegisterScalableTarget implements ScalingOperation {
       throw ApiException.validation("MinCapacity must be at least 1 for DynamoDB");
     }
     if (min > max) {
-      throw ApiException.validation("MaxCapacity cannot be less than MinCapacity");
+      throw ApiException.validation("Maximum capacity cannot be less than minimum capacity");
     }
     SortedMap<String, String> tags =
         new TreeMap<>(before == null ? new TreeMap<>() : before.tags());

@@ -7,6 +7,7 @@ import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Structure;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Identifies a scalable target in requests and responses.
@@ -32,6 +33,12 @@ record TargetId(String namespace, String resource, String dimension) {
   boolean matches(Members request, Member<String> ofNamespace, Member<String> ofDimension) {
     return namespace.equals(request.need(ofNamespace))
         && dimension.equals(request.get(ofDimension, dimension));
+  }
+
+  static void checkFilter(boolean hasResource, boolean hasDimension) {
+    if (hasDimension && !hasResource) {
+      throw ApiException.validation("Scalable dimension cannot be provided without a resource ID.");
+    }
   }
 
   /// Returns the key that orders targets in lists.
@@ -70,9 +77,12 @@ record TargetId(String namespace, String resource, String dimension) {
           input.optional("ScalableDimension", ScalingShapes.DIMENSION));
     }
 
-    boolean includes(Members request, TargetId name) {
-      return name.matches(request, namespace, dimension)
-          && name.resource.equals(request.get(resource, name.resource));
+    /// Validates the request's filter and returns it as a predicate.
+    Predicate<TargetId> of(Members request) {
+      checkFilter(request.has(resource), request.has(dimension));
+      return name ->
+          name.matches(request, namespace, dimension)
+              && name.resource.equals(request.get(resource, name.resource));
     }
   }
 

@@ -3,6 +3,7 @@ package dev.evenkeel.frontend.api.scaling;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.frontend.api.TestDatabase;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
@@ -109,7 +110,7 @@ class ScalingOperationsTest {
   @Test
   void aPolicyIsPutChangedAndDeleted() {
     register(WRITES, 1, 20);
-    String put = scaling("PutScalingPolicy", WRITES + "," + policy("Mine", "70.0", "Write"));
+    String put = scaling("PutScalingPolicy", WRITES + "," + policy("Mine", "10.0", "Write"));
     assertThat(put).contains(":resource/dynamodb/table/Tab:policyName/Mine'", "'Alarms':[]");
     assertThat(scaling("PutScalingPolicy", WRITES + "," + policy("Mine", "50.0", "Write")))
         .isEqualTo(put);
@@ -244,9 +245,9 @@ class ScalingOperationsTest {
                   + " dimension");
     }
     assertThat(rejection("RegisterScalableTarget", WRITES + ",'MinCapacity':1"))
-        .contains("MaxCapacity are required");
+        .contains("Maximum capacity must be specified");
     assertThat(rejection("RegisterScalableTarget", WRITES + ",'MinCapacity':3,'MaxCapacity':2"))
-        .contains("MaxCapacity cannot be less");
+        .contains("Maximum capacity cannot be less than minimum capacity");
     assertThat(rejection("RegisterScalableTarget", WRITES + ",'MinCapacity':0,'MaxCapacity':2"))
         .contains("at least 1");
     assertThat(
@@ -270,9 +271,12 @@ class ScalingOperationsTest {
         .contains("TargetTrackingScalingPolicyConfiguration is required");
     assertThat(rejection("PutScalingPolicy", WRITES + "," + policy("p", "70", "Read")))
         .contains("DynamoDBWriteCapacityUtilization");
-    for (String percent : new String[] {"19.9", "90.1", "-1", "1e300"}) {
+    for (String percent : new String[] {"9.9", "90.1", "-1", "1e300"}) {
       assertThat(rejection("PutScalingPolicy", WRITES + "," + policy("p", percent, "Write")))
-          .contains("between 20 and 90");
+          .endsWith(
+              "For predefined metric type DynamoDBWriteCapacityUtilization, target value must be between '10.0' and '90.0', but was '"
+                  + Double.parseDouble(percent)
+                  + "'.");
     }
     assertThat(
             rejection(
@@ -290,5 +294,25 @@ class ScalingOperationsTest {
     createTable();
     assertThat(scaling("DescribeScalableTargets", "'ServiceNamespace':'dynamodb'"))
         .isEqualTo("{'ScalableTargets':[]}");
+  }
+
+  @Test
+  void rejectsTargetWithoutBoundsOrOnDemand() {
+    assertThat(rejection("RegisterScalableTarget", WRITES))
+        .isEqualTo("ValidationException: Minimum capacity must be specified");
+    db.ok("UpdateTable", "'BillingMode':'PAY_PER_REQUEST'");
+    for (String name : List.of(WRITES, INDEX)) {
+      assertThat(rejection("RegisterScalableTarget", name + ",'MinCapacity':1,'MaxCapacity':2"))
+          .endsWith("Reason: PAY_PER_REQUEST table mode is not scalable.");
+    }
+  }
+
+  @Test
+  void dimensionFilterRequiresResource() {
+    for (String listed :
+        List.of("ScalableTargets", "ScalingPolicies", "ScalingActivities", "ScheduledActions")) {
+      assertThat(rejection("Describe" + listed, WRITES.replace("'ResourceId':'table/Tab',", "")))
+          .endsWith("Scalable dimension cannot be provided without a resource ID.");
+    }
   }
 }
