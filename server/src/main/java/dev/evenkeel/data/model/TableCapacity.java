@@ -41,6 +41,16 @@ public record TableCapacity(
     return new TableCapacity(BillingMode.PAY_PER_REQUEST, 0, 0, maximum, warm);
   }
 
+  /// Returns a copy with the warm throughput that a new table or index has by default.
+  public TableCapacity withDefaultWarm() {
+    return new TableCapacity(
+        mode,
+        readUnits,
+        writeUnits,
+        maximum,
+        onDemand() ? Warm.ON_DEMAND : new Warm(readUnits, writeUnits));
+  }
+
   /// Returns a copy whose warm throughput is at least `more`.
   public TableCapacity warmed(Warm more) {
     return new TableCapacity(mode, readUnits, writeUnits, maximum, warm.atLeast(more));

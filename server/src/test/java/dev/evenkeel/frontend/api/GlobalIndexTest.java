@@ -381,6 +381,31 @@ final class GlobalIndexTest {
   }
 
   @Test
+  void capacityMustMatchTheBillingMode() {
+    create("pk:S g:S", index("by-g", "g/h", "'ALL'"));
+    String units = "'ProvisionedThroughput':{'ReadCapacityUnits':1,'WriteCapacityUnits':1}";
+    String update = "'GlobalSecondaryIndexUpdates':[{'Update':{'IndexName':'by-g'," + units + "}}]";
+    assertThat(database.rejection("UpdateTable", update))
+        .contains("The only Updates for index: by-g when");
+    assertThat(
+            database.rejection(
+                "UpdateTable",
+                update.replace(units, "'OnDemandThroughput':{'MaxReadRequestUnits':0}")))
+        .endsWith("for OnDemandThroughput for index : by-g is outside of valid range");
+
+    database.ok("UpdateTable", "'BillingMode':'PROVISIONED'," + units + "," + update);
+    database.awaitActive("Tab");
+    assertThat(database.rejection("UpdateTable", "'OnDemandThroughput':{'MaxReadRequestUnits':1}"))
+        .endsWith("cannot be specified when the table BillingMode is PROVISIONED");
+    String late =
+        "'GlobalSecondaryIndexUpdates':[{'Create':" + index("late", "g/h", "'ALL'") + "}],";
+    assertThat(database.rejection("UpdateTable", late + definitions("g:S")))
+        .isEqualTo(
+            INVALID
+                + "Both ReadCapacityUnits and WriteCapacityUnits must be specified for index: late");
+  }
+
+  @Test
   void conflictingTypeMattersOnlyForNewIndexKeys() {
     create("pk:S g:S", index("byG", "g/h", "'ALL'"));
     String late = "'GlobalSecondaryIndexUpdates':[{'Create':%s}],";

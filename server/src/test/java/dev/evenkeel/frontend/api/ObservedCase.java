@@ -113,7 +113,7 @@ final class ObservedCase {
     if (response.status() == 200) {
       switch (operation) {
         case "CreateTable" -> createdTables.add((String) ((Map<?, ?>) request).get("TableName"));
-        case "RestoreTableFromBackup" ->
+        case "RestoreTableFromBackup", "RestoreTableToPointInTime" ->
             createdTables.add((String) ((Map<?, ?>) request).get("TargetTableName"));
         default -> {}
       }

@@ -2,6 +2,7 @@ package dev.evenkeel.frontend.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -123,5 +124,25 @@ class RestoredIndexesTest {
         .startsWith(INVALID + "Index again does not match a secondary index");
     assertThat(rejection(globals(global("first", "").replace("HASH", "RANGE"))))
         .startsWith(INVALID + "Index first does not match a secondary index");
+  }
+
+  @Test
+  void warmThroughputIsNotRestored() {
+    String warm = "'WarmThroughput':{'ReadUnitsPerSecond':13000,'WriteUnitsPerSecond':5000}";
+    assertThat(rejection(globals(global("first", "," + warm)))).contains("WarmThroughput cannot");
+    for (String update :
+        List.of(
+            "'BillingMode':'PAY_PER_REQUEST'",
+            warm,
+            "'GlobalSecondaryIndexUpdates':[{'Update':{'IndexName':'first'," + warm + "}}]")) {
+      db.ok("UpdateTable", update);
+      db.awaitActive("Tab");
+    }
+    arn =
+        db.ok("CreateBackup", "'BackupName':'warm'").replaceAll(".*'BackupArn':'([^']+)'.*", "$1");
+    db.awaitBackup(arn);
+    assertThat(restored(""))
+        .contains("'ReadUnitsPerSecond':12000,'WriteUnitsPerSecond':4000")
+        .doesNotContain("PerSecond':13000");
   }
 }

@@ -40,8 +40,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Adds the target table of a restore to the catalogue. As on AWS, the table keeps the source's
-/// keys, indexes, capacity and encryption, but not its stream, TTL, tags, policy or deletion
-/// protection.
+/// keys, indexes, capacity and encryption, but not its warm throughput, stream, TTL, tags, policy
+/// or deletion protection.
 public final class RestoredTables {
   private static final GlobalIndexShape GLOBAL_INDEX =
       new GlobalIndexShape("GlobalSecondaryIndex", true);
@@ -98,7 +98,8 @@ public final class RestoredTables {
   ///   did not have
   public Table of(Members request, Shapes shapes, Table source, RestoreState restoration) {
     UnsupportedParameters.rejectIndexes(request, shapes.vectorIndexes);
-    TableCapacity capacity = capacity(request, shapes, source.settings().capacity());
+    TableCapacity capacity =
+        capacity(request, shapes, source.settings().capacity().withDefaultWarm());
     RestoredIndexes indexes = new RestoredIndexes(source, capacity);
     List<LocalIndex> local = indexes.local(request.get(shapes.localIndexes));
     @Nullable List<Members> requested = request.get(shapes.globalIndexes);

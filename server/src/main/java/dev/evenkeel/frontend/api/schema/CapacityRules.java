@@ -105,7 +105,7 @@ public record CapacityRules(
               + "ReadCapacityUnits and WriteCapacityUnits must both be specified when BillingMode"
               + " is PROVISIONED");
     }
-    checkNoMaximum();
+    checkNoMaximum("table BillingMode is PROVISIONED.");
     return provisioned(
         provisioned,
         new TableCapacity.Warm(0, 0),
@@ -118,6 +118,11 @@ public record CapacityRules(
     if (mode != null && provisioned == null && mode.equals(BillingMode.PROVISIONED.name())) {
       throw ApiException.validation(
           INVALID + "ProvisionedThroughput must be specified when BillingMode is PROVISIONED");
+    }
+    if (provisioned != null && BillingMode.PAY_PER_REQUEST.name().equals(mode)) {
+      throw ApiException.validation(
+          INVALID
+              + "ProvisionedThroughput cannot be specified when BillingMode is PAY_PER_REQUEST");
     }
   }
 
@@ -132,7 +137,7 @@ public record CapacityRules(
       return TableCapacity.onDemand(
           maximum(current.maximum(), OnDemandMaximum.UNBOUNDED), increased(base));
     }
-    checkNoMaximum();
+    checkNoMaximum("the table BillingMode is PROVISIONED");
     if (provisioned == null) {
       return TableCapacity.provisioned(
           current.readUnits(), current.writeUnits(), increased(current.warm()));
@@ -161,13 +166,14 @@ public record CapacityRules(
     }
   }
 
-  private void checkNoMaximum() {
+  /// @param when the end of the message, which differs between CreateTable and UpdateTable
+  private void checkNoMaximum(String when) {
     if (maximum != null) {
       throw ApiException.validation(
           INVALID
               + (maximum.has(OnDemand.READS) ? "MaxReadRequestUnits" : "MaxWriteRequestUnits")
-              + " for OnDemandThroughput cannot be specified when table BillingMode is"
-              + " PROVISIONED.");
+              + " for OnDemandThroughput cannot be specified when "
+              + when);
     }
   }
 
@@ -192,7 +198,7 @@ public record CapacityRules(
               + "Requested "
               + member.name()
               + " for OnDemandThroughput for "
-              + subject
+              + subject.replace("index ", "index : ")
               + " is outside of valid range");
     }
     checkBounds(units, member.name());

@@ -141,7 +141,10 @@ public record GlobalIndexRules(KeyRules keys, KeySchema table, TableCapacity.Bil
   private TableCapacity capacityOfAdded(GlobalIndexShape.IndexSpec given) {
     checkAgainstMode(given);
     if (!onDemand() && given.provisioned() == null) {
-      throw missing(given.name());
+      throw ApiException.validation(
+          INVALID
+              + "Both ReadCapacityUnits and WriteCapacityUnits must be specified for index: "
+              + given.name());
     }
     return given.capacity(mode.name()).created();
   }
@@ -158,12 +161,14 @@ public record GlobalIndexRules(KeyRules keys, KeySchema table, TableCapacity.Bil
       return new CapacityRules("index " + index.name(), mode.name(), null, null, null)
           .changed(index.capacity());
     }
-    checkAgainstMode(given);
     if (switched && !onDemand() && given.provisioned() == null) {
       throw missing(index.name());
     }
     CapacityRules capacity = given.capacity(mode.name());
-    if (onDemand() && !switched && capacity.maximum() == null && capacity.warm() == null) {
+    if (onDemand()
+        && !switched
+        && (given.provisioned() != null
+            || (capacity.maximum() == null && capacity.warm() == null))) {
       throw ApiException.validation(
           INVALID
               + "The only Updates for index: "
@@ -171,6 +176,7 @@ public record GlobalIndexRules(KeyRules keys, KeySchema table, TableCapacity.Bil
               + " when TableThroughputMode is PAY_PER_REQUEST can be to OnDemandThroughput,"
               + " WarmThroughput");
     }
+    checkAgainstMode(given);
     return capacity.changed(index.capacity());
   }
 

@@ -67,6 +67,12 @@ public final class RestoredIndexes {
       return kept;
     }
     for (GlobalIndexShape.IndexSpec given : requested) {
+      if (given.capacity(null).warm() != null) {
+        throw ApiException.validation(
+            INVALID
+                + "WarmThroughput cannot be specified during a restore for index: "
+                + given.name());
+      }
       TableIndex found =
           take(
               remaining,
@@ -86,7 +92,9 @@ public final class RestoredIndexes {
   /// Returns the index's capacity, or the table's if the billing mode has changed. An index always
   /// uses its table's billing mode.
   private TableCapacity inherited(TableIndex index) {
-    return index.capacity().mode() == capacity.mode() ? index.capacity() : capacity;
+    return index.capacity().mode() == capacity.mode()
+        ? index.capacity().withDefaultWarm()
+        : capacity;
   }
 
   /// Removes and returns the matching source index, preferring one with the same name.

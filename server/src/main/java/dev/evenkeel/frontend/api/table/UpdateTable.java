@@ -223,11 +223,30 @@ final class UpdateTable implements Operation.Blocking {
       UnsupportedParameters.reject(request, VECTOR_INDEX_UPDATES);
     }
     if ("STRONG".equals(request.get(CONSISTENCY))) {
-      throw ApiException.notSupported(
-          "MultiRegionConsistency STRONG (multi-Region strong consistency)");
+      throw strongConsistency(request);
     }
     UnsupportedParameters.reject(request, WITNESS_UPDATES);
+    if ("ENABLED_WITH_OVERRIDES".equals(request.get(GLOBAL_MODE))) {
+      throw ApiException.validation(
+          "Value 'ENABLED_WITH_OVERRIDES' at 'GlobalTableSettingsReplicationMode' failed to satisfy"
+              + " constraint: Only ENABLED and DISABLED settings replication are supported.");
+    }
     UnsupportedParameters.reject(request, GLOBAL_MODE);
+  }
+
+  /// AWS requires two more regions, each with a replica or a witness.
+  private static ApiException strongConsistency(Members request) {
+    ApiException unsupported =
+        ApiException.notSupported(
+            "MultiRegionConsistency STRONG (multi-Region strong consistency)");
+    int regions =
+        request.get(REPLICA_UPDATES, List.of()).size()
+            + request.get(WITNESS_UPDATES, List.of()).size();
+    return regions == 1
+        ? ApiException.validation(
+            "Unsupported replica count for global tables with MultiRegionConsistency set to STRONG. "
+                + unsupported.getMessage())
+        : unsupported;
   }
 
   private static void checkAnythingGiven(Members request, RequestedChanges parts) {

@@ -95,6 +95,7 @@ final class UpdateTableTest {
       textBlock =
           """
           "ProvisionedThroughput":{"ReadCapacityUnits":1,"WriteCapacityUnits":1} | One or more parameter values were invalid: Neither ReadCapacityUnits nor WriteCapacityUnits can be specified when BillingMode is PAY_PER_REQUEST
+          "BillingMode":"PAY_PER_REQUEST","ProvisionedThroughput":{"ReadCapacityUnits":1,"WriteCapacityUnits":1} | One or more parameter values were invalid: ProvisionedThroughput cannot be specified when BillingMode is PAY_PER_REQUEST
           "BillingMode":"PROVISIONED" | One or more parameter values were invalid: ProvisionedThroughput must be specified when BillingMode is PROVISIONED
           "AttributeDefinitions":[] | At least one of ProvisionedThroughput, BillingMode, UpdateStreamEnabled, GlobalSecondaryIndexUpdates, SSESpecification, ReplicaUpdates, MultiAccountReplicaReady, ReplicaTransitRoleArn, MultiRegionConsistency, DeletionProtectionEnabled, OnDemandThroughput, WarmThroughput or TableClass is required
           "GlobalSecondaryIndexUpdates":[] | At least one of ProvisionedThroughput, BillingMode, UpdateStreamEnabled, GlobalSecondaryIndexUpdates, SSESpecification, ReplicaUpdates, MultiAccountReplicaReady, ReplicaTransitRoleArn, MultiRegionConsistency, DeletionProtectionEnabled, OnDemandThroughput, WarmThroughput or TableClass is required
@@ -103,11 +104,11 @@ final class UpdateTableTest {
           "OnDemandThroughput":{"MaxReadRequestUnits":0} | One or more parameter values were invalid: Requested MaxReadRequestUnits for OnDemandThroughput for table is outside of valid range
           "OnDemandThroughput":{"MaxWriteRequestUnits":-2} | One or more parameter values were invalid: Requested MaxWriteRequestUnits for OnDemandThroughput for table is outside of valid range
           "WarmThroughput":{"ReadUnitsPerSecond":1} | One or more parameter values were invalid: Requested ReadUnitsPerSecond for WarmThroughput for table is lower than current WarmThroughput, decreasing WarmThroughput is not supported
-          "ReplicaUpdates":[{"Create":{"RegionName":"x"}}] | ReplicaUpdates is not supported by this version of Evenkeel
-          "MultiRegionConsistency":"STRONG" | MultiRegionConsistency is not supported by this version of Evenkeel
+          "ReplicaUpdates":[{"Create":{"RegionName":"x"}}] | Region x is not paired
+          "MultiRegionConsistency":"STRONG" | MultiRegionConsistency STRONG (multi-Region strong consistency) is not supported by this version of Evenkeel
           "GlobalTableWitnessUpdates":[{"Create":{"RegionName":"x"}}] | GlobalTableWitnessUpdates is not supported by this version of Evenkeel
           "VectorIndexUpdates":[{"Delete":{"IndexName":"abc"}}] | VectorIndexUpdates is not supported by this version of Evenkeel
-          "DisassociationProtectionEnabled":true | DisassociationProtectionEnabled is not supported by this version of Evenkeel
+          "DisassociationProtectionEnabled":true | DisassociationProtectionEnabled applies only to a replica of a global table
           "StreamSpecification":{"StreamEnabled":true} | One or more parameter values were invalid: If stream is being enabled then UpdateViewType is required
           "StreamSpecification":{"StreamEnabled":false,"StreamViewType":"KEYS_ONLY"} | One or more parameter values were invalid: If stream is being disabled, then UpdateViewType must not be specified
           "StreamSpecification":{"StreamEnabled":false} | Table has no stream to disable: TableName: abc
