@@ -88,6 +88,8 @@ public final class Catalogue {
 
   private volatile Partitioning ledger = new Partitioning(ReservedGroups.LEDGER, 1);
 
+  private volatile ClusterVersion.State version = ClusterVersion.State.NEVER_FINALIZED;
+
   private Catalogue(SystemTable items) {
     this.items = items;
     this.records = new PagedRecords<>(items, TableItem.CODEC);
@@ -160,6 +162,8 @@ public final class Catalogue {
         isChanged = true;
       } else if (key.equals(LedgerRecord.KEY)) {
         ledger = LedgerRecord.CODEC.decode(item).value();
+      } else if (key.equals(ClusterVersion.KEY)) {
+        version = ClusterVersion.CODEC.decode(item).value();
       }
     }
     for (ItemListener listener : itemListeners) {
@@ -188,6 +192,11 @@ public final class Catalogue {
   /// Returns the partitioning of the transaction ledger; see [LedgerRecord].
   public Partitioning ledger() {
     return ledger;
+  }
+
+  /// Returns the cluster version as of the last refresh.
+  public ClusterVersion.State version() {
+    return version;
   }
 
   /// Returns the table for a data-plane request.

@@ -3,24 +3,66 @@ package dev.evenkeel.cluster.catalogue;
 import dev.evenkeel.cluster.catalogue.SystemRecord.Codec;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Feature;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 
 /// The cluster version, which decides the formats that may be stored; see [Feature]. It is stored
 /// in the system item `cluster-version` and never falls. Thread-safe.
 public final class ClusterVersion {
-  private static final Codec<State> CODEC =
+  static final String KEY = "cluster-version";
+
+  static final Codec<State> CODEC =
       new Codec<>(
-          state -> new ItemFields().put("current", state.current).put("target", state.target),
-          item -> new State((int) item.number("current"), (int) item.number("target")));
+          state ->
+              new ItemFields()
+                  .put("current", state.current)
+                  .put("target", state.target)
+                  .put(
+                      "unique events",
+                      state.uniqueEventsMillis == 0
+                          ? null
+                          : Long.valueOf(state.uniqueEventsMillis)),
+          item ->
+              new State(
+                  (int) item.number("current"),
+                  (int) item.number("target"),
+                  item.has("unique events") ? item.number("unique events") : 0));
 
   /// @param target above `current` while a finalization is in progress; from then on, nodes cannot
   ///   be rolled back
-  public record State(int current, int target) {
+  /// @param uniqueEventsMillis see [#hasUniqueEventId]; 0 unless the cluster was upgraded
+  public record State(int current, int target, long uniqueEventsMillis) {
     static final State NEVER_FINALIZED = new State(Feature.OLDEST, Feature.OLDEST);
 
+    /// Long enough for every process to see the new version, and to cover clock offsets.
+    private static final Duration EVENT_ID_DELAY = Duration.ofMinutes(10);
+
+    public State(int current, int target) {
+      this(current, target, 0);
+    }
+
+    /// Returns the state after the finalization has completed at the given wall-clock time.
+    public State completed(long nowMillis) {
+      return new State(
+          target,
+          target,
+          Feature.UNIQUE_EVENT_IDS.isIn(current)
+              ? uniqueEventsMillis
+              : nowMillis + EVENT_ID_DELAY.toMillis());
+    }
+
+    /// Whether a stream record with this commit time has a globally unique ID. Earlier records keep
+    /// the ID that readers may already have seen.
+    public boolean hasUniqueEventId(long commitMillis) {
+      return Feature.UNIQUE_EVENT_IDS.isIn(current) && commitMillis >= uniqueEventsMillis;
+    }
+
     private State max(State other) {
-      return new State(Math.max(current, other.current), Math.max(target, other.target));
+      return new State(
+          Math.max(current, other.current),
+          Math.max(target, other.target),
+          Feature.UNIQUE_EVENT_IDS.isIn(current) ? uniqueEventsMillis : other.uniqueEventsMillis);
     }
   }
 
@@ -28,7 +70,7 @@ public final class ClusterVersion {
   private final AtomicReference<State> known = new AtomicReference<>(State.NEVER_FINALIZED);
 
   public ClusterVersion(SystemTable items) {
-    this.record = new SystemRecord<>(items, "cluster-version", CODEC);
+    this.record = new SystemRecord<>(items, KEY, CODEC);
   }
 
   /// Whether the feature's formats may be stored. Does not block, and may lag a finalization by a
@@ -63,6 +105,7 @@ public final class ClusterVersion {
 
   /// Raises the stored state to at least the given one. Blocks.
   public State raise(State next) {
-    return known.accumulateAndGet(record.update(State.NEVER_FINALIZED, next::max), State::max);
+    return known.accumulateAndGet(
+        record.update(State.NEVER_FINALIZED, stored -> stored.max(next)), State::max);
   }
 }

@@ -19,10 +19,13 @@ import dev.evenkeel.data.model.GlobalIndex;
 import dev.evenkeel.data.model.KeySchema;
 import dev.evenkeel.data.model.KeySchema.KeyAttribute;
 import dev.evenkeel.data.model.LocalIndex;
+import dev.evenkeel.data.model.ResourceMetadata;
 import dev.evenkeel.data.model.StreamSettings;
 import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.data.model.TableStreams;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +35,8 @@ import org.jspecify.annotations.Nullable;
 /// `partition` [name…], `sort` [name…], `projection`, `attributes` [name…], `status`,
 /// `backfilling`, `capacity` {…}, `pending` {…}?, `history` [4 numbers]}…], `stream` [label,
 /// view]?, `ended streams` [[label, view, when]…], `expiry` [attribute, status]?, `global` (see
-/// [GlobalTableCodec])?. An entry without this map has no derived state.
+/// [GlobalTableCodec])?, `stream metadata` [{`name`, `tags` {…}, `policy` […]?}…]?. An entry
+/// without this map has no derived state.
 final class DerivedStateItem {
   private DerivedStateItem() {}
 
@@ -49,7 +53,30 @@ final class DerivedStateItem {
     stored.put(
         "expiry", derivation.expiry(), it -> strings(List.of(it.attribute(), it.status().name())));
     stored.put("global", derivation.global(), it -> B.of(GlobalTableCodec.encode(it)));
+    if (!derivation.streams().metadata().isEmpty()) {
+      stored.putList(
+          "stream metadata",
+          derivation.streams().metadata().entrySet(),
+          it ->
+              new ItemFields()
+                  .put("name", it.getKey())
+                  .putTexts("tags", it.getValue().tags())
+                  .put("policy", it.getValue().policy(), TableItem::policy)
+                  .toValue());
+    }
     return stored.toValue();
+  }
+
+  private static Map<String, ResourceMetadata> streamMetadata(ItemFields stored) {
+    Map<String, ResourceMetadata> all = new HashMap<>();
+    if (stored.has("stream metadata")) {
+      for (ItemFields each : stored.<ItemFields>list("stream metadata", ItemFields::of)) {
+        all.put(
+            each.text("name"),
+            new ResourceMetadata(each.texts("tags"), each.optional("policy", TableItem::policy)));
+      }
+    }
+    return all;
   }
 
   static DerivedState derivation(
@@ -66,7 +93,8 @@ final class DerivedStateItem {
         stored.list("indexes", at -> index(ItemFields.of(at), definitions, table, pages)),
         new TableStreams(
             stored.optional("stream", it -> stream(asList(it))),
-            stored.list("ended streams", DerivedStateItem::ended)),
+            stored.list("ended streams", DerivedStateItem::ended),
+            streamMetadata(stored)),
         stored.optional("expiry", it -> expiry(asList(it))),
         stored.optional("global", it -> GlobalTableCodec.decode(ItemFields.asBytes(it).array())));
   }

@@ -198,7 +198,7 @@ final class TableItem implements PagedCodec<Table> {
         (int) asNumber(recovery.getFirst()), asNumber(recovery.getLast()));
   }
 
-  private static ResourcePolicy policy(AttributeValue stored) {
+  static ResourcePolicy policy(AttributeValue stored) {
     List<AttributeValue> policy = asList(stored);
     return new ResourcePolicy(
         asText(policy.get(0)),
@@ -206,7 +206,7 @@ final class TableItem implements PagedCodec<Table> {
         policy.size() > 2 ? ItemFields.of(policy.get(2)).texts("principals") : null);
   }
 
-  private static AttributeValue policy(ResourcePolicy policy) {
+  static AttributeValue policy(ResourcePolicy policy) {
     S document = new S(policy.document());
     @Nullable Map<String, String> ids = policy.principalIds();
     return ids == null

@@ -76,7 +76,9 @@ public final class UpgradeService implements Upgrades, MessageHandler<UpgradeMes
     if (survey.required() < state.target()) {
       return state;
     }
-    State raised = version.raise(new State(state.target(), state.target()));
+    State raised =
+        version.raise(
+            state.completed(region.localNodes().first().environment().clock().wallMillis()));
     LOGGER.log(System.Logger.Level.INFO, "the cluster version is now " + raised.current());
     return raised;
   }

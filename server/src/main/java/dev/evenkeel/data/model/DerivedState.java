@@ -79,6 +79,12 @@ public record DerivedState(
     return new DerivedState(generation + 1, configured, globalIndexes, next, expiry, global);
   }
 
+  /// Replaces a stream's tags and policy, which do not affect the partitions.
+  public DerivedState withStreamMetadata(String label, ResourceMetadata next) {
+    return new DerivedState(
+        generation, configured, globalIndexes, streams.withMetadata(label, next), expiry, global);
+  }
+
   /// Replaces or clears the TTL settings and increments the generation.
   public DerivedState withExpiry(@Nullable Expiry next) {
     return new DerivedState(generation + 1, configured, globalIndexes, streams, next, global);

@@ -19,7 +19,9 @@ public enum Feature {
   SCRUB(3, "scrub"),
   AVAILABILITY(3, "availability history, canaries and stored alarms"),
   ACCESS_CONTROL(3, "IAM users, roles and enforced policies"),
-  GLOBAL_TABLES(3, "global tables");
+  GLOBAL_TABLES(3, "global tables"),
+  UNIQUE_EVENT_IDS(3, "globally unique IDs of stream records"),
+  STREAM_METADATA(3, "tags and policies on streams");
 
   /// The version of a cluster that has never been finalized, and the oldest that this release
   /// supports.

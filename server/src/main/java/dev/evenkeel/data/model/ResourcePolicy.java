@@ -3,10 +3,10 @@ package dev.evenkeel.data.model;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// A table's resource-based policy.
+/// The resource-based policy of a table or stream.
 ///
 /// @param document the JSON policy document, as the API returns it
-/// @param revision increases with each new policy for the table
+/// @param revision increases with each new policy for the resource
 /// @param principalIds the unique IDs of the users and roles that the document names, by ARN. Null
 ///   if the policy was stored before policies were enforced; such a policy has no effect.
 public record ResourcePolicy(

@@ -6,14 +6,20 @@ import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// A table's streams: the enabled one, and disabled ones that are still readable.
 ///
 /// @param current the enabled stream, or null
 /// @param ended the disabled streams, oldest first
-public record TableStreams(@Nullable StreamSettings current, List<Ended> ended) {
+/// @param metadata the tags and policies of the streams that have any, by label
+public record TableStreams(
+    @Nullable StreamSettings current, List<Ended> ended, Map<String, ResourceMetadata> metadata) {
   public static final TableStreams NONE = new TableStreams(null, List.of());
 
   /// How long a stream record remains readable.
@@ -29,6 +35,22 @@ public record TableStreams(@Nullable StreamSettings current, List<Ended> ended) 
 
   public TableStreams {
     ended = List.copyOf(ended);
+    metadata = Collections.unmodifiableSortedMap(new TreeMap<>(metadata));
+  }
+
+  public TableStreams(@Nullable StreamSettings current, List<Ended> ended) {
+    this(current, ended, Map.of());
+  }
+
+  public ResourceMetadata metadata(String label) {
+    return metadata.getOrDefault(label, ResourceMetadata.NONE);
+  }
+
+  TableStreams withMetadata(String label, ResourceMetadata next) {
+    Map<String, ResourceMetadata> all = new HashMap<>(metadata);
+    all.put(label, next);
+    all.remove(label, ResourceMetadata.NONE);
+    return new TableStreams(current, ended, all);
   }
 
   /// Ends the current stream, if any, and optionally starts a new one.
@@ -44,9 +66,12 @@ public record TableStreams(@Nullable StreamSettings current, List<Ended> ended) 
     for (Ended former : kept) {
       created = Math.max(created, createdMillis(former.settings.label()) + 1);
     }
+    Map<String, ResourceMetadata> remaining = new HashMap<>(metadata);
+    remaining.keySet().retainAll(kept.stream().map(former -> former.settings.label()).toList());
     return new TableStreams(
         view == null ? null : new StreamSettings(LABEL.format(Instant.ofEpochMilli(created)), view),
-        kept);
+        kept,
+        remaining);
   }
 
   /// Returns the streams that are readable at the given time, oldest first.

@@ -9,6 +9,7 @@ import dev.evenkeel.frontend.policy.Principal;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// Builds and validates the Amazon Resource Names (ARNs) of this region's tables. There is only one
 /// account.
@@ -74,11 +75,27 @@ public record Arns(String region) {
     return name;
   }
 
-  /// Returns the table name for a tag or policy request. These requests accept only an ARN.
+  /// A table, or one of its streams.
   ///
-  /// @throws ApiException a ValidationException if the value is not the ARN of a table in this
-  ///   region
-  public String resource(String given) {
+  /// @param table the table's name or ARN
+  /// @param stream the stream's label, or null for the table itself
+  public record TableOrStream(String table, @Nullable String stream) {
+    private static final Pattern STREAM = Pattern.compile("(.*?)/stream/([^/]+)");
+
+    /// Splits an ARN without validating it.
+    static TableOrStream of(String arn) {
+      Matcher parts = STREAM.matcher(arn);
+      return parts.matches()
+          ? new TableOrStream(parts.group(1), parts.group(2))
+          : new TableOrStream(arn, null);
+    }
+  }
+
+  /// Returns the target of a tag or policy request. These requests accept only an ARN.
+  ///
+  /// @throws ApiException a ValidationException if the value is not the ARN of a table or stream in
+  ///   this region
+  public TableOrStream resource(String given) {
     if (!isArn(given)) {
       throw ApiException.validation(INVALID + "ARNs must start with 'arn:': " + given);
     }
@@ -91,7 +108,8 @@ public record Arns(String region) {
           "This action is only supported by accounts that match the resource owner’s account.");
     }
     String resource = arn.group(4);
-    String name = nameIn(resource);
+    TableOrStream parts = TableOrStream.of(resource);
+    String name = nameIn(parts.table());
     if (name.isEmpty()) {
       throw ApiException.validation(
           INVALID
@@ -101,7 +119,7 @@ public record Arns(String region) {
                   : "Provided Arn is not a DynamoDB resource arn: ")
               + given);
     }
-    return name;
+    return new TableOrStream(name, parts.stream());
   }
 
   /// Extracts the name from `table/<name>`. Returns an empty string for any other resource.

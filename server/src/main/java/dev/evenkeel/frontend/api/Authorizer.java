@@ -5,7 +5,6 @@ import dev.evenkeel.cluster.catalogue.IamEntity;
 import dev.evenkeel.cluster.catalogue.TableSelection;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.ResourcePolicy;
-import dev.evenkeel.data.model.Table;
 import dev.evenkeel.frontend.policy.Access;
 import dev.evenkeel.frontend.policy.Context;
 import dev.evenkeel.frontend.policy.Decision;
@@ -36,7 +35,10 @@ public final class Authorizer {
     this.clock = clock;
     this.audit = audit;
     this.tablesWithPolicies =
-        catalogue.select(table -> table.policy() != null && table.policy().isEnforced());
+        catalogue.select(table ->
+            (table.policy() != null && table.policy().isEnforced())
+                || table.derivedState().streams().metadata().values().stream()
+                    .anyMatch(stream -> stream.policy() != null));
   }
 
   public StoredPolicies policies() {
@@ -90,9 +92,9 @@ public final class Authorizer {
         };
   }
 
-  /// Returns the table's policy, or null if it has none that is enforced.
-  @Nullable Policy policy(Table table) {
-    return table.policy() instanceof ResourcePolicy(var document, _, var ids) && ids != null
+  /// Returns the parsed policy, or null if there is none that is enforced.
+  @Nullable Policy policy(@Nullable ResourcePolicy stored) {
+    return stored instanceof ResourcePolicy(var document, _, var ids) && ids != null
         ? policies.of(document, Policy.Type.RESOURCE, ids)
         : null;
   }

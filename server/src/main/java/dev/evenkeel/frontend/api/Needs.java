@@ -1,5 +1,6 @@
 package dev.evenkeel.frontend.api;
 
+import dev.evenkeel.data.model.ResourceMetadata;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.frontend.policy.Access;
 import dev.evenkeel.frontend.policy.ConditionKey;
@@ -88,9 +89,7 @@ public final class Needs {
   }
 
   public void table(String action, Table table, @Nullable String index, Keys keys) {
-    boolean isRoot = origin.principal().isRoot();
-    if (isRoot && action.endsWith("ResourcePolicy")) {
-      // As in AWS, no policy can keep the root principal from replacing it.
+    if (isAlwaysAllowed(action)) {
       return;
     }
     Context context =
@@ -98,10 +97,54 @@ public final class Needs {
             authorizer.context(origin).withNamed(ConditionKey.Kind.RESOURCE_TAG, table.tags()),
             table);
     sink.accept(
-        new Access(action, withIndex(table.arn(), index), authorizer.policy(table), context));
+        new Access(
+            action, withIndex(table.arn(), index), authorizer.policy(table.policy()), context));
     if (table.isInternal()) {
       sink.accept(new Access("evenkeel:UseInternalTable", table.arn(), null, context));
     }
+  }
+
+  /// Requires an action on the table or stream with this ARN.
+  public void tableOrStream(String arn, Keys keys) {
+    if (Arns.TableOrStream.of(arn).stream() == null) {
+      table(arn, null, keys);
+    } else {
+      stream(arn, keys);
+    }
+  }
+
+  public void stream(String arn) {
+    stream(arn, Keys.NONE);
+  }
+
+  private void stream(String arn, Keys keys) {
+    Arns.TableOrStream parts = Arns.TableOrStream.of(arn);
+    @Nullable Table table = find(parts.table());
+    if (table == null || parts.stream() == null) {
+      sink.accept(new Access(ownAction, arn, null, keys.add(authorizer.context(origin), null)));
+    } else {
+      stream(table, parts.stream(), keys);
+    }
+  }
+
+  /// Requires an action on a stream, to which the table's tags and policy do not apply.
+  public void stream(Table table, String label, Keys keys) {
+    if (!isAlwaysAllowed(ownAction)) {
+      ResourceMetadata stream = table.derivedState().streams().metadata(label);
+      Context context =
+          authorizer.context(origin).withNamed(ConditionKey.Kind.RESOURCE_TAG, stream.tags());
+      sink.accept(
+          new Access(
+              ownAction,
+              table.arn() + "/stream/" + label,
+              authorizer.policy(stream.policy()),
+              keys.add(context, table)));
+    }
+  }
+
+  /// As in AWS, no policy can keep the root principal from replacing it.
+  private boolean isAlwaysAllowed(String action) {
+    return origin.principal().isRoot() && action.endsWith("ResourcePolicy");
   }
 
   private static String withIndex(String tableArn, @Nullable String index) {

@@ -29,7 +29,7 @@ public final class Policy {
   public enum Type {
     /// A user, role or session: there is no `Principal`.
     IDENTITY,
-    /// A table.
+    /// A table or stream.
     RESOURCE,
     /// The trust policy of a role: there is no `Resource`.
     TRUST

@@ -1,5 +1,9 @@
 package dev.evenkeel.service.stream;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.DeletedTables;
 import dev.evenkeel.cluster.message.ChangePosition;
@@ -10,11 +14,17 @@ import dev.evenkeel.cluster.message.StreamSpan;
 import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Table;
+import dev.evenkeel.data.model.TableStreams;
 import dev.evenkeel.platform.environment.Clock;
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,10 +35,17 @@ public final class StreamReader {
 
   private static final ChangePosition END = new ChangePosition(Long.MAX_VALUE, Integer.MAX_VALUE);
 
+  private static final int CACHED_SHARDS_MAX = 10_000;
+  private static final int SEARCH_RECORDS = 8;
+
   private final Catalogue catalogue;
   private final DeletedTables deleted;
   private final RequestRouter router;
   private final Clock clock;
+
+  /// The position of the last record of closed shards, by stream ARN and shard ID.
+  private final Cache<String, ChangePosition> lastRecords =
+      Caffeine.newBuilder().maximumSize(CACHED_SHARDS_MAX).executor(Runnable::run).build();
 
   public StreamReader(
       Catalogue catalogue, DeletedTables deleted, RequestRouter router, Clock clock) {
@@ -42,7 +59,8 @@ public final class StreamReader {
   ///
   /// @param parent the ID of the shard that this one was split from, or null
   /// @param first the sequence number of the oldest record that may still exist
-  /// @param last an upper bound on the shard's sequence numbers; null while the shard is open
+  /// @param last the sequence number of the last record, or an upper bound if no record is left;
+  ///   null while the shard is open
   public record Shard(String id, @Nullable String parent, String first, @Nullable String last) {}
 
   /// A page of records from a shard.
@@ -107,7 +125,11 @@ public final class StreamReader {
   }
 
   private List<TableStream> streams(Table table) {
-    return table.derivedState().streams().all(clock.wallMillis()).stream()
+    // Authorization sees only existing tables, so a stream with a policy ends with its table.
+    boolean exists = catalogue.owner(table.id()) != null;
+    TableStreams streams = table.derivedState().streams();
+    return streams.all(clock.wallMillis()).stream()
+        .filter(settings -> exists || streams.metadata(settings.label()).policy() == null)
         .map(settings -> new TableStream(table, settings))
         .toList();
   }
@@ -155,7 +177,48 @@ public final class StreamReader {
             stream.shardId(group),
             parentId(stream, group),
             SequenceNumber.of(first),
-            end == null ? null : SequenceNumber.of(new ChangePosition(end.slot(), 0))));
+            end == null ? null : SequenceNumber.of(last(stream, group, first, end))));
+  }
+
+  /// Returns the position of a closed shard's last record, or the shard's end if it has no records.
+  private ChangePosition last(
+      TableStream stream, long group, ChangePosition first, StreamSpan.Bound end) {
+    String key = stream.arn() + stream.shardId(group);
+    ChangePosition last = lastRecords.getIfPresent(key);
+    if (last == null) {
+      last =
+          lastMatch(
+              group, before(first), end.slot(), record -> record.position().slot() < end.slot());
+      lastRecords.put(key, last);
+    }
+    return last.compareTo(first) < 0 ? new ChangePosition(end.slot(), 0) : last;
+  }
+
+  /// Finds the last matching record after a position by binary search over the slots. Returns
+  /// `after` if there is none.
+  ///
+  /// @param slotMax no record in a later slot needs to be found
+  /// @param matches true for all records up to some slot, and false for all later ones
+  private ChangePosition lastMatch(
+      long group, ChangePosition after, long slotMax, Predicate<ChangeRecord> matches) {
+    ChangePosition found = after;
+    long low = after.slot();
+    long high = slotMax;
+    while (low <= high) {
+      long middle = low + (high - low) / 2;
+      ChangePosition from = found.max(ChangePosition.endOf(middle - 1));
+      // Most entries have few records, so one page usually reaches the end of a slot.
+      List<ChangeRecord> records = page(group, from, SEARCH_RECORDS, BYTES_MAX).records();
+      List<ChangeRecord> matching = records.stream().takeWhile(matches).toList();
+      if (matching.isEmpty()) {
+        high = middle - 1;
+      } else {
+        found = matching.getLast().position();
+        low = found.slot();
+        high = matching.size() < records.size() ? low - 1 : high;
+      }
+    }
+    return found;
   }
 
   /// The shard iterator types. `name()` is the value used on the wire.
@@ -163,20 +226,37 @@ public final class StreamReader {
     TRIM_HORIZON,
     LATEST,
     AT_SEQUENCE_NUMBER,
-    AFTER_SEQUENCE_NUMBER
+    AFTER_SEQUENCE_NUMBER,
+    AT_TIMESTAMP
   }
 
   /// Returns an iterator for a shard.
   ///
   /// @param sequenceNumber must be set if and only if `start` requires one
+  /// @param millis the time for AT_TIMESTAMP, in epoch milliseconds
   public ShardIterator iterator(
-      TableStream stream, String shardId, Start start, @Nullable String sequenceNumber) {
-    ChangesPage page = page(group(stream, shardId), END, 1, BYTES_MAX);
+      TableStream stream,
+      String shardId,
+      Start start,
+      @Nullable String sequenceNumber,
+      long millis) {
+    if (start == Start.AT_TIMESTAMP && millis > clock.wallMillis()) {
+      throw ApiException.validation(
+          "One or more parameter values were invalid: Timestamp cannot be in the future");
+    }
+    long group = group(stream, shardId);
+    ChangesPage page = page(group, END, 1, BYTES_MAX);
     StreamSpan span = span(stream, page);
     ChangePosition begin = span == null ? ChangePosition.START : before(next(span.start()));
     ChangePosition after =
         switch (start) {
-          case TRIM_HORIZON -> begin.compareTo(page.trimmed()) < 0 ? page.trimmed() : begin;
+          case TRIM_HORIZON -> begin.max(page.trimmed());
+          case AT_TIMESTAMP ->
+              lastMatch(
+                  group,
+                  begin.max(page.trimmed()),
+                  page.applied(),
+                  record -> commitMillis(record) < millis);
           case LATEST -> new ChangePosition(page.applied(), Integer.MAX_VALUE);
           case AT_SEQUENCE_NUMBER -> before(position(sequenceNumber, span, page));
           case AFTER_SEQUENCE_NUMBER -> startAfter(position(sequenceNumber, span, page), page);
@@ -220,7 +300,36 @@ public final class StreamReader {
         stream,
         group,
         visible,
-        isAtEnd(span, page, reached) ? null : reissue(iterator, reached, now));
+        isAtEnd(span, page, reached) || isLast(group, span, reached)
+            ? null
+            : reissue(iterator, reached, now));
+  }
+
+  /// Whether a shard is closed and has no record after the position.
+  private boolean isLast(long group, StreamSpan span, ChangePosition position) {
+    if (span.end() == null) {
+      return false;
+    }
+    ChangesPage next = page(group, position, 1, BYTES_MAX);
+    return position.compareTo(next.trimmed()) >= 0
+        && isAtEnd(
+            span, next, next.records().isEmpty() ? position : next.records().getFirst().position());
+  }
+
+  /// Returns a record's ID, which is the same for every read. See the package documentation.
+  public String eventId(Records page, ChangeRecord record) {
+    ByteBuffer bytes = ByteBuffer.allocate(2 * Long.BYTES + Integer.BYTES);
+    bytes.putLong(page.group).putLong(record.position().slot()).putInt(record.position().number());
+    String local = HexFormat.of().formatHex(bytes.array());
+    if (!catalogue.version().hasUniqueEventId(commitMillis(record))) {
+      return local;
+    }
+    String global = page.stream.table().identity().uuid() + page.stream.settings().label() + local;
+    return UUID.nameUUIDFromBytes(global.getBytes(UTF_8)).toString().replace("-", "");
+  }
+
+  private static long commitMillis(ChangeRecord record) {
+    return TimeUnit.MICROSECONDS.toMillis(record.commitMicros());
   }
 
   private static ShardIterator reissue(ShardIterator iterator, ChangePosition after, long now) {
@@ -281,8 +390,7 @@ public final class StreamReader {
         || span == null
         || position.compareTo(next(span.start())) < 0
         || (position.slot() > page.applied() && !position.equals(next(span.start())))) {
-      throw ApiException.validation(
-          "Invalid SequenceNumber: " + sequenceNumber + " is not within the shard");
+      throw ApiException.validation("Invalid SequenceNumber for the shard");
     }
     return position;
   }

@@ -103,13 +103,16 @@ final class InputsTest {
 
   /// Whether a difference is intentional. Tags are validated by [TagRules] with specific messages,
   /// and the ListImports token is never read. Auto scaling strings are validated by the operations
-  /// instead of by their shapes.
+  /// instead of by their shapes. AT_TIMESTAMP is newer than the model.
   static boolean isIntentional(String difference) {
     return difference.contains(IMPORTS_TOKEN)
         || difference.contains("[\\u0020-\\uD7FF")
         || difference.contains("\\p{Print}+")
         || difference.contains("(?!((^[ ]+")
         || difference.contains("^arn:.+:application-autoscaling:")
+        || difference.contains("AT_TIMESTAMP")
+        || difference.startsWith("GetShardIterator.Timestamp")
+        || difference.endsWith("SequenceNumber, Timestamp]")
         || difference.contains(".Tags[]")
         || difference.contains(".TagKeys[]")
         || difference.startsWith("Tags.1.member")

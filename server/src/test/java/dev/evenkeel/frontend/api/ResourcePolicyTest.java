@@ -74,6 +74,15 @@ final class ResourcePolicyTest {
   }
 
   @Test
+  void noPolicyMatchesOnlyTableWithoutPolicy() {
+    tables.create("abc");
+    String request = request(DENIES_SCANS, expecting("NO_POLICY"));
+    assertThat(tables.call("PutResourcePolicy", request)).contains("RevisionId");
+    assertThat(tables.rejection("PutResourcePolicy", request))
+        .endsWith("has revision id 1700000000000.");
+  }
+
+  @Test
   void checksExpectedRevision() {
     tables.create("abc");
     assertThat(tables.rejection("PutResourcePolicy", request(DENIES_SCANS, expecting("7"))))
@@ -85,7 +94,7 @@ final class ResourcePolicyTest {
         .startsWith(
             NOT_FOUND
                 + "Requested update for policy with revision id 7, but the policy associated to"
-                + " target table abc");
+                + " target table abc has revision id 1700000000000.");
     assertThat(tables.call("DeleteResourcePolicy", request("", expecting("1700000000000"))))
         .contains("1700000000000");
   }
@@ -121,7 +130,10 @@ final class ResourcePolicyTest {
           {'Statement':[1]}                                                             | Invalid policy document: This policy contains invalid Json
           null                                                                          | Invalid policy document: This text appears not to be a policy
           {'Statement':[]}                                                              | Invalid policy document: Could not parse the policy: Statement is empty!
-          {'Statement':[{}]}                                                            | Invalid policy document: Missing required field Effect
+          {'Statement':{'Effect':'Deny','Principal':'*','Action':['dynamodb:Fly','dynamodb:Scan','dynamodb:GetRecords'],'Resource':'*'}} | Invalid policy document: The following action names are invalid: "dynamodb:Fly", "dynamodb:GetRecords"
+          {'Statement':{'Effect':'Allow','Principal':{'AWS':'123456789012'},'Action':'dynamodb:ExecuteStatement','Resource':'*'}} | Invalid policy document: The following action names are invalid: "dynamodb:ExecuteStatement"
+          {'Statement':{'Effect':'Deny','Principal':'*','Action':'s3:GetObject','Resource':'*'}} | Invalid policy document: Action field includes AWS services that are inconsistent with specified vendor
+          {'Statement':[{}]} | Invalid policy document: Missing required field Effect
           {'Statement':{'Effect':'Deny','Principal':'*','Action':'a'}}                  | Invalid policy document: Missing required field Resource
           {'Statement':{'Effect':'Deny','Principal':'*','Action':null,'Resource':'*'}}  | Invalid policy document: Missing required field Action
           {'Statement':{'Effect':'Deny','Principal':{'AWS':[null]},'Action':'a','Resource':'*'}} | Invalid principal in policy document.

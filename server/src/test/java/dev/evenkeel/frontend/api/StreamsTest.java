@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -115,7 +116,7 @@ final class StreamsTest {
     put("a", 2);
     delete("b");
     delete("a");
-    String records = everything(arn()).replaceAll("'eventID':'[0-9a-f]{40}'", "'eventID':'x'");
+    String records = everything(arn()).replaceAll("'eventID':'[0-9a-f]{32}'", "'eventID':'x'");
     String head =
         "','eventVersion':'1.1','eventSource':'aws:dynamodb','awsRegion':'local','dynamodb':{"
             + "'ApproximateCreationDateTime':T,'Keys':{'pk':{'S':'a'}},";
@@ -325,7 +326,7 @@ final class StreamsTest {
     for (String wrong :
         List.of("1".repeat(30), "1".repeat(29), "9".repeat(30), "1" + "0".repeat(29))) {
       assertThat(iteratorRejection(arn, shard, "'AT_SEQUENCE_NUMBER'" + number + wrong + "'"))
-          .startsWith("ValidationException: Invalid SequenceNumber");
+          .isEqualTo("ValidationException: Invalid SequenceNumber for the shard");
     }
     assertThat(database.rejection("GetRecords", "{'ShardIterator':'nonsense'}"))
         .isEqualTo("ValidationException: Invalid ShardIterator");
@@ -336,8 +337,8 @@ final class StreamsTest {
     assertThat(
             database.rejection("GetRecords", "{'ShardIterator':'" + iterator + "','Limit':1001}"))
         .isEqualTo(
-            "ValidationException: 1 validation error detected: Value '1001' at 'limit' failed to"
-                + " satisfy constraint: Member must have value less than or equal to 1000");
+            "ValidationException: One or more parameter values were invalid: Limit should be less"
+                + " than or equal to 1000");
   }
 
   @Test
@@ -370,7 +371,7 @@ final class StreamsTest {
         .contains("EndingSequenceNumber");
     String records = records(open, "");
     assertThat(records).contains("'NewImage':{'pk':{'S':'a'}").doesNotContain("'S':'b'");
-    assertThat(records(found(ITERATOR, records), "")).isEqualTo("{'Records':[]}");
+    assertThat(records).doesNotContain("NextShardIterator");
     assertThat(everything(first)).contains("'S':'a'");
     assertThat(all(Pattern.compile("'StreamArn':'([^']*)'"), database.ok("ListStreams", "")))
         .containsExactly(arn(), first);
@@ -389,6 +390,90 @@ final class StreamsTest {
     assertThat(all(SEQUENCE, records(at, "")))
         .hasSize(1)
         .isEqualTo(all(SEQUENCE, records(after, "")));
+  }
+
+  @Test
+  void closedShardEndsWithItsLastRecord() {
+    createWith("KEYS_ONLY");
+    String arn = arn();
+    for (int i = 0; i < 30; i++) {
+      put("k" + i, i);
+    }
+    database.ok(
+        "BatchWriteItem",
+        "{'RequestItems':{'Tab':"
+            + IntStream.range(0, 20)
+                .mapToObj(i -> "{'DeleteRequest':{'Key':{'pk':{'S':'k" + i + "'}}}}")
+                .toList()
+            + "}}");
+    database.ok("UpdateTable", "'StreamSpecification':{'StreamEnabled':false}");
+    database.ok(
+        "UpdateTable", "'StreamSpecification':{'StreamEnabled':true,'StreamViewType':'NEW_IMAGE'}");
+    put("later", 1);
+
+    String first = records(iterator(arn, "'TRIM_HORIZON'"), ",'Limit':49");
+    String last = records(found(ITERATOR, first), ",'Limit':1");
+    assertThat(last).doesNotContain("NextShardIterator");
+    assertThat(describe(arn)).contains("'EndingSequenceNumber':'" + found(SEQUENCE, last) + "'");
+  }
+
+  @Test
+  void validatesTimestampIterators() {
+    createWith("KEYS_ONLY");
+    put("a", 1);
+    String shard = found(SHARD, describe(arn()));
+    assertThat(records(iterator(arn(), "'AT_TIMESTAMP','Timestamp':1.5"), "")).contains("'S':'a'");
+    assertThat(iteratorRejection(arn(), shard, "'AT_TIMESTAMP','Timestamp':9e10"))
+        .endsWith("Timestamp cannot be in the future");
+    assertThat(iteratorRejection(arn(), shard, "'AT_TIMESTAMP'"))
+        .endsWith("Timestamp cannot be null");
+    assertThat(iteratorRejection(arn(), shard, "'LATEST','Timestamp':1"))
+        .contains("Timestamp should not be specified");
+  }
+
+  @Test
+  void streamHasItsOwnTags() {
+    createWith("KEYS_ONLY");
+    String stream = "{'ResourceArn':'" + arn() + "'";
+    String table = stream.replaceAll("/stream/[^']*", "");
+    database.ok("TagResource", table + ",'Tags':[{'Key':'t','Value':'1'}]}");
+    database.ok(
+        "TagResource", stream + ",'Tags':[{'Key':'a','Value':'2'},{'Key':'b','Value':''}]}");
+    database.ok("UntagResource", stream + ",'TagKeys':['b','t']}");
+    database.ok("UpdateTable", "'StreamSpecification':{'StreamEnabled':false}");
+
+    assertThat(database.ok("ListTagsOfResource", stream + "}"))
+        .isEqualTo("{'Tags':[{'Key':'a','Value':'2'}]}");
+    assertThat(database.ok("ListTagsOfResource", table + "}"))
+        .isEqualTo("{'Tags':[{'Key':'t','Value':'1'}]}");
+    for (String operation :
+        List.of("ListTagsOfResource", "GetResourcePolicy", "DeleteResourcePolicy")) {
+      assertThat(database.rejection(operation, stream.replace("/stream/2", "/stream/1") + "}"))
+          .startsWith("ResourceNotFoundException");
+    }
+  }
+
+  @Test
+  void streamPolicyIsEnforcedEvenIfTheTableIsDeleted() {
+    createWith("KEYS_ONLY");
+    String stream = "{'ResourceArn':'" + arn() + "'";
+    String read = "{'ShardIterator':'" + iterator(arn(), "'LATEST'") + "'}";
+    String policy =
+        "{'Statement':{'Effect':'Deny','Principal':'*','Action':'dynamodb:GetRecords','Resource':'*'}}";
+    String put = stream + ",'Policy':'" + policy.replace("'", "\\'") + "'}";
+    database.ok("PutResourcePolicy", put);
+
+    assertThat(database.ok("GetResourcePolicy", stream + "}")).contains("dynamodb:GetRecords");
+    assertThat(
+            database.rejection("GetResourcePolicy", stream.replaceAll("/stream/[^']*", "") + "}"))
+        .startsWith("PolicyNotFoundException");
+    assertThat(database.rejection("GetRecords", read)).startsWith("AccessDeniedException");
+    database.ok("DeleteResourcePolicy", stream + "}");
+    database.ok("GetRecords", read);
+
+    database.ok("PutResourcePolicy", put);
+    database.ok("DeleteTable", "");
+    assertThat(database.rejection("GetRecords", read)).startsWith("ResourceNotFoundException");
   }
 
   private String iteratorRejection(String arn, String shard, String type) {

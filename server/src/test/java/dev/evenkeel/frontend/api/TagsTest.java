@@ -199,4 +199,11 @@ final class TagsTest {
     assertThat(tables.rejection("TagResource", tagging(0, 0))).contains("Atleast one Tag");
     assertThat(tables.rejection("TagResource", tagging(0, 1))).startsWith("ResourceNotFound");
   }
+
+  @Test
+  void reservedPrefixIgnoresCase() {
+    tables.create("abc");
+    assertThat(tables.rejection("TagResource", tagging(0, 1).replace("k0", "AWS:foo")))
+        .isEqualTo("ValidationException: Tag Key cannot be prefixed with aws:, Key: AWS:foo");
+  }
 }

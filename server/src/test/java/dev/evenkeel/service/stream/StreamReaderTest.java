@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.evenkeel.cluster.catalogue.Catalogue;
+import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.DeletedTables;
 import dev.evenkeel.cluster.message.ChangePosition;
 import dev.evenkeel.cluster.message.ChangeRecord;
@@ -24,6 +25,7 @@ import dev.evenkeel.replication.storagenode.StreamRetention;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -42,6 +44,8 @@ final class StreamReaderTest {
           Tables.rich(GROUP, "tab", Table.Status.ACTIVE).derivedState().streams().current(),
           null);
 
+  private final InMemorySystemTable items = new InMemorySystemTable();
+  private final Catalogue catalogue = Catalogue.open(items);
   private final OnePartition partition;
   private final StreamReader reader;
   private final StreamRetention retention;
@@ -68,8 +72,7 @@ final class StreamReaderTest {
 
   StreamReaderTest() throws IOException {
     partition = new OnePartition();
-    InMemorySystemTable items = new InMemorySystemTable();
-    Catalogue catalogue = Catalogue.open(items);
+
     Table table = Tables.rich(GROUP, "tab", Table.Status.ACTIVE);
     catalogue.create(table);
     reader =
@@ -100,7 +103,7 @@ final class StreamReaderTest {
   }
 
   private String iterator(StreamReader.Start start, @Nullable String number) {
-    return reader.iterator(stream, stream.shardId(GROUP), start, number).encode();
+    return reader.iterator(stream, stream.shardId(GROUP), start, number, 0).encode();
   }
 
   private List<ChangeRecord> all() {
@@ -157,6 +160,43 @@ final class StreamReaderTest {
     String at = iterator(StreamReader.Start.AT_SEQUENCE_NUMBER, oldest);
     assertThat(reader.records(at, 10, StreamReader.BYTES_MAX).records())
         .isEqualTo(records.subList(2, 3));
+  }
+
+  @Test
+  void findsRecordsByTime() {
+    for (int i = 0; i < 100; i++) {
+      partition.put("k" + i, "1");
+    }
+    trim(all().get(1).position());
+    clockOffset = Duration.ofMinutes(1);
+    List<ChangeRecord> records = all();
+    for (ChangeRecord each : records) {
+      for (long offset : new long[] {-1_000_000, 0, 1}) {
+        long millis = each.commitMicros() / 1_000 + offset;
+        ShardIterator at =
+            reader.iterator(
+                stream, stream.shardId(GROUP), StreamReader.Start.AT_TIMESTAMP, null, millis);
+        assertThat(reader.records(at.encode(), 1_000, StreamReader.BYTES_MAX).records())
+            .isEqualTo(records.stream().filter(it -> it.commitMicros() >= millis * 1_000).toList());
+      }
+    }
+  }
+
+  @Test
+  void eventIdsOfStoredRecordsSurviveAnUpgrade() {
+    StreamReader.Records page =
+        reader.records(iterator(StreamReader.Start.TRIM_HORIZON, null), 1, 1);
+    ChangeRecord stored = page.records().getFirst();
+    String before = reader.eventId(page, stored);
+    new ClusterVersion(items).raise(new ClusterVersion.State(2, 3).completed(clock.wallMillis()));
+    catalogue.refresh();
+
+    assertThat(reader.eventId(page, stored)).hasSize(40).isEqualTo(before);
+    long hour = TimeUnit.HOURS.toMicros(1);
+    ChangeRecord later =
+        new ChangeRecord(
+            stored.position(), stored.commitMicros() + hour, null, stored.after(), false);
+    assertThat(reader.eventId(page, later)).hasSize(32);
   }
 
   @Test

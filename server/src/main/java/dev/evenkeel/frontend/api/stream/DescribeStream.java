@@ -60,7 +60,7 @@ final class DescribeStream implements Operation.Blocking {
 
   @Override
   public void needs(Members request, Needs needs) {
-    needs.resource(request.need(STREAM_ARN));
+    needs.stream(request.need(STREAM_ARN));
   }
 
   @Override

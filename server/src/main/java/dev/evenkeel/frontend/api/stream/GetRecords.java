@@ -1,8 +1,8 @@
 package dev.evenkeel.frontend.api.stream;
 
-import dev.evenkeel.cluster.message.ChangePosition;
 import dev.evenkeel.cluster.message.ChangeRecord;
 import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.KeySchema;
 import dev.evenkeel.data.model.Limits;
@@ -22,8 +22,6 @@ import dev.evenkeel.service.stream.SequenceNumber;
 import dev.evenkeel.service.stream.ShardIterator;
 import dev.evenkeel.service.stream.StreamReader;
 import dev.evenkeel.service.stream.TableStream;
-import java.nio.ByteBuffer;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -67,13 +65,18 @@ final class GetRecords implements Operation.WithCaller {
 
   @Override
   public void needs(Members request, Needs needs) {
-    needs.resource(ShardIterator.streamArn(request.need(ITERATOR)));
+    needs.stream(ShardIterator.streamArn(request.need(ITERATOR)));
   }
 
   @Override
   public Response run(Members request, Caller caller) {
     ResponseBudget budget = caller.budget();
-    int limit = StreamShapes.limit(request, LIMIT, Limits.GET_RECORDS_MAX);
+    int limit = request.get(LIMIT, Limits.GET_RECORDS_MAX);
+    if (limit > Limits.GET_RECORDS_MAX) {
+      throw ApiException.validation(
+          "One or more parameter values were invalid: Limit should be less than or equal to "
+              + Limits.GET_RECORDS_MAX);
+    }
     StreamReader.Records read =
         streams.records(request.need(ITERATOR), limit, budget.reservePage(StreamReader.BYTES_MAX));
     JsonOut out = JsonOut.start(BYTES_TYPICAL, budget).array("Records");
@@ -88,7 +91,7 @@ final class GetRecords implements Operation.WithCaller {
   private void write(StreamReader.Records read, ChangeRecord record, JsonOut out) {
     TableStream stream = read.stream();
     out.object()
-        .string("eventID", eventId(read.group(), record.position()))
+        .string("eventID", streams.eventId(read, record))
         .string("eventName", eventName(record))
         .string("eventVersion", EVENT_VERSION)
         .string("eventSource", "aws:dynamodb")
@@ -129,13 +132,6 @@ final class GetRecords implements Operation.WithCaller {
       return "INSERT";
     }
     return record.after() == null ? "REMOVE" : "MODIFY";
-  }
-
-  /// Returns an ID that is unique to the record and stable across reads.
-  private static String eventId(long group, ChangePosition position) {
-    ByteBuffer id = ByteBuffer.allocate(2 * Long.BYTES + Integer.BYTES);
-    id.putLong(group).putLong(position.slot()).putInt(position.number());
-    return HexFormat.of().formatHex(id.array());
   }
 
   private static BinaryItem keys(KeySchema schema, ChangeRecord record) {

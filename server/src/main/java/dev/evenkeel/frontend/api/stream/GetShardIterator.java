@@ -23,9 +23,14 @@ final class GetShardIterator implements Operation.Blocking {
       INPUT.required(
           "ShardIteratorType",
           Shape.enumeration(
-              "TRIM_HORIZON", "LATEST", "AT_SEQUENCE_NUMBER", "AFTER_SEQUENCE_NUMBER"));
+              "TRIM_HORIZON",
+              "LATEST",
+              "AT_SEQUENCE_NUMBER",
+              "AFTER_SEQUENCE_NUMBER",
+              "AT_TIMESTAMP"));
   private static final Member<String> SEQUENCE_NUMBER =
       INPUT.optional("SequenceNumber", Shape.string(21, 40));
+  private static final Member<Long> TIMESTAMP = INPUT.optional("Timestamp", Shape.timestamp());
   private static final Structure SHAPE = INPUT.build();
 
   private final StreamReader streams;
@@ -51,24 +56,18 @@ final class GetShardIterator implements Operation.Blocking {
 
   @Override
   public void needs(Members request, Needs needs) {
-    needs.resource(request.need(STREAM_ARN));
+    needs.stream(request.need(STREAM_ARN));
   }
 
   @Override
   public Response run(Members request) {
     StreamReader.Start start = StreamReader.Start.valueOf(request.need(TYPE));
-    boolean needed =
-        switch (start) {
-          case AT_SEQUENCE_NUMBER, AFTER_SEQUENCE_NUMBER -> true;
-          case TRIM_HORIZON, LATEST -> false;
-        };
-    if (needed != request.has(SEQUENCE_NUMBER)) {
-      throw ApiException.validation(
-          "One or more parameter values were invalid: SequenceNumber "
-              + (needed
-                  ? "cannot be null"
-                  : "should not be specified when ShardIteratorType is " + start));
-    }
+    checkPresence(
+        request,
+        SEQUENCE_NUMBER,
+        start == StreamReader.Start.AT_SEQUENCE_NUMBER
+            || start == StreamReader.Start.AFTER_SEQUENCE_NUMBER);
+    checkPresence(request, TIMESTAMP, start == StreamReader.Start.AT_TIMESTAMP);
     @Nullable TableStream stream = streams.find(request.need(STREAM_ARN));
     if (stream == null) {
       throw ApiException.of(
@@ -80,7 +79,23 @@ final class GetShardIterator implements Operation.Blocking {
             .string(
                 "ShardIterator",
                 streams
-                    .iterator(stream, request.need(SHARD_ID), start, request.get(SEQUENCE_NUMBER))
+                    .iterator(
+                        stream,
+                        request.need(SHARD_ID),
+                        start,
+                        request.get(SEQUENCE_NUMBER),
+                        request.get(TIMESTAMP, 0L))
                     .encode()));
+  }
+
+  private static void checkPresence(Members request, Member<?> member, boolean isNeeded) {
+    if (isNeeded != request.has(member)) {
+      throw ApiException.validation(
+          "One or more parameter values were invalid: "
+              + member.name()
+              + (isNeeded
+                  ? " cannot be null"
+                  : " should not be specified when ShardIteratorType is " + request.need(TYPE)));
+    }
   }
 }

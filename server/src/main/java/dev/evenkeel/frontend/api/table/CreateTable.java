@@ -145,7 +145,7 @@ final class CreateTable implements Operation.Blocking {
     long nowMillis = environment.clock().wallMillis();
     @Nullable String policy = request.get(POLICY);
     @Nullable ResourcePolicy written =
-        policy == null ? null : policies.written(policy, null, nowMillis);
+        policy == null ? null : policies.written(policy, false, null, nowMillis);
     waiter.awaitStable(spec.name());
     checkNew(spec.name());
     int count = partitions.count(spec.settings().capacity().warm());

@@ -1,6 +1,7 @@
 package dev.evenkeel.frontend.api.table;
 
 import dev.evenkeel.data.model.ResourcePolicy;
+import dev.evenkeel.frontend.api.Arns;
 import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
@@ -11,8 +12,8 @@ import dev.evenkeel.frontend.api.wire.Structure;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/// Deletes a table's resource policy and returns its revision ID. Does nothing if the table has no
-/// policy.
+/// Deletes the resource policy of a table or stream and returns its revision ID. Does nothing if
+/// there is no policy.
 final class DeleteResourcePolicy implements Operation.Blocking {
   private static final Structure.Builder INPUT = Structure.of("DeleteResourcePolicyInput");
   private static final Member<String> ARN = INPUT.required("ResourceArn", TableShapes.RESOURCE_ARN);
@@ -20,10 +21,10 @@ final class DeleteResourcePolicy implements Operation.Blocking {
       INPUT.optional("ExpectedRevisionId", PolicyRules.REVISION_ID);
   private static final Structure SHAPE = INPUT.build();
 
-  private final TableResolver tables;
+  private final MetadataStore store;
 
-  DeleteResourcePolicy(TableResolver tables) {
-    this.tables = tables;
+  DeleteResourcePolicy(MetadataStore store) {
+    this.store = store;
   }
 
   @Override
@@ -38,20 +39,20 @@ final class DeleteResourcePolicy implements Operation.Blocking {
 
   @Override
   public void needs(Members request, Needs needs) {
-    needs.table(request.need(ARN));
+    needs.tableOrStream(request.need(ARN), Needs.Keys.NONE);
   }
 
   @Override
   public Response run(Members request) {
-    String name = tables.arns().resource(request.need(ARN));
+    Arns.TableOrStream target = store.parse(request.need(ARN));
     AtomicReference<@Nullable ResourcePolicy> deleted = new AtomicReference<>();
-    tables.change(
-        name,
-        table -> {
+    store.change(
+        target,
+        (table, before) -> {
           TableStates.checkNotDeleted(table);
-          PolicyRules.checkExpected(request, EXPECTED, table);
-          deleted.set(table.policy());
-          return table.withPolicy(null);
+          PolicyRules.checkExpected(request, EXPECTED, target, before.policy());
+          deleted.set(before.policy());
+          return before.withPolicy(null);
         });
     return PolicyRules.revision(deleted.get());
   }

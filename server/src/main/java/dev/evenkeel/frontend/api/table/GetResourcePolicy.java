@@ -11,16 +11,16 @@ import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Structure;
 import org.jspecify.annotations.Nullable;
 
-/// Returns a table's resource policy.
+/// Returns the resource policy of a table or stream.
 final class GetResourcePolicy implements Operation.Blocking {
   private static final Structure.Builder INPUT = Structure.of("GetResourcePolicyInput");
   private static final Member<String> ARN = INPUT.required("ResourceArn", TableShapes.RESOURCE_ARN);
   private static final Structure SHAPE = INPUT.build();
 
-  private final TableResolver tables;
+  private final MetadataStore store;
 
-  GetResourcePolicy(TableResolver tables) {
-    this.tables = tables;
+  GetResourcePolicy(MetadataStore store) {
+    this.store = store;
   }
 
   @Override
@@ -35,13 +35,13 @@ final class GetResourcePolicy implements Operation.Blocking {
 
   @Override
   public void needs(Members request, Needs needs) {
-    needs.table(request.need(ARN));
+    needs.tableOrStream(request.need(ARN), Needs.Keys.NONE);
   }
 
   @Override
   public Response run(Members request) {
     String arn = request.need(ARN);
-    @Nullable ResourcePolicy policy = tables.named(tables.arns().resource(arn)).policy();
+    @Nullable ResourcePolicy policy = store.get(store.parse(arn)).policy();
     if (policy == null) {
       throw PolicyRules.notFound(arn);
     }

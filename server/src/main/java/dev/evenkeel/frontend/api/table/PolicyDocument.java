@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.frontend.api.wire.JsonTree;
+import dev.evenkeel.frontend.policy.Actions;
 import dev.evenkeel.frontend.policy.InvalidPolicyException;
 import dev.evenkeel.frontend.policy.Policy;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -42,6 +44,11 @@ final class PolicyDocument {
 
   private static final Set<String> OPTIONAL = Set.of("Sid", "Condition");
 
+  private static final Pattern OTHER_SERVICE =
+      Pattern.compile("(?i)(?!dynamodb:|evenkeel:)[a-z0-9-]+:.*");
+  private static final Pattern STREAM_ACTION =
+      Pattern.compile("(?i)dynamodb:(?:DescribeStream|GetShardIterator|GetRecords)");
+
   private PolicyDocument() {}
 
   /// Returns the canonical form of a document.
@@ -63,6 +70,32 @@ final class PolicyDocument {
     }
     normalized.put("Statement", statements(document.get("Statement")));
     return JsonTree.write(normalized);
+  }
+
+  /// Rejects the actions that AWS does not accept in a resource policy. Stored policies are not
+  /// checked again.
+  static void checkActions(String canonical, boolean isOfStream) {
+    Set<String> invalid = new LinkedHashSet<>();
+    for (Map<String, @Nullable Object> statement :
+        statements(document(canonical).get("Statement"))) {
+      @Nullable Object given = statement.getOrDefault("Action", statement.get("NotAction"));
+      for (@Nullable Object each :
+          given instanceof List<?> list ? list : Collections.singleton(given)) {
+        String action = String.valueOf(each);
+        if (OTHER_SERVICE.matcher(action).matches()) {
+          throw malformed(
+              "Action field includes AWS services that are inconsistent with specified vendor");
+        }
+        if (Actions.isUnknown(action)
+            || action.equalsIgnoreCase("dynamodb:ListStreams")
+            || (!isOfStream && STREAM_ACTION.matcher(action).matches())) {
+          invalid.add('"' + action + '"');
+        }
+      }
+    }
+    if (!invalid.isEmpty()) {
+      throw malformed("The following action names are invalid: " + String.join(", ", invalid));
+    }
   }
 
   /// @throws ApiException a ValidationException if the policy cannot be enforced

@@ -5,6 +5,7 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.ResourcePolicy;
 import dev.evenkeel.data.model.Table;
+import dev.evenkeel.frontend.api.Arns;
 import dev.evenkeel.frontend.api.Authorizer;
 import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Origin;
@@ -31,6 +32,10 @@ public record PolicyRules(
   private static final System.Logger LOG = System.getLogger(PolicyRules.class.getName());
 
   static final Shape<String> REVISION_ID = Shape.string(1, 255);
+
+  /// The expected revision of a resource without a policy.
+  private static final String NO_POLICY = "NO_POLICY";
+
   private static final String NOT_FOUND =
       "Resource-based policy not found for the provided ResourceArn: ";
 
@@ -38,8 +43,10 @@ public record PolicyRules(
   ///
   /// @param before the policy being replaced, which is kept if it is equivalent
   /// @throws ApiException a ValidationException if the document is invalid or cannot be enforced
-  ResourcePolicy written(String text, @Nullable ResourcePolicy before, long nowMillis) {
+  ResourcePolicy written(
+      String text, boolean isOfStream, @Nullable ResourcePolicy before, long nowMillis) {
     String document = PolicyDocument.canonical(text);
+    PolicyDocument.checkActions(document, isOfStream);
     Policy parsed = PolicyDocument.parse(document);
     if (requiresAccessKey.getAsBoolean()) {
       version.require(Feature.ACCESS_CONTROL);
@@ -57,7 +64,9 @@ public record PolicyRules(
   }
 
   /// Rejects a new policy that its author could not replace.
-  void checkNoLockout(Origin origin, Table next) {
+  ///
+  /// @param stream the label of the stream that has the policy, or null if the table has it
+  void checkNoLockout(Origin origin, Table next, @Nullable String stream) {
     String action = "dynamodb:PutResourcePolicy";
     Consumer<Access> check =
         access -> {
@@ -66,29 +75,41 @@ public record PolicyRules(
                 ApiException.of(
                     ApiException.Kind.ACCESS_DENIED,
                     "The new resource policy will not allow you to update the resource policy in the future.");
-            authorizer.audit().denial(origin, action, next.arn(), denial);
+            authorizer.audit().denial(origin, action, access.resource(), denial);
             throw denial;
           }
         };
-    authorizer.needs(origin, action, check).table(action, next, null, Needs.Keys.NONE);
+    Needs needs = authorizer.needs(origin, action, check);
+    if (stream == null) {
+      needs.table(action, next, null, Needs.Keys.NONE);
+    } else {
+      needs.stream(next, stream, Needs.Keys.NONE);
+    }
   }
 
-  /// Checks the request's expected revision against the table's current policy.
-  static void checkExpected(Members request, Member<String> parameter, Table table) {
+  /// Checks the request's expected revision against the current policy.
+  static void checkExpected(
+      Members request,
+      Member<String> parameter,
+      Arns.TableOrStream target,
+      @Nullable ResourcePolicy policy) {
     @Nullable String expected = request.get(parameter);
-    @Nullable ResourcePolicy policy = table.policy();
-    if (expected == null || (policy != null && expected.equals(revisionId(policy)))) {
+
+    if (expected == null || expected.equals(policy == null ? NO_POLICY : revisionId(policy))) {
       return;
     }
+    String name = target.stream() == null ? "table " + target.table() : "stream " + target.stream();
     throw notFound(
         "Requested update for policy with revision id "
             + expected
             + ", but "
             + (policy == null
-                ? "table " + table.name() + " has no associated policy."
-                : "the policy associated to target table "
-                    + table.name()
-                    + " has a different revision id."));
+                ? name + " has no associated policy."
+                : "the policy associated to target "
+                    + name
+                    + " has revision id "
+                    + revisionId(policy)
+                    + "."));
   }
 
   static ApiException notFound(String what) {

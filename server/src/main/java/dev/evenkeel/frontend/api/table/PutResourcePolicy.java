@@ -1,6 +1,7 @@
 package dev.evenkeel.frontend.api.table;
 
-import dev.evenkeel.data.model.Table;
+import dev.evenkeel.data.model.ResourceMetadata;
+import dev.evenkeel.frontend.api.Arns;
 import dev.evenkeel.frontend.api.Caller;
 import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
@@ -10,9 +11,8 @@ import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
-import dev.evenkeel.platform.environment.Clock;
 
-/// Sets a table's resource policy, replacing any existing one.
+/// Sets the resource policy of a table or stream, replacing any existing one.
 final class PutResourcePolicy implements Operation.WithCaller {
   private static final Structure.Builder INPUT = Structure.of("PutResourcePolicyInput");
   private static final Member<String> ARN = INPUT.required("ResourceArn", TableShapes.RESOURCE_ARN);
@@ -25,14 +25,12 @@ final class PutResourcePolicy implements Operation.WithCaller {
 
   private static final Structure SHAPE = INPUT.build();
 
-  private final TableResolver tables;
+  private final MetadataStore store;
   private final PolicyRules rules;
-  private final Clock clock;
 
-  PutResourcePolicy(TableResolver tables, PolicyRules rules, Clock clock) {
-    this.tables = tables;
+  PutResourcePolicy(MetadataStore store, PolicyRules rules) {
+    this.store = store;
     this.rules = rules;
-    this.clock = clock;
   }
 
   @Override
@@ -47,24 +45,29 @@ final class PutResourcePolicy implements Operation.WithCaller {
 
   @Override
   public void needs(Members request, Needs needs) {
-    needs.table(request.need(ARN));
+    needs.tableOrStream(request.need(ARN), Needs.Keys.NONE);
   }
 
   @Override
   public Response run(Members request, Caller caller) {
-    String name = tables.arns().resource(request.need(ARN));
+    Arns.TableOrStream target = store.parse(request.need(ARN));
     return PolicyRules.revision(
-        tables
+        store
             .change(
-                name,
-                table -> {
+                target,
+                (table, before) -> {
                   TableStates.checkNotDeleted(table);
-                  PolicyRules.checkExpected(request, EXPECTED, table);
-                  Table next =
-                      table.withPolicy(
-                          rules.written(request.need(POLICY), table.policy(), clock.wallMillis()));
+                  PolicyRules.checkExpected(request, EXPECTED, target, before.policy());
+                  ResourceMetadata next =
+                      before.withPolicy(
+                          rules.written(
+                              request.need(POLICY),
+                              target.stream() != null,
+                              before.policy(),
+                              store.clock().wallMillis()));
                   if (!request.get(CONFIRMS_LOCKOUT, false)) {
-                    rules.checkNoLockout(caller.origin(), next);
+                    rules.checkNoLockout(
+                        caller.origin(), store.with(table, target.stream(), next), target.stream());
                   }
                   return next;
                 })

@@ -30,6 +30,7 @@ public final class TableOperations {
     TableWaiter waiter = service.waiter();
     ReplicaChanges replicas = new ReplicaChanges(service, coordination);
 
+    MetadataStore metadata = new MetadataStore(tables, policies.version(), environment.clock());
     List<Operation.Blocking> operations = new ArrayList<>(PlaceholderOperations.operations());
     operations.addAll(
         List.of(
@@ -38,9 +39,9 @@ public final class TableOperations {
             new UpdateTable(service, replicas, enforces),
             new DeleteTable(tables, json, waiter, replicas),
             new ListTables(tables.catalogue()),
-            new TagResource(tables),
-            new UntagResource(tables),
-            new ListTagsOfResource(tables),
+            new TagResource(metadata),
+            new UntagResource(metadata),
+            new ListTagsOfResource(metadata),
             new DescribeLimits(),
             new DescribeEndpoints(endpoint.address()),
             new DescribeTimeToLive(tables),
@@ -49,9 +50,9 @@ public final class TableOperations {
             new UpdateContributorInsights(environment.clock(), tables),
             new ListContributorInsights(tables),
             new DescribeKinesisStreamingDestination(tables),
-            new PutResourcePolicy(tables, policies, environment.clock()),
-            new GetResourcePolicy(tables),
-            new DeleteResourcePolicy(tables)));
+            new PutResourcePolicy(metadata, policies),
+            new GetResourcePolicy(metadata),
+            new DeleteResourcePolicy(metadata)));
     return operations.stream()
         .map(operation -> Operation.onVirtualThread(operation, environment.tasks()))
         .toList();

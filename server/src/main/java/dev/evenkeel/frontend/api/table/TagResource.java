@@ -1,7 +1,7 @@
 package dev.evenkeel.frontend.api.table;
 
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.Table;
+import dev.evenkeel.frontend.api.Arns;
 import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
@@ -13,17 +13,18 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Adds tags to a table, overwriting existing tags with the same keys. The response has no body.
+/// Adds tags to a table or stream, overwriting existing tags with the same keys. The response has
+/// no body.
 final class TagResource implements Operation.Blocking {
   private static final Structure.Builder INPUT = Structure.of("TagResourceInput");
   private static final Member<String> ARN = INPUT.required("ResourceArn", TableShapes.RESOURCE_ARN);
   private static final Member<List<Members>> TAGS = INPUT.required("Tags", TableShapes.Tag.LIST);
   private static final Structure SHAPE = INPUT.build();
 
-  private final TableResolver tables;
+  private final MetadataStore store;
 
-  TagResource(TableResolver tables) {
-    this.tables = tables;
+  TagResource(MetadataStore store) {
+    this.store = store;
   }
 
   @Override
@@ -38,24 +39,24 @@ final class TagResource implements Operation.Blocking {
 
   @Override
   public void needs(Members request, Needs needs) {
-    needs.table(request.need(ARN), null, TagRules.conditionKeys(request.need(TAGS)));
+    needs.tableOrStream(request.need(ARN), TagRules.conditionKeys(request.need(TAGS)));
   }
 
   @Override
   public Response run(Members request) {
-    tables.arns().resource(request.need(ARN));
+    Arns.TableOrStream target = store.parse(request.need(ARN));
     if (request.need(TAGS).isEmpty()) {
       throw ApiException.validation("Atleast one Tag needs to be provided as Input.");
     }
     SortedMap<String, String> added = TagRules.tags(request.need(TAGS));
-    Table tagged = TagRules.tagged(tables, request.need(ARN));
-    tables.change(
-        tagged.arn(),
-        table -> {
-          SortedMap<String, String> tags = new TreeMap<>(table.tags());
+    TagRules.checkExists(store.tables(), target, request.need(ARN));
+    store.change(
+        target,
+        (_, before) -> {
+          SortedMap<String, String> tags = new TreeMap<>(before.tags());
           tags.putAll(added);
           TagRules.checkCount(tags.size());
-          return table.withTags(tags);
+          return before.withTags(tags);
         });
     return Response.empty();
   }

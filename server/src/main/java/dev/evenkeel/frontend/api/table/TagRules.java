@@ -3,6 +3,7 @@ package dev.evenkeel.frontend.api.table;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.model.Table;
+import dev.evenkeel.frontend.api.Arns;
 import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.schema.TableShapes.Tag;
 import dev.evenkeel.frontend.api.wire.Members;
@@ -28,7 +29,7 @@ final class TagRules {
     SortedMap<String, String> tags = new TreeMap<>();
     for (Members tag : requested) {
       String key = key(tag.get(Tag.KEY));
-      if (key.startsWith(RESERVED)) {
+      if (key.regionMatches(true, 0, RESERVED, 0, RESERVED.length())) {
         throw ApiException.validation("Tag Key cannot be prefixed with aws:, Key: " + key);
       }
       if (tags.put(key, value(tag.get(Tag.VALUE))) != null) {
@@ -77,17 +78,16 @@ final class TagRules {
     }
   }
 
-  /// Returns the table with this ARN.
+  /// Checks the table of a tag request's ARN.
   ///
   /// @throws ApiException a ResourceNotFoundException if the table does not exist or is being
   ///   deleted
-  static Table tagged(TableResolver tables, String arn) {
-    @Nullable Table table = tables.find(arn);
+  static void checkExists(TableResolver tables, Arns.TableOrStream target, String arn) {
+    @Nullable Table table = tables.find(target.table());
     if (table == null || table.status() == Table.Status.DELETING) {
       throw ApiException.of(
           ApiException.Kind.RESOURCE_NOT_FOUND,
           "Requested resource not found: ResourceArn: " + arn + " not found");
     }
-    return table;
   }
 }

@@ -1,7 +1,7 @@
 package dev.evenkeel.frontend.api.table;
 
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.Table;
+import dev.evenkeel.frontend.api.Arns;
 import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
@@ -15,7 +15,8 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/// Removes tags from a table, ignoring keys that are not present. The response has no body.
+/// Removes tags from a table or stream, ignoring keys that are not present. The response has no
+/// body.
 final class UntagResource implements Operation.Blocking {
   private static final Structure.Builder INPUT = Structure.of("UntagResourceInput");
   private static final Member<String> ARN = INPUT.required("ResourceArn", TableShapes.RESOURCE_ARN);
@@ -23,10 +24,10 @@ final class UntagResource implements Operation.Blocking {
       INPUT.required("TagKeys", Shape.list(TableShapes.Tag.KEY_SHAPE));
   private static final Structure SHAPE = INPUT.build();
 
-  private final TableResolver tables;
+  private final MetadataStore store;
 
-  UntagResource(TableResolver tables) {
-    this.tables = tables;
+  UntagResource(MetadataStore store) {
+    this.store = store;
   }
 
   @Override
@@ -41,9 +42,8 @@ final class UntagResource implements Operation.Blocking {
 
   @Override
   public void needs(Members request, Needs needs) {
-    needs.table(
+    needs.tableOrStream(
         request.need(ARN),
-        null,
         (context, _) ->
             context.withAll(
                 ConditionKey.Kind.TAG_KEYS,
@@ -52,20 +52,20 @@ final class UntagResource implements Operation.Blocking {
 
   @Override
   public Response run(Members request) {
-    tables.arns().resource(request.need(ARN));
+    Arns.TableOrStream target = store.parse(request.need(ARN));
     List<String> keys = request.need(KEYS);
     if (keys.isEmpty()) {
       throw ApiException.validation("Atleast one Tag Key needs to be provided as Input.");
     }
     TagRules.checkCount(keys.size());
     keys.forEach(TagRules::key);
-    Table tagged = TagRules.tagged(tables, request.need(ARN));
-    tables.change(
-        tagged.arn(),
-        table -> {
-          NavigableMap<String, String> tags = new TreeMap<>(table.tags());
+    TagRules.checkExists(store.tables(), target, request.need(ARN));
+    store.change(
+        target,
+        (_, before) -> {
+          NavigableMap<String, String> tags = new TreeMap<>(before.tags());
           keys.forEach(tags::remove);
-          return table.withTags(tags);
+          return before.withTags(tags);
         });
     return Response.empty();
   }
