@@ -21,7 +21,9 @@ public enum Feature {
   AVAILABILITY(3, "availability history, canaries and stored alarms"),
   ACCESS_CONTROL(3, "IAM users, roles and enforced policies"),
   GLOBAL_TABLES(3, "global tables"),
-  TRANSFERS(3, "exports and imports");
+  TRANSFERS(3, "exports and imports"),
+  UNIQUE_EVENT_IDS(3, "globally unique IDs of stream records"),
+  STREAM_METADATA(3, "tags and policies on streams");
 
   /// The version of a cluster that has never been finalized, and the oldest that this release
   /// supports.
