@@ -85,8 +85,8 @@ mutants: ## inject known bugs one at a time; each must be caught, and the report
 	  awk 'FNR == 1 { of = FILENAME; sub(/-output.txt/, "", of); sub(/.*\./, "", of); print "\n" of } 1' $(CAUGHT); \
 	  exit $$status
 
-fuzz: ## fuzz with requests generated from the service model for SECONDS=n (SEED=n sets the first seed), then run Jazzer for five minutes
-	$(MAVEN) test -pl server -Dtest=RequestsTest -Dfuzz.seconds=$(or $(SECONDS),300) $(if $(SEED),-Dfuzz.seed=$(SEED))
+fuzz: ## fuzz the API and the import readers for SECONDS=n each (SEED=n sets the first seed), then run Jazzer for five minutes
+	$(MAVEN) test -pl server -Dtest=RequestsTest,ImportFuzzTest -Dfuzz.seconds=$(or $(SECONDS),300) $(if $(SEED),-Dfuzz.seed=$(SEED))
 	JAZZER_FUZZ=1 $(MAVEN) test -pl fuzz -am -Dtest=CoverageTest -Dtests.excluded=none -DforkCount=1 \
 	  -Dsurefire.failIfNoSpecifiedTests=false
 

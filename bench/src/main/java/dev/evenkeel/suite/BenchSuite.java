@@ -25,7 +25,8 @@ public final class BenchSuite {
 
   /// Parts that run only on request, because they take long or build another commit.
   private static final Set<String> EXTRA =
-      Set.of("emptied", "against", "tables", "partitions", "scrub", "global", "counting");
+      Set.of(
+          "emptied", "against", "tables", "partitions", "scrub", "global", "transfers", "counting");
 
   private final Plan plan;
   private final Set<String> chosen;
@@ -59,6 +60,7 @@ public final class BenchSuite {
     parts.put("partitions", _ -> ManyPartitions.measure(plan));
     parts.put("scrub", _ -> ScrubCost.measure(plan));
     parts.put("global", _ -> GlobalTables.measure(plan));
+    parts.put("transfers", _ -> Transfers.measure(plan));
     parts.put("counting", _ -> CountingCost.measure());
     parts.put("against", _ -> CommitComparison.measure(plan, commit));
   }

@@ -179,8 +179,9 @@ class ErrorsTest {
   @Test
   void unimplementedOperation() {
     assertThatExceptionOfType(DynamoDbException.class)
-        .isThrownBy(
-            () -> ddb.exportTableToPointInTime(r -> r.tableArn(table.name()).s3Bucket("bucket")))
+        .isThrownBy(() ->
+            ddb.enableKinesisStreamingDestination(
+                r -> r.tableName(table.name()).streamArn("stream")))
         .satisfies(e ->
             assertThat(e.awsErrorDetails().errorCode()).isEqualTo("UnknownOperationException"));
   }

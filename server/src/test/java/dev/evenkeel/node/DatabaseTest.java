@@ -141,7 +141,7 @@ class DatabaseTest {
         .contains("\"zone\":\"a\",\"peers\":[],\"groups\":", "\"repairs\":[],\"restores\":[]}")
         .contains("\"indexes\":[],\"archive\":{},\"scrub\":{\"schedule\":\"on\"")
         .endsWith(
-            "\"findings\":[]},\"tolerates\":\"nothing\",\"state\":\"sound\",\"problems\":[]}");
+            "\"findings\":[]},\"globalTables\":[],\"tolerates\":\"nothing\",\"state\":\"sound\",\"problems\":[]}");
     call(
         "UpdateTable",
         "{'TableName':'Music','AttributeDefinitions':[{'AttributeName':'Song','AttributeType':'S'}],'GlobalSecondaryIndexUpdates':[{'Create':{'IndexName':'by-song','KeySchema':[{'AttributeName':'Song','KeyType':'HASH'}],'Projection':{'ProjectionType':'KEYS_ONLY'}}}]}");

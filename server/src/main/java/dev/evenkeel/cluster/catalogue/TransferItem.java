@@ -8,9 +8,9 @@ import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.AttributeValue.N;
 import dev.evenkeel.data.model.AttributeValue.S;
-/// Converts a [Transfer] to and from a system item.
 import java.util.List;
 
+/// Converts a [Transfer] to and from a system item.
 final class TransferItem {
   static final SystemRecord.Codec<Transfer> CODEC =
       new SystemRecord.Codec<>(TransferItem::encode, TransferItem::decode);

@@ -1,7 +1,6 @@
 package dev.evenkeel.cluster.catalogue;
 
 import dev.evenkeel.cluster.catalogue.SystemRecord.Stored;
-/// Stores the exports and imports in the system table, under `transfer/<id>`. The item
 // `transfer-token/<token>` holds the ID of the transfer that a client token has started. All
 // methods except [#cachedRunning] and [#cachedJobs] block.
 import dev.evenkeel.data.model.Backup;
@@ -11,6 +10,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
+/// Stores the exports and imports in the system table, under `transfer/<id>`. The item
 public final class TransferStore implements JobSource {
   private static final String PREFIX = "transfer/";
   private static final String TOKEN_PREFIX = "transfer-token/";

@@ -7,7 +7,6 @@ import com.amazon.ion.IonType;
 import com.amazon.ion.IonWriter;
 import com.amazon.ion.system.IonReaderBuilder;
 import com.amazon.ion.system.IonTextWriterBuilder;
-/// Items as lines of Ion text: `$ion_1_0 {Item:{Id:103.,Tags:$dynamodb_SS::["a"]}}`.
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue;
@@ -27,6 +26,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
+/// Items as lines of Ion text: `$ion_1_0 {Item:{Id:103.,Tags:$dynamodb_SS::["a"]}}`.
 final class IonLines {
   private static final String SET = "$dynamodb_";
   private static final IonTextWriterBuilder WRITERS =

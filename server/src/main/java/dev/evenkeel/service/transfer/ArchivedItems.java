@@ -11,7 +11,6 @@ import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.engine.storage.Cursor;
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.replication.partition.Command;
-/// Reads one key range of an exported table from the archive, in key order. Methods block.
 import dev.evenkeel.service.archive.PartitionRebuilder;
 import dev.evenkeel.service.archive.ScratchStore;
 import dev.evenkeel.service.backup.PointInTime;
@@ -24,6 +23,7 @@ import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
+/// Reads one key range of an exported table from the archive, in key order. Methods block.
 record ArchivedItems(Share share, Partition range) {
   interface Receiver<T> {
     void accept(T value) throws IOException;

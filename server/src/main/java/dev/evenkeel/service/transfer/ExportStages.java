@@ -6,9 +6,6 @@ import dev.evenkeel.cluster.catalogue.Transfer;
 import dev.evenkeel.cluster.catalogue.TransferState;
 import dev.evenkeel.cluster.catalogue.TransferState.Counts;
 import dev.evenkeel.cluster.catalogue.TransferState.Stage;
-/// Performs the shares of an export, in the layout of AWS. Methods block.
-///
-/// Source: [Export
 // output](https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/S3DataExport.Output.html)
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.model.Partition;
@@ -25,6 +22,9 @@ import java.util.Objects;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
+/// Performs the shares of an export, in the layout of AWS. Methods block.
+///
+/// Source: [Export
 record ExportStages(Share share, Transfer.Export spec) {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT)

@@ -5,8 +5,6 @@ import dev.evenkeel.cluster.catalogue.TransferState;
 import dev.evenkeel.cluster.catalogue.TransferState.End;
 import dev.evenkeel.cluster.catalogue.TransferState.Stage;
 import dev.evenkeel.cluster.catalogue.TransferState.Status;
-/// Runs a share, and records its result in the transfer. Methods block.
-///
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.platform.environment.Bucket;
@@ -20,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
+/// Runs a share, and records its result in the transfer. Methods block.
 record ShareRunner(ArchiveContext archive, Bucket.Resolver buckets, ItemFormats formats) {
   /// A request adds the transfer just before its table.
   private static final Duration TABLE_GRACE = Duration.ofMinutes(1);

@@ -4,7 +4,6 @@ import dev.evenkeel.cluster.catalogue.Transfer;
 import dev.evenkeel.cluster.catalogue.TransferState;
 import dev.evenkeel.cluster.catalogue.TransferState.Claim;
 import dev.evenkeel.cluster.catalogue.TransferState.Stage;
-/// Claims shares of the running transfers for this process, and keeps the claims while they run.
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.platform.environment.Bucket;
 import dev.evenkeel.platform.task.BackgroundTask;
@@ -18,6 +17,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
+/// Claims shares of the running transfers for this process, and keeps the claims while they run.
 public final class TransferWorker {
   /// The shares that one process runs at a time. Each needs less than 100 MB.
   private static final int SHARES_MAX = 2;

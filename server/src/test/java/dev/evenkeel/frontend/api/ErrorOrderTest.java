@@ -234,7 +234,7 @@ final class ErrorOrderTest {
 
   @Test
   void unimplementedOperationsAreUnknown() {
-    assertThat(database.rejection("ImportTable", "{'TransactItems':[]}"))
+    assertThat(database.rejection("CreateGlobalTable", "{'TransactItems':[]}"))
         .startsWith("UnknownOperationException");
   }
 }

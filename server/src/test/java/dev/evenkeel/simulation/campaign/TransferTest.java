@@ -20,13 +20,13 @@ import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.zip.GZIPOutputStream;
-/// Exports and imports a table of accounts amid transactions, splits and crashes.
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/// Exports and imports a table of accounts amid transactions, splits and crashes.
 @ExtendWith(Silence.class)
 class TransferTest {
   private static final int ACCOUNTS = 24;

@@ -1,0 +1,43 @@
+package dev.evenkeel.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BucketSettingsTest {
+  @TempDir private Path directory;
+
+  @Test
+  void noBucketMayExposeTheArchiveOrTheDataDirectory() throws IOException {
+    Path data = Files.createDirectory(directory.resolve("data"));
+    Path link = Files.createSymbolicLink(directory.resolve("link"), data);
+    for (String bucket :
+        List.of("backups", "all=file:" + directory, "keys=file:" + link.resolve("keys"))) {
+      assertThatThrownBy(
+              () -> SettingsFixture.of(data, "archive=s3://backups/one", "buckets=other," + bucket))
+          .hasStackTraceContaining("must be separate from the archive");
+    }
+    assertThat(
+            SettingsFixture.of(data, "archive=file:" + data.resolve("buckets/archive"))
+                .buckets()
+                .anyIn())
+        .isNull();
+  }
+
+  @Test
+  void aListReplacesTheDefaultDirectory() {
+    assertThat(SettingsFixture.of(directory).buckets().anyIn())
+        .isEqualTo(directory.resolve("buckets"));
+    assertThat(SettingsFixture.of(directory, "buckets=exports").buckets())
+        .isEqualTo(
+            new BucketSettings(
+                Map.of("exports", new ArchiveLocation.Bucket("exports", "", null)), null));
+  }
+}
