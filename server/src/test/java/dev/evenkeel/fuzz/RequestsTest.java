@@ -23,6 +23,8 @@ class RequestsTest {
           "DescribeBackup",
           "RestoreTableFromBackup",
           "RestoreTableToPointInTime",
+          "ExportTableToPointInTime",
+          "ImportTable",
           "DescribeExport",
           "DescribeGlobalTable",
           "DescribeGlobalTableSettings",

@@ -52,7 +52,8 @@ class DocumentedMetricsTest {
   /// an error.
   @BeforeAll
   static void scrape() throws Exception {
-    Settings settings = SettingsFixture.of(Path.of("unused"), "in-memory=true", "zones=3");
+    Settings settings =
+        SettingsFixture.of(Path.of("unused"), "in-memory=true", "zones=3", "regions=local,other");
     Launcher.Running node = new NodeLauncher().start(settings, _ -> {});
     try (node;
         HttpClient client = HttpClient.newHttpClient()) {
@@ -63,6 +64,25 @@ class DocumentedMetricsTest {
       api.call("PutItem", ObservedNodeTest.PUT);
       assertThatThrownBy(() -> api.call("GetItem", ObservedNodeTest.INVALID_GET))
           .isInstanceOf(ClientException.class);
+      AccessClient global = new AccessClient(endpoint, "", "", "");
+      global.createTable("global", "").ok();
+      AccessClient.await(
+          "the replica is added",
+          () ->
+              global
+                      .call(
+                          "UpdateTable",
+                          "{'TableName':'global','ReplicaUpdates':[{'Create':{'RegionName':'other'}}]}")
+                      .status()
+                  == 200);
+      AccessClient.await(
+          "the metrics of global tables exist",
+          () -> {
+            String text = global.http("GET", "/metrics", "").body();
+            return Stream.of(
+                    "sent_items", "lag", "contact_age", "verification_age", "floor_age", "damaged")
+                .allMatch(name -> text.contains("evenkeel_global_" + name));
+          });
       HttpRequest metrics = HttpRequest.newBuilder(endpoint.resolve("/metrics")).build();
       exported =
           FAMILY

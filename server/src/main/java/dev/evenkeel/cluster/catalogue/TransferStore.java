@@ -1,8 +1,6 @@
 package dev.evenkeel.cluster.catalogue;
 
 import dev.evenkeel.cluster.catalogue.SystemRecord.Stored;
-// `transfer-token/<token>` holds the ID of the transfer that a client token has started. All
-// methods except [#cachedRunning] and [#cachedJobs] block.
 import dev.evenkeel.data.model.Backup;
 import java.time.Duration;
 import java.util.List;
@@ -11,6 +9,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// Stores the exports and imports in the system table, under `transfer/<id>`. The item
+/// `transfer-token/<token>` holds the ID of the transfer that a client token has started. All
+/// methods except [#cachedRunning] and [#cachedJobs] block.
 public final class TransferStore implements JobSource {
   private static final String PREFIX = "transfer/";
   private static final String TOKEN_PREFIX = "transfer-token/";

@@ -14,7 +14,6 @@ import dev.evenkeel.service.transfer.ItemFormats;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-// every other column is a string, and an empty cell is no attribute.
 import java.nio.charset.CodingErrorAction;
 import java.util.Base64;
 import java.util.HashMap;
@@ -26,6 +25,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Reads items from CSV by the rules of AWS: a key of the table or an index has its declared type,
+/// every other column is a string, and an empty cell is no attribute.
 final class CsvRows {
   /// Stands for invalid UTF-8. Valid text never contains an unpaired surrogate.
   private static final char INVALID = Character.MIN_LOW_SURROGATE;

@@ -18,7 +18,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.util.Arrays;
 
-/// Converts text with a byte order mark, or in UTF-16 or UTF-32, to plain UTF-8.
+/// Converts text with a byte order mark, or in UTF-16, to plain UTF-8.
 final class Utf8Text extends InputStream {
   static final String INVALID = "the text is not valid UTF-8; save the file as UTF-8";
   private static final int BUFFER_CHARS = 8_192;

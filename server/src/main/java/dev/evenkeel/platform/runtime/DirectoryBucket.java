@@ -9,7 +9,6 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
-// symbolic links below the directory are never followed.
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HexFormat;
@@ -19,6 +18,7 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /// A bucket whose objects are the files in a directory. No key can reach outside it, because
+/// symbolic links below the directory are never followed.
 ///
 /// @param root an absolute path; created by the first put
 public record DirectoryBucket(Path root) implements Bucket {

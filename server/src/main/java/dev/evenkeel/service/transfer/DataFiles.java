@@ -18,10 +18,10 @@ import java.util.List;
 import java.util.SequencedMap;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
-// lines, so another attempt overwrites them with the same items. Not thread-safe.
 import org.jspecify.annotations.Nullable;
 
 /// Writes the data files of one share of an export. Their names and contents depend only on the
+/// lines, so another attempt overwrites them with the same items. Not thread-safe.
 final class DataFiles implements AutoCloseable {
   /// The size of a file before compression. The line that exceeds it is the last one.
   private static final int FILE_BYTES = 16 << 20;

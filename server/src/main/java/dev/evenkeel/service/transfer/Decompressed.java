@@ -10,10 +10,10 @@ import java.io.PushbackInputStream;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.zip.GZIPInputStream;
-// [ItemFormats.MalformedException], from a failure of the bucket, which is worth a retry.
 import org.jspecify.annotations.Nullable;
 
-/// The uncompressed content of an object. It tells damaged content, which is a
+/// The uncompressed content of an object. It distinguishes damaged content, which is a
+/// [ItemFormats.MalformedException], from a failure of the bucket, which is worth a retry.
 final class Decompressed extends InputStream {
   private static final int BUFFER_BYTES = 64 << 10;
 

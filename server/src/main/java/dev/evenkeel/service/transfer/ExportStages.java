@@ -6,7 +6,6 @@ import dev.evenkeel.cluster.catalogue.Transfer;
 import dev.evenkeel.cluster.catalogue.TransferState;
 import dev.evenkeel.cluster.catalogue.TransferState.Counts;
 import dev.evenkeel.cluster.catalogue.TransferState.Stage;
-// output](https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/S3DataExport.Output.html)
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.model.Partition;
 import java.io.ByteArrayOutputStream;
@@ -25,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// Performs the shares of an export, in the layout of AWS. Methods block.
 ///
 /// Source: [Export
+/// output](https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/S3DataExport.Output.html)
 record ExportStages(Share share, Transfer.Export spec) {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT)

@@ -4,7 +4,6 @@ import dev.evenkeel.cluster.catalogue.Transfer;
 import dev.evenkeel.cluster.catalogue.TransferState;
 import dev.evenkeel.cluster.catalogue.TransferState.Counts;
 import dev.evenkeel.cluster.catalogue.TransferState.Stage;
-// block.
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.codec.WireReader;
@@ -23,7 +22,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Performs the shares of an import: an external merge sort whose result is a backup. Methods
+/// Performs one share of an import: an external merge sort whose result is a backup. Methods block.
 final class ImportStages {
 
   /// The memory for the items of one sort, including an estimate of each one's overhead.

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.cluster.catalogue.Transfer.Format;
-// be valid and survive both export formats. `-Dfuzz.seconds` runs fresh seeds for that long.
 import dev.evenkeel.data.codec.BinaryItem;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -17,6 +16,7 @@ import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
 /// Mutates valid objects at random. The readers must not fail, and every item that they accept must
+/// be valid and survive both export formats. `-Dfuzz.seconds` runs fresh seeds for that long.
 class ImportFuzzTest {
   private static final int SEEDS = 3_000;
   private static final List<String> TOKENS =

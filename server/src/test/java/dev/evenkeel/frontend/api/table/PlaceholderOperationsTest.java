@@ -28,23 +28,13 @@ final class PlaceholderOperationsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "ListBackups,BackupSummaries",
-    "ListExports,ExportSummaries",
-    "ListImports,ImportSummaryList",
-    "ListGlobalTables,GlobalTables"
-  })
+  @CsvSource({"ListBackups,BackupSummaries", "ListGlobalTables,GlobalTables"})
   void listsAreEmpty(String operation, String member) {
     assertThat(tables.call(operation, "{}")).isEqualTo("{\"" + member + "\":[]}");
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "DescribeBackup,Backup,backup",
-    "DeleteBackup,Backup,backup",
-    "DescribeExport,Export,export",
-    "DescribeImport,Import,import"
-  })
+  @CsvSource({"DescribeBackup,Backup,backup", "DeleteBackup,Backup,backup"})
   void individualResourcesAreNotFound(String operation, String what, String part) {
     String one = ARN + "/" + part + "/01791504762511-2779fadd";
     assertThat(tables.rejection(operation, "{\"" + what + "Arn\":\"" + one + "\"}"))
