@@ -191,7 +191,12 @@ final class Blueprint {
     LIBRARIES.put("io.prometheus", Set.of("platform.telemetry"));
     LIBRARIES.put(
         "com.github.benmanes.caffeine",
-        Set.of("data.expression", "frontend.auth", "frontend.iam", "frontend.policy"));
+        Set.of(
+            "data.expression",
+            "frontend.auth",
+            "frontend.iam",
+            "frontend.policy",
+            "service.stream"));
     LIBRARIES.put("com.nimbusds", Set.of("frontend.iam"));
   }
 

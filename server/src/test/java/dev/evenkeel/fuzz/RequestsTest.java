@@ -27,7 +27,8 @@ class RequestsTest {
           "DescribeGlobalTable",
           "DescribeGlobalTableSettings",
           "DescribeImport",
-          "DescribeTableReplicaAutoScaling");
+          "DescribeTableReplicaAutoScaling",
+          "UpdateTableReplicaAutoScaling");
 
   @Test
   void everyResponseConformsToTheModel() throws Exception {

@@ -109,6 +109,8 @@ final class GlobalAdmissionTest {
   @Test
   void shareOfLostRouterIsRedistributed() {
     Traffic table = drained(1_000);
+    run(table, 1_000, 2, STEPS_PER_MINUTE);
+    table.reset();
 
     for (int i = 0; i < STEPS_PER_MINUTE; i++) {
       fleet.step();

@@ -21,7 +21,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -182,7 +181,7 @@ public record PeerOperations(GlobalTables tables, @Nullable LinkFaults faults) {
     }
     List<String> names = request.get(REGIONS, List.of());
     List<String> all = faults.regions();
-    if (!all.containsAll(names) || Set.copyOf(names).size() < names.size()) {
+    if (!all.containsAll(names) || names.stream().distinct().count() < names.size()) {
       throw ApiException.validation(
           "invalid regions "
               + String.join(", ", names)

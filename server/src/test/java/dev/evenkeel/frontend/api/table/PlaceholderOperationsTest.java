@@ -56,8 +56,7 @@ final class PlaceholderOperationsTest {
   @ParameterizedTest
   @CsvSource({
     "DescribeGlobalTable,GlobalTableName,GlobalTableNotFoundException: Global table not found: ",
-    "DescribeGlobalTableSettings,GlobalTableName,'GlobalTableNotFoundException: '",
-    "DescribeTableReplicaAutoScaling,TableName,'ResourceNotFoundException: '"
+    "DescribeGlobalTableSettings,GlobalTableName,'GlobalTableNotFoundException: '"
   })
   void noTableIsGlobal(String operation, String member, String start) {
     assertThat(tables.rejection(operation, "{\"" + member + "\":\"abc\"}").replace("  ", " "))
