@@ -29,7 +29,8 @@ class RequestsTest {
           "DescribeGlobalTable",
           "DescribeGlobalTableSettings",
           "DescribeImport",
-          "DescribeTableReplicaAutoScaling");
+          "DescribeTableReplicaAutoScaling",
+          "UpdateTableReplicaAutoScaling");
 
   @Test
   void everyResponseConformsToTheModel() throws Exception {
