@@ -33,6 +33,9 @@ public final class RestoreCoordinator {
   /// A restore time this recent may not be archived yet, so failures are not reported.
   private static final Duration RECENT = Duration.ofSeconds(10);
 
+  /// Interval between checks whether the last commits before a recent time have been archived.
+  private static final Duration ARCHIVE_POLL_INTERVAL = Duration.ofMillis(200);
+
   /// Minimum interval between polls of the replicas being preloaded.
   private static final Duration POLL_INTERVAL_MIN = Duration.ofMillis(20);
 
@@ -63,6 +66,9 @@ public final class RestoreCoordinator {
 
   /// What the archive covers, read at most once per run. Accessed only by the background task.
   private @Nullable Coverage coverage;
+
+  /// Whether a restore in this run waits for the archive. Accessed only by the background task.
+  private boolean awaitsArchive;
 
   /// Creates the replication groups of a table. Methods block.
   public interface Groups {
@@ -110,6 +116,7 @@ public final class RestoreCoordinator {
     boolean isDone = true;
     int active = 0;
     coverage = null;
+    awaitsArchive = false;
     for (Table table : context.loading().tables()) {
       boolean mayLoad = active < TABLES_MAX || preloading.containsKey(table.id());
       isDone &= mayLoad && context.isSystemLeader().getAsBoolean() && tryLoad(table);
@@ -125,7 +132,7 @@ public final class RestoreCoordinator {
       context.environment().tasks().pause(delay);
       task.wake();
     } else {
-      task.wakeAfter(RETRY_DELAY);
+      task.wakeAfter(awaitsArchive ? ARCHIVE_POLL_INTERVAL : RETRY_DELAY);
     }
   }
 
@@ -216,6 +223,7 @@ public final class RestoreCoordinator {
     if (backup.state() != Backup.State.AVAILABLE) {
       Backup.@Nullable Moment moment = backup.moment();
       if (moment == null || isAwaited(backup, moment)) {
+        awaitsArchive |= moment != null;
         return false;
       }
       @Nullable Preloading direct =
