@@ -55,24 +55,35 @@ class EveryOperationDeniedTest {
       'ServiceNamespace':'dynamodb','ResourceId':'table/things','ScalableDimension':'dynamodb:table:ReadCapacityUnits',
       'PolicyName':'name','ScheduledActionName':'name','ResourceARN':'arn:aws:application-autoscaling:local:000000000000:scalable-target/1',
       'Node':1,'Partition':'1','To':2,'Principal':'user/nobody','Action':'dynamodb:GetItem','Issuer':'issuer',
+      'Url':'https://peer','Token':'token','Region':'other','Regions':['other'],'TableArn':'$T','S3Bucket':'bucket',
+      'S3BucketSource':{'S3Bucket':'bucket'},'InputFormat':'CSV','TableCreationParameters':{'TableName':'things',
+        'AttributeDefinitions':[{'AttributeName':'p','AttributeType':'S'}],'KeySchema':[{'AttributeName':'p','KeyType':'HASH'}]},
       'Alarm':'DiskFull','Seconds':1,'Id':'id','Observations':[]
       """
           .replace("$T", TABLE + "things");
 
   private static final Map<String, String> SPECIAL =
       Map.of(
-          "DynamoDB_20120810.BatchGetItem", "'RequestItems':{'things':{'Keys':[{'p':{'S':'a'}}]}}",
+          "DynamoDB_20120810.BatchGetItem",
+          "'RequestItems':{'things':{'Keys':[{'p':{'S':'a'}}]}}",
           "DynamoDB_20120810.BatchWriteItem",
-              "'RequestItems':{'things':[{'DeleteRequest':{'Key':{'p':{'S':'a'}}}}]}",
+          "'RequestItems':{'things':[{'DeleteRequest':{'Key':{'p':{'S':'a'}}}}]}",
           "DynamoDB_20120810.TransactGetItems",
-              "'TransactItems':[{'Get':{'TableName':'things','Key':{'p':{'S':'a'}}}}]",
+          "'TransactItems':[{'Get':{'TableName':'things','Key':{'p':{'S':'a'}}}}]",
           "DynamoDB_20120810.TransactWriteItems",
-              "'TransactItems':[{'Delete':{'TableName':'things','Key':{'p':{'S':'a'}}}}]",
-          "DynamoDB_20120810.TagResource", REQUEST + ",'Tags':[{'Key':'k','Value':'v'}]",
-          "AnyScaleFrontendService.TagResource", REQUEST + ",'Tags':{'k':'v'}",
-          "EvenkeelAdmin_1.MovePartition", REQUEST + ",'From':1",
-          "EvenkeelAdmin_1.RepairPartition", REQUEST + ",'From':'archive'",
-          "EvenkeelAdmin_1.DescribeAvailability", "");
+          "'TransactItems':[{'Delete':{'TableName':'things','Key':{'p':{'S':'a'}}}}]",
+          "DynamoDB_20120810.TagResource",
+          REQUEST + ",'Tags':[{'Key':'k','Value':'v'}]",
+          "AnyScaleFrontendService.TagResource",
+          REQUEST + ",'Tags':{'k':'v'}",
+          "EvenkeelAdmin_1.MovePartition",
+          REQUEST + ",'From':1",
+          "EvenkeelAdmin_1.RepairPartition",
+          REQUEST + ",'From':'archive'",
+          "EvenkeelAdmin_1.RepairReplicas",
+          REQUEST + ",'From':'other'",
+          "EvenkeelAdmin_1.DescribeAvailability",
+          "");
 
   private static final String[] PARAMETERS = {
     "UserName",

@@ -22,6 +22,8 @@ class LocalRegionsTest {
   private final Shell east = new Shell();
   private final Shell west = new Shell();
   @TempDir private Path directory;
+
+  @SuppressWarnings("NullAway.Init")
   private Launcher.Running node;
 
   private void start() throws Exception {

@@ -17,8 +17,7 @@ public final class RestoreJobs implements JobSource {
   private final TableSelection restoring;
 
   public RestoreJobs(Catalogue catalogue) {
-    this.restoring =
-        catalogue.select(table -> table.restoreState() != null && !table.restoreState().isImport());
+    this.restoring = catalogue.select(table -> table.restoreState() != null);
   }
 
   @Override
@@ -26,7 +25,8 @@ public final class RestoreJobs implements JobSource {
     List<JobStatus> jobs = new ArrayList<>();
     for (Table table : restoring.tables()) {
       RestoreState restore = table.restoreState();
-      if (restore != null) {
+      // An import has its own job, which cannot know why the load is stalled.
+      if (restore != null && (!restore.isImport() || restore.isStalled())) {
         Subject subject = Subject.table(table.name());
         jobs.add(
             JobStatus.running(
@@ -39,6 +39,9 @@ public final class RestoreJobs implements JobSource {
   }
 
   private static String source(RestoreState restore) {
+    if (restore.isImport()) {
+      return "from an import";
+    }
     return restore.backupArn().isEmpty()
         ? "from " + restore.sourceArn() + " as of " + Instant.ofEpochMilli(restore.restoreMillis())
         : "from " + restore.backupArn();

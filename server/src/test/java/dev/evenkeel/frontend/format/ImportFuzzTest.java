@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
@@ -83,8 +84,8 @@ class ImportFuzzTest {
   }
 
   private int check(RandomGenerator random) throws IOException {
-    Format format = Format.values()[random.nextInt(samples.size())];
-    byte[] object = samples.get(format);
+    Format format = List.of(Format.values()).get(random.nextInt(samples.size()));
+    byte[] object = Objects.requireNonNull(samples.get(format));
     if (random.nextInt(10) == 0) {
       object = ("\uFEFF" + new String(object, UTF_8)).getBytes(StandardCharsets.UTF_16LE);
     }

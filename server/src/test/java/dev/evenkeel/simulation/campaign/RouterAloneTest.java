@@ -33,14 +33,18 @@ class RouterAloneTest {
   private static final List<String> NOTED =
       List.of("TableArn", "LatestStreamArn", "ShardId", "ShardIterator", "BackupArn");
 
-  /// Operations that never find anything, because no operation creates their resources.
+  /// Operations whose resources this test does not create. `ControlPlaneTest` sends exports,
+  /// imports and replicas through routers.
   private static final Set<String> UNUSED =
       Set.of(
           "DescribeExport",
           "DescribeGlobalTable",
           "DescribeGlobalTableSettings",
           "DescribeImport",
-          "DescribeTableReplicaAutoScaling");
+          "DescribeTableReplicaAutoScaling",
+          "ExportTableToPointInTime",
+          "ImportTable",
+          "UpdateTableReplicaAutoScaling");
 
   /// One step per line: the operation, then its request body.
   private static final String STEPS =

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Exports and imports a table of accounts amid transactions, splits and crashes.
 @ExtendWith(Silence.class)
+@SuppressWarnings("NullAway.Init")
 class TransferTest {
   private static final int ACCOUNTS = 24;
   private static final Pattern ACCOUNT = Pattern.compile("\"p\":\\{\"S\":\"(\\w+)\"}");
