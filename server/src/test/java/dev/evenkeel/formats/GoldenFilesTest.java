@@ -32,6 +32,8 @@ class GoldenFilesTest {
               "ApiException.Kind.(EXPIRED_TOKEN|NO_SUCH_ENTITY|ENTITY_ALREADY_EXISTS|DELETE_CONFLICT)",
               "ApiException.Kind.(IAM_LIMIT_EXCEEDED|MALFORMED_POLICY_DOCUMENT)",
               "ApiException.Kind.(INVALID_IDENTITY_TOKEN|IDP_COMMUNICATION_ERROR)",
+              // Only the request router creates these errors of exports and imports.
+              "ApiException.Kind.(EXPORT_CONFLICT|IMPORT_CONFLICT|INVALID_EXPORT_TIME)",
               // The caller detects these failures itself.
               "CallOutcome.Reason.(REQUEST_TOO_LARGE|TIMED_OUT)",
               // Expressions are bound before they are sent.

@@ -43,6 +43,8 @@ final class SystemRecordSamples {
           Map.entry("sign-outs/*", "cluster.catalogue.SignOuts#CODEC"),
           Map.entry("peers", "service.globaltable.peer.PeerStore#CODEC"),
           Map.entry("replica-status/*", "service.globaltable.StatusStore#CODEC"),
+          Map.entry("transfer/*", "cluster.catalogue.TransferItem#CODEC"),
+          Map.entry("transfer-token/*/*", "cluster.catalogue.TransferStore#TOKEN"),
           Map.entry("alarms", "control.alarm.AlarmBook#CODEC"),
           Map.entry("jobs", "cluster.catalogue.JobStore#CODEC"),
           Map.entry("region", "cluster.catalogue.RegionId#CODEC"),
