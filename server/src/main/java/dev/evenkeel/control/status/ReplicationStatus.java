@@ -119,7 +119,7 @@ public record ReplicationStatus(GlobalTables tables) {
   }
 
   private static Metric gauge(String name, String help, Map<String, Double> byPeer) {
-    Metric metric = new Metric(name, help, Metric.Type.GAUGE);
+    Metric metric = new Metric("evenkeel." + name, help, Metric.Type.GAUGE);
     byPeer.forEach((peer, value) -> metric.add(value, "peer", peer));
     return metric;
   }

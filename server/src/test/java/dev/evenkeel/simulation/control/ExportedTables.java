@@ -23,6 +23,8 @@ public record ExportedTables(Calls calls) {
   void check(Runnable fault) {
     createRecoverable("exported");
     calls.ok("PutItem", "{'TableName':'exported','Item':{'p':{'S':'k'}}}");
+    // The clocks of the simulated nodes differ by seconds.
+    calls.sleep(5 * Calls.SECOND);
     String export = startExport("exported", "control", "");
     calls.delete("exported");
     ClientResponse description = awaitExport(export);

@@ -85,7 +85,7 @@ final class TransferJson {
   private static void times(Transfer transfer, JsonOut out) {
     out.seconds("StartTime", transfer.startMillis());
     if (transfer.state().end() != null) {
-      out.seconds("EndTime", transfer.state().end().millis());
+      out.seconds("EndTime", Math.max(transfer.startMillis(), transfer.state().end().millis()));
     }
   }
 }
