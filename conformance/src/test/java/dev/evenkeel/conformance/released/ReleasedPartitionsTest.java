@@ -105,6 +105,8 @@ final class ReleasedPartitionsTest {
               "{'Url':'%s','Token':'%s'}".formatted(second.endpoint(), token))
           .ok();
 
+      ddb.updateTable(r -> r.tableName(PARCELS).billingMode("PAY_PER_REQUEST"));
+      assertParcels(ddb, PARCELS, DELIVERED);
       ddb.updateTable(r ->
           r.tableName(PARCELS)
               .replicaUpdates(

@@ -91,23 +91,23 @@ public record ReplicationStatus(GlobalTables tables) {
         });
     return List.of(
         gauge(
-            "global.lag.seconds",
+            "global_lag_seconds",
             "Time that the slowest recent write took, or has taken so far, to reach the peer.",
             lag),
         gauge(
-            "global.contact.age.seconds",
+            "global_contact_age_seconds",
             "Time since the peer last responded for every table.",
             contact),
         gauge(
-            "global.verification.age.seconds",
+            "global_verification_age_seconds",
             "Age of the oldest complete comparison of any table with the peer.",
             verified),
         gauge(
-            "global.floor.age.seconds",
+            "global_floor_age_seconds",
             "Age of the oldest floor of any table that the peer has; TTL is late by this time.",
             floor),
         gauge(
-            "global.damaged.items",
+            "global_damaged_items",
             "Findings of items that differ between the peer and another region.",
             damaged));
   }
@@ -119,7 +119,7 @@ public record ReplicationStatus(GlobalTables tables) {
   }
 
   private static Metric gauge(String name, String help, Map<String, Double> byPeer) {
-    Metric metric = new Metric("evenkeel." + name, help, Metric.Type.GAUGE);
+    Metric metric = new Metric("evenkeel_" + name, help, Metric.Type.GAUGE);
     byPeer.forEach((peer, value) -> metric.add(value, "peer", peer));
     return metric;
   }

@@ -42,7 +42,7 @@ final class JobLines {
       case "move" -> "move " + partition + ", " + from + " to " + number(job, "to");
       case "drain" -> "drain " + from;
       case "repair" -> "replace " + from;
-      case "restore" -> "restore " + text(job, "table");
+      case "restore", "export", "import" -> kind + " " + text(job, "table");
       case "backup" -> "back up " + text(job, "table");
       default -> kind + " " + partition;
     };
