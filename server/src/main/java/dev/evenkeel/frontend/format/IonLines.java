@@ -17,6 +17,7 @@ import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -39,6 +40,7 @@ final class IonLines {
   private static final Pattern LONG_DIGITS =
       Pattern.compile("(?<![0-9a-fA-F_])[0-9a-fA-F_]{1000,}+");
   private static final int SHORTENED_DIGITS = 200;
+  private static final int KEPT_DIGITS = 8;
 
   private IonLines() {}
 
@@ -125,10 +127,7 @@ final class IonLines {
     }
     // Parsing a huge number takes quadratic time. Shortened, it fails at once, while text and
     // Base64 stay valid.
-    String shortened =
-        LONG_DIGITS
-            .matcher(text)
-            .replaceAll(run -> "1".repeat(SHORTENED_DIGITS + run.group().length() % 4));
+    String shortened = LONG_DIGITS.matcher(text).replaceAll(run -> shorten(run.group()));
     if (shortened.length() < text.length()) {
       values(shortened);
     }
@@ -142,6 +141,15 @@ final class IonLines {
       items.add(BinaryItem.of(attributes));
     }
     return items;
+  }
+
+  /// Returns digits that are too many for a number. Names stay valid and distinct, and Base64 keeps
+  /// its padding.
+  private static String shorten(String digits) {
+    return digits.substring(0, KEPT_DIGITS)
+        + "1".repeat(SHORTENED_DIGITS)
+        + HexFormat.of().toHexDigits(digits.hashCode())
+        + digits.substring(digits.length() - KEPT_DIGITS - digits.length() % 4);
   }
 
   private static List<AttributeValue> values(String text) {

@@ -54,6 +54,22 @@ class TextFormatsTest {
   }
 
   @Test
+  void longRunsOfDigitsAreValidInIonOutsideNumbers() {
+    String digits = "9".repeat(2_000);
+    BinaryItem item =
+        BinaryItem.of(
+            new TreeMap<>(
+                Map.of(
+                    "a" + digits,
+                    new AttributeValue.S(digits),
+                    "a" + digits + "0",
+                    AttributeValue.B.of(new byte[3_001]))));
+
+    assertThat(Parsed.of(Format.ION, new TextFormats().line(Format.ION, item)).items())
+        .containsExactly(item);
+  }
+
+  @Test
   void anIndentedRecordMaySpanLines() {
     assertThat(
             Parsed.of(Format.ION, "$ion_1_0 {\n  Item:{\n    id:1\n  }\n}\n{Item:{id:2}}").items())
