@@ -81,7 +81,9 @@ final class SecureCluster implements AutoCloseable {
   DynamoClient client(int node) throws IOException {
     Credentials key =
         new Credentials(
-            environment.get("AWS_ACCESS_KEY_ID"), environment.get("AWS_SECRET_ACCESS_KEY"), null);
+            environment.getOrDefault("AWS_ACCESS_KEY_ID", ""),
+            environment.getOrDefault("AWS_SECRET_ACCESS_KEY", ""),
+            null);
     return new DynamoClient(
         new Target(
             URI.create("https://localhost:" + ports[node]), region, key, Trust.of(environment)),

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -126,7 +127,7 @@ class TwoClustersTest {
     return items;
   }
 
-  private static String string(AttributeValue typed) {
+  private static String string(@Nullable AttributeValue typed) {
     return Responses.text(Responses.members(typed).get("S"));
   }
 

@@ -17,7 +17,6 @@ import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -148,7 +147,7 @@ final class IonLines {
   private static String shorten(String digits) {
     return digits.substring(0, KEPT_DIGITS)
         + "1".repeat(SHORTENED_DIGITS)
-        + HexFormat.of().toHexDigits(digits.hashCode())
+        + String.format(Locale.ROOT, "%012d", Integer.toUnsignedLong(digits.hashCode()))
         + digits.substring(digits.length() - KEPT_DIGITS - digits.length() % 4);
   }
 

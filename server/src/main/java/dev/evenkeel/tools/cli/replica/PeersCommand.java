@@ -90,9 +90,9 @@ public final class PeersCommand extends ReplicaCommand {
     }
 
     /// Returns only the certificates, because the file may also contain a private key.
-    String authority(CommandContext context) throws CommandException {
+    String authority(CommandContext context, DynamoClient client) throws CommandException {
       String bundle = context.variables().getOrDefault("AWS_CA_BUNDLE", "");
-      if (authority == null && bundle.isEmpty()) {
+      if (authority == null && (bundle.isEmpty() || url(client).startsWith("http:"))) {
         return "";
       }
       StringBuilder pem = new StringBuilder();
@@ -143,7 +143,7 @@ public final class PeersCommand extends ReplicaCommand {
                   "Url",
                   own.url(client),
                   "Authority",
-                  own.authority(context())),
+                  own.authority(context(), client)),
               "token"));
       return ExitCodes.OK;
     }
@@ -180,7 +180,7 @@ public final class PeersCommand extends ReplicaCommand {
               "Url",
               own.url(client),
               "Authority",
-              own.authority(context()),
+              own.authority(context(), client),
               "Token",
               token());
       if (!text(peer, "problem").isEmpty()) {
