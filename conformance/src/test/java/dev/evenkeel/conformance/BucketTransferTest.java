@@ -109,7 +109,10 @@ class BucketTransferTest {
       ddb.putItem(r -> r.tableName("orders").item(item));
     }
     exported =
-        directory.resolve("local").resolve(export("local", _ -> {}).exportManifest()).getParent();
+        directory
+            .resolve("local")
+            .resolve(
+                export("local", _ -> {}).exportManifest().replace("/manifest-summary.json", ""));
   }
 
   @AfterAll
