@@ -3,7 +3,7 @@
 (* A region is one durable state machine, and an action is one entry of its *)
 (* partition's log. Clocks are arbitrary: commit times rise within a region *)
 (* and say nothing about another. The README maps actions to the code.      *)
-EXTENDS Integers, FiniteSets
+EXTENDS Integers, FiniteSets, TLC
 
 CONSTANTS Founders,     \* regions that have the table at the start
           Joiners,      \* regions that may be added
