@@ -24,6 +24,7 @@ public final class CsvReader implements Closeable {
 
   private String problem = "";
   private long rowLine = 1;
+  private long lastLine;
 
   /// @param line the line on which the row starts, counted from 1
   /// @param cells empty if the row is too large
@@ -58,6 +59,11 @@ public final class CsvReader implements Closeable {
     return rowLine;
   }
 
+  /// Returns the last line of the latest row.
+  public long lastLine() {
+    return lastLine;
+  }
+
   private Row row() throws IOException, SyntaxException {
     rowLine = text.line();
     rowChars = 0;
@@ -72,6 +78,7 @@ public final class CsvReader implements Closeable {
       if (!isTooLarge) {
         cells.add(cell.toString());
       }
+      lastLine = text.line();
       separator = text.take();
       if (separator == '\r') {
         text.takeIf('\n');

@@ -54,6 +54,9 @@ final class CsvRows {
   void read(ItemFormats.Sink sink) throws IOException {
     List<String> header = source.header();
     try {
+      if (!header.isEmpty()) {
+        checkHeader(header);
+      }
       for (CsvReader.@Nullable Row row = rows.next(); row != null; row = rows.next()) {
         if (header.isEmpty()) {
           header = cells(row);
@@ -63,7 +66,10 @@ final class CsvRows {
         }
       }
     } catch (SyntaxException | ItemFormats.MalformedException | ApiException e) {
-      sink.reject(rows.line(), e.getMessage() + "; the rest of the object was skipped");
+      sink.reject(
+          rows.line(),
+          String.valueOf(e.getMessage()).replaceFirst("^line \\d+: ", "")
+              + "; the rest of the object was skipped");
     }
   }
 
@@ -79,6 +85,10 @@ final class CsvRows {
     }
     Set<String> seen = new HashSet<>();
     for (String name : header) {
+      if (!types.containsKey(name) && types.containsKey(name.strip())) {
+        throw ApiException.validation(
+            "the header has spaces around the key '" + name.strip() + "'");
+      }
       if (!name.isEmpty() && !seen.add(name)) {
         throw ApiException.validation("the header has the column '" + name + "' twice");
       }
@@ -103,7 +113,12 @@ final class CsvRows {
     try {
       item = item(header, cells(row));
     } catch (ApiException e) {
-      sink.reject(row.line(), String.valueOf(e.getMessage()));
+      // A stray quote joins the following lines to the row.
+      String extent =
+          rows.lastLine() == row.line()
+              ? ""
+              : "the row continues to line " + rows.lastLine() + ": ";
+      sink.reject(row.line(), extent + e.getMessage());
       return;
     }
     sink.accept(row.line(), item);
@@ -121,7 +136,7 @@ final class CsvRows {
         continue;
       }
       if (name.isEmpty()) {
-        throw ApiException.validation("cell " + (column + 1) + " has no column in the header");
+        throw ApiException.validation("cell " + (column + 1) + " has no column name in the header");
       }
       attributes.put(name, value(name, cells.get(column)));
     }

@@ -243,7 +243,8 @@ public final class Definitions {
         "A global table cannot be changed while its replica in "
             + result.peer().region()
             + " is unreachable: "
-            + result.problem());
+            + result.problem()
+            + ". If the region is lost, see 'evenkeel replicas remove-lost --help'");
   }
 
   private static ApiException inUse(Table table) {

@@ -12,6 +12,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Interprets the status of a global table for operators. Performs no I/O.
@@ -57,9 +58,18 @@ public record ReplicaHealth(Table table, GlobalTable global, ReplicaStatus statu
   /// Returns the lag of this region's writes to a peer, or null if it has not been measured.
   public @Nullable Duration lag(GlobalDefinition.Replica peer) {
     RegionReport.@Nullable Link link = status.report().link(peer.number());
-    return link == null || !global.isMember() || !status.problem().isEmpty()
-        ? null
-        : Duration.of(link.lagMicros(), ChronoUnit.MICROS);
+    if (link == null || !global.isMember() || !status.problem().isEmpty()) {
+      return null;
+    }
+    // A link notices an outage only after two rounds.
+    ReplicaStatus.Contact contact = status.contact(peer.number());
+    long silentMillis =
+        contact.problem().isEmpty() || contact.contactMillis() == 0
+            ? 0
+            : status.updatedMillis() - contact.contactMillis();
+    return Duration.of(
+        Math.max(link.lagMicros(), TimeUnit.MILLISECONDS.toMicros(silentMillis)),
+        ChronoUnit.MICROS);
   }
 
   /// Returns the current problems. They name no keys, because those are user data.

@@ -131,7 +131,8 @@ class TextFormatsTest {
         Arguments.of(Format.ION, "[".repeat(100_000), "nesting"),
         Arguments.of(Format.ION, "$ion_symbol_table::{a:" + "[".repeat(100_000), "invalid Ion"),
         Arguments.of(Format.CSV, "x,a", "not a valid number"),
-        Arguments.of(Format.CSV, "1,a,b", "cell 3 has no column"),
+        Arguments.of(Format.CSV, "1,a,b", "cell 3 has no column name"),
+        Arguments.of(Format.CSV, "1,\"a\n2,b\n3,\"c\"", "continues to line 5"),
         Arguments.of(Format.CSV, "1", "the header has 2"),
         Arguments.of(Format.CSV, "1," + "x".repeat(9 << 20), "too large"));
   }
@@ -161,6 +162,7 @@ class TextFormatsTest {
         "id;name~1;a|check the delimiter",
         "Orders~id,name~1,a|remove any lines above",
         "id,a,a~1,2,3|twice",
+        "id, blob~1,|spaces around the key",
         "id,name~1,Zoë|save the file as UTF-8",
         "id,a~1,\"b|unclosed quote",
         "%PDF-1.4|a PDF file"

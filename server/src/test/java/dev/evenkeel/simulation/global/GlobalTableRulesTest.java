@@ -98,6 +98,20 @@ public class GlobalTableRulesTest {
   }
 
   @Test
+  void anUnreachableReplicaIsNeverReportedWithoutLag() {
+    world.cut(east, west);
+
+    assertThat(
+            east.calls
+                .until(
+                    "DescribeReplicas",
+                    Site.NAMED,
+                    response -> response.body().contains("no response"))
+                .body())
+        .containsPattern("\"lagMillis\":[1-9]");
+  }
+
+  @Test
   void aRegionDoesNotSendBackWhatItHasReceived() {
     List<World.Delivery> echoes =
         world.record(request -> isReplicate(request) && request.from().equals("west"));
