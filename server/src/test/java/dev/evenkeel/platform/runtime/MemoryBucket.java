@@ -13,6 +13,9 @@ import java.util.Objects;
 
 /// A bucket whose objects are kept in an object store, and share its faults.
 public record MemoryBucket(ObjectStore objects, String root) implements Bucket {
+  /// Reading an object whose key ends with this always fails.
+  public static final String UNREADABLE = "unreadable";
+
   public static MemoryBucket in(ObjectStore objects, String name) {
     return new MemoryBucket(objects, "buckets/" + name + "/");
   }
@@ -36,6 +39,9 @@ public record MemoryBucket(ObjectStore objects, String root) implements Bucket {
 
   @Override
   public InputStream open(String key) throws IOException {
+    if (key.endsWith(UNREADABLE)) {
+      throw new IOException("the object is unreadable");
+    }
     return new ByteArrayInputStream(Objects.requireNonNull(objects.get(root + key)));
   }
 

@@ -3,6 +3,7 @@ package dev.evenkeel.simulation.campaign;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.platform.telemetry.Telemetry;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -14,8 +15,8 @@ class RegionSimulationTest {
   /// Together, these seeds hit every event required by [Coverage].
   private static final int FIXED_SEEDS = 31;
 
-  /// The first later seed in which a group regains a zone.
-  private static final int RARE_SEED = 62;
+  /// Later seeds in which a replica is discarded, and in which a group regains a zone.
+  private static final List<Integer> RARE_SEEDS = List.of(41, 62);
 
   private static final int SEEDS_RUN_TWICE = 2;
 
@@ -26,7 +27,7 @@ class RegionSimulationTest {
     for (int seed = 0; seed < FIXED_SEEDS; seed++) {
       RegionCampaign.run(seed, RegionFaults.DRAWN, telemetry);
     }
-    RegionCampaign.run(RARE_SEED, RegionFaults.DRAWN, telemetry);
+    RARE_SEEDS.forEach(seed -> RegionCampaign.run(seed, RegionFaults.DRAWN, telemetry));
     assertThat(telemetry.probes().missing(Coverage.regionEvents()))
         .as("events that never occurred")
         .isEmpty();

@@ -3,6 +3,7 @@ package dev.evenkeel.simulation.campaign;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.platform.runtime.MemoryBucket;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedRegion;
@@ -181,9 +182,12 @@ class TransferTest {
   @Tag("extended")
   void deletingTheTableCancelsAnImportAndFreesTheName() throws IOException {
     start(1);
-    transfers.bucket().put("one/a", gzip("{\"Item\":{\"p\":{\"S\":\"one\"}}}"));
+    transfers
+        .bucket()
+        .put("one/" + MemoryBucket.UNREADABLE, gzip("{\"Item\":{\"p\":{\"S\":\"one\"}}}"));
     transfers.bucket().put("two/a", gzip("{\"Item\":{\"p\":{\"S\":\"two\"}}}\n{}"));
     String cancelled = transfers.startImport("name", "one/", "DYNAMODB_JSON");
+    calls.until("ListJobs", "{}", response -> response.body().contains("the object is unreadable"));
     calls.delete("name");
     String failed = transfers.startImport("name", "two/", "DYNAMODB_JSON");
 
