@@ -69,6 +69,7 @@ class TwoClustersTest {
           () -> items(east).equals(expected) && items(west).equals(expected));
       System.out.printf(
           "chaos: identical %.1f s after the cut%n", (System.nanoTime() - healed) / 1e9);
+      awaitContact(east);
       assertThat(east.run("replicas", "verify", "orders")).contains("are equal");
 
       west.stop();
@@ -77,10 +78,7 @@ class TwoClustersTest {
       }
       west.launch();
       west.run("status", "--wait");
-      Await.until(
-          LIMIT,
-          "contact between the regions",
-          () -> !east.attempt("replicas").output().contains("unreachable"));
+      awaitContact(east);
       Executable.Result verified = east.attempt("replicas", "verify", "orders");
       assertThat(verified.output()).contains("\"victim\"}} in west differs from east");
       assertThat(verified.status()).isOne();
@@ -125,6 +123,13 @@ class TwoClustersTest {
       items.put(string(item.get("id")), string(item.get("v")));
     }
     return items;
+  }
+
+  private static void awaitContact(SecureCluster cluster) throws Exception {
+    Await.until(
+        LIMIT,
+        "contact between the regions",
+        () -> !cluster.attempt("replicas").output().contains("unreachable"));
   }
 
   private static String string(@Nullable AttributeValue typed) {
