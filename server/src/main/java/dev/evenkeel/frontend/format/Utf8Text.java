@@ -3,6 +3,7 @@ package dev.evenkeel.frontend.format;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.data.text.BinaryFormats;
+import dev.evenkeel.data.text.BulkInputStream;
 import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.platform.text.FileEncoding;
 import dev.evenkeel.service.transfer.ItemFormats;
@@ -19,7 +20,7 @@ import java.nio.charset.Charset;
 import java.util.Arrays;
 
 /// Converts text with a byte order mark, or in UTF-16, to plain UTF-8.
-final class Utf8Text extends InputStream {
+final class Utf8Text extends BulkInputStream {
   static final String INVALID = "the text is not valid UTF-8; save the file as UTF-8";
   private static final int BUFFER_CHARS = 8_192;
   private static final byte[] BINARY_ION = {(byte) 0xe0, 1, 0, (byte) 0xea};
@@ -54,12 +55,6 @@ final class Utf8Text extends InputStream {
     return found.isGuess() || found.encoding().equals(UTF_8)
         ? bytes
         : new Utf8Text(bytes, found.encoding());
-  }
-
-  @Override
-  public int read() throws IOException {
-    byte[] one = new byte[1];
-    return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
   }
 
   @Override

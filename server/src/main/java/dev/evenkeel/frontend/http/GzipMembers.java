@@ -1,8 +1,8 @@
 package dev.evenkeel.frontend.http;
 
+import dev.evenkeel.data.text.BulkInputStream;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.Objects;
 import java.util.zip.CRC32;
 import java.util.zip.DataFormatException;
@@ -12,7 +12,7 @@ import java.util.zip.Inflater;
 ///
 /// The JDK's stream recurses for each empty member, so thousands of them overflow the stack. Here
 /// the work is bounded by the file's length and by a limit on the number of members.
-final class GzipMembers extends InputStream {
+final class GzipMembers extends BulkInputStream {
   /// Most files have one member. Tools that compress 64 KB blocks separately produce a few hundred
   /// for a large body.
   private static final int MEMBERS_MAX = 1_000;
@@ -44,12 +44,6 @@ final class GzipMembers extends InputStream {
       throw new IOException("not in gzip format");
     }
     begin();
-  }
-
-  @Override
-  public int read() throws IOException {
-    byte[] one = new byte[1];
-    return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
   }
 
   @Override

@@ -16,8 +16,6 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
-import java.util.zip.Deflater;
-import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /// Writes the data files of one share of an export. Their names and contents depend only on the
@@ -26,7 +24,6 @@ final class DataFiles implements AutoCloseable {
   /// The size of a file before compression. The line that exceeds it is the last one.
   private static final int FILE_BYTES = 16 << 20;
 
-  private static final int BUFFER_BYTES = 64 << 10;
   private static final int NAME_CHARS = 26;
 
   private final Share share;
@@ -49,13 +46,7 @@ final class DataFiles implements AutoCloseable {
   }
 
   private static OutputStream gzip(OutputStream out) throws IOException {
-    return new BufferedOutputStream(
-        new GZIPOutputStream(out, BUFFER_BYTES) {
-          {
-            def.setLevel(Deflater.BEST_SPEED);
-          }
-        },
-        BUFFER_BYTES);
+    return new BufferedOutputStream(new FastGzip(out), FastGzip.BUFFER_BYTES);
   }
 
   /// @param size the size of the line's item

@@ -2,8 +2,8 @@ package dev.evenkeel.service.transfer;
 
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import dev.evenkeel.cluster.catalogue.Transfer;
+import dev.evenkeel.data.text.BulkInputStream;
 import dev.evenkeel.platform.environment.Bucket;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The uncompressed content of an object. It distinguishes damaged content, which is a
 /// [ItemFormats.MalformedException], from a failure of the bucket, which is worth a retry.
-final class Decompressed extends InputStream {
+final class Decompressed extends BulkInputStream {
   private static final int BUFFER_BYTES = 64 << 10;
 
   /// Gzip cannot exceed half of this ratio, and real data in Zstandard stays far below it.
@@ -31,20 +31,15 @@ final class Decompressed extends InputStream {
   private long bytes;
 
   /// Remembers a failure, because a decompressor may wrap or ignore it.
-  private static final class Source extends FilterInputStream {
+  private static final class Source extends BulkInputStream {
+    private final InputStream in;
     private final long size;
     private long bytes;
     private @Nullable IOException failure;
 
     Source(InputStream in, long size) {
-      super(in);
+      this.in = in;
       this.size = size;
-    }
-
-    @Override
-    public int read() throws IOException {
-      byte[] one = new byte[1];
-      return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
     }
 
     @Override
@@ -64,6 +59,11 @@ final class Decompressed extends InputStream {
     public int available() {
       return bytes < size ? 1 : 0;
     }
+
+    @Override
+    public void close() throws IOException {
+      in.close();
+    }
   }
 
   Decompressed(Share share, Bucket.Entry object, Transfer.Compression compression)
@@ -75,12 +75,6 @@ final class Decompressed extends InputStream {
 
   long bytes() {
     return bytes;
-  }
-
-  @Override
-  public int read() throws IOException {
-    byte[] one = new byte[1];
-    return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
   }
 
   @Override

@@ -7,6 +7,7 @@ import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.expression.Condition;
 import dev.evenkeel.data.expression.ExpressionScope;
 import dev.evenkeel.data.expression.Expressions;
+import dev.evenkeel.data.expression.KeyAttributes;
 import dev.evenkeel.data.expression.Projection;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue;
@@ -41,21 +42,11 @@ public final class ExportFilter {
       conditions.add(expressions.filter(filter.condition(), scope));
     }
     if (keyCondition != null && filter.condition() != null) {
-      rejectKeys(conditions.getLast(), keys);
+      KeyAttributes.rejectInFilter(conditions.getLast(), keys);
     }
     this.projection =
         filter.projection() == null ? null : expressions.projection(filter.projection(), scope);
     scope.checkAllUsed();
-  }
-
-  private static void rejectKeys(Condition filter, KeySchema keys) {
-    for (KeySchema.KeyAttribute key : keys.attributes()) {
-      if (filter.attributes().contains(key.name())) {
-        throw ApiException.validation(
-            "Filter Expression can only contain non-primary key attributes: Primary key attribute: "
-                + key.name());
-      }
-    }
   }
 
   /// Whether a partition may have items that the filter selects.

@@ -39,25 +39,26 @@ record ExportStages(Share share, Transfer.Export spec) {
     return new ExportFilter(spec.filter(), share.backup().table().schema().keys());
   }
 
-  private List<Partition> partitions() {
+  private List<Partition> partitions(ExportFilter filter) {
     return share.backup().table().schema().partitioning().all().stream()
-        .filter(filter()::mayMatch)
+        .filter(filter::mayMatch)
         .toList();
   }
 
   private int shares() {
-    return Math.min(partitions().size(), TransferState.SHARES_MAX);
+    return Math.min(partitions(filter()).size(), TransferState.SHARES_MAX);
   }
 
   /// Exports a run of adjacent partitions.
   Share.Result write() throws IOException {
-    List<Partition> all = partitions();
-    int shares = shares();
+    ExportFilter filter = filter();
+    List<Partition> all = partitions(filter);
+    int shares = share.transfer().state().shares();
     Partition first = all.get(all.size() * share.number() / shares);
     Partition last = all.get(all.size() * (share.number() + 1) / shares - 1);
     ArchivedItems items =
         new ArchivedItems(share, new Partition(0, first.table(), first.from(), last.to()));
-    ExportFilter filter = filter();
+
     try (DataFiles files =
         new DataFiles(share, ExportLayout.dataDirectory(share.transfer(), spec), spec.format())) {
       if (spec.isIncremental()) {

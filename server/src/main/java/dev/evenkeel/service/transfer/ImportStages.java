@@ -29,7 +29,7 @@ final class ImportStages {
   private static final int SORTED_BYTES = 32 << 20;
 
   private static final int ITEM_OVERHEAD = 100;
-  private static final int MERGED_MAX = 8;
+  private static final int MERGED_MAX = 16;
 
   /// The objects of a share add up to at least this, so that small objects do not make small runs.
   private static final long SHARE_BYTES_MIN = 4 << 20;
