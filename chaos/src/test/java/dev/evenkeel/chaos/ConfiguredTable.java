@@ -193,7 +193,7 @@ record ConfiguredTable(String name) {
     return at(client.call("DescribeTable", request()), "Table");
   }
 
-  private String arn(RetryingClient client) {
+  String arn(RetryingClient client) {
     return (String) at(describe(client), "TableArn");
   }
 

@@ -52,6 +52,9 @@ final class RegionProcesses implements AutoCloseable {
   /// One disk per node, or empty if the cluster does not use volatile disks.
   private final List<VolatileDisk> disks = new ArrayList<>();
 
+  /// The arguments that only the current build accepts.
+  private final List<String> currentArguments = new ArrayList<>();
+
   RegionProcesses(Path directory) throws IOException {
     this(directory, RegionSetup.plain());
   }
@@ -98,6 +101,11 @@ final class RegionProcesses implements AutoCloseable {
   /// Sets the build that a process runs from its next start.
   void install(int process, Executable executable) {
     executables[process] = executable;
+  }
+
+  /// Adds an argument for every later start of the current build.
+  void addCurrentArgument(String argument) {
+    currentArguments.add(argument);
   }
 
   Executable executable(int process) {
@@ -154,6 +162,9 @@ final class RegionProcesses implements AutoCloseable {
     List<String> more =
         new ArrayList<>(isRouter(node) ? routerArguments() : arguments(node, peerPorts));
     more.addAll(arguments);
+    if (executables[node].version() == Executable.CURRENT.version()) {
+      more.addAll(currentArguments);
+    }
     ServerProcess process =
         ServerProcess.launch(
             executables[node],

@@ -16,13 +16,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Three nodes with TLS and access keys, set up by `evenkeel init` and operated through the CLI.
+/// Three nodes and a router with TLS and access keys, set up by `evenkeel init` and operated
+/// through the CLI.
 final class SecureCluster implements AutoCloseable {
   static final int NODES = 3;
+  static final int ROUTER = NODES;
 
   private final Path directory;
   private final String region;
-  private final int[] ports = new int[NODES];
+  private final int[] ports = new int[NODES + 1];
   private final Map<String, String> environment = new HashMap<>();
   private final List<Process> processes = new ArrayList<>();
 
@@ -35,6 +37,8 @@ final class SecureCluster implements AutoCloseable {
       ports[node] = ServerProcess.freePort();
       init.add("localhost:" + ports[node] + ":" + ServerProcess.freePort());
     }
+    ports[ROUTER] = ServerProcess.freePort();
+    init.addAll(List.of("--router", "localhost:" + ports[ROUTER]));
     run(init.toArray(String[]::new));
     for (String line : Files.readAllLines(directory.resolve("client/env.sh"))) {
       if (line.startsWith("export ")) {
@@ -45,7 +49,7 @@ final class SecureCluster implements AutoCloseable {
   }
 
   void launch() throws IOException {
-    for (int node = 0; node < NODES; node++) {
+    for (int node = 0; node <= ROUTER; node++) {
       processes.add(launch(node));
     }
   }
@@ -71,7 +75,7 @@ final class SecureCluster implements AutoCloseable {
   }
 
   Path home(int node) {
-    return directory.resolve("node-" + (node + 1));
+    return directory.resolve(node == ROUTER ? "router-1" : "node-" + (node + 1));
   }
 
   int port(int node) {

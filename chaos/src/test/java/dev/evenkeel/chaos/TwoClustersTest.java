@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs a global table on two clusters of three processes with TLS. `-Dchaos.long=true` cuts them
-/// apart for five minutes.
+/// Runs a global table on two clusters with TLS. The west's router receives the replicated writes,
+/// and the east's router those of clients. `-Dchaos.long=true` cuts them apart for five minutes.
 @Tag("chaos")
 class TwoClustersTest {
   private static final Duration CUT =
@@ -42,7 +42,7 @@ class TwoClustersTest {
     try (SecureCluster east = new SecureCluster(directory, "east");
         SecureCluster west = new SecureCluster(directory, "west");
         LinkProxy toEast = new LinkProxy(east.port(0), isCut::get, isCut::get);
-        LinkProxy toWest = new LinkProxy(west.port(0), isCut::get, isCut::get)) {
+        LinkProxy toWest = new LinkProxy(west.port(SecureCluster.ROUTER), isCut::get, isCut::get)) {
       east.launch();
       west.launch();
       east.run("status", "--wait");
@@ -92,7 +92,7 @@ class TwoClustersTest {
   private static Map<String, String> writeInTurns(SecureCluster east, SecureCluster west)
       throws Exception {
     Map<String, String> expected = new HashMap<>(Map.of("victim", "unaltered"));
-    List<DynamoClient> clients = List.of(east.client(1), west.client(1));
+    List<DynamoClient> clients = List.of(east.client(SecureCluster.ROUTER), west.client(1));
     Random random = new Random(1);
     long start = System.nanoTime();
     boolean hasKilled = false;

@@ -8,6 +8,7 @@ import dev.evenkeel.tools.workload.StreamWorkload;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -47,6 +48,8 @@ class UpgradeTest {
     for (int process = 0; process < region.processes(); process++) {
       region.install(process, previous);
     }
+    Path bucket = Files.createDirectory(directory.resolve("bucket"));
+    region.addCurrentArgument("--buckets=" + Transfers.BUCKET + "=file:" + bucket);
     RegionRun.of(
         UpgradeTest.class,
         region,
@@ -93,12 +96,23 @@ class UpgradeTest {
 
         replace(List.of(2, 1, 0, ROUTER), previous, (killed + 1) % RegionProcesses.NODES);
         assertRestores(client, byCurrent);
+        Map<String, String> exported = Map.copyOf(items);
+        long exportTime = Instant.now().getEpochSecond() + 1;
+        Await.sleep(Duration.ofSeconds(1));
 
         replace(List.of(1, 2, 0), current, (killed + 2) % RegionProcesses.NODES);
         finalization.assertRejected("supports only version " + previous.version());
         replace(List.of(ROUTER), current, ROUTER);
+        Transfers transfers = new Transfers(client);
+        assertThat(transfers.export(table, exportTime).body()).contains("cluster version");
         finalizeUpgrade();
         assertRestores(client, byPrevious);
+
+        // The previous release archived the log that this export reads.
+        Response export = transfers.export(table, exportTime);
+        restarts.stop(0, SIGKILL);
+        assertThat(transfers.importAs("imported", export).items(client)).isEqualTo(exported);
+        restarts.start(0, current);
         restarts.assertAllRunning();
       } finally {
         restarts.printLogs();
