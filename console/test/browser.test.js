@@ -1,54 +1,14 @@
 // Tests the console in a real browser against the server at EVENKEEL_ENDPOINT. Skipped if either is missing.
 
 import assert from 'node:assert/strict';
-import { existsSync, mkdirSync } from 'node:fs';
-import { delimiter, join } from 'node:path';
-import { after, before, test } from 'node:test';
-import { chromium } from 'playwright-core';
-
-const ENDPOINT = process.env.EVENKEEL_ENDPOINT;
-const PICTURES = process.env.EVENKEEL_PICTURES;
-
-const browserPath = [process.env.CHROMIUM ?? '', ...(process.env.PATH ?? '').split(delimiter)
-  .flatMap((folder) => ['chromium', 'chromium-browser', 'google-chrome'].map((name) => join(folder, name)))]
-  .find((path) => path !== '' && existsSync(path));
-
-const skip = !ENDPOINT ? 'EVENKEEL_ENDPOINT is not set' : !browserPath ? 'Chromium is not installed' : false;
+import { test } from 'node:test';
+import { ENDPOINT, inspect, newPage, noEndpoint as skip } from './harness.js';
 
 /** Unique for each run, because the server may be reused. */
 const TABLE = `places-${Date.now()}`;
 
-/** @type {import('playwright-core').Browser} */
-let browser;
-/** @type {import('playwright-core').Page} */
-let page;
-/** Errors that the page reported. @type {string[]} */
-const complaints = [];
-
-before(async () => {
-  if (!skip) {
-    browser = await chromium.launch({ executablePath: browserPath });
-    page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
-    page.on('pageerror', (error) => complaints.push(String(error)));
-    // Chromium also logs every HTTP error response, and some of those are expected.
-    page.on('console', (message) => message.type() === 'error' && !message.text().startsWith('Failed to load')
-      && complaints.push(message.text()));
-    page.setDefaultTimeout(20_000);
-  }
-});
-
-after(() => browser?.close());
-
-/** @param {string} name */
-async function picture(name) {
-  if (PICTURES) {
-    mkdirSync(PICTURES, { recursive: true });
-    await page.screenshot({ path: join(PICTURES, `${name}.png`) });
-  }
-}
-
-/** @param {string} name */
-const button = (name) => page.getByRole('button', { name, exact: true });
+const page = skip || await newPage();
+const { button } = page;
 
 const rows = () => page.locator('.grid tbody tr');
 
@@ -73,7 +33,7 @@ test('creates a table', { skip }, async () => {
   await page.getByLabel('Name', { exact: true }).fill(TABLE);
   await page.getByLabel('Partition key').fill('country');
   await page.getByLabel('Sort key (optional)').fill('city');
-  await picture('new-table');
+  await inspect(page, 'new-table');
   await button('Create table').click();
   await page.getByRole('heading', { name: TABLE }).waitFor();
 });
@@ -82,9 +42,10 @@ test('creates, queries, edits and deletes items', { skip }, async () => {
   await add({ country: 'PT', city: 'Porto' }, { river: 'Douro' });
   await add({ country: 'PT', city: 'Lisboa' }, { river: 'Tejo' });
   await add({ country: 'ES', city: 'Vigo' });
+  await page.getByText('Query', { exact: true }).click();
   await page.getByLabel('country').fill('PT');
   await button('Query').click();
-  await rows().nth(1).waitFor();
+  await page.getByText('2 items · 0.5 RCU').waitFor();
   assert.equal(await rows().count(), 2);
 
   await button('PT').nth(1).click();
@@ -92,7 +53,7 @@ test('creates, queries, edits and deletes items', { skip }, async () => {
   await page.locator('dialog textarea').fill('{"country": "PT", "city": "Porto", "river": "Douro", "people": 231962}');
   await button('Save').click();
   await page.getByRole('cell', { name: '231962' }).waitFor();
-  await picture('items');
+  await inspect(page, 'items');
 
   await page.getByLabel('Select row 1').check();
   await button('Delete 1…').click();
@@ -104,7 +65,7 @@ test('creates, queries, edits and deletes items', { skip }, async () => {
 
 test('does not overwrite a concurrent update', { skip }, async () => {
   await button('PT').click();
-  const other = await browser.newPage();
+  const other = await newPage();
   await other.goto(page.url());
   await other.getByRole('button', { name: 'PT', exact: true }).click();
   await other.getByLabel('river', { exact: true }).fill('Rio Douro');
@@ -114,7 +75,7 @@ test('does not overwrite a concurrent update', { skip }, async () => {
   await page.getByLabel('river', { exact: true }).fill('Ouro');
   await button('Save').click();
   await page.getByText('This item was modified or deleted after you loaded it.').waitFor();
-  await button('Reload items').click();
+  await button('Discard changes and reload').click();
   await page.getByRole('cell', { name: 'Rio Douro' }).waitFor();
 });
 
@@ -133,9 +94,10 @@ test('imports a CSV file from a spreadsheet', { skip }, async () => {
   const text = 'Cities of 2026;;\r\ncountry;city;people\r\nFR;Brest;139456\r\nIE;Cork;222333\r\n';
   await page.locator('input[type=file]').setInputFiles(
     { name: 'cities.csv', mimeType: 'text/csv', buffer: Buffer.from(`\uFEFF${text}`, 'utf16le') });
-  await page.getByText('CSV in UTF-16LE with semicolons, 1 row above the header skipped').waitFor();
-  await picture('import');
+  await page.getByText('CSV with semicolons, 1 row above the header').waitFor();
+  await inspect(page, 'import');
   await button('Import').click();
+  await button('Done').click();
   await page.getByRole('cell', { name: 'Brest' }).waitFor();
 });
 
@@ -148,14 +110,97 @@ test('runs a PartiQL statement and reruns it from its link', { skip }, async () 
   await page.getByRole('cell', { name: 'Brest' }).waitFor();
 });
 
-test('deletes a table only after the user types its name', { skip }, async () => {
+test('reports that a PartiQL DELETE succeeded', { skip }, async () => {
+  await page.getByLabel('Statement').fill(`DELETE FROM "${TABLE}" WHERE country = 'FR' AND city = 'Brest'`);
+  await button('Run').click();
+  await page.getByText('The statement succeeded.').waitFor();
+  await inspect(page, 'partiql');
+});
+
+test('shows items at once, and sorts and hides columns', { skip }, async () => {
   await page.getByRole('link', { name: TABLE }).click();
+  await button('people').click();
+  await page.locator('[aria-sort=ascending]').waitFor();
+  assert.match(await rows().first().innerText(), /Cork/);
+  await button('people').click();
+  await page.locator('[aria-sort=descending]').waitFor();
+  assert.match(await rows().first().innerText(), /Porto/);
+  await button('Columns…').click();
+  await page.getByLabel('river').click();
+  await inspect(page, 'columns');
+  await button('Done').click();
+  await page.reload();
+  await button('people').waitFor();
+  assert.equal(await button('river').count(), 0);
+});
+
+test('asks before it discards edits', { skip }, async () => {
+  await button('PT').click();
+  await page.getByLabel('river', { exact: true }).fill('unsaved');
+  for (let presses = 0; presses < 4; presses++) {
+    await page.keyboard.press('Escape');
+    await page.getByText('Discard your changes?').waitFor({ state: presses % 2 === 0 ? 'visible' : 'detached' });
+  }
+  await Promise.all([page.waitForEvent('dialog').then((dialog) => dialog.dismiss()), page.evaluate(() => {
+    location.hash = '#/sql';
+  })]);
+  assert.equal(await page.getByLabel('river', { exact: true }).inputValue(), 'unsaved');
+  await button('Cancel').click();
+  await button('Discard').click();
+  await page.closed();
+});
+
+test('asks before it turns off a stream', { skip }, async () => {
   await page.getByRole('link', { name: 'Settings' }).click();
-  await picture('settings');
+  const card = page.getByRole('region', { name: 'Stream' });
+  await card.getByRole('button', { name: 'Turn on' }).click();
+  await card.getByRole('button', { name: 'Turn off…' }).click();
+  await page.getByText('Consumers receive no further changes.').waitFor();
+  await button('Cancel').click();
+  await page.getByRole('link', { name: 'Stream' }).click();
+  await inspect(page, 'stream');
+  await page.getByRole('link', { name: 'Settings' }).click();
+  await card.getByText('On', { exact: true }).waitFor();
+});
+
+test('manages tags, capacity and backups', { skip }, async () => {
+  await page.getByRole('link', { name: 'Tags' }).click();
+  await page.getByLabel('Key').fill('team');
+  await page.getByLabel('Value').fill('maps');
+  await button('Add tag').click();
+  await page.getByRole('cell', { name: 'maps' }).waitFor();
+  await inspect(page, 'tags');
+
+  await page.getByRole('link', { name: 'Capacity' }).click();
+  await page.getByLabel('Capacity mode').selectOption('PROVISIONED');
+  await page.getByLabel('Read capacity units').fill('77');
+  await button('Update').click();
+  await page.getByRole('cell', { name: '77' }).waitFor();
+  await page.getByText('Auto scaling is off.').waitFor();
+  await inspect(page, 'capacity');
+
+  await page.getByRole('link', { name: 'Backups' }).click();
+  await button(`Back up ${TABLE}…`).click();
+  await page.getByLabel('Backup name').fill('first');
+  await button('Create backup').click();
+  await page.getByRole('cell', { name: 'This table' }).waitFor();
+  await button('Restore backup first…').waitFor();
+  await inspect(page, 'backups');
+  await button('Restore backup first…').click();
+  await page.getByLabel('New table name').fill(TABLE);
+  await page.getByText('already exists').waitFor();
+  await page.getByLabel('New table name').fill(`copy-${TABLE}`);
+  await button('Restore').click();
+  await page.getByRole('cell', { name: 'Cork' }).waitFor();
+});
+
+test('deletes a table only after the user types its name', { skip }, async () => {
+  await page.getByRole('link', { name: TABLE, exact: true }).click();
+  await page.getByRole('link', { name: 'Settings' }).click();
+  await inspect(page, 'settings');
   await button('Delete table…').click();
   assert.ok(await button('Delete').isDisabled());
   await page.getByLabel(`Type ${TABLE} to confirm`).fill(TABLE);
   await button('Delete').click();
   await page.getByRole('heading', { name: TABLE }).waitFor({ state: 'detached' });
-  assert.deepEqual(complaints, []);
 });

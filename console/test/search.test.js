@@ -60,7 +60,7 @@ test('reads until the page is full and starts the next page after its last item'
   ]);
   const request = requestOf(SCHEMA, { ...EVERYTHING, scan: true, index: 'by-c', filters: [term('d', 'exists', '')] });
   const page = await readPage(SCHEMA, request, { size: 2 });
-  assert.deepEqual(page, { items: [item(1), item(2)], next: item(2), scanned: 1700, capacity: 228 });
+  assert.deepEqual(structuredClone(page), { items: [item(1), item(2)], next: item(2), scanned: 1700, capacity: 228 });
   assert.deepEqual(bodies[1].ExclusiveStartKey, { a: { S: 'x' }, b: { N: '0' } });
   assert.equal(bodies[0].Limit, undefined);
 });

@@ -2,14 +2,19 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { PAGE } from './page.js';
 
-const { JsonError, parseItem, parseMany, parseValue, typedItem } = await import(`${PAGE}/json.js`);
-const { complaint, isSame, lineText, plainItem, summary, withTypesOf } = await import(`${PAGE}/values.js`);
+const { JsonError, itemOf, itemText, parseValue } = await import(`${PAGE}/json.js`);
+const { complaint, isSame, lineText, summary } = await import(`${PAGE}/values.js`);
+
+const { sortedBy } = await import(`${PAGE}/columns.js`);
+
+const parseItem = (text) => itemOf(text, 'plain');
+const plainItem = (item) => itemText(item, 'plain');
 
 const LONG = '12345678901234567890123456789012345678';
 
 test('numbers keep their full precision in plain JSON', () => {
   const item = { n: { N: LONG }, small: { N: '1E-130' } };
-  assert.deepEqual(parseItem(plainItem(item)), item);
+  assert.deepEqual({ ...parseItem(plainItem(item)) }, item);
 });
 
 test('reports invalid JSON with a line number', () => {
@@ -24,25 +29,6 @@ test('treats built-in JavaScript property names as ordinary attribute names', ()
   const item = parseItem('{"__proto__": 1, "constructor": "x"}');
   assert.deepEqual(Object.keys(item), ['__proto__', 'constructor']);
   assert.equal(plainItem(item), '{\n  "__proto__": 1,\n  "constructor": "x"\n}');
-});
-
-test('a set that is edited as a list stays a set, and binary stays binary', () => {
-  const before = { M: { tags: { SS: ['a'] }, blob: { B: 'QQ==' }, inner: { L: [{ NS: ['1'] }] } } };
-  const edited = parseValue('{"tags": ["a", "b"], "blob": "QUI=", "inner": [[2]], "new": ["a"]}');
-  assert.deepEqual(withTypesOf(edited, before), { M: {
-    tags: { SS: ['a', 'b'] }, blob: { B: 'QUI=' }, inner: { L: [{ NS: ['2'] }] }, new: { L: [{ S: 'a' }] } } });
-});
-
-test('distinguishes DynamoDB JSON from plain JSON', () => {
-  const item = { a: { S: 'x' }, b: { M: { c: { NULL: true }, d: { L: [{ BOOL: false }] } } }, e: { NS: ['1'] } };
-  assert.deepEqual(typedItem(parseValue(JSON.stringify(item))), item);
-  assert.equal(typedItem(parseValue('{"a": "x"}')), undefined);
-  assert.equal(typedItem(parseValue('{"a": {"S": 1}}')), undefined);
-});
-
-test('parses multiple values from lines and lists', () => {
-  assert.equal(parseMany('{"a":1}\n{"a":2}\n').length, 2);
-  assert.equal(parseMany('[{"a":1}]')[0].L.length, 1);
 });
 
 test('summarises a large value quickly', () => {
@@ -66,4 +52,16 @@ test('detects values that the service would reject', () => {
   assert.match(complaint({ NS: [] }), /at least one/);
   assert.match(complaint({ BS: ['?'] }), /Base64/);
   assert.equal(complaint({ N: '-1.5e3' }), '');
+});
+
+test('rejects DynamoDB JSON without type descriptors', () => {
+  assert.throws(() => itemOf('{"a": "x"}', 'typed'), /type descriptor/);
+  assert.throws(() => itemOf('{"a": {"S": 1}}', 'typed'), /type descriptor/);
+});
+
+test('sorts numbers by their exact value, and missing values last', () => {
+  const numbers = ['-10', '-1E-130', '0.5', '9', LONG, `${LONG.slice(0, -1)}9`, '1E+125'];
+  const items = [{}, ...numbers.toReversed().map((N) => ({ n: { N } }))];
+  assert.deepEqual(sortedBy(items, { sort: 'n' }).map((item) => item.n?.N), [...numbers, undefined]);
+  assert.equal(sortedBy(items, { sort: 'n', descending: true })[0].n.N, '1E+125');
 });

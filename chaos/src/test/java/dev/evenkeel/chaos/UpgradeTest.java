@@ -104,7 +104,8 @@ class UpgradeTest {
         finalization.assertRejected("supports only version " + previous.version());
         replace(List.of(ROUTER), current, ROUTER);
         Transfers transfers = new Transfers(client);
-        assertThat(transfers.export(table, exportTime).body()).contains("cluster version");
+        assertThat(transfers.export(table, exportTime).body())
+            .contains("Cluster version 3 is required");
         finalizeUpgrade();
         assertRestores(client, byPrevious);
 

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Lints and type-checks the web console's data browser, and tests it in a real browser. The checks
-/// are in the `console` directory.
+/// Lints and type-checks the web console, and tests it in a real browser. The checks are in the
+/// `console` directory.
 @Tag("extended")
 class ConsoleTest {
   private static final Path CHECKS = Path.of("..", "console").toAbsolutePath().normalize();
@@ -50,9 +50,24 @@ class ConsoleTest {
   private String run(String script) throws IOException, InterruptedException {
     return Tool.in(directory)
         .with("EVENKEEL_ENDPOINT", Endpoint.uri().toString())
+        .with("EVENKEEL_COMMAND", String.join("\n", serverCommand()))
         .run(RUN_TIMEOUT, npm("run", "--silent", script))
         .orFail()
         .output();
+  }
+
+  /// Returns the command with which the tests start their own servers.
+  private List<String> serverCommand() {
+    return List.of(
+        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        "-Xmx512m",
+        "-XX:TieredStopAtLevel=1",
+        "-XX:+UseSerialGC",
+        "--enable-native-access=ALL-UNNAMED",
+        "-Djava.io.tmpdir=" + directory,
+        "-cp",
+        System.getProperty("java.class.path"),
+        "dev.evenkeel.node.Main");
   }
 
   private static List<String> npm(String... command) {

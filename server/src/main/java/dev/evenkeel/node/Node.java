@@ -12,6 +12,7 @@ import dev.evenkeel.control.status.RegionStatus;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.engine.rpc.Affiliation;
 import dev.evenkeel.engine.wal.LogOptions;
+import dev.evenkeel.frontend.api.Origin;
 import dev.evenkeel.frontend.api.table.TableOperations;
 import dev.evenkeel.frontend.auth.AccessKeys;
 import dev.evenkeel.frontend.auth.ArchivedKeys;
@@ -397,11 +398,17 @@ final class Node implements Launcher.Running {
     private final RegionStatus region;
     private final HealthMonitor monitor;
     private final Database database;
+    private final ConsoleCalls console;
 
     State(RegionStatus region, HealthMonitor monitor, Database database) {
       this.region = region;
       this.monitor = monitor;
       this.database = database;
+      this.console =
+          new ConsoleCalls(
+              database.iam().authorizer(),
+              settings.access().isMonitoringPrivate(),
+              () -> region.json(database.verdicts().recent()));
       region.registerGauges(telemetry);
       telemetry.gauge(
           "region.sound",
@@ -438,6 +445,11 @@ final class Node implements Launcher.Running {
     @Override
     public String status() {
       return region.json(database.verdicts().fresh());
+    }
+
+    @Override
+    public byte[] serveConsole(String name, Origin origin, byte[] body) {
+      return console.serve(name, origin, body);
     }
 
     @Override

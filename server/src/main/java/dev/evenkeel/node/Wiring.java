@@ -486,6 +486,7 @@ final class Wiring {
                 startupState.version(),
                 arns,
                 admission.meters(),
+                admission.activity(),
                 isMultiProcess));
     monitoring.start(runner, options.telemetry(), () -> rules.evaluate(fleet.verdicts().recent()));
     return lifecycle.add(monitoring);

@@ -136,7 +136,8 @@ final class Blueprint {
         "service.archive");
     allow("control.availability", "frontend.api");
     allow("control.alarm", "control.availability", "control.membership");
-    allow("control.monitor", "control.alarm", "frontend.api.admin");
+    allow("control.activity", "control.availability", "control.membership");
+    allow("control.monitor", "control.alarm", "control.activity", "frontend.api.admin");
     allow(
         "control.status",
         "control.fleet",

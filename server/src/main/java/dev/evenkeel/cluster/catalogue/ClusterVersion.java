@@ -79,6 +79,11 @@ public final class ClusterVersion {
     return feature.isIn(Objects.requireNonNull(known.get()).current);
   }
 
+  /// Returns the version, with the same lag as [#allows].
+  public int current() {
+    return Objects.requireNonNull(known.get()).current;
+  }
+
   /// Like [#allows], but reads the latest version before it returns false. May block.
   public boolean allowsNow(Feature feature) {
     return allows(feature) || feature.isIn(refresh().current);

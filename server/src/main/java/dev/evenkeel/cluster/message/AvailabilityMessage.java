@@ -1,5 +1,7 @@
 package dev.evenkeel.cluster.message;
 
+import dev.evenkeel.data.monitoring.Activity;
+import dev.evenkeel.data.monitoring.ActivityView;
 import dev.evenkeel.data.monitoring.AlarmState;
 import dev.evenkeel.data.monitoring.MonitorView;
 import dev.evenkeel.data.monitoring.ProcessReport;
@@ -25,6 +27,14 @@ public sealed interface AvailabilityMessage extends NodeMessage {
 
   /// The response to [GetView].
   record CurrentView(MonitorView view) implements AvailabilityMessage {}
+
+  /// Requests a [RecentActivity].
+  ///
+  /// @param resource see [Activity.Key]
+  record GetActivity(long resource, long fromMillis) implements AvailabilityMessage {}
+
+  /// The response to [GetActivity].
+  record RecentActivity(ActivityView view) implements AvailabilityMessage {}
 
   /// Merges the sender's alarms into the receiver's. The response is [Received].
   ///

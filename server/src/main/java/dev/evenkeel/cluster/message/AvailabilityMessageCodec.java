@@ -2,6 +2,7 @@ package dev.evenkeel.cluster.message;
 
 import dev.evenkeel.data.codec.WireReader;
 import dev.evenkeel.data.codec.WireWriter;
+import dev.evenkeel.data.monitoring.ActivityCodec;
 import dev.evenkeel.data.monitoring.MonitoringCodec;
 import dev.evenkeel.engine.rpc.MessageInput;
 import dev.evenkeel.engine.rpc.MessageOutput;
@@ -16,6 +17,8 @@ final class AvailabilityMessageCodec {
   static final int CURRENT_VIEW = 61;
   static final int SHARE_ALARMS = 62;
   static final int AVOID_LEADERSHIP = 63;
+  static final int GET_ACTIVITY = 64;
+  static final int RECENT_ACTIVITY = 65;
 
   private AvailabilityMessageCodec() {}
 
@@ -48,6 +51,14 @@ final class AvailabilityMessageCodec {
             body.int64(duration.toMillis());
             yield AVOID_LEADERSHIP;
           }
+          case AvailabilityMessage.GetActivity(long resource, long fromMillis) -> {
+            body.int64(resource).int64(fromMillis);
+            yield GET_ACTIVITY;
+          }
+          case AvailabilityMessage.RecentActivity(var view) -> {
+            ActivityCodec.write(view, body);
+            yield RECENT_ACTIVITY;
+          }
         };
     MessageFields.kind(kind, body.finish(), out);
   }
@@ -65,6 +76,8 @@ final class AvailabilityMessageCodec {
           new AvailabilityMessage.ShareAlarms(MonitoringCodec.alarms(in), in.bool());
       case AVOID_LEADERSHIP ->
           new AvailabilityMessage.AvoidLeadership(Duration.ofMillis(in.int64()));
+      case GET_ACTIVITY -> new AvailabilityMessage.GetActivity(in.int64(), in.int64());
+      case RECENT_ACTIVITY -> new AvailabilityMessage.RecentActivity(ActivityCodec.view(in));
       default -> throw MessageFields.unknownKind(kind);
     };
   }

@@ -93,7 +93,9 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
           AvailabilityMessageCodec.GET_VIEW,
           AvailabilityMessageCodec.CURRENT_VIEW,
           AvailabilityMessageCodec.SHARE_ALARMS,
-          AvailabilityMessageCodec.AVOID_LEADERSHIP ->
+          AvailabilityMessageCodec.AVOID_LEADERSHIP,
+          AvailabilityMessageCodec.GET_ACTIVITY,
+          AvailabilityMessageCodec.RECENT_ACTIVITY ->
           AvailabilityMessageCodec.decode(kind, in);
       default -> throw MessageFields.unknownKind(kind);
     };

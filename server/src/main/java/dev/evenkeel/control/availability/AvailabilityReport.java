@@ -99,11 +99,15 @@ public record AvailabilityReport(
         .decimal("availability", percent(tally.failureRatio()))
         .object("errors");
     tally.errors().forEach(out::number);
-    out.end().object("latencyMillis");
+    return writeLatencies(tally, out.end().object("latencyMillis")).end();
+  }
+
+  /// Writes the quantiles of the latency, in milliseconds, into the current object.
+  public static JsonOut writeLatencies(Tally tally, JsonOut out) {
     writeLatency("p50", tally.latencySeconds(0.5), out);
     writeLatency("p99", tally.latencySeconds(0.99), out);
     writeLatency("p999", tally.latencySeconds(0.999), out);
-    return out.end();
+    return out;
   }
 
   /// Omits a latency above the highest bucket.

@@ -136,7 +136,7 @@ public final class TableMetrics {
       requests.add((double) tally.requests(), labels);
       failures.add((double) tally.failures(), labels);
       durations.add(tally, labels);
-      long throttled = 0;
+
       for (Map.Entry<String, Long> error : tally.errors().entrySet()) {
         errors.add(
             error.getValue().doubleValue(),
@@ -146,11 +146,15 @@ public final class TableMetrics {
             series.access(),
             "error",
             error.getKey());
-        throttled += THROTTLES.contains(error.getKey()) ? error.getValue() : 0;
       }
-      throttles.add((double) throttled, labels);
+      throttles.add((double) throttled(tally), labels);
     });
     return List.of(requests, failures, errors, throttles, durations);
+  }
+
+  /// Returns the number of requests that were throttled.
+  public static long throttled(Tally tally) {
+    return THROTTLES.stream().mapToLong(name -> tally.errors().getOrDefault(name, 0L)).sum();
   }
 
   private static Metric counter(String name, String help) {

@@ -1,6 +1,7 @@
 package dev.evenkeel.control.monitor;
 
 import dev.evenkeel.cluster.message.AvailabilityMessage;
+import dev.evenkeel.control.activity.Timeline;
 import dev.evenkeel.control.alarm.AlarmBook;
 import dev.evenkeel.control.alarm.AlarmTransitions;
 import dev.evenkeel.control.alarm.Blame;
@@ -45,6 +46,7 @@ final class Monitor {
   private final LiveReports live;
   private final HistoryKeeper history;
   private final AlarmBook book;
+  private final Timeline timeline;
   private final Clock time;
 
   /// Accessed only by the evaluating task.
@@ -71,6 +73,11 @@ final class Monitor {
     this.time = region.peers().time();
     this.standbyNanos = time.monotonicNanos();
     this.transitions = new AlarmTransitions(time);
+    this.timeline = new Timeline(time);
+  }
+
+  Timeline timeline() {
+    return timeline;
   }
 
   boolean isEvaluating() {
@@ -85,7 +92,11 @@ final class Monitor {
   AvailabilityMessage respond(long from, AvailabilityMessage request) {
     switch (request) {
       case AvailabilityMessage.ReportCounts(var report) -> {
+        timeline.add(report);
         return new AvailabilityMessage.Received(live.add(report));
+      }
+      case AvailabilityMessage.GetActivity(long resource, long fromMillis) -> {
+        return new AvailabilityMessage.RecentActivity(timeline.view(resource, fromMillis));
       }
       case AvailabilityMessage.GetView(var tables) -> {
         return new AvailabilityMessage.CurrentView(view(tables));
@@ -101,7 +112,9 @@ final class Monitor {
       }
       case AvailabilityMessage.AvoidLeadership(var duration) ->
           nodes.peers().avoidLeadership(duration);
-      case AvailabilityMessage.Received _, AvailabilityMessage.CurrentView _ ->
+      case AvailabilityMessage.Received _,
+          AvailabilityMessage.CurrentView _,
+          AvailabilityMessage.RecentActivity _ ->
           throw new IllegalArgumentException("unexpected message: " + request);
     }
     return AvailabilityMessage.RECEIVED;

@@ -7,6 +7,8 @@ import dev.evenkeel.cluster.message.MessageHandler;
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.cluster.routing.Zones;
+import dev.evenkeel.control.activity.ActivitySampler;
+import dev.evenkeel.control.activity.EventDetector;
 import dev.evenkeel.control.alarm.AlarmBook;
 import dev.evenkeel.control.alarm.AlarmDelivery;
 import dev.evenkeel.control.alarm.OperationalRules;
@@ -19,6 +21,7 @@ import dev.evenkeel.control.membership.RegionView;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.Table;
+import dev.evenkeel.data.monitoring.ActivityCounters;
 import dev.evenkeel.data.monitoring.AlarmKind;
 import dev.evenkeel.data.monitoring.AlarmReceiver;
 import dev.evenkeel.data.monitoring.ClientEndpoint;
@@ -77,6 +80,7 @@ public final class Monitoring implements AutoCloseable {
       ClusterVersion version,
       Arns arns,
       RequestMeters meters,
+      ActivityCounters activity,
       boolean isMultiProcess) {}
 
   public Monitoring(Setup setup) {
@@ -98,6 +102,7 @@ public final class Monitoring implements AutoCloseable {
             monitors,
             setup.meters,
             metrics,
+            new ActivitySampler(region, setup.activity),
             setup.environment.entropy().stream("availability"));
     this.monitor = new Monitor(region, monitors, setup.options, live, keeper, book);
     this.reporting = task("availability-reporter", reporter::report);
@@ -120,7 +125,16 @@ public final class Monitoring implements AutoCloseable {
     telemetry.collect("availability", this::collect);
     watch(runner);
     runner.start(reporting);
-    runner.start(task("alarm-sharing", monitor::share));
+    EventDetector events = new EventDetector(region, setup.version, monitor.timeline());
+    runner.start(
+        task(
+            "alarm-sharing",
+            () -> {
+              if (monitor.isMonitor()) {
+                events.poll();
+              }
+              monitor.share();
+            }));
     runner.start(
         task(
             "alarm-evaluation",
@@ -201,6 +215,7 @@ public final class Monitoring implements AutoCloseable {
                 setup.version,
                 setup.options.rules())
             .all());
+    all.add(new DescribeActivity(region, monitors).operation());
     all.add(new ReportObservations(reporter, region.catalogue(), time).operation());
     return all;
   }

@@ -2,6 +2,7 @@ package dev.evenkeel.control.monitor;
 
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.message.AvailabilityMessage;
+import dev.evenkeel.control.activity.ActivitySampler;
 import dev.evenkeel.control.availability.ClientPaths;
 import dev.evenkeel.control.availability.LocalCounts;
 import dev.evenkeel.control.availability.TableMetrics;
@@ -20,6 +21,7 @@ import dev.evenkeel.platform.telemetry.Tally;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -30,7 +32,12 @@ final class Reporter {
   /// Short, because a process has only seconds to shut down.
   private static final Duration LAST_TIMEOUT = Duration.ofMillis(200);
 
+  private static final String RELEASE =
+      Objects.requireNonNullElse(
+          Reporter.class.getPackage().getImplementationVersion(), "development");
+
   private final RegionView region;
+  private final ActivitySampler sampler;
   private final Monitors monitors;
   private final RequestMeters meters;
   private final TableMetrics metrics;
@@ -46,7 +53,9 @@ final class Reporter {
       Monitors monitors,
       RequestMeters meters,
       TableMetrics metrics,
+      ActivitySampler sampler,
       RandomGenerator random) {
+    this.sampler = sampler;
     this.region = region;
     this.monitors = monitors;
     this.meters = meters;
@@ -94,6 +103,9 @@ final class Reporter {
         if (!tally.equals(Tally.NONE)) {
           add(now, series, tally);
         }
+        if (table.equals(Series.REGION)) {
+          sampler.add(isWrite, tally);
+        }
         if (halves > 0 && !InternalTable.isName(table)) {
           metrics.addConsumed(series, halves);
         }
@@ -111,7 +123,15 @@ final class Reporter {
     List<Symptom> symptoms = checks.stream().flatMap(check -> check.get().stream()).toList();
     ProcessReport report =
         new ProcessReport(
-            run, endpoint.get(), counts.take(false), paths.paths(), paths.canaries(), symptoms);
+            run,
+            endpoint.get(),
+            counts.take(false),
+            paths.paths(),
+            paths.canaries(),
+            symptoms,
+            name(),
+            RELEASE,
+            sampler.sample());
     for (AvailabilityMessage response :
         monitors.callAll(new AvailabilityMessage.ReportCounts(report))) {
       if (response instanceof AvailabilityMessage.Received(var stored)) {
@@ -124,7 +144,16 @@ final class Reporter {
   void reportLast() {
     drainMeters();
     ProcessReport report =
-        new ProcessReport(run, null, counts.take(true), List.of(), paths.canaries(), List.of());
+        new ProcessReport(
+            run,
+            null,
+            counts.take(true),
+            List.of(),
+            paths.canaries(),
+            List.of(),
+            name(),
+            RELEASE,
+            List.of());
     monitors.call(monitors.current(), new AvailabilityMessage.ReportCounts(report), LAST_TIMEOUT);
   }
 }

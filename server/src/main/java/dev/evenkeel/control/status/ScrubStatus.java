@@ -86,13 +86,28 @@ public record ScrubStatus(
                 : interval.isZero() ? "off" : "on")
         .string("verified", ScrubOperations.time(verifiedMillis()))
         .number("ageSeconds", ageSeconds());
+    out.string(
+        "partitionsVerified", ScrubOperations.time(store.verified().cached().partitionsMillis()));
     ScrubOperations.write(store.cycle().cached(), out.object("cycle")).end();
+    ScrubRun request = store.request().cached();
+    ScrubOperations.write(request, out.object("request"))
+        .string("table", request.scope().group() == 0 ? name(request.scope().table()) : "")
+        .end();
     out.array("findings");
     store
         .findings()
         .cached()
-        .forEach(finding -> ScrubOperations.write(finding, out.object()).end());
+        .forEach(finding ->
+            ScrubOperations.write(finding, out.object())
+                .string("table", name(finding.table()))
+                .end());
     out.endArray();
+  }
+
+  /// Returns an empty string if there is no table with this ID.
+  private String name(long id) {
+    @Nullable Table table = catalogue.owner(id);
+    return table == null ? "" : table.name();
   }
 
   /// Lists a requested run. Scheduled cycles never end, so they are not jobs.
@@ -102,9 +117,8 @@ public record ScrubStatus(
     if (!run.isRunning()) {
       return List.of();
     }
-    @Nullable Table table = catalogue.owner(run.scope().table());
-    Job.Subject subject =
-        new Job.Subject(table == null ? "" : table.name(), run.scope().group(), 0, 0);
+
+    Job.Subject subject = new Job.Subject(name(run.scope().table()), run.scope().group(), 0, 0);
     return List.of(
         JobStatus.running(0, "scrub", subject, run.startedMillis(), "requested by operator")
             .withProgress(run.tried() - run.postponed().size(), run.total())

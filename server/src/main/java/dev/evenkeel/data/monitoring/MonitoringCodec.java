@@ -69,12 +69,16 @@ public final class MonitoringCodec {
     out.varint(tallies.size());
     tallies.forEach((series, tally) -> {
       out.text(series.table()).int8(SOURCES.indexOf(series.source())).bool(series.isWrite());
-      writeCount(tally.failures(), out);
-      out.varint(tally.errors().size());
-      tally.errors().forEach((cause, count) -> writeCount(count, out.text(cause)));
-      writeAll(tally.latencies(), out, MonitoringCodec::writeCount);
-      out.int64(tally.nanos());
+      write(tally, out);
     });
+  }
+
+  static void write(Tally tally, WireWriter out) {
+    writeCount(tally.failures(), out);
+    out.varint(tally.errors().size());
+    tally.errors().forEach((cause, count) -> writeCount(count, out.text(cause)));
+    writeAll(tally.latencies(), out, MonitoringCodec::writeCount);
+    out.int64(tally.nanos());
   }
 
   public static SortedMap<Series, Tally> tallies(WireReader in) throws IOException {
@@ -93,7 +97,7 @@ public final class MonitoringCodec {
     return SOURCES.get(index);
   }
 
-  private static Tally tally(WireReader in) throws IOException {
+  static Tally tally(WireReader in) throws IOException {
     long failures = count(in);
     SortedMap<String, Long> errors = new TreeMap<>();
     for (int i = in.count(); i > 0; i--) {
@@ -165,6 +169,8 @@ public final class MonitoringCodec {
     writeAll(report.paths(), out, MonitoringCodec::write);
     writeAll(report.canaries(), out, MonitoringCodec::write);
     writeAll(report.symptoms(), out, MonitoringCodec::write);
+    writeAll(
+        report.activity(), out.text(report.process()).text(report.release()), ActivityCodec::write);
   }
 
   public static ProcessReport report(WireReader in) throws IOException {
@@ -174,7 +180,10 @@ public final class MonitoringCodec {
         readAll(in, MonitoringCodec::segment),
         readAll(in, MonitoringCodec::path),
         readAll(in, MonitoringCodec::canary),
-        readAll(in, MonitoringCodec::symptom));
+        readAll(in, MonitoringCodec::symptom),
+        in.text(),
+        in.text(),
+        readAll(in, ActivityCodec::activity));
   }
 
   public static void write(AlarmState state, WireWriter out) {

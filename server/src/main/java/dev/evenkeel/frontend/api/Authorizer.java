@@ -13,6 +13,7 @@ import dev.evenkeel.frontend.policy.Principal;
 import dev.evenkeel.frontend.policy.StoredPolicies;
 import dev.evenkeel.platform.environment.Clock;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -57,6 +58,15 @@ public final class Authorizer {
     if (!origin.principal().isRoot() || !tablesWithPolicies.isEmpty()) {
       declaration.accept(needs(origin, action, access -> require(origin, access)));
     }
+  }
+
+  /// Whether a request would be allowed if it set no condition keys of its own. Records nothing.
+  ///
+  /// @param table null for an action without a resource
+  public boolean allows(Origin origin, String action, @Nullable String table) {
+    List<Access> accesses = new ArrayList<>();
+    needs(origin, action, accesses::add).table(table);
+    return accesses.stream().allMatch(each -> Decision.of(origin.principal(), each).isAllowed());
   }
 
   /// Returns a declaration that passes each access to `sink` instead of checking it.

@@ -18,6 +18,9 @@ final class ConsolePages {
   /// The path to which the console sends operations, instead of `/`.
   static final String API = "/console/api";
 
+  /// The prefix of the calls that only the console needs.
+  static final String CALLS = "/console/calls/";
+
   /// The prefix of all console paths.
   static final String HOME = "/console";
 

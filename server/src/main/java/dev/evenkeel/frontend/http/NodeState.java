@@ -1,6 +1,7 @@
 package dev.evenkeel.frontend.http;
 
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.frontend.api.Origin;
 import java.util.function.Consumer;
 
 /// The node's health and status, as served by the endpoint. Unless documented otherwise, methods
@@ -27,6 +28,14 @@ public interface NodeState {
   /// check.
   default String status() {
     return "{}";
+  }
+
+  /// Serves `POST /console/calls/NAME` for a signed-in user. Called off the event loop; blocks.
+  ///
+  /// @return a JSON object
+  /// @throws ApiException if the call is unknown or invalid
+  default byte[] serveConsole(String name, Origin origin, byte[] body) {
+    throw ApiException.of(ApiException.Kind.UNKNOWN_OPERATION, null);
   }
 
   /// Serves `POST /ttl/sweep` by deleting a table's expired items. Called off the event loop;

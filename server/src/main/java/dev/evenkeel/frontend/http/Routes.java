@@ -77,6 +77,8 @@ final class Routes {
     } else if (method.equals(HttpMethod.POST) && head.path().equals(ConsolePages.API)) {
       new Call(exchange, backend.dispatcher(), request.headers().get(TARGET))
           .serve(head, body, backend.gate().sessions());
+    } else if (method.equals(HttpMethod.POST) && head.path().startsWith(ConsolePages.CALLS)) {
+      consoleCall(exchange, head, body, backend);
     } else if (method.equals(HttpMethod.OPTIONS)) {
       exchange.allowPreflight(preflight(request.headers()));
     } else if (!servePage(exchange, method, head, body)) {
@@ -175,6 +177,19 @@ final class Routes {
                     throw ApiException.internal("the node is shutting down");
                   }
                 }));
+  }
+
+  private void consoleCall(Exchange exchange, ParsedHead head, byte[] body, Backend backend) {
+    String name = head.path().substring(ConsolePages.CALLS.length());
+    Runnable call =
+        () -> {
+          exchange.setPrincipal(backend.gate().sessions().authenticate(head, body));
+          exchange.respond(
+              OK, MediaTypes.JSON, backend.state().serveConsole(name, exchange.origin(), body));
+        };
+    loop.service()
+        .offloadExecutor()
+        .execute(() -> guarded(exchange, backend.dispatcher(), "a console call", call));
   }
 
   /// One request for an operation that has a JSON body.

@@ -24,7 +24,7 @@ final class SyncLoop {
   /// change.
   private static final Duration DELAY_MIN = Duration.ofMillis(20);
 
-  private static final int DELAY_DIVISOR = 8;
+  private static final int DELAY_DIVISOR = 32;
 
   private final RegionContext region;
   private final Duration interval;

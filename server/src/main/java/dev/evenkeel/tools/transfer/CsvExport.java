@@ -7,6 +7,7 @@ import dev.evenkeel.data.model.Numbers;
 import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.tools.client.DynamoJson;
 import dev.evenkeel.tools.client.JsonText;
+import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.client.TableShape;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
@@ -33,7 +34,13 @@ final class CsvExport {
   /// The byte order mark by which spreadsheets recognize UTF-8.
   private static final String BYTE_ORDER_MARK = "\uFEFF";
 
-  private CsvExport() {}
+  private final TableShape table;
+  private final SequencedMap<String, Column> columns = new LinkedHashMap<>();
+
+  CsvExport(TableShape table) {
+    this.table = table;
+    table.keys().forEach(key -> columns.put(key, new Column()));
+  }
 
   /// The types of value seen in a column.
   private static final class Column {
@@ -67,6 +74,33 @@ final class CsvExport {
       };
     }
 
+    AttributeValue save(String name) {
+      return JsonText.object(
+          "name",
+          name,
+          "hasStrings",
+          new AttributeValue.Bool(hasStrings),
+          "strings",
+          stringKind == null ? "" : stringKind.name(),
+          "hasOthers",
+          new AttributeValue.Bool(hasOthers),
+          "others",
+          otherKind == null ? "" : otherKind.name());
+    }
+
+    static Column restore(Map<String, AttributeValue> saved) {
+      Column column = new Column();
+      column.hasStrings = Responses.isTrue(saved.get("hasStrings"));
+      column.stringKind = kind(Responses.text(saved.get("strings")));
+      column.hasOthers = Responses.isTrue(saved.get("hasOthers"));
+      column.otherKind = kind(Responses.text(saved.get("others")));
+      return column;
+    }
+
+    private static Cells.@Nullable Kind kind(String name) {
+      return name.isEmpty() ? null : Cells.Kind.valueOf(name);
+    }
+
     String cell(AttributeValue value) {
       if (value instanceof AttributeValue.S(var text) && !text.isBlank()) {
         return Cells.marked(text, stringKind != Cells.Kind.TEXT);
@@ -96,28 +130,44 @@ final class CsvExport {
 
   /// @param items a file in DynamoDB JSON, with one item per line
   static void write(Path items, TableShape table, OutputStream to) throws IOException {
-    SequencedMap<String, Column> columns = new LinkedHashMap<>();
-    table.keys().forEach(key -> columns.put(key, new Column()));
+    CsvExport csv = new CsvExport(table);
     try (BufferedReader lines = Files.newBufferedReader(items)) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-        item(line)
-            .forEach(
-                (name, value) -> columns.computeIfAbsent(name, _ -> new Column()).observe(value));
+        csv.observe(item(line));
       }
     }
     Writer out = new BufferedWriter(new OutputStreamWriter(to, UTF_8), 1 << 16);
-    out.write(BYTE_ORDER_MARK);
-    out.write(CsvText.row(columns.keySet().stream().map(CsvHeader::cell).toList(), ','));
+    out.write(csv.header());
     try (BufferedReader lines = Files.newBufferedReader(items)) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-        out.write(CsvText.row(cells(item(line), columns, table), ','));
+        out.write(csv.row(item(line)));
       }
     }
     out.flush();
   }
 
-  private static List<String> cells(
-      Map<String, AttributeValue> item, Map<String, Column> columns, TableShape table) {
+  /// Must be called for every item before the header or any row is formatted.
+  void observe(Map<String, AttributeValue> item) {
+    item.forEach((name, value) -> columns.computeIfAbsent(name, _ -> new Column()).observe(value));
+  }
+
+  /// Returns what has been observed, as JSON for [#restore].
+  AttributeValue save() {
+    return new AttributeValue.L(
+        columns.entrySet().stream().map(each -> each.getValue().save(each.getKey())).toList());
+  }
+
+  void restore(@Nullable AttributeValue saved) {
+    Responses.objects(saved)
+        .forEach(each -> columns.put(Responses.text(each.get("name")), Column.restore(each)));
+  }
+
+  String header() {
+    return BYTE_ORDER_MARK
+        + CsvText.row(columns.keySet().stream().map(CsvHeader::cell).toList(), ',');
+  }
+
+  String row(Map<String, AttributeValue> item) {
     List<String> cells = new ArrayList<>(columns.size());
     columns.forEach((name, column) -> {
       AttributeValue value = item.get(name);
@@ -130,7 +180,7 @@ final class CsvExport {
         cells.add(value.type() == table.types().get(name) ? keyCell(value) : Cells.withType(value));
       }
     });
-    return cells;
+    return CsvText.row(cells, ',');
   }
 
   private static Map<String, AttributeValue> item(String line) throws IOException {

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -166,6 +167,14 @@ final class CsvItems implements ItemSource {
     List<String> expected = header.row().cells();
     return row.cell(0).replace("\uFEFF", "").equals(expected.getFirst())
         && row.cells().subList(1, row.cells().size()).equals(expected.subList(1, expected.size()));
+  }
+
+  @Override
+  public Map<String, String> columnTypes() {
+    Map<String, String> types = new LinkedHashMap<>();
+    columns.forEach(column -> types.put(column.name(), column.kind().toString()));
+    types.remove("");
+    return types;
   }
 
   @Override

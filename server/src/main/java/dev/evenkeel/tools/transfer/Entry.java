@@ -1,6 +1,10 @@
 package dev.evenkeel.tools.transfer;
 
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.Limits;
+import dev.evenkeel.data.text.SizeLimits;
+import dev.evenkeel.data.text.SyntaxException;
+import dev.evenkeel.tools.client.TableShape;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,5 +21,21 @@ record Entry(long line, List<String> source, AttributeValue.@Nullable M item, St
 
   static Entry rejected(long line, List<String> source, String problem) {
     return new Entry(line, source, null, problem);
+  }
+
+  /// @param key identifies the item's key
+  /// @param bytes the approximate size of the item
+  record Valid(AttributeValue.M item, String key, long bytes) {}
+
+  /// @throws SyntaxException if the table cannot accept the record
+  Valid validate(TableShape table) throws SyntaxException {
+    if (item == null) {
+      throw new SyntaxException(problem);
+    }
+    long bytes = SizeLimits.bytesMin(item);
+    if (bytes > Limits.ITEM_BYTES_MAX) {
+      throw new SyntaxException(SizeLimits.TOO_LARGE);
+    }
+    return new Valid(item, KeyText.of(item, table), bytes);
   }
 }

@@ -223,7 +223,7 @@ public final class Export {
       }
       Map<String, AttributeValue> response = segmentClient.call("Scan", request);
       List<AttributeValue> items = Responses.elements(response.get("Items"));
-      byte[] page = page(items);
+      byte[] page = page(items, form);
       position = response.getOrDefault("LastEvaluatedKey", DONE);
       lock.lockInterruptibly();
       try {
@@ -250,7 +250,8 @@ public final class Export {
     lastCheckpointNanos = System.nanoTime();
   }
 
-  private byte[] page(List<AttributeValue> items) throws ClientException {
+  /// Formats items that are in DynamoDB JSON. In an array, a comma precedes each one.
+  static byte[] page(List<AttributeValue> items, Form form) throws ClientException {
     ByteArrayOutputStream page = new ByteArrayOutputStream(1 << 20);
     for (AttributeValue json : items) {
       if (form == Form.ARRAY) {

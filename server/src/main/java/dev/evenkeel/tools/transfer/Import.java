@@ -1,8 +1,6 @@
 package dev.evenkeel.tools.transfer;
 
 import dev.evenkeel.data.model.AttributeValue;
-import dev.evenkeel.data.model.Limits;
-import dev.evenkeel.data.text.SizeLimits;
 import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
@@ -85,7 +83,7 @@ public final class Import {
   public Outcome run(
       Path file, ReadingOptions options, boolean isResumable, TransferProgress progress)
       throws IOException, SyntaxException, ClientException, InterruptedException {
-    ItemFile opened = new ItemFile(file, options, progress.bytes());
+    ItemFile opened = new ItemFile(() -> Files.newInputStream(file), options, progress.bytes());
     progress.totalBytes().set(Files.size(file));
     ResumePoint resumePoint = new ResumePoint(file, job(file, options));
     Map<String, AttributeValue> before = isResumable ? resumePoint.read() : Map.of();
@@ -150,19 +148,10 @@ public final class Import {
 
   private void importEntry(Entry entry, BatchWriter writer, RejectFile rejectFile)
       throws ClientException, InterruptedException {
-    if (entry.item() == null) {
-      rejectFile.add(entry, entry.problem());
-      return;
-    }
-    long bytes = SizeLimits.bytesMin(entry.item());
-    if (bytes > Limits.ITEM_BYTES_MAX) {
-      rejectFile.add(entry, SizeLimits.TOO_LARGE);
-      return;
-    }
     try {
-      String key = KeyText.of(entry.item(), table);
-      repeated += keys.isRepeated(key) ? 1 : 0;
-      writer.add(entry, key, bytes);
+      Entry.Valid valid = entry.validate(table);
+      repeated += keys.isRepeated(valid.key()) ? 1 : 0;
+      writer.add(entry, valid.key(), valid.bytes());
     } catch (SyntaxException error) {
       rejectFile.add(entry, error.reason());
     }

@@ -16,8 +16,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
 import java.nio.charset.Charset;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
@@ -31,21 +29,24 @@ final class ItemFile {
   private static final Pattern LEADING_COMMENTS =
       Pattern.compile("\\A(#[^\\r\\n]*\\s+)++(?=[{\\[])");
 
-  private final Path path;
+  private final Content content;
   private final boolean isCompressed;
   private final FileEncoding fileEncoding;
   private final String beginning;
   private final AtomicLong bytesRead;
 
+  /// The bytes of the file, which are read several times.
+  @FunctionalInterface
+  interface Content {
+    InputStream open() throws IOException;
+  }
+
   /// @param bytesRead counts the raw bytes read from the file, before decompression
-  ItemFile(Path path, ReadingOptions options, AtomicLong bytesRead)
+  ItemFile(Content content, ReadingOptions options, AtomicLong bytesRead)
       throws IOException, SyntaxException {
-    this.path = path;
+    this.content = content;
     this.bytesRead = bytesRead;
-    try (InputStream file = Files.newInputStream(path)) {
-      byte[] magic = file.readNBytes(2);
-      isCompressed = magic.length == 2 && magic[0] == (byte) 0x1F && magic[1] == (byte) 0x8B;
-    }
+    this.isCompressed = isCompressed(content);
     try (InputStream file = bytes()) {
       BinaryFormats.reject(file.readNBytes(BinaryFormats.PREFIX_BYTES));
     }
@@ -97,8 +98,16 @@ final class ItemFile {
     }
   }
 
+  /// Whether the content starts like a gzip file.
+  static boolean isCompressed(Content content) throws IOException {
+    try (InputStream file = content.open()) {
+      byte[] magic = file.readNBytes(2);
+      return magic.length == 2 && magic[0] == (byte) 0x1F && magic[1] == (byte) 0x8B;
+    }
+  }
+
   private InputStream bytes() throws IOException {
-    return decompressed(new CountingInputStream(Files.newInputStream(path), bytesRead));
+    return decompressed(new CountingInputStream(content.open(), bytesRead));
   }
 
   private InputStream decompressed(InputStream file) throws IOException {
@@ -114,7 +123,7 @@ final class ItemFile {
 
   /// Like [#reader], but does not count towards the progress.
   Reader uncountedReader() throws IOException {
-    return fileEncoding.reader(decompressed(Files.newInputStream(path)));
+    return fileEncoding.reader(decompressed(content.open()));
   }
 
   /// Returns the start of the text, which is used to detect the format.

@@ -4,6 +4,7 @@ import dev.evenkeel.data.text.SyntaxException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the items of a file sequentially.
@@ -15,6 +16,11 @@ interface ItemSource extends Closeable {
 
   /// Describes the detected format for the user.
   String note();
+
+  /// Returns the type of each named column, as `--types` spells it. Only CSV has columns.
+  default Map<String, String> columnTypes() {
+    return Map.of();
+  }
 
   /// Describes the input that was changed or left out. Complete after the last entry.
   List<String> warnings();

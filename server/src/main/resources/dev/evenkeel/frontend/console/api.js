@@ -1,6 +1,6 @@
-// All communication with the server. The console calls the same DynamoDB operations as any other client.
+// All communication with the server. The console calls the same operations as the SDKs and the CLI.
 
-/** @typedef {import('./values.js').Item} Item */
+import { parseJson } from './values.js';
 
 /**
  * @typedef {object} Session
@@ -33,18 +33,36 @@ export function onSignedOut(listener) {
 }
 
 /**
- * Calls an operation.
+ * Calls an operation of DynamoDB or DynamoDB Streams.
  *
  * @param {string} operation such as `GetItem`
  * @param {object} body
  * @param {AbortSignal} [signal]
  * @returns {Promise<any>} the response body
  */
-export async function call(operation, body, signal) {
-  const answer = await send('api', {
+export const call = (operation, body, signal) => post('api', JSON.stringify(body), signal, target(operation));
+
+/** Calls an operation of the admin API. @type {typeof call} */
+export const admin = (operation, body, signal) =>
+  post('api', JSON.stringify(body), signal, `EvenkeelAdmin_1.${operation}`);
+
+/** Calls an operation of Application Auto Scaling. @type {typeof call} */
+export const scaling = (operation, body, signal) =>
+  post('api', JSON.stringify(body), signal, `AnyScaleFrontendService.${operation}`);
+
+/** Calls `status`, `permissions`, `parse` or `format`, which only the console uses. @type {typeof call} */
+export const consoleCall = (name, body, signal) =>
+  post(`calls/${name}`, body instanceof Blob ? body : JSON.stringify(body), signal);
+
+/**
+ * @param {string} path @param {BodyInit} body @param {AbortSignal | undefined} signal @param {string} [operation]
+ * @returns {Promise<any>}
+ */
+async function post(path, body, signal, operation = '') {
+  const answer = await send(path, {
     method: 'POST',
-    headers: { 'Content-Type': 'application/x-amz-json-1.0', 'X-Amz-Target': target(operation) },
-    body: JSON.stringify(body),
+    headers: { 'Content-Type': 'application/x-amz-json-1.0', 'X-Amz-Target': operation },
+    body,
     signal,
   });
   const members = await membersOf(answer);
@@ -66,11 +84,8 @@ function target(operation) {
 
 /** @param {Response} answer @returns {Promise<Record<string, any>>} */
 async function membersOf(answer) {
-  try {
-    return await answer.json();
-  } catch {
-    return {};
-  }
+  const text = await answer.text();
+  return text.startsWith('{') ? parseJson(text) : {};
 }
 
 /**
@@ -123,17 +138,34 @@ export async function signOut() {
  * @param {string} from response member that holds the pagination token
  * @param {string} to request member that accepts the token
  * @param {string} list response member that holds the results
+ * @param {AbortSignal} [signal]
  * @returns {Promise<T[]>}
  */
-export async function listAll(operation, body, from, to, list) {
+export async function listAll(operation, body, from, to, list, signal) {
   const all = [];
   let next = {};
   for (;;) {
-    const answer = await call(operation, { ...body, ...next });
-    all.push(...answer[list]);
+    const answer = await call(operation, { ...body, ...next }, signal);
+    all.push(...answer[list] ?? []);
     if (!answer[from]) {
       return all;
     }
     next = { [to]: answer[from] };
+  }
+}
+
+const THROTTLES = ['ProvisionedThroughputExceededException', 'ThrottlingException'];
+
+/** Retries a request for as long as it is throttled. @template T @param {() => Promise<T>} request */
+export async function patiently(request) {
+  for (let delayMillis = 50; ; delayMillis = Math.min(2 * delayMillis, 2000)) {
+    try {
+      return await request();
+    } catch (error) {
+      if (!(error instanceof ServiceError) || !THROTTLES.includes(error.type)) {
+        throw error;
+      }
+      await new Promise((resume) => setTimeout(resume, delayMillis));
+    }
   }
 }

@@ -1,25 +1,30 @@
 // The results grid: one row per item and one column per attribute, with key attributes first.
 
 import { html, useMemo } from './vendor/preact.js';
-import { columnsOf } from './transfer.js';
+import { columnsOf, sortedBy, visibleColumns } from './columns.js';
 import { TYPES, summary, typeOf } from './values.js';
 
 /** @typedef {import('./values.js').Item} Item */
-
-/** The maximum number of columns. Opening an item shows all of its attributes. */
-const COLUMNS_MAX = 24;
+/** @typedef {import('./columns.js').Layout} Layout */
 
 /**
  * @param {object} props
  * @param {Item[]} props.items
  * @param {string[]} props.keys
+ * @param {Layout} props.layout
+ * @param {(layout: Layout) => void} props.onLayout
  * @param {Set<Item>} [props.chosen]
  * @param {(chosen: Set<Item>) => void} [props.onChoose]
  * @param {(item: Item) => void} [props.onOpen]
  */
-export function Grid({ items, keys, chosen, onChoose, onOpen }) {
-  const all = useMemo(() => columnsOf(keys.filter((key) => items.some((item) => item[key])), items), [items]);
-  const columns = all.slice(0, COLUMNS_MAX);
+export function Grid({ items, keys, layout, onLayout, chosen, onChoose, onOpen }) {
+  const all = useMemo(() => columnsOf(keys, items), [items, items.length]);
+  const rows = useMemo(() => sortedBy(items, layout), [items, items.length, layout.sort, layout.descending]);
+  const columns = visibleColumns(all, keys, layout);
+  const sort = (/** @type {string} */ name) => onLayout(layout.sort === name && layout.descending
+    ? { columns: layout.columns } : { ...layout, sort: name, descending: layout.sort === name });
+  const order = (/** @type {string} */ name) =>
+    (layout.sort === name ? layout.descending ? 'descending' : 'ascending' : undefined);
   if (items.length === 0) {
     return html`<p class="empty muted">No items found.</p>`;
   }
@@ -35,10 +40,12 @@ export function Grid({ items, keys, chosen, onChoose, onOpen }) {
     <thead><tr>
       ${chosen && html`<th class="tick"><input type="checkbox" aria-label="Select all" checked=${everything}
         onChange=${() => onChoose?.(new Set(everything ? [] : items))} /></th>`}
-      ${columns.map((name) => html`<th key=${name} scope="col" class=${headClass(name, keys, items)}>${name}</th>`)}
-      ${all.length > columns.length && html`<th scope="col" class="muted">${all.length - columns.length} more</th>`}
+      ${columns.map((name) => html`<th key=${name} scope="col" class=${headClass(name, keys, items)}
+        aria-sort=${order(name)}><button type="button" class="sort" title="Sort this page"
+        onClick=${() => sort(name)}>${name}</button></th>`)}
+      ${all.length > columns.length && html`<th scope="col" class="muted">${all.length - columns.length} hidden</th>`}
     </tr></thead>
-    <tbody>${items.map((item, at) => html`<${Row} key=${at} item=${item} columns=${columns} at=${at}
+    <tbody>${rows.map((item, at) => html`<${Row} key=${at} item=${item} columns=${columns} at=${at}
       chosen=${chosen && chosen.has(item)} onToggle=${toggle} onOpen=${onOpen} />`)}</tbody>
   </table></div>`;
 }

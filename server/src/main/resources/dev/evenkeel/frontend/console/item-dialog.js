@@ -1,92 +1,102 @@
 // Shows and edits one item as a form, as plain JSON or as DynamoDB JSON.
 
 import { html, useMemo, useState } from './vendor/preact.js';
+import { call } from './api.js';
 import { Fields } from './fields.js';
-import { parseItem, typedItem } from './json.js';
-import { Dialog, Problem, useWork } from './parts.js';
-import { plainItem, withTypesOf } from './values.js';
+import { itemOf, itemText } from './json.js';
+import { Dialog, Problem, Question, useWork } from './parts.js';
+import { usePoll } from './poll.js';
+import { useUnsaved } from './route.js';
+import { keyOf } from './schema.js';
+import { dictionary, isSame } from './values.js';
 import { Changed, create, update } from './writing.js';
 
-/** @typedef {import('./schema.js').Schema} Schema */
 /** @typedef {import('./values.js').Item} Item */
-
-/** @type {Record<string, string>} */
-const FORMS = { fields: 'Form', plain: 'JSON', typed: 'DynamoDB JSON' };
-
-/** Formats an item for the JSON editor. @param {string} form @param {Item} item */
-const textOf = (form, item) => (form === 'typed' ? JSON.stringify(item, undefined, 2) : plainItem(item));
+/** @typedef {'fields' | 'plain' | 'typed'} Form */
 
 /**
- * @param {object} props
- * @param {Schema} props.schema
- * @param {Item} props.item
- * @param {boolean} [props.old] whether the item already exists in the table
- * @param {() => void} props.onClose
- * @param {() => void} props.onSaved
- * @param {(item: Item) => void} props.onDuplicate
+ * @typedef {object} Props
+ * @property {import('./schema.js').Schema} schema
+ * @property {import('./permissions.js').May} may
+ * @property {Item} item
+ * @property {boolean} [old] whether the item already exists in the table
+ * @property {() => void} onClose
+ * @property {() => void} onSaved
+ * @property {(item: Item) => void} onDuplicate
  */
-export function ItemDialog({ schema, item, old, onClose, onSaved, onDuplicate }) {
-  const begun = useMemo(() => (old || Object.keys(item).length > 0 ? item
-    : Object.fromEntries(schema.keys.map((key) => [key, { [schema.types[key]]: '' }]))), [item]);
-  const [form, setForm] = useState('fields');
-  const [draft, setDraft] = useState(begun);
+
+/** @type {[Form, string][]} */
+const FORMS = [['fields', 'Form'], ['plain', 'JSON'], ['typed', 'DynamoDB JSON']];
+
+/** Reads an existing item again, because a row can be outdated or come from an index. @param {Props} props */
+export function ItemDialog(props) {
+  const { schema, item, old, onClose } = props;
+  const { result, error } = usePoll(async (signal) => {
+    if (!old) {
+      return dictionary([...schema.keys.map((key) => /** @type {const} */ ([key, { [schema.types[key]]: '' }])),
+        ...Object.entries(item)]);
+    }
+    const request = { TableName: schema.table, Key: keyOf(schema, item), ConsistentRead: true };
+    return (await call('GetItem', request, signal)).Item ?? Promise.reject(new Error('This item has been deleted.'));
+  }, 0, []);
+  return result ? html`<${Editor} ...${props} item=${result} />`
+    : html`<${Dialog} wide title="Item" onClose=${onClose}>
+      ${error ? html`<${Problem} error=${error} />` : html`<p class="muted">Loading…</p>`}</${Dialog}>`;
+}
+
+/** @param {Props} props */
+function Editor({ schema, may, item, old, onClose, onSaved, onDuplicate }) {
+  const [form, setForm] = useState(/** @type {Form} */ ('fields'));
+  const [draft, setDraft] = useState(item);
   const [text, setText] = useState('');
   const [error, setError] = useState(/** @type {Error | undefined} */ (undefined));
+  const [isClosing, setClosing] = useState(false);
   const work = useWork();
+  const hasChanges = useMemo(() => !isSame(draft, item) || (form !== 'fields' && text !== itemText(draft, form)),
+    [draft, form, text]);
+  useUnsaved(hasChanges);
+  const maySave = !old || may('UpdateItem');
 
-  /** Parses the editor's content into an item. @returns {Item} */
-  const read = () => {
-    if (form === 'fields') {
-      return draft;
-    }
-    const value = parseItem(text);
-    if (form === 'plain') {
-      return withTypesOf({ M: value }, { M: draft }).M;
-    }
-    const typed = typedItem({ M: value });
-    if (!typed) {
-      throw new Error('Invalid DynamoDB JSON: each value needs a type descriptor, such as { "S": "text" } or { "N": "1" }.');
-    }
-    return typed;
-  };
-  const turnTo = (/** @type {string} */ next) => {
+  /** Passes the editor's content on, or shows why it is invalid. @param {(item: Item) => void} next */
+  const read = (next) => {
     try {
-      const now = read();
-      setDraft(now);
-      setText(textOf(next, now));
-      setForm(next);
+      const now = form === 'fields' ? draft : itemOf(text, form);
       setError(undefined);
+      next(now);
     } catch (problem) {
       setError(/** @type {Error} */ (problem));
     }
   };
+  const switchTo = (/** @type {Form} */ next) => read((now) => {
+    setDraft(now);
+    setText(next === 'fields' ? '' : itemText(now, next));
+    setForm(next);
+  });
   const save = (/** @type {Event} */ event) => {
     event.preventDefault();
-    setError(undefined);
-    work.run(async () => {
-      const now = read();
-      await (old ? update(schema, item, now) : create(schema, now));
-      onSaved();
-    });
+    read((now) => work.run(() => (old ? update(schema, item, now) : create(schema, now)).then(onSaved)));
   };
-  return html`<${Dialog} wide title=${old ? 'Edit item' : 'Create item'} onClose=${onClose}>
+  const close = () => (hasChanges ? setClosing(true) : onClose());
+  return html`<${Dialog} wide title=${old ? maySave ? 'Edit item' : 'Item' : 'Create item'} onClose=${close}>
     <form onSubmit=${save} class="item">
-      <div class="tabs" role="group" aria-label="View">${Object.entries(FORMS).map(([each, label]) =>
+      <div class="tabs" role="group" aria-label="View">${FORMS.map(([each, label]) =>
         html`<button key=${each} type="button" aria-pressed=${each === form}
-          onClick=${() => turnTo(each)}>${label}</button>`)}</div>
+          onClick=${() => switchTo(each)}>${label}</button>`)}</div>
       ${form === 'fields'
         ? html`<${Fields} item=${draft} fixed=${old ? schema.keys : []} keys=${schema.keys} onChange=${setDraft} />`
-        : html`<textarea class="code" rows="18" spellcheck=${false} aria-label=${FORMS[form]}
+        : html`<textarea class="code" rows="18" spellcheck=${false} aria-label="Item as JSON"
           value=${text} onInput=${(/** @type {any} */ event) => setText(event.target.value)}></textarea>`}
       <${Problem} error=${error ?? work.error} />
-      ${work.error instanceof Changed && html`<p>Nothing was saved. <button type="button"
-        onClick=${onSaved}>Reload items</button></p>`}
+      ${work.error instanceof Changed && old && html`<p>Nothing was saved. <button type="button"
+        onClick=${onSaved}>Discard changes and reload</button></p>`}
       <div class="actions">
-        ${old && html`<button type="button" onClick=${() => onDuplicate(draft)}>Duplicate</button>`}
+        ${old && may('PutItem') && html`<button type="button" onClick=${() => read(onDuplicate)}>Duplicate</button>`}
         <span class="space"></span>
-        <button type="button" onClick=${onClose}>Cancel</button>
-        <button class="primary" disabled=${work.busy}>${work.busy ? 'Saving…' : 'Save'}</button>
+        <button type="button" onClick=${close}>${maySave ? 'Cancel' : 'Close'}</button>
+        ${maySave && html`<button class="primary" disabled=${work.busy}>${work.busy ? 'Saving…' : 'Save'}</button>`}
       </div>
     </form>
-  </${Dialog}>`;
+  </${Dialog}>
+  ${isClosing && html`<${Question} title="Discard your changes?" action="Discard" onClose=${() => setClosing(false)}
+    onConfirm=${onClose}><p>The item has not been saved.</p></${Question}>`}`;
 }

@@ -1,6 +1,6 @@
 // Parses JSON into attribute values. Numbers keep their full precision, and errors include the line number.
 
-import { isSet } from './values.js';
+import { dictionary, isSet, plainText } from './values.js';
 
 /** @typedef {import('./values.js').Value} Value */
 /** @typedef {import('./values.js').Item} Item */
@@ -87,7 +87,7 @@ class Reader {
     /** @type {Map<string, Value>} */
     const members = new Map();
     if (this.takes('}')) {
-      return {};
+      return dictionary([]);
     }
     do {
       this.take(SPACE);
@@ -104,7 +104,7 @@ class Reader {
     if (!this.takes('}')) {
       this.fail('expected a comma or }');
     }
-    return Object.fromEntries(members);
+    return dictionary(members);
   }
 
   elements() {
@@ -139,20 +139,8 @@ export function parseValue(text) {
 }
 
 /** @param {string} text plain JSON of an object @returns {Item} */
-export function parseItem(text) {
+function parseItem(text) {
   return parseValue(text).M ?? new Reader(text).fail('an item must be a JSON object: { … }');
-}
-
-/** Parses a sequence of values, optionally separated by commas or line breaks. @param {string} text */
-export function parseMany(text) {
-  const reader = new Reader(text);
-  /** @type {Value[]} */
-  const values = [];
-  for (reader.take(SPACE); reader.at < text.length; reader.take(SPACE)) {
-    values.push(reader.value());
-    reader.takes(',');
-  }
-  return values;
 }
 
 const TYPED = /^(S|N|B|SS|NS|BS|M|L|BOOL|NULL)$/;
@@ -163,7 +151,7 @@ const TYPED = /^(S|N|B|SS|NS|BS|M|L|BOOL|NULL)$/;
  *
  * @param {Value} value @returns {Value | undefined}
  */
-export function typed(value) {
+function typed(value) {
   const [name, ...more] = Object.keys(value.M ?? {});
   if (name === undefined || more.length > 0 || !TYPED.test(name)) {
     return undefined;
@@ -188,12 +176,12 @@ export function typed(value) {
 }
 
 /** @param {Value} value @returns {Item | undefined} */
-export function typedItem(value) {
+function typedItem(value) {
   if (!value.M) {
     return undefined;
   }
   const members = Object.entries(value.M).map(([name, each]) => [name, typed(each)]);
-  return members.every(([, each]) => each) ? Object.fromEntries(members) : undefined;
+  return members.every(([, each]) => each) ? dictionary(/** @type {[string, Value][]} */ (members)) : undefined;
 }
 
 /**
@@ -201,7 +189,7 @@ export function typedItem(value) {
  *
  * @param {Value} value @returns {Value}
  */
-export function meant(value) {
+function meant(value) {
   const own = typed(value);
   if (own || !(value.M || value.L)) {
     return own ?? value;
@@ -210,15 +198,15 @@ export function meant(value) {
 }
 
 /** @param {Value} value @returns {Item} */
-export const meantItem = (value) =>
-  Object.fromEntries(Object.entries(value.M).map(([name, each]) => [name, meant(each)]));
+const meantItem = (value) =>
+  dictionary(Object.entries(value.M).map(([name, each]) => [name, meant(each)]));
 
 /**
  * Converts a value to plain JSON. This is the inverse of [meant].
  *
  * @param {Value} value @returns {Value}
  */
-export function plainValue(value) {
+function plainValue(value) {
   const [name, ...more] = Object.keys(value.M ?? {});
   const looksTyped = name !== undefined && more.length === 0 && TYPED.test(name);
   if (looksTyped || value.B !== undefined || isSet(value)) {
@@ -228,5 +216,24 @@ export function plainValue(value) {
 }
 
 /** @param {Item} item @returns {Item} */
-export const plainMembers = (item) =>
-  Object.fromEntries(Object.entries(item).map(([name, each]) => [name, plainValue(each)]));
+const plainMembers = (item) =>
+  dictionary(Object.entries(item).map(([name, each]) => [name, plainValue(each)]));
+
+/**
+ * Formats an item for an editor. Plain JSON shows sets and binary values in DynamoDB JSON, so that the text alone
+ * determines every type.
+ *
+ * @param {Item} item @param {'plain' | 'typed'} form
+ */
+export const itemText = (item, form) =>
+  (form === 'typed' ? JSON.stringify(item, undefined, 2) : plainText({ M: plainMembers(item) }));
+
+/** The inverse of [itemText]. @param {string} text @param {'plain' | 'typed'} form @returns {Item} */
+export function itemOf(text, form) {
+  const value = { M: parseItem(text) };
+  const item = form === 'plain' ? meantItem(value) : typedItem(value);
+  if (!item) {
+    throw new Error('Invalid DynamoDB JSON: each value needs a type descriptor, such as { "S": "text" } or { "N": "1" }.');
+  }
+  return item;
+}

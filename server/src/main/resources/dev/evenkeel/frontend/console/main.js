@@ -2,15 +2,31 @@
 
 import { html, render, useEffect, useState } from './vendor/preact.js';
 import * as api from './api.js';
+import { HealthBadge } from './cluster/health.js';
+import { ClusterMap } from './cluster/map.js';
+import { Overview } from './cluster/overview.js';
+import { Verification } from './cluster/verification.js';
+import { amount } from './format.js';
 import { Problem, useWork } from './parts.js';
+import { usePermissions } from './permissions.js';
+import { usePoll } from './poll.js';
 import { linkTo, useRoute } from './route.js';
 import { SignIn } from './sign-in.js';
 import { Statement } from './statement.js';
 import { TableForm } from './table-form.js';
-import { Overview } from './overview.js';
 import { TableView } from './table-view.js';
+import { Finder, Tables, matching } from './tables.js';
+import { dictionary } from './values.js';
 
 /** @typedef {import('./api.js').Session} Session */
+
+const PAGES = { 'overview': 'Overview', 'cluster': 'Cluster', 'verification': 'Verification', 'sql': 'PartiQL', '': 'Tables' };
+
+const VIEWS = dictionary(Object.entries(
+  { overview: Overview, cluster: ClusterMap, verification: Verification, sql: Statement, new: TableForm }));
+
+/** The number of tables in the sidebar. */
+const LISTED_MAX = 100;
 
 const THEMES = ['light dark', 'light', 'dark'];
 const THEME_NAMES = ['system', 'light', 'dark'];
@@ -34,33 +50,36 @@ function Browser() {
 /** @param {{ session: Session, onSignedOut: (session: Session) => void }} props */
 function Shell({ session, onSignedOut }) {
   const route = useRoute();
-  const tables = useWork();
+  const tables = usePoll((signal) =>
+    api.listAll('ListTables', {}, 'LastEvaluatedTableName', 'ExclusiveStartTableName', 'TableNames', signal), 0, []);
+  const status = usePoll((signal) => api.consoleCall('status', {}, signal), 5000, []);
   const [open, setOpen] = useState(false);
-  const list = () => tables.run(() =>
-    api.listAll('ListTables', {}, 'LastEvaluatedTableName', 'ExclusiveStartTableName', 'TableNames'));
-  useEffect(() => {
-    list();
-  }, []);
   useEffect(() => setOpen(false), [route]);
-  const names = /** @type {string[] | undefined} */ (tables.result);
+  useEffect(() => {
+    if (tables.error) {
+      tables.refresh();
+    }
+  }, [status.result?.state]);
   return html`
     <a class="skip" href="#main" onClick=${skip}>Skip to content</a>
     <header class="top">
-      <button type="button" class="quiet menu" aria-expanded=${open} aria-controls="tables"
-        onClick=${() => setOpen(!open)}>☰ <span class="sr">Tables</span></button>
+      <button type="button" class="quiet menu" aria-expanded=${open} aria-controls="sidebar"
+        onClick=${() => setOpen(!open)}>☰ <span class="sr">Menu</span></button>
       <a class="brand" href="#/"><${Mark} /> Evenkeel</a>
       <span class="region">${session.region}</span>
+      <${HealthBadge} status=${status} />
       <span class="space"></span>
       <${Theme} />
       ${session.user && html`<button type="button" class="quiet" title=${`Signed in as ${session.user}`}
         onClick=${async () => onSignedOut(await api.signOut())}>Sign out</button>`}
     </header>
     <div class="frame">
-      <nav id="tables" class=${open ? 'open' : ''} aria-label="Tables">
-        <${TableList} names=${names} chosen=${route.path[0] === 'table' ? route.path[1] : ''} />
-        <${Problem} error=${tables.error} />
+      <nav id="sidebar" class=${open ? 'open' : ''} aria-label="Main">
+        <ul class="pages">${Object.entries(PAGES).map(([page, label]) => html`<li key=${page}><a href=${`#/${page}`}
+          aria-current=${page === (route.path[0] ?? '') ? 'page' : undefined}>${label}</a></li>`)}</ul>
+        <${TableList} names=${tables.result ?? []} chosen=${route.path[0] === 'table' ? route.path[1] : ''} />
       </nav>
-      <main id="main" tabindex="-1"><${View} route=${route} names=${names} onTables=${list} /></main>
+      <main id="main" tabindex="-1"><${View} route=${route} tables=${tables} status=${status} /></main>
     </div>`;
 }
 
@@ -70,38 +89,30 @@ function skip(event) {
   document.getElementById('main')?.focus();
 }
 
-/** @param {{ route: import('./route.js').Route, names: string[] | undefined, onTables: () => void }} props */
-function View({ route, names, onTables }) {
-  const [kind, name, tab] = route.path;
-  if (kind === 'table' && name) {
-    return html`<${TableView} key=${name} name=${name} tab=${tab ?? 'items'} query=${route.query}
-      onTables=${onTables} />`;
+/** @typedef {import('./poll.js').Polled} Polled */
+
+/** @param {{ route: import('./route.js').Route, tables: Polled, status: Polled }} props */
+function View({ route: { path, query }, tables, status }) {
+  const may = usePermissions();
+  const [page, name, tab] = path;
+  if (page === 'table' && name) {
+    return html`<${TableView} key=${name} name=${name} tab=${tab} query=${query} status=${status} onTables=${tables.refresh} />`;
   }
-  if (kind === 'sql') {
-    return html`<${Statement} query=${route.query} />`;
-  }
-  if (kind === 'new') {
-    return html`<${TableForm} onTables=${onTables} />`;
-  }
-  return html`<${Overview} names=${names} />`;
+  const view = VIEWS[page];
+  return html`<${view ?? Tables} query=${query} may=${may} status=${status} tables=${tables} onTables=${tables.refresh} />`;
 }
 
-/** @param {{ names: string[] | undefined, chosen: string }} props */
+/** @param {{ names: string[], chosen: string }} props */
 function TableList({ names, chosen }) {
   const [wanted, setWanted] = useState('');
-  const shown = (names ?? []).filter((name) => name.toLowerCase().includes(wanted.toLowerCase()));
-  return html`
-    <div class="nav-actions">
-      <a class="button primary" href="#/new">Create table</a>
-      <a class="button" href="#/sql">PartiQL</a>
-    </div>
-    ${(names?.length ?? 0) > 7 && html`<input type="search" placeholder="Find a table" aria-label="Find a table"
-      value=${wanted} onInput=${(/** @type {any} */ event) => setWanted(event.target.value)} />`}
-    <ul>${shown.map((name) => html`<li key=${name}>
+  const found = matching(names, wanted);
+  return html`<div class="table-list">
+    <${Finder} names=${names} value=${wanted} onChange=${setWanted} />
+    <ul>${found.slice(0, LISTED_MAX).map((name) => html`<li key=${name}>
       <a href=${linkTo(['table', name])} aria-current=${name === chosen ? 'page' : undefined}>${name}</a>
     </li>`)}</ul>
-    ${names && shown.length === 0 && html`<p class="muted">${names.length === 0
-      ? 'No tables yet.' : 'No matching tables.'}</p>`}`;
+    ${found.length > LISTED_MAX && html`<p class="muted">and ${amount(found.length - LISTED_MAX)} more</p>`}
+  </div>`;
 }
 
 function Theme() {

@@ -1,6 +1,7 @@
 // Components and hooks that several views share.
 
-import { html, useCallback, useEffect, useRef, useState } from './vendor/preact.js';
+import { html, useCallback, useEffect, useLayoutEffect, useRef, useState } from './vendor/preact.js';
+import { amount, capitalized } from './format.js';
 
 /**
  * The state of an asynchronous task, and the functions that control it.
@@ -76,10 +77,16 @@ export function Problem({ error }) {
  */
 export function Dialog({ title, onClose, wide, children, actions }) {
   const dialog = useRef(/** @type {HTMLDialogElement | null} */ (null));
-  useEffect(() => {
-    const opened = dialog.current;
-    opened?.showModal();
-    return () => opened?.close();
+  useLayoutEffect(() => {
+    const opened = /** @type {HTMLDialogElement} */ (dialog.current);
+    // A second Escape closes a dialog regardless of its handler, but only `onClose` may decide that.
+    const show = () => opened.showModal();
+    show();
+    opened.addEventListener('close', show);
+    return () => {
+      opened.removeEventListener('close', show);
+      opened.close();
+    };
   }, []);
   const cancel = (/** @type {Event} */ event) => {
     event.preventDefault();
@@ -139,14 +146,56 @@ export function Choice({ label, options, value, onChange, hidden }) {
   return hidden ? select : html`<label>${label}${select}</label>`;
 }
 
-/** @param {number} bytes */
-export function size(bytes) {
-  const units = ['bytes', 'KB', 'MB', 'GB', 'TB'];
-  const step = Math.min(units.length - 1, Math.floor(Math.log10(Math.max(1, bytes)) / 3));
-  const amount = bytes / 1000 ** step;
-  return `${amount.toLocaleString('en', { maximumFractionDigits: amount < 10 && step > 0 ? 1 : 0 })} ${units[step]}`;
+/** @param {{ label: string, value: string, onChange: (value: string) => void, [attribute: string]: any }} props */
+export function Input({ label, value, onChange, ...attributes }) {
+  return html`<label>${label}<input value=${value} required autocomplete="off" spellcheck=${false} ...${attributes}
+    onInput=${(/** @type {any} */ event) => onChange(event.target.value)} /></label>`;
 }
 
-/** @param {number} amount @param {string} one @param {string} [many] */
-export const count = (amount, one, many = `${one}s`) =>
-  `${amount.toLocaleString('en', { maximumFractionDigits: 1 })} ${amount === 1 ? one : many}`;
+/** @param {{ title: string, note?: any, actions?: any, children?: any }} props */
+export function Card({ title, note, actions, children }) {
+  return html`<section class="card" aria-label=${title}>
+    <header><h2>${title}</h2>${note && html`<span class="muted">${note}</span>`}<span class="space"></span>${actions}</header>
+    ${children}
+  </section>`;
+}
+
+/** @param {{ tone: string, children?: any }} props `tone` is good, warn, bad or unknown */
+export const Badge = ({ tone, children }) => html`<span class="badge ${tone}">${children}</span>`;
+
+/** Shows a message of the server as a sentence, with its quoted commands as code. @param {{ text: string }} props */
+export const Message = ({ text }) => html`<span>${capitalized(text).split(/'(evenkeel [^']*)'/)
+  .map((part, at) => (at % 2 === 1 ? html`<code>${part}</code>` : part))}</span>`;
+
+/**
+ * Splits a list into pages, so that a long one costs no more to show.
+ *
+ * @template T @param {T[]} all @param {number} size @returns {[T[], any]} the page, and the buttons that turn it
+ */
+export function usePage(all, size) {
+  const [wanted, setPage] = useState(0);
+  const page = Math.min(wanted, Math.max(0, Math.ceil(all.length / size) - 1));
+  const end = Math.min(all.length, (page + 1) * size);
+  return [all.slice(page * size, end), all.length > size && html`<div class="pager">
+    <button type="button" disabled=${page === 0} onClick=${() => setPage(page - 1)}>← Previous</button>
+    <button type="button" disabled=${end === all.length} onClick=${() => setPage(page + 1)}>Next →</button>
+    <span class="muted" role="status">${amount(page * size + 1)}–${amount(end)} of ${amount(all.length)}</span>
+  </div>`];
+}
+
+/**
+ * A table whose first cell names each row. A heading that starts with `#` marks a column of numbers.
+ *
+ * @param {{ label: string, headings: string[], rows: any[][], empty?: string }} props
+ */
+export function Table({ label, headings, rows, empty }) {
+  const [shown, pager] = usePage(rows, 50);
+  const style = (/** @type {number} */ at) => (headings[at].startsWith('#') ? 'number' : '');
+  return rows.length === 0 ? html`<p class="muted">${empty}</p>` : html`
+    <div class="scroll" role="region" aria-label=${`${label} table`} tabindex="0"><table class="plain">
+      <thead><tr>${headings.map((heading, at) => html`<th scope="col" class=${style(at)}>${
+        heading === '' ? html`<span class="sr">Actions</span>` : heading.replace('#', '')}</th>`)}</tr></thead>
+      <tbody>${shown.map(([name, ...cells]) => html`<tr><th scope="row">${name}</th>
+        ${cells.map((cell, at) => html`<td class=${headings[at + 1] === '' ? 'row-actions' : style(at + 1)}>${cell}</td>`)}</tr>`)}</tbody>
+    </table></div>${pager}`;
+}

@@ -3,7 +3,7 @@
 // The service ends a page after 1 MB, before it applies the filter, so a filtered page can be empty even though
 // more items match. This module keeps reading until the page is full or no items remain.
 
-import { call } from './api.js';
+import { call, patiently } from './api.js';
 import { pick, positionKeys, sourceOf } from './schema.js';
 
 /** @typedef {import('./schema.js').Schema} Schema */
@@ -44,7 +44,7 @@ export async function readPage(schema, request, { size, after, signal, progress 
     if (!body.FilterExpression) {
       body.Limit = size - page.items.length;
     }
-    const answer = await call(request.operation, body, signal);
+    const answer = await patiently(() => call(request.operation, body, signal));
     page.scanned += answer.ScannedCount;
     page.capacity += answer.ConsumedCapacity?.CapacityUnits ?? 0;
     page.next = answer.LastEvaluatedKey;

@@ -1,6 +1,7 @@
 // Stores the current view in the URL, so that a link reopens it.
 
 import { useEffect, useState } from './vendor/preact.js';
+import { parseJson } from './values.js';
 
 /**
  * @typedef {object} Route
@@ -30,7 +31,7 @@ function decoded(step) {
 /** @param {string} value */
 function parsed(value) {
   try {
-    return JSON.parse(value);
+    return parseJson(value);
   } catch {
     return undefined;
   }
@@ -50,11 +51,36 @@ export function go(path, query) {
   location.hash = linkTo(path, query);
 }
 
+/** The number of editors that have unsaved changes. */
+let unsaved = 0;
+
+/** Asks before the user leaves the view or the page. @param {boolean} hasChanges */
+export function useUnsaved(hasChanges) {
+  useEffect(() => {
+    if (!hasChanges) {
+      return undefined;
+    }
+    const ask = (/** @type {Event} */ event) => event.preventDefault();
+    unsaved++;
+    addEventListener('beforeunload', ask);
+    return () => {
+      unsaved--;
+      removeEventListener('beforeunload', ask);
+    };
+  }, [hasChanges]);
+}
+
 /** @returns {Route} */
 export function useRoute() {
   const [route, setRoute] = useState(current);
   useEffect(() => {
-    const follow = () => setRoute(current());
+    const follow = (/** @type {HashChangeEvent} */ event) => {
+      if (unsaved === 0 || confirm('Discard your changes?')) {
+        setRoute(current());
+      } else {
+        history.pushState(null, '', event.oldURL);
+      }
+    };
     addEventListener('hashchange', follow);
     return () => removeEventListener('hashchange', follow);
   }, []);

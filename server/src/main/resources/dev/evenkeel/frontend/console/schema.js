@@ -1,5 +1,7 @@
 // The key schemas of a table and its indexes.
 
+import { dictionary } from './values.js';
+
 /** @typedef {import('./values.js').Item} Item */
 
 /**
@@ -23,7 +25,7 @@
 
 /** @param {any} description from DescribeTable @returns {Schema} */
 export function schemaOf(description) {
-  const types = Object.fromEntries((description.AttributeDefinitions ?? []).map(
+  const types = dictionary((description.AttributeDefinitions ?? []).map(
     (/** @type {any} */ each) => [each.AttributeName, each.AttributeType]));
   const table = source('', 'table', description);
   const sources = [
@@ -61,7 +63,7 @@ export const positionKeys = (schema, from) =>
   [...new Set([...from.hash, ...from.range, ...schema.keys])];
 
 /** @param {Item} item @param {string[]} names @returns {Item} */
-export const pick = (item, names) => Object.fromEntries(
+export const pick = (item, names) => dictionary(
   names.filter((name) => item[name]).map((name) => [name, item[name]]));
 
 /** Returns the primary key of an item. @param {Schema} schema @param {Item} item */

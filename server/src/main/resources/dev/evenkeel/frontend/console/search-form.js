@@ -1,10 +1,11 @@
-// The query and scan form. Query is the default because it reads only the matching keys. A scan must be selected
-// explicitly, and the form shows its cost.
+// The query and scan form, which shows the cost of a scan.
 
 import { html, useState } from './vendor/preact.js';
-import { Choice, Problem, count, useDraft } from './parts.js';
+import { count } from './format.js';
+import { Choice, Problem, useDraft } from './parts.js';
 import { sourceOf } from './schema.js';
 import { EVERYTHING, KEY_OPERATORS, OPERATORS, needsValue, requestOf } from './search.js';
+import { dictionary } from './values.js';
 
 /** @typedef {import('./schema.js').Schema} Schema */
 /** @typedef {import('./search.js').Search} Search */
@@ -36,7 +37,7 @@ export function SearchForm({ schema, search, size, onSubmit }) {
       setError(/** @type {Error} */ (problem));
     }
   };
-  const sources = Object.fromEntries(schema.sources.map((each) =>
+  const sources = dictionary(schema.sources.map((each) =>
     [each.name, each.name === '' ? 'Table' : `${each.name}${each.ready ? '' : ' (not active)'}`]));
   return html`<form class="search card" onSubmit=${submit} aria-label="Search">
     <div class="line">

@@ -2,39 +2,41 @@
 
 import { html, useEffect, useState } from './vendor/preact.js';
 import { call } from './api.js';
-import { Capacity, capacityOf } from './capacity.js';
-import { Problem, Question, count, size, useWork } from './parts.js';
+import { amount, count, moment, size, words } from './format.js';
+import { Badge, Card, Problem, Question, Table, useWork } from './parts.js';
 import { go } from './route.js';
 import { KeyInput, keyMembers } from './table-form.js';
 
 /** @typedef {import('./schema.js').Schema} Schema */
+/** @typedef {import('./permissions.js').May} May */
 
-/** @param {{ schema: Schema, onChanged: () => void, onTables: () => void }} props */
-export function Settings({ schema, onChanged, onTables }) {
+/** @param {{ schema: Schema, may: May, onChanged: () => void, onTables: () => void }} props */
+export function Settings({ schema, may, onChanged, onTables }) {
   const [removing, setRemoving] = useState(false);
   const { description, table } = schema;
+  const update = (/** @type {object} */ change) => call('UpdateTable', { TableName: table, ...change }).then(onChanged);
   const remove = async () => {
     await call('DeleteTable', { TableName: table });
     go([]);
     onTables();
   };
   return html`<div class="settings">
-    <${Indexes} schema=${schema} onChanged=${onChanged} />
-    <${CapacityCard} schema=${schema} onChanged=${onChanged} />
-    <${Expiry} table=${table} />
-    <${Switch} title="Stream" onChanged=${onChanged} on=${description.StreamSpecification?.StreamEnabled ?? false}
+    <${Indexes} schema=${schema} mayChange=${may('UpdateTable')} onChanged=${onChanged} />
+    <${Expiry} table=${table} mayChange=${may('UpdateTimeToLive')} />
+    <${Switch} title="Stream" mayChange=${may('UpdateTable')} on=${description.StreamSpecification?.StreamEnabled ?? false}
       text="Captures every item change as a stream record and retains it for 24 hours."
-      body=${(/** @type {boolean} */ on) => ({ TableName: table,
-        StreamSpecification: { StreamEnabled: on, ...(on && { StreamViewType: 'NEW_AND_OLD_IMAGES' }) } })} />
-    <${Switch} title="Deletion protection" onChanged=${onChanged} on=${description.DeletionProtectionEnabled ?? false}
-      text="Prevents the table from being deleted."
-      body=${(/** @type {boolean} */ on) => ({ TableName: table, DeletionProtectionEnabled: on })} />
+      warning="Consumers receive no further changes. Turning the stream on again creates a new one, with another ARN."
+      onSwitch=${(/** @type {boolean} */ on) =>
+        update({ StreamSpecification: { StreamEnabled: on, ...(on && { StreamViewType: 'NEW_AND_OLD_IMAGES' }) } })} />
+    <${Switch} title="Deletion protection" mayChange=${may('UpdateTable')} on=${description.DeletionProtectionEnabled ?? false}
+      text="Prevents the table from being deleted." warning="The table can then be deleted."
+      onSwitch=${(/** @type {boolean} */ on) => update({ DeletionProtectionEnabled: on })} />
     <section class="card">
       <h2>Details</h2>
       <dl><dt>ARN</dt><dd><code>${description.TableArn}</code></dd>
-        <dt>Created</dt><dd>${new Date(description.CreationDateTime * 1000).toLocaleString()}</dd>
+        <dt>Created</dt><dd>${moment(description.CreationDateTime * 1000)}</dd>
         <dt>Primary key</dt><dd>${schema.keys.map((key) => `${key} (${schema.types[key]})`).join(', ')}</dd></dl>
-      <button type="button" class="danger" onClick=${() => setRemoving(true)}>Delete table…</button>
+      ${may('DeleteTable') && html`<button type="button" class="danger" onClick=${() => setRemoving(true)}>Delete table…</button>`}
     </section>
     ${removing && html`<${Question} title="Delete table?" action="Delete" confirm=${table}
       onClose=${() => setRemoving(false)} onConfirm=${remove}>
@@ -43,48 +45,28 @@ export function Settings({ schema, onChanged, onTables }) {
   </div>`;
 }
 
-/** @param {{ title: string, text: string, on: boolean, body: (on: boolean) => object, onChanged: () => void }} props */
-function Switch({ title, text, on, body, onChanged }) {
+/**
+ * A setting that is on or off. Turning it off needs a confirmation.
+ *
+ * @param {{ title: string, text: any, warning: string, on: boolean, mayChange: boolean,
+ *   onSwitch: (on: boolean) => Promise<void>, children?: any }} props
+ */
+export function Switch({ title, text, warning, on, mayChange, onSwitch, children }) {
   const work = useWork();
-  const turn = () => work.run(async () => {
-    await call('UpdateTable', body(!on));
-    onChanged();
-  });
-  return html`<section class="card">
-    <h2>${title}</h2>
+  const [isAsking, setAsking] = useState(false);
+  const close = () => setAsking(false);
+  return html`<${Card} title=${title} note=${html`<${Badge} tone=${on ? 'good' : 'unknown'}>${on ? 'On' : 'Off'}</${Badge}>`}>
     <p class="muted">${text}</p>
-    <label class="check"><input type="checkbox" role="switch" checked=${on} disabled=${work.busy} onChange=${turn} />
-      ${on ? 'On' : 'Off'}</label>
     <${Problem} error=${work.error} />
-  </section>`;
+    <div class="toolbar">${children}${mayChange && html`<button type="button" class="small" disabled=${work.busy}
+      onClick=${() => (on ? setAsking(true) : work.run(() => onSwitch(true)))}>${on ? 'Turn off…' : 'Turn on'}</button>`}</div>
+    ${isAsking && html`<${Question} title=${`Turn off ${title.toLowerCase()}?`} action="Turn off" onClose=${close}
+      onConfirm=${() => onSwitch(false).then(close)}><p>${warning}</p></${Question}>`}
+  </${Card}>`;
 }
 
-/** @param {{ schema: Schema, onChanged: () => void }} props */
-function CapacityCard({ schema, onChanged }) {
-  const { description, table } = schema;
-  const provisioned = description.ProvisionedThroughput ?? {};
-  const [draft, setDraft] = useState({
-    mode: description.BillingModeSummary?.BillingMode ?? 'PROVISIONED',
-    reads: String(provisioned.ReadCapacityUnits || 5),
-    writes: String(provisioned.WriteCapacityUnits || 5),
-  });
-  const work = useWork();
-  const submit = (/** @type {Event} */ event) => {
-    event.preventDefault();
-    work.run(async () => {
-      await call('UpdateTable', { TableName: table, ...capacityOf(draft) });
-      onChanged();
-    });
-  };
-  return html`<section class="card"><h2>Capacity</h2><form onSubmit=${submit}>
-    <${Capacity} value=${draft} onChange=${setDraft} />
-    <${Problem} error=${work.error} />
-    <div class="actions"><button disabled=${work.busy}>Update</button></div>
-  </form></section>`;
-}
-
-/** @param {{ table: string }} props */
-function Expiry({ table }) {
+/** @param {{ table: string, mayChange: boolean }} props */
+function Expiry({ table, mayChange }) {
   const known = useWork();
   const work = useWork();
   const [name, setName] = useState('');
@@ -106,15 +88,15 @@ function Expiry({ table }) {
   return html`<section class="card"><h2>Time to Live (TTL)</h2><form onSubmit=${submit}>
     <p class="muted">${isOn ? `Items expire at the time in the attribute ${now.AttributeName}.`
       : 'Deletes items after they expire. The TTL attribute must be a number in Unix epoch seconds.'}</p>
-    ${!isOn && html`<label>TTL attribute<input value=${name} required spellcheck=${false}
+    ${!isOn && mayChange && html`<label>TTL attribute<input value=${name} required spellcheck=${false}
       onInput=${(/** @type {any} */ event) => setName(event.target.value)} /></label>`}
     <${Problem} error=${work.error} />
-    <div class="actions"><button disabled=${work.busy || !now}>${isOn ? 'Turn off' : 'Turn on'}</button></div>
+    ${mayChange && html`<div class="toolbar"><button class="small" disabled=${work.busy || !now}>${isOn ? 'Turn off' : 'Turn on'}</button></div>`}
   </form></section>`;
 }
 
-/** @param {{ schema: Schema, onChanged: () => void }} props */
-function Indexes({ schema, onChanged }) {
+/** @param {{ schema: Schema, mayChange: boolean, onChanged: () => void }} props */
+function Indexes({ schema, mayChange, onChanged }) {
   const [removing, setRemoving] = useState('');
   const { description, table } = schema;
   const described = [...(description.GlobalSecondaryIndexes ?? []), ...(description.LocalSecondaryIndexes ?? [])];
@@ -125,20 +107,14 @@ function Indexes({ schema, onChanged }) {
     onChanged();
   };
   return html`<section class="card span"><h2>Indexes</h2>
-    ${described.length === 0 ? html`<p class="muted">No indexes.</p>` : html`<div class="scroll"><table class="plain">
-      <thead><tr><th scope="col">Name</th><th scope="col">Key</th><th scope="col">Projection</th>
-        <th scope="col" class="number">Items</th><th scope="col" class="number">Size</th><th scope="col">Status</th><th></th></tr></thead>
-      <tbody>${described.map((index) => html`<tr key=${index.IndexName}>
-        <th scope="row">${index.IndexName}</th>
-        <td>${index.KeySchema.map((/** @type {any} */ key) => key.AttributeName).join(' + ')}</td>
-        <td>${index.Projection.ProjectionType.toLowerCase().replace('_', ' ')}</td>
-        <td class="number">${(index.ItemCount ?? 0).toLocaleString('en')}</td>
-        <td class="number">${size(index.IndexSizeBytes ?? 0)}</td>
-        <td>${index.IndexStatus?.toLowerCase() ?? 'local'}</td>
-        <td>${index.IndexStatus === 'ACTIVE' && html`<button type="button" class="quiet"
-          onClick=${() => setRemoving(index.IndexName)}>Delete…</button>`}</td>
-      </tr>`)}</tbody></table></div>`}
-    <${NewIndex} schema=${schema} onChanged=${onChanged} />
+    <${Table} label="Indexes" empty="No indexes." headings=${['Name', 'Key', 'Projection', '#Items', '#Size', 'Status', '']}
+      rows=${described.map((index) => [index.IndexName,
+        index.KeySchema.map((/** @type {any} */ key) => key.AttributeName).join(' + '),
+        words(index.Projection.ProjectionType), amount(index.ItemCount ?? 0), size(index.IndexSizeBytes ?? 0),
+        words(index.IndexStatus ?? 'local'),
+        index.IndexStatus === 'ACTIVE' && mayChange && html`<button type="button" class="small"
+          onClick=${() => setRemoving(index.IndexName)}>Delete…</button>`])} />
+    ${mayChange && html`<${NewIndex} schema=${schema} onChanged=${onChanged} />`}
     ${removing && html`<${Question} title=${`Delete index ${removing}?`} action="Delete"
       onClose=${() => setRemoving('')} onConfirm=${remove}>
       <p>Queries that use this index will fail. The items in the table are not affected.</p></${Question}>`}

@@ -1,40 +1,47 @@
 // The PartiQL editor: a statement, its result and its consumed capacity.
 
-import { html, useEffect } from './vendor/preact.js';
+import { html, useEffect, useState } from './vendor/preact.js';
 import { call } from './api.js';
 import { Grid } from './grid.js';
-import { Problem, count, useDraft, useWork } from './parts.js';
+import { count } from './format.js';
+import { Problem, useDraft, useWork } from './parts.js';
 import { go } from './route.js';
 
 /** The number of items per page. */
 const PAGE_SIZE = 100;
 
-/** @typedef {{ items: import('./values.js').Item[], next: string | undefined, capacity: number }} Answer */
+/**
+ * @typedef {{ statement: string, items: import('./values.js').Item[], next?: string, capacity: number }} Answer
+ */
+
+/** @param {string} statement */
+const isSelect = (statement) => /^\s*select/i.test(statement);
 
 /** @param {{ query: { statement?: string } }} props */
 export function Statement({ query }) {
   const [text, setText] = useDraft(query.statement ?? '');
   const work = useWork();
+  const [layout, setLayout] = useState({});
   const run = (/** @type {string} */ statement, /** @type {string | undefined} */ token) =>
     work.run(async (signal) => {
       const answer = await call('ExecuteStatement', {
         Statement: statement,
         ReturnConsumedCapacity: 'TOTAL',
-        ...(/^\s*select/i.test(statement) && { Limit: PAGE_SIZE }),
+        ...(isSelect(statement) && { Limit: PAGE_SIZE }),
         ...(token && { NextToken: token }),
       }, signal);
-      return { items: answer.Items ?? [], next: answer.NextToken,
+      return { statement, items: answer.Items ?? [], next: answer.NextToken,
         capacity: answer.ConsumedCapacity?.CapacityUnits ?? 0 };
     });
   // Run a statement from a link automatically only if it is read-only.
   useEffect(() => {
-    if (/^\s*select/i.test(query.statement ?? '')) {
+    if (isSelect(query.statement ?? '')) {
       run(query.statement ?? '', undefined);
     }
   }, [query.statement]);
   const submit = (/** @type {Event} */ event) => {
     event.preventDefault();
-    if (/^\s*select/i.test(text) && text !== query.statement) {
+    if (isSelect(text) && text !== query.statement) {
       go(['sql'], { statement: text });
     } else if (text.trim() !== '') {
       run(text, undefined);
@@ -45,7 +52,7 @@ export function Statement({ query }) {
       submit(event);
     }
   };
-  const answer = /** @type {Answer | undefined} */ (work.result);
+  const answer = /** @type {Answer | undefined} */ (work.error || work.busy ? undefined : work.result);
   return html`
     <h1>PartiQL</h1>
     <form class="card" onSubmit=${submit}>
@@ -57,10 +64,14 @@ export function Statement({ query }) {
     </form>
     <${Problem} error=${work.error} />
     ${answer && html`
-      <${Grid} items=${answer.items} keys=${[]} />
+      ${answer.items.length > 0 || (isSelect(answer.statement) && !answer.next)
+        ? html`<${Grid} items=${answer.items} keys=${[]} layout=${layout} onLayout=${setLayout} />`
+        : html`<p class="card" role="status">${answer.next ? 'No matches so far. More items remain to be read.'
+          : 'The statement succeeded.'}</p>`}
       <div class="pager">
         ${answer.next && html`<button type="button" disabled=${work.busy}
-          onClick=${() => run(text, answer.next)}>Next →</button>`}
-        <span class="muted" role="status">${count(answer.items.length, 'item')} · ${count(answer.capacity, 'capacity unit')}</span>
+          onClick=${() => run(answer.statement, answer.next)}>Next →</button>`}
+        <span class="muted" role="status">${answer.items.length > 0 && `${count(answer.items.length, 'item')} · `}${
+          count(answer.capacity, 'capacity unit')}</span>
       </div>`}`;
 }

@@ -2,9 +2,10 @@
 
 import { html, useEffect, useState } from './vendor/preact.js';
 import { call } from './api.js';
-import { Choice, Problem, count } from './parts.js';
+import { count } from './format.js';
+import { Choice, Problem } from './parts.js';
 import { linkTo } from './route.js';
-import { isSame, summary } from './values.js';
+import { dictionary, isSame, summary } from './values.js';
 
 /** @typedef {import('./schema.js').Schema} Schema */
 /** @typedef {import('./values.js').Item} Item */
@@ -85,7 +86,7 @@ async function follow(stream, from, take, signal) {
 
 /** @param {{ keys: string[], record: any }} props */
 function Change({ keys, record }) {
-  const { Keys, OldImage = {}, NewImage = {}, ApproximateCreationDateTime } = record.dynamodb;
+  const { Keys, OldImage = dictionary([]), NewImage = dictionary([]), ApproximateCreationDateTime } = record.dynamodb;
   const names = [...new Set([...Object.keys(OldImage), ...Object.keys(NewImage)])]
     .filter((name) => !isSame(OldImage[name], NewImage[name]) && !(name in Keys));
   const time = new Date(ApproximateCreationDateTime * 1000).toLocaleTimeString();

@@ -1,31 +1,51 @@
-// The page for one table, with tabs for its items, stream and settings.
+// The page for one table, and its tabs.
 
 import { html, useCallback, useEffect } from './vendor/preact.js';
 import { call } from './api.js';
+import { count, size } from './format.js';
 import { Items } from './items.js';
-import { Problem, count, size, useWork } from './parts.js';
+import { Problem, useWork } from './parts.js';
+import { usePermissions } from './permissions.js';
 import { linkTo } from './route.js';
 import { schemaOf } from './schema.js';
 import { Settings } from './settings.js';
 import { Stream } from './stream.js';
+import { Backups } from './table/backups.js';
+import { Partitions } from './table/partitions.js';
+import { Replicas } from './table/replicas.js';
+import { Tags } from './table/tags.js';
+import { Throughput } from './table/throughput.js';
+import { Traffic } from './table/traffic.js';
+
+/**
+ * @typedef {object} TabProps
+ * @property {import('./schema.js').Schema} schema
+ * @property {Record<string, any>} query
+ * @property {import('./permissions.js').May} may
+ * @property {import('./poll.js').Polled} status
+ * @property {() => void} onChanged reloads the table's description
+ * @property {() => void} onTables reloads the list of tables
+ */
 
 /** The polling interval while a table is being created or updated. */
 const AGAIN_MILLIS = 1000;
 
-const TABS = { items: 'Items', stream: 'Stream', settings: 'Settings' };
+/** @type {Record<string, (props: TabProps) => any>} */
+const TABS = { Items, Traffic, Partitions, Capacity: Throughput, Stream, Backups, Replicas, Tags, Settings };
 
 /** @param {any} description */
 const isSettled = (description) => description.TableStatus === 'ACTIVE'
   && (description.GlobalSecondaryIndexes ?? []).every((/** @type {any} */ each) => each.IndexStatus === 'ACTIVE');
 
-/** @param {{ name: string, tab: string, query: Record<string, any>, onTables: () => void }} props */
-export function TableView({ name, tab, query, onTables }) {
+/** @param {{ name: string, tab: string } & Pick<TabProps, 'query' | 'status' | 'onTables'>} props */
+export function TableView({ name, tab, ...rest }) {
   const table = useWork();
+  const may = usePermissions(name);
   const load = useCallback(() => table.run(async (signal) =>
     schemaOf((await call('DescribeTable', { TableName: name }, signal)).Table)), [name]);
   useEffect(() => {
     load();
-  }, [name]);
+  }, [name, tab]);
   const schema = /** @type {import('./schema.js').Schema | undefined} */ (table.result);
   useEffect(() => {
     if (schema && !isSettled(schema.description) && !table.error) {
@@ -35,19 +55,20 @@ export function TableView({ name, tab, query, onTables }) {
     return undefined;
   }, [schema, table.error]);
   if (!schema) {
-    return html`<h1>${name}</h1><${Problem} error=${table.error} />`;
+    return html`<h1>${name}</h1>${table.busy && html`<p class="muted loading">Loading…</p>`}<${Problem} error=${table.error} />`;
   }
   const { description } = schema;
+  const shown = Object.keys(TABS).find((label) => label.toLowerCase() === tab) ?? 'Items';
   return html`
     <div class="title">
       <h1>${name}</h1>
       <p class="muted">${count(description.ItemCount, 'item')} · ${size(description.TableSizeBytes)}${
         isSettled(description) ? '' : ` · ${description.TableStatus.toLowerCase()}`}</p>
     </div>
-    <nav class="tabs" aria-label="Table views">${Object.entries(TABS).map(([each, label]) =>
-      html`<a key=${each} href=${linkTo(['table', name, each])}
-        aria-current=${each === tab ? 'page' : undefined}>${label}</a>`)}</nav>
-    ${tab === 'stream' ? html`<${Stream} schema=${schema} />`
-      : tab === 'settings' ? html`<${Settings} schema=${schema} onChanged=${load} onTables=${onTables} />`
-        : html`<${Items} schema=${schema} query=${query} onChanged=${load} />`}`;
+    <nav class="tabs" aria-label="Table views">${Object.keys(TABS).map((label) =>
+      html`<a key=${label} href=${linkTo(['table', name, label.toLowerCase()])}
+        aria-current=${label === shown ? 'page' : undefined}>${label}</a>`)}</nav>
+    <${Problem} error=${table.error} />
+    ${description.TableStatus === 'CREATING' ? html`<p class="muted" role="status">The table is being created.</p>`
+      : html`<${TABS[shown]} key=${description.TableId} schema=${schema} may=${may} onChanged=${load} ...${rest} />`}`;
 }

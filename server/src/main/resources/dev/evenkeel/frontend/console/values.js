@@ -21,6 +21,29 @@ export const TYPES = {
   BS: 'Binary set',
 };
 
+/**
+ * Creates an object for names that users choose. It has no prototype, so `constructor` and `__proto__` are names like
+ * any other.
+ *
+ * @template T @param {Iterable<readonly [string, T]>} entries @returns {Record<string, T>}
+ */
+export function dictionary(entries) {
+  const members = Object.create(null);
+  for (const [name, value] of entries) {
+    members[name] = value;
+  }
+  return members;
+}
+
+/** Parses JSON into objects that have no prototype. @param {string} text @returns {any} */
+export const parseJson = (text) => JSON.parse(text, (_, value) =>
+  (value && typeof value === 'object' && !Array.isArray(value) ? Object.setPrototypeOf(value, null) : value));
+
+/** Returns a copy with a member set, or removed. @param {Item} item @param {string} name @param {Value} [value] */
+export const withMember = (item, name, value) => dictionary(value
+  ? [...Object.entries(item), [name, value]]
+  : Object.entries(item).filter(([each]) => each !== name));
+
 const NUMBER = /^[-+]?(\d+(\.\d*)?|\.\d+)([eE][-+]?\d+)?$/;
 
 /** @param {string} text */
@@ -125,8 +148,7 @@ function* pieces(value) {
 export const lineText = (value) => [...pieces(value)].join('');
 
 /**
- * Formats plain JSON with one member per line. Numbers keep their full precision, sets become lists, and binary
- * values become Base64.
+ * Formats plain JSON with one member per line. Numbers keep their full precision.
  *
  * @param {Value} value @param {string} [margin] indents every line after the first @returns {string}
  */
@@ -138,38 +160,6 @@ export function plainText(value, margin = '') {
   const lines = membersOf(value).map(([name, member]) =>
     `${margin}  ${name}${plainText(member, `${margin}  `)}`);
   return lines.length === 0 ? open + close : `${open}\n${lines.join(',\n')}\n${margin}${close}`;
-}
-
-/** An item as plain JSON. @param {Item} item */
-export const plainItem = (item) => plainText({ M: item });
-
-/**
- * Restores the original types of a value that was edited as plain JSON. Where the new content allows, a list
- * becomes a set again and a string becomes binary again.
- *
- * @param {Value} value @param {Value | undefined} before @returns {Value}
- */
-export function withTypesOf(value, before) {
-  if (!before) {
-    return value;
-  }
-  const was = typeOf(before);
-  if (value.M && before.M) {
-    const members = Object.entries(value.M).map(([name, each]) =>
-      [name, withTypesOf(each, before.M[name])]);
-    return { M: Object.fromEntries(members) };
-  }
-  if (value.L && before.L) {
-    return { L: value.L.map((/** @type {Value} */ each, /** @type {number} */ at) =>
-      withTypesOf(each, before.L[at])) };
-  }
-  if (value.L && isSet(before)) {
-    const of = was[0] === 'B' ? 'S' : was[0];
-    if (value.L.every((/** @type {Value} */ each) => typeOf(each) === of)) {
-      return { [was]: value.L.map(contentOf) };
-    }
-  }
-  return value.S !== undefined && was === 'B' && isBase64(value.S) ? { B: value.S } : value;
 }
 
 /** @param {string} text */
@@ -193,5 +183,5 @@ export function complaint(value) {
     return content.map((/** @type {string} */ each) => complaint({ [type[0]]: each }))
       .find((/** @type {string} */ text) => text) ?? '';
   }
-  return '';
+  return isNested(value) ? Object.values(content).map(complaint).find((text) => text) ?? '' : '';
 }

@@ -1,6 +1,6 @@
 // Saves items with conditional writes, so that concurrent updates are not lost.
 
-import { ServiceError, call } from './api.js';
+import { ServiceError, call, patiently } from './api.js';
 import { keyOf } from './schema.js';
 import { complaint, isSame } from './values.js';
 
@@ -94,5 +94,53 @@ async function onCondition(operation, request, otherwise) {
       throw new Changed(otherwise);
     }
     throw error;
+  }
+}
+
+/** The number of items per BatchWriteItem request. */
+const BATCH = 25;
+
+/** The errors that a single item can cause. */
+const ITEM_ERRORS = ['ValidationException', 'ItemCollectionSizeLimitExceededException', 'SerializationException',
+  'HTTP 413'];
+
+/**
+ * Puts or deletes items with distinct keys in batches, and waits while the table throttles them.
+ *
+ * @param {string} table
+ * @param {object[]} requests
+ * @param {object} [options]
+ * @param {(done: number) => void} [options.onProgress]
+ * @param {(at: number, reason: string) => void} [options.onRejected] if absent, an invalid item is an error
+ * @param {AbortSignal} [options.signal]
+ */
+export async function writeAll(table, requests, { onProgress, onRejected, signal } = {}) {
+  /** @param {number} from @param {number} to @returns {Promise<void>} */
+  const write = async (from, to) => {
+    try {
+      await writeBatch(table, requests.slice(from, to), signal);
+    } catch (error) {
+      if (!onRejected || !(error instanceof ServiceError) || !ITEM_ERRORS.includes(error.type)) {
+        throw error;
+      }
+      if (to - from === 1) {
+        onRejected(from, error.message);
+      } else {
+        await write(from, (from + to) >> 1);
+        await write((from + to) >> 1, to);
+      }
+    }
+    onProgress?.(to);
+  };
+  for (let from = 0; from < requests.length; from += BATCH) {
+    await write(from, Math.min(requests.length, from + BATCH));
+  }
+}
+
+/** @param {string} table @param {object[]} batch @param {AbortSignal} [signal] */
+async function writeBatch(table, batch, signal) {
+  for (let left = batch; left.length > 0;) {
+    const response = await patiently(() => call('BatchWriteItem', { RequestItems: { [table]: left } }, signal));
+    left = response.UnprocessedItems?.[table] ?? [];
   }
 }

@@ -43,6 +43,7 @@ public final class AdminOperations {
           Map.entry("/admin/v1/scrub-start", SERVICE + ".StartScrub"),
           Map.entry("/admin/v1/scrub-repair", SERVICE + ".RepairPartition"),
           Map.entry("/admin/v1/availability", SERVICE + ".DescribeAvailability"),
+          Map.entry("/admin/v1/activity", SERVICE + ".DescribeActivity"),
           Map.entry("/admin/v1/canaries", SERVICE + ".DescribeCanaries"),
           Map.entry("/admin/v1/observations", SERVICE + ".ReportObservations"),
           Map.entry("/admin/v1/alarms", SERVICE + ".ListAlarms"),

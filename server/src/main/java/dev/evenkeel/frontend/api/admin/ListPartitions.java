@@ -9,7 +9,9 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.wire.JsonOut;
+import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Members;
+import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
 
 /// Lists the partitions of a table or global index, with each partition's key range, size and
@@ -17,6 +19,10 @@ import dev.evenkeel.frontend.api.wire.Structure;
 final class ListPartitions implements AdminOperation {
   private static final Structure.Builder INPUT = Structure.of("ListPartitionsInput");
   private static final TableOrIndex.Names NAMES = TableOrIndex.Names.in(INPUT);
+
+  /// If false, only this process's cached view is used, which needs no quorum.
+  private static final Member<Boolean> SIZES = INPUT.optional("Sizes", Shape.bool());
+
   private static final Structure SHAPE = INPUT.build();
 
   private final Catalogue catalogue;
@@ -42,23 +48,29 @@ final class ListPartitions implements AdminOperation {
 
   @Override
   public Response run(Members request) {
+    boolean hasSizes = request.get(SIZES, true);
     try {
       // Describing a partition that has been split and dropped would wait for the whole deadline.
-      catalogue.refresh();
+      if (hasSizes) {
+        catalogue.refresh();
+      }
     } catch (ApiException _) {
       // The partitions can be described even while the catalogue is unavailable.
     }
     JsonOut out = JsonOut.start().array("Partitions");
     TableOrIndex target = NAMES.of(request, catalogue);
-    target.partitioning().all().forEach(each -> write(each, target.table().isLoading(), out));
+    target
+        .partitioning()
+        .all()
+        .forEach(each -> write(each, hasSizes && !target.table().isLoading(), out));
     return Response.ok(out.endArray());
   }
 
-  /// @param isLoading whether the table is loading; the partition may then have no leader to query
+  /// @param hasSize false while the table is loading, because the partition may then have no leader
   ///   for a long time
-  private void write(Partition partition, boolean isLoading, JsonOut out) {
+  private void write(Partition partition, boolean hasSize, JsonOut out) {
     Total items =
-        !isLoading
+        hasSize
                 && router.describe(partition.group())
                     instanceof DescriptionOutcome.Described described
             ? described.items()

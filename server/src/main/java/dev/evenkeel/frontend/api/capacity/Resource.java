@@ -15,8 +15,12 @@ record Resource(Table table, @Nullable TableIndex index, boolean writes) {
   /// A rate high enough to be effectively unlimited.
   private static final long UNLIMITED = 1L << 50;
 
+  long id() {
+    return index == null ? table.id() : index.id();
+  }
+
   long meter() {
-    return Usage.meter(index == null ? table.id() : index.id(), writes);
+    return Usage.meter(id(), writes);
   }
 
   TableCapacity capacity() {

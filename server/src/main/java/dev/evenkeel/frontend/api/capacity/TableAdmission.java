@@ -8,6 +8,8 @@ import dev.evenkeel.data.model.Capacity;
 import dev.evenkeel.data.model.ProvisionedUnits;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableIndex;
+import dev.evenkeel.data.monitoring.ActivityCounters;
+import dev.evenkeel.data.monitoring.Measure;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.telemetry.RequestMeters;
 import dev.evenkeel.platform.telemetry.Telemetry;
@@ -30,6 +32,7 @@ public final class TableAdmission {
   private final CapacityMetrics metrics;
   private final HotTables hot;
   private final RequestMeters meters = new RequestMeters();
+  private final ActivityCounters activity = new ActivityCounters();
 
   /// Counts requests to tables that have the throttle tag.
   private final AtomicLong taggedRequests = new AtomicLong();
@@ -127,7 +130,8 @@ public final class TableAdmission {
   ///
   /// @param number the ID of the table or global index
   public ApiException readWasThrottled(Table table, long number) {
-    return throttleError(Throttle.KEY_RANGE, resource(table, number, false));
+    return throttleError(
+        Throttle.KEY_RANGE, resource(table, number, false), Measure.THROTTLED_PARTITION);
   }
 
   /// Returns the client error for a write that a partition throttled.
@@ -136,15 +140,21 @@ public final class TableAdmission {
   ///   indexes lag too far
   public ApiException writeWasThrottled(Table table, ApiException partitionError) {
     if (partitionError.isBusyPartition()) {
-      return throttleError(Throttle.KEY_RANGE, new Resource(table, null, true));
+      return throttleError(
+          Throttle.KEY_RANGE, new Resource(table, null, true), Measure.THROTTLED_PARTITION);
     }
     metrics.throttled(Throttle.PROVISIONED, true);
+    activity.add(table.id(), Measure.THROTTLED_BACKLOG, 1);
     return partitionError;
   }
 
   /// Returns the meters of the requests that this process serves.
   public RequestMeters meters() {
     return meters;
+  }
+
+  public ActivityCounters activity() {
+    return activity;
   }
 
   /// Returns the hot key tracker.
@@ -180,19 +190,24 @@ public final class TableAdmission {
 
   private ApiException exhaustedError(Resource resource) {
     if (!resource.capacity().onDemand()) {
-      return throttleError(Throttle.PROVISIONED, resource);
+      return throttleError(Throttle.PROVISIONED, resource, Measure.THROTTLED_PROVISIONED);
     }
-    return throttleError(
-        resource.isAtMaximum() ? Throttle.ON_DEMAND_MAXIMUM : Throttle.KEY_RANGE, resource);
+    return resource.isAtMaximum()
+        ? throttleError(Throttle.ON_DEMAND_MAXIMUM, resource, Measure.THROTTLED_MAXIMUM)
+        : throttleError(Throttle.KEY_RANGE, resource, Measure.THROTTLED_GROWTH);
   }
 
-  private ApiException throttleError(Throttle cause, Resource resource) {
+  /// @param detail the cause for operators, which is more exact than the one that AWS reports
+  private ApiException throttleError(Throttle cause, Resource resource, Measure detail) {
+    activity.add(resource.id(), detail, 1);
     metrics.throttled(cause, resource.writes());
     return cause.error(resource);
   }
 
   private void settle(Resource resource, long taken, long consumed) {
     metrics.consumed(resource.writes(), consumed);
+    activity.add(
+        resource.id(), resource.writes() ? Measure.WRITE_HALVES : Measure.READ_HALVES, consumed);
     meters.of(resource.table().name(), resource.writes()).consumed(consumed);
     if (enforces) {
       buckets.correct(resource.meter(), consumed - taken);

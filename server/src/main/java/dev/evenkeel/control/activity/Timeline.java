@@ -1,0 +1,63 @@
+package dev.evenkeel.control.activity;
+
+import dev.evenkeel.data.monitoring.Activity;
+import dev.evenkeel.data.monitoring.ActivityView;
+import dev.evenkeel.data.monitoring.ProcessReport;
+import dev.evenkeel.platform.environment.Clock;
+import java.time.Duration;
+import java.util.Deque;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.jspecify.annotations.Nullable;
+
+/// The activity and the events of the last hour, as one monitor has seen them. Thread-safe.
+public final class Timeline {
+  public static final Duration KEPT = Duration.ofHours(1);
+  private static final int EVENTS_MAX = 500;
+
+  private final Clock time;
+  private final ConcurrentSkipListMap<Long, Activity> intervals = new ConcurrentSkipListMap<>();
+  private final Deque<ActivityView.Event> events = new ConcurrentLinkedDeque<>();
+  private final SortedMap<String, String> releases = new ConcurrentSkipListMap<>();
+
+  /// @param time the region clock
+  public Timeline(Clock time) {
+    this.time = time;
+  }
+
+  public void add(ProcessReport report) {
+    report.activity().forEach(each -> intervals.merge(each.interval(), each, Activity::plus));
+    long current = time.wallMillis() / Activity.INTERVAL_MILLIS;
+    intervals.headMap(current - KEPT.toMillis() / Activity.INTERVAL_MILLIS).clear();
+    // After the clock has been set back, these intervals would be counted twice.
+    intervals.tailMap(current, false).clear();
+
+    @Nullable String before = releases.put(report.process(), report.release());
+    if (before != null && !before.equals(report.release())) {
+      record(
+          "rollout",
+          0,
+          report.process() + " changed from release " + before + " to " + report.release());
+    }
+  }
+
+  void record(String kind, long table, String message) {
+    events.add(new ActivityView.Event(time.wallMillis(), kind, table, message));
+    if (events.size() > EVENTS_MAX) {
+      events.poll();
+    }
+  }
+
+  /// @param resource see [Activity.Key]
+  public ActivityView view(long resource, long fromMillis) {
+    return new ActivityView(
+        intervals.tailMap(Math.ceilDiv(fromMillis, Activity.INTERVAL_MILLIS)).values().stream()
+            .map(each -> each.only(resource))
+            .toList(),
+        List.copyOf(events),
+        new TreeMap<>(releases));
+  }
+}

@@ -1,0 +1,14 @@
+/// Keeps the last hour of traffic and events in memory, for the console's charts.
+///
+/// ```
+/// request meters ───┐
+/// ActivityCounters ─┼─▶ ActivitySampler ──report──▶ Timeline ◀── EventDetector
+/// partition demand ─┘   (each process)              (each monitor)
+/// ```
+///
+/// Every monitor has the whole timeline, so it survives the loss of a node and needs no quorum.
+/// [ActivityReport] combines the monitors' views. Nothing is stored.
+@NullMarked
+package dev.evenkeel.control.activity;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,64 @@
+package dev.evenkeel.control.monitor;
+
+import dev.evenkeel.cluster.message.AvailabilityMessage;
+import dev.evenkeel.control.activity.ActivityReport;
+import dev.evenkeel.control.membership.RegionView;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.data.model.TableIndex;
+import dev.evenkeel.data.monitoring.Activity;
+import dev.evenkeel.data.monitoring.ActivityView;
+import dev.evenkeel.frontend.api.admin.JsonOperation;
+import dev.evenkeel.frontend.api.wire.JsonOut;
+import dev.evenkeel.frontend.api.wire.Member;
+import dev.evenkeel.frontend.api.wire.Members;
+import dev.evenkeel.frontend.api.wire.Shape;
+import dev.evenkeel.frontend.api.wire.Structure;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The admin operation that reports the recent traffic of the region, a table or a global index. It
+/// needs no quorum.
+record DescribeActivity(RegionView region, Monitors monitors) {
+  private static final Structure.Builder BUILDER = Structure.of("DescribeActivityInput");
+  private static final Member<String> TABLE = BUILDER.optional("TableName", Shape.string(1, 1_024));
+  private static final Member<String> INDEX = BUILDER.optional("IndexName", Shape.name(3, 255));
+  private static final Member<Long> FROM = BUILDER.optional("FromMillis", Shape.number(0));
+  private static final Structure INPUT = BUILDER.build();
+
+  JsonOperation operation() {
+    return new JsonOperation("DescribeActivity", INPUT, this::describe);
+  }
+
+  private JsonOut describe(Members request) {
+    @Nullable String name = request.get(TABLE);
+    @Nullable Table table = name == null ? null : region.catalogue().named(name);
+    long resource = table == null ? Activity.REGION : resource(table, request.get(INDEX));
+    List<ActivityView> views = new ArrayList<>();
+    for (AvailabilityMessage response :
+        monitors.callAll(new AvailabilityMessage.GetActivity(resource, request.get(FROM, 0L)))) {
+      if (response instanceof AvailabilityMessage.RecentActivity(var view)) {
+        views.add(view);
+      }
+    }
+    if (views.isEmpty()) {
+      throw Monitors.unreachable();
+    }
+    return new ActivityReport(
+            views, table == null ? Activity.REGION : table.id(), region.peers().time().wallMillis())
+        .write(JsonOut.start());
+  }
+
+  private static long resource(Table table, @Nullable String indexName) {
+    if (indexName == null) {
+      return table.id();
+    }
+    @Nullable TableIndex index = table.derivedState().index(indexName);
+    if (index == null) {
+      throw ApiException.validation(
+          "The table does not have the specified global index: " + indexName);
+    }
+    return index.id();
+  }
+}

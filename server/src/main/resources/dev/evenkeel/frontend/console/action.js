@@ -1,0 +1,77 @@
+// Actions that show what they would do before they do it.
+
+import { html, useState } from './vendor/preact.js';
+import { admin } from './api.js';
+import { Dialog, Input, Message, Problem, useWork } from './parts.js';
+import { usePoll } from './poll.js';
+
+/**
+ * @typedef {object} Plan
+ * @property {string} title
+ * @property {string} verb the label of the button that performs it
+ * @property {(values: Record<string, string>, signal: AbortSignal) => Promise<string>} dryRun changes nothing;
+ *   describes the effect, or throws the reason why the action would fail
+ * @property {(values: Record<string, string>) => Promise<unknown>} perform
+ * @property {Record<string, string>} [values] the initial inputs
+ * @property {(field: (name: string) => object) => any} [form] the inputs; `field` returns the properties of one
+ * @property {string} [confirm] the text that the user must type
+ */
+
+/**
+ * The parts of a plan for an admin operation that has a `DryRun` parameter.
+ *
+ * @param {string} operation @param {(values: Record<string, string>) => object} body
+ * @returns {Pick<Plan, 'dryRun' | 'perform'>}
+ */
+export const fleetOperation = (operation, body) => ({
+  dryRun: async (values, signal) => (await admin(operation, { ...body(values), DryRun: true }, signal)).sentence,
+  perform: (values) => admin(operation, body(values)),
+});
+
+/**
+ * Holds the open action of a view, so that a refresh of the view does not close it.
+ *
+ * @param {() => void} onDone
+ * @returns {[(label: string, plan: Plan) => any, any]} creates a button for a plan; and the dialog to render
+ */
+export function useActions(onDone) {
+  const [plan, setPlan] = useState(/** @type {Plan | undefined} */ (undefined));
+  const close = () => setPlan(undefined);
+  const done = () => {
+    close();
+    onDone();
+  };
+  return [
+    (label, wanted) => html`<button type="button" class="small" aria-label=${`${wanted.title}…`}
+      onClick=${() => setPlan(wanted)}>${label}…</button>`,
+    plan && html`<${Action} plan=${plan} onClose=${close} onDone=${done} />`,
+  ];
+}
+
+/** @param {{ plan: Plan, onClose: () => void, onDone: () => void }} props */
+function Action({ plan, onClose, onDone }) {
+  const [values, setValues] = useState(plan.values ?? {});
+  const [typed, setTyped] = useState('');
+  const dryRun = usePoll((signal) => plan.dryRun(values, signal), 0, [values]);
+  const work = useWork();
+  const isReady = dryRun.result !== undefined && typed === (plan.confirm ?? '') && !work.busy;
+  const field = (/** @type {string} */ name) =>
+    ({ value: values[name], onChange: (/** @type {string} */ value) => setValues({ ...values, [name]: value }) });
+  const submit = (/** @type {Event} */ event) => {
+    event.preventDefault();
+    if (isReady) {
+      work.run(() => plan.perform(values).then(onDone));
+    }
+  };
+  return html`<${Dialog} title=${plan.title} onClose=${onClose}><form onSubmit=${submit}>
+    ${plan.form?.(field)}
+    ${!dryRun.error && html`<div class="dry-run" role="status"><small>Dry run: nothing has changed yet</small>
+      <${Message} text=${dryRun.result ?? 'Checking…'} /></div>`}
+    ${plan.confirm && html`<${Input} label=${`Type ${plan.confirm} to confirm`} value=${typed} onChange=${setTyped} />`}
+    <${Problem} error=${dryRun.error ?? work.error} />
+    <div class="actions">
+      <button type="button" onClick=${onClose}>Cancel</button>
+      <button class=${plan.confirm ? 'danger' : 'primary'} disabled=${!isReady}>${work.busy ? 'Working…' : plan.verb}</button>
+    </div>
+  </form></${Dialog}>`;
+}

@@ -1,0 +1,46 @@
+// The health verdict and its problems.
+
+import { html } from '../vendor/preact.js';
+import { Badge, Message } from '../parts.js';
+import { whenKnown } from '../poll.js';
+
+/** @typedef {import('../poll.js').Polled} Polled */
+
+/** The label and the tone of each state of `/status`. @type {Record<string, string[]>} */
+const STATES = { 'sound': ['Healthy', 'good'], 'at risk': ['At risk', 'warn'], 'failing': ['Failing', 'bad'] };
+
+/** @type {Record<string, string>} */
+const TOLERANCES = {
+  zone: 'Every partition is available, and would stay so without any one zone.',
+  node: 'Every partition is available, and would stay so without any one node.',
+  nothing: 'Every partition is available. There is only one node, so no failure can be tolerated.',
+};
+
+const SHOWN = 3;
+
+/** @param {string[]} problems */
+const list = (problems) => html`<ul class="problems">${problems.map((text) => html`<li><${Message} text=${text} /></li>`)}</ul>`;
+
+/** @param {Polled} status */
+const stateOf = (status) => STATES[status.result?.state] ?? ['Unknown', 'unknown'];
+
+/** @param {{ status: Polled }} props */
+export function HealthBadge({ status }) {
+  const [label, tone] = stateOf(status);
+  return (status.result || status.error) && html`<a href="#/overview" aria-label=${`Cluster health: ${label}`}>
+    <${Badge} tone=${tone}>${label}</${Badge}></a>`;
+}
+
+/** @param {{ status: Polled }} props */
+export function Health({ status }) {
+  const [label, tone] = stateOf(status);
+  return html`<section class="card verdict ${tone}" aria-label="Health">
+    <header><h2>Health</h2></header>
+    ${whenKnown(status, ({ state, tolerates, problems }) => html`
+      <p class="figure" role="status">${label}</p>
+      ${state === 'sound' && html`<p class="muted">${TOLERANCES[tolerates]}</p>`}
+      ${problems.length > 0 && list(problems.slice(0, SHOWN))}
+      ${problems.length > SHOWN && html`<details><summary>${problems.length - SHOWN} more</summary>${
+        list(problems.slice(SHOWN))}</details>`}`)}
+  </section>`;
+}

@@ -1,0 +1,121 @@
+// Imports a file. The server parses it, with the code of `evenkeel import`, and nothing is written before the user has
+// seen the result.
+
+import { html, useState } from './vendor/preact.js';
+import { consoleCall } from './api.js';
+import { count } from './format.js';
+import { Grid } from './grid.js';
+import { Choice, Dialog, Message, Problem, useWork } from './parts.js';
+import { dictionary } from './values.js';
+import { writeAll } from './writing.js';
+
+/** @typedef {import('./schema.js').Schema} Schema */
+/** @typedef {{ Format: string, Decimal: string, Encoding: string, Types: Record<string, string> }} Options */
+/** @typedef {{ line: number, reason: string }} Rejection */
+
+const FILE_BYTES_MAX = 15 << 20;
+const PREVIEW_ITEMS = 5;
+
+const TYPES = { string: 'String', number: 'Number', boolean: 'Boolean', json: 'JSON', binary: 'Binary' };
+
+/** The label and the choices of each option. @type {['Format' | 'Decimal' | 'Encoding', string, object][]} */
+const OPTIONS = [
+  ['Decimal', 'Decimal separator', { '': 'Detect', POINT: 'Point: 1,234.5', COMMA: 'Comma: 1.234,5' }],
+  ['Encoding', 'Encoding', { '': 'Detect', ...dictionary(['UTF-8', 'windows-1250', 'windows-1251', 'windows-1252',
+    'Shift_JIS', 'GBK'].map((name) => [name, name])) }],
+  ['Format', 'Objects such as {"N":"1"}', { AUTO: 'Detect', PLAIN: 'Maps', DYNAMODB: 'DynamoDB JSON' }],
+];
+
+/** Names this dialog's controls where a message names the CLI's flags. @param {string} message */
+const withControls = (message) => message
+  .replace(/pass --decimal [^;)]*/, 'choose the decimal separator')
+  .replace(/pass --types .*/, "choose the column's type to keep or confirm it")
+  .replace(/(pass|override with) --encoding/, 'choose the encoding')
+  .replace(/pass --format [^;)]*/, 'choose how objects are read');
+
+/** @param {{ schema: Schema, onClose: () => void, onDone: () => void }} props */
+export function Import({ schema, onClose, onDone }) {
+  const [file, setFile] = useState(/** @type {File | undefined} */ (undefined));
+  const [options, setOptions] = useState(
+    /** @type {Options} */ ({ Format: 'AUTO', Decimal: '', Encoding: '', Types: {} }));
+  const reading = useWork();
+  const writing = useWork();
+  const [progress, setProgress] = useState(/** @type {{ done: number, rejections: Rejection[] } | null} */ (null));
+  const parse = (/** @type {File | undefined} */ chosen, /** @type {Options} */ wanted) => {
+    setFile(chosen);
+    setOptions(wanted);
+    reading.run(async (signal) => {
+      if (chosen && chosen.size > FILE_BYTES_MAX) {
+        throw new Error("The file has more than 15 MB. Load it with 'evenkeel import'.");
+      }
+      const head = `${JSON.stringify({ Table: schema.description, ...wanted })}\n`;
+      return chosen && consoleCall('parse', new Blob([head, chosen]), signal)
+        .catch((error) => Promise.reject(new Error(withControls(error.message))));
+    });
+  };
+  const parsed = /** @type {any} */ (reading.error ? undefined : reading.result);
+  const submit = (/** @type {Event} */ event) => {
+    event.preventDefault();
+    /** @type {Rejection[]} */
+    const rejections = [];
+    setProgress({ done: 0, rejections });
+    writing.run((signal) => writeAll(schema.table,
+      parsed.items.map((/** @type {any} */ each) => ({ PutRequest: { Item: each.item } })), {
+        signal,
+        onProgress: (done) => setProgress({ done, rejections }),
+        onRejected: (at, reason) => rejections.push({ line: parsed.items[at].line, reason }),
+      }));
+  };
+  if (progress) {
+    const { done, rejections } = progress;
+    return html`<${Dialog} wide title=${`Import into ${schema.table}`} onClose=${writing.busy ? writing.stop : onDone}>
+      <progress max=${parsed.items.length} value=${done} aria-label="Import progress"></progress>
+      <p role="status">Imported ${done - rejections.length} of ${count(parsed.items.length, 'item')}${
+        writing.busy ? '…' : done < parsed.items.length ? '. The import has stopped; up to 25 more may be written.' : '.'}</p>
+      <${Rejections} total=${parsed.rejected + rejections.length} listed=${[...rejections, ...parsed.rejections]} />
+      <${Problem} error=${writing.error} />
+      <div class="actions"><button type="button" class="primary" onClick=${writing.busy ? writing.stop : onDone}>${
+        writing.busy ? 'Stop' : 'Done'}</button></div>
+    </${Dialog}>`;
+  }
+  const setType = (/** @type {string} */ name, /** @type {string} */ type) =>
+    parse(file, { ...options, Types: { ...options.Types, [name]: type } });
+  return html`<${Dialog} wide title=${`Import into ${schema.table}`} onClose=${onClose}><form onSubmit=${submit}>
+    <label>File (JSON, JSON Lines, DynamoDB JSON or CSV, optionally gzipped; up to 15 MB)<input type="file"
+      onChange=${(/** @type {any} */ event) => parse(event.target.files[0], { ...options, Types: {} })} /></label>
+    <div class="columns wide">${OPTIONS.map(([name, label, choices]) => html`<${Choice} label=${label} options=${choices}
+      value=${options[name]} onChange=${(/** @type {string} */ value) => parse(file, { ...options, [name]: value })} />`)}</div>
+    <${Problem} error=${reading.error} />
+    ${parsed && html`<${Preview} schema=${schema} parsed=${parsed} onType=${setType} />`}
+    <div class="actions">
+      <button type="button" onClick=${onClose}>Cancel</button>
+      <button class="primary" disabled=${!parsed?.items.length || reading.busy}>Import</button>
+    </div>
+  </form></${Dialog}>`;
+}
+
+/** @param {{ schema: Schema, parsed: any, onType: (column: string, type: string) => void }} props */
+function Preview({ schema, parsed, onType }) {
+  const [layout, setLayout] = useState({});
+  const columns = parsed.columns.filter((/** @type {any} */ column) => !schema.types[column.name]);
+  return html`
+    <p role="status"><strong>${count(parsed.items.length, 'item')}.</strong> ${withControls(parsed.note)}.
+      ${parsed.repeated > 0 && ` The last item of each key wins over ${count(parsed.repeated, 'earlier one')}.`}
+      ${' '}Items in the table with the same keys are replaced.</p>
+    ${columns.length > 0 && html`<div class="columns">${columns.map((/** @type {any} */ { name, type }) =>
+      html`<${Choice} key=${name} label=${name} options=${TYPES} value=${type.toLowerCase()}
+        onChange=${(/** @type {string} */ chosen) => onType(name, chosen)} />`)}</div>`}
+    ${parsed.warnings.map((/** @type {string} */ warning) =>
+      html`<p class="not-known"><${Message} text=${withControls(warning)} /></p>`)}
+    <${Rejections} total=${parsed.rejected} listed=${parsed.rejections} />
+    <${Grid} keys=${schema.keys} layout=${layout} onLayout=${setLayout}
+      items=${parsed.items.slice(0, PREVIEW_ITEMS).map((/** @type {any} */ each) => each.item)} />`;
+}
+
+/** @param {{ total: number, listed: Rejection[] }} props */
+function Rejections({ total, listed }) {
+  return total > 0 && html`<div class="problem rejections" role="alert" tabindex="0">
+    <p>${count(total, 'line is', 'lines are')} rejected:</p>
+    <ul>${listed.slice(0, 1000).map(({ line, reason }) => html`<li>Line ${line}: ${withControls(reason)}</li>`)}</ul>
+  </div>`;
+}
