@@ -45,7 +45,7 @@ export async function newPage() {
   // Chromium also logs every HTTP error response, and some of those are expected.
   page.on('console', (message) => message.type() === 'error' && !message.text().startsWith('Failed to load')
     && pageErrors.push(message.text()));
-  page.setDefaultTimeout(Number(process.env.TIMEOUT_MILLIS ?? 60_000));
+  page.setDefaultTimeout(60_000);
   page.button = (name) => page.getByRole('button', { name, exact: true });
   page.closed = () => page.waitForFunction(() => !document.querySelector('dialog'));
   return page;

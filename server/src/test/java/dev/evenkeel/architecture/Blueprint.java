@@ -114,7 +114,7 @@ final class Blueprint {
     allow("frontend.auth", "frontend.policy", "platform.text");
     allow("frontend.iam", "frontend.api.admin", "frontend.auth");
     allowOnly("frontend.console");
-    allow("frontend.http", "frontend.api.admin", "frontend.auth", "frontend.console");
+    allow("frontend.http", "frontend.api.admin", "frontend.auth", "frontend.console", "data.text");
 
     allow("control.membership", "replication.storagenode", "cluster.catalogue");
     allow("control.autoadmin.scaling", "control.membership");

@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Loads the data browser's files, which are resources next to this class. Thread-safe.
+/// Loads the console's files, which are resources next to this class. Thread-safe.
 public final class ConsoleFiles {
   /// The `Content-Security-Policy`: only the page's own files, no inline code and no framing.
   public static final String CONTENT_SECURITY_POLICY =

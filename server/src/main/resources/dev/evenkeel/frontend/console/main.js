@@ -55,11 +55,13 @@ function Shell({ session, onSignedOut }) {
   const status = usePoll((signal) => api.consoleCall('status', {}, signal), 5000, []);
   const [open, setOpen] = useState(false);
   useEffect(() => setOpen(false), [route]);
+  // Other clients create tables too, and listing thousands of them is too costly to repeat on a timer.
   useEffect(() => {
-    if (tables.error) {
+    const [page, name] = route.path;
+    if (tables.error || (tables.result && (!page || (page === 'table' && !tables.result.includes(name))))) {
       tables.refresh();
     }
-  }, [status.result?.state]);
+  }, [status.result?.state, route.path[0], route.path[1]]);
   return html`
     <a class="skip" href="#main" onClick=${skip}>Skip to content</a>
     <header class="top">

@@ -31,7 +31,7 @@ export function Settings({ schema, may, onChanged, onTables }) {
     <${Switch} title="Deletion protection" mayChange=${may('UpdateTable')} on=${description.DeletionProtectionEnabled ?? false}
       text="Prevents the table from being deleted." warning="The table can then be deleted."
       onSwitch=${(/** @type {boolean} */ on) => update({ DeletionProtectionEnabled: on })} />
-    <section class="card">
+    <section class="card span">
       <h2>Details</h2>
       <dl><dt>ARN</dt><dd><code>${description.TableArn}</code></dd>
         <dt>Created</dt><dd>${moment(description.CreationDateTime * 1000)}</dd>

@@ -132,6 +132,7 @@ final class Operator {
           response -> response.body().contains("\"alarm\":\"CanarySilent\""));
     }
     calls.ok("DescribeCanaries", "{}");
+    calls.until("DescribeActivity", "{}", response -> response.body().contains("\"processes\":"));
     calls.until(
         "DescribeHealth", "{}", response -> response.body().contains("\"state\":\"sound\""));
   }

@@ -23,7 +23,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// A fake table served over HTTP, with the string key `p` and configurable failures.
+/// A fake table served over HTTP, with the string key `p` or `id`, and configurable failures.
 final class FakeTable implements AutoCloseable {
   private static final int PAGE = 10;
 
@@ -92,7 +92,9 @@ final class FakeTable implements AutoCloseable {
   }
 
   static String key(AttributeValue item) {
-    return Responses.text(Responses.members(Responses.members(item).get("p")).get("S"));
+    Map<String, AttributeValue> attributes = Responses.members(item);
+    return Responses.text(
+        Responses.members(attributes.get(attributes.containsKey("p") ? "p" : "id")).get("S"));
   }
 
   /// Serves a Scan. Keys are numeric, and are assigned to segments modulo the segment count.

@@ -155,7 +155,7 @@ class InterruptionTest {
   }
 
   /// A listener that ignores all events.
-  private static final class NoopListener implements Import.Listener {
+  static final class NoopListener implements Import.Listener {
     @Override
     public void onStart(String note) {}
 

@@ -41,7 +41,7 @@ export function Throughput({ schema, may, onChanged }) {
     <${Card} title="Capacity" note="units per second">
       <${Table} label="Capacity" headings=${['Table or index', '#Reads', '#Writes']}
         rows=${[description, ...indexes].map((each) => [each.IndexName ?? table, limit(each, 'Read'), limit(each, 'Write')])} />
-      ${may('UpdateTable') && html`<form class="narrow" onSubmit=${submit}>
+      ${may('UpdateTable') && html`<form class="capacity" onSubmit=${submit}>
         <${Capacity} value=${draft} onChange=${setDraft} />
         ${setsIndexes && html`<p class="muted">Each global index gets the same capacity.</p>`}
         <${Problem} error=${work.error} />
