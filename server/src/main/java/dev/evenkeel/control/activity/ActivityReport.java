@@ -16,7 +16,6 @@ import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BinaryOperator;
 
 /// Combines the views of several monitors, any of which may have missed reports.
 ///
@@ -58,10 +57,7 @@ public record ActivityReport(List<ActivityView> views, long table, long nowMilli
     SortedMap<Long, Activity> best = new TreeMap<>();
     for (ActivityView view : views) {
       for (Activity each : view.intervals()) {
-        best.merge(
-            each.interval(),
-            each,
-            BinaryOperator.maxBy(Comparator.comparingInt(Activity::processes)));
+        best.merge(each.interval(), each, Activity::moreComplete);
       }
     }
     return best;

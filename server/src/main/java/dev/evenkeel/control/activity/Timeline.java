@@ -5,22 +5,30 @@ import dev.evenkeel.data.monitoring.ActivityView;
 import dev.evenkeel.data.monitoring.ProcessReport;
 import dev.evenkeel.platform.environment.Clock;
 import java.time.Duration;
-import java.util.Deque;
+import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import org.jspecify.annotations.Nullable;
 
 /// The activity and the events of the last hour, as one monitor has seen them. Thread-safe.
 public final class Timeline {
   public static final Duration KEPT = Duration.ofHours(1);
+
+  /// The resource that selects all rates.
+  public static final long EVERYTHING = -1;
+
   private static final int EVENTS_MAX = 500;
 
   private final Clock time;
   private final ConcurrentSkipListMap<Long, Activity> intervals = new ConcurrentSkipListMap<>();
-  private final Deque<ActivityView.Event> events = new ConcurrentLinkedDeque<>();
+  private final NavigableSet<ActivityView.Event> events =
+      new ConcurrentSkipListSet<>(
+          Comparator.comparingLong(ActivityView.Event::millis)
+              .thenComparing(ActivityView.Event::message));
   private final SortedMap<String, String> releases = new ConcurrentSkipListMap<>();
 
   /// @param time the region clock
@@ -45,17 +53,32 @@ public final class Timeline {
   }
 
   void record(String kind, long table, String message) {
-    events.add(new ActivityView.Event(time.wallMillis(), kind, table, message));
+    add(new ActivityView.Event(time.wallMillis(), kind, table, message));
+  }
+
+  private void add(ActivityView.Event event) {
+    events.add(event);
     if (events.size() > EVENTS_MAX) {
-      events.poll();
+      events.pollFirst();
     }
   }
 
-  /// @param resource see [Activity.Key]
+  /// Copies what another monitor has seen and this one has missed. It skips the latest interval,
+  /// whose reports are still arriving.
+  public void adopt(ActivityView other) {
+    long latest = time.wallMillis() / Activity.INTERVAL_MILLIS - 1;
+    other.intervals().stream()
+        .filter(each -> each.interval() < latest)
+        .forEach(each -> intervals.merge(each.interval(), each, Activity::moreComplete));
+    other.events().forEach(this::add);
+    other.releases().forEach(releases::putIfAbsent);
+  }
+
+  /// @param resource see [Activity.Key], or [#EVERYTHING]
   public ActivityView view(long resource, long fromMillis) {
     return new ActivityView(
         intervals.tailMap(Math.ceilDiv(fromMillis, Activity.INTERVAL_MILLIS)).values().stream()
-            .map(each -> each.only(resource))
+            .map(each -> resource == EVERYTHING ? each : each.only(resource))
             .toList(),
         List.copyOf(events),
         new TreeMap<>(releases));

@@ -6,8 +6,9 @@
 /// partition demand ─┘   (each process)              (each monitor)
 /// ```
 ///
-/// Every monitor has the whole timeline, so it survives the loss of a node and needs no quorum.
-/// [ActivityReport] combines the monitors' views. Nothing is stored.
+/// Every monitor has the whole timeline, and a new one copies it from the others. It therefore
+/// survives the loss of a node and a rolling restart, and needs no quorum. [ActivityReport]
+/// combines the monitors' views. Nothing is stored.
 @NullMarked
 package dev.evenkeel.control.activity;
 

@@ -1,6 +1,5 @@
 package dev.evenkeel.control.monitor;
 
-import dev.evenkeel.cluster.message.AvailabilityMessage;
 import dev.evenkeel.control.activity.ActivityReport;
 import dev.evenkeel.control.membership.RegionView;
 import dev.evenkeel.data.model.ApiException;
@@ -14,7 +13,6 @@ import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -35,13 +33,7 @@ record DescribeActivity(RegionView region, Monitors monitors) {
     @Nullable String name = request.get(TABLE);
     @Nullable Table table = name == null ? null : region.catalogue().named(name);
     long resource = table == null ? Activity.REGION : resource(table, request.get(INDEX));
-    List<ActivityView> views = new ArrayList<>();
-    for (AvailabilityMessage response :
-        monitors.callAll(new AvailabilityMessage.GetActivity(resource, request.get(FROM, 0L)))) {
-      if (response instanceof AvailabilityMessage.RecentActivity(var view)) {
-        views.add(view);
-      }
-    }
+    List<ActivityView> views = monitors.activity(resource, request.get(FROM, 0L));
     if (views.isEmpty()) {
       throw Monitors.unreachable();
     }

@@ -40,6 +40,10 @@ final class Monitor {
   /// most one node is affected at a time.
   private static final Duration MITIGATION = Duration.ofMinutes(10);
 
+  /// A new monitor copies the timeline of the others in this many rounds, until it has received all
+  /// reports of the latest intervals itself.
+  private static final int ADOPTIONS = 5;
+
   private final LocalNodes nodes;
   private final Monitors monitors;
   private final MonitoringOptions options;
@@ -53,6 +57,9 @@ final class Monitor {
   private final AlarmTransitions transitions;
 
   private volatile boolean isEvaluating;
+
+  /// Accessed only by the sharing task.
+  private int adoptionsLeft = ADOPTIONS;
 
   /// When another monitor last announced that it evaluates, or this process was not a monitor.
   private volatile long standbyNanos;
@@ -144,6 +151,7 @@ final class Monitor {
     int rank = monitors.current().indexOf(nodes.self());
     if (rank < 0) {
       isEvaluating = false;
+      adoptionsLeft = ADOPTIONS;
       standbyNanos = time.monotonicNanos();
       return;
     }
@@ -152,6 +160,10 @@ final class Monitor {
       isEvaluating = true;
     }
     monitors.callAll(new AvailabilityMessage.ShareAlarms(book.get(), isEvaluating));
+    if (adoptionsLeft > 0 && monitors.current().size() > 1) {
+      adoptionsLeft--;
+      monitors.activity(Timeline.EVERYTHING, 0).forEach(timeline::adopt);
+    }
   }
 
   /// Applies the rules, and changes the alarms if this monitor evaluates. Blocks, but needs no

@@ -5,6 +5,7 @@ import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Feature;
+import dev.evenkeel.data.monitoring.ActivityView;
 import dev.evenkeel.data.monitoring.AlarmState;
 import dev.evenkeel.data.monitoring.MonitorView;
 import dev.evenkeel.engine.rpc.CallOutcome;
@@ -115,6 +116,18 @@ final class Monitors {
         best.canaries(),
         views.stream().map(MonitorView::alarms).reduce(AlarmState::merge).orElseThrow(),
         best.isEvaluating());
+  }
+
+  /// Returns the recent activity as each monitor that responds has seen it. Blocks.
+  List<ActivityView> activity(long resource, long fromMillis) {
+    List<ActivityView> views = new ArrayList<>();
+    for (AvailabilityMessage response :
+        callAll(new AvailabilityMessage.GetActivity(resource, fromMillis))) {
+      if (response instanceof AvailabilityMessage.RecentActivity(var view)) {
+        views.add(view);
+      }
+    }
+    return views;
   }
 
   static ApiException unreachable() {

@@ -103,6 +103,11 @@ public record Activity(
         isTruncated || other.isTruncated);
   }
 
+  /// Chooses between two monitors' sums of the same interval.
+  public Activity moreComplete(Activity other) {
+    return other.processes > processes ? other : this;
+  }
+
   /// Returns the activity without the rates of other resources.
   public Activity only(long resource) {
     SortedMap<Key, Double> own = new TreeMap<>(rates);
