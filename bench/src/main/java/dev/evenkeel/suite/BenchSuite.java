@@ -51,6 +51,8 @@ public final class BenchSuite {
     parts.put("scan", few -> ScanRate.measure(plan, few));
     parts.put("query", few -> List.of(QueryPage.measure(plan, few)));
     parts.put("many", few -> ManyItems.measure(plan, few));
+    parts.put("tls", few -> SignedTls.measure(plan, few));
+    parts.put("peer", _ -> Peer.measure(plan));
     parts.put("routers", _ -> Routers.measure(plan));
     parts.put("emptied", _ -> EmptyRouteCache.measure(plan));
     parts.put("indexes", few -> Indexes.measure(plan, few));

@@ -2,12 +2,16 @@ package dev.evenkeel.suite;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.evenkeel.tools.bench.BenchFailure;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /// A child process and its statistics from `/proc`.
 final class ChildProcess implements AutoCloseable {
@@ -62,6 +66,34 @@ final class ChildProcess implements AutoCloseable {
     String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
     long ticks = Long.parseLong(fields[USER_TIME]) + Long.parseLong(fields[SYSTEM_TIME]);
     return ticks * NANOS_PER_TICK;
+  }
+
+  /// Returns the context switches so far of the threads that are running now.
+  long contextSwitches() throws IOException {
+    long switches = 0;
+    try (DirectoryStream<Path> threads = Files.newDirectoryStream(proc("task"))) {
+      for (Path thread : threads) {
+        try (Stream<String> lines = Files.lines(thread.resolve("status"))) {
+          switches +=
+              lines
+                  .filter(line -> line.contains("ctxt_switches"))
+                  .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
+                  .sum();
+        } catch (NoSuchFileException _) {
+          // The thread has just ended.
+        }
+      }
+    }
+    return switches;
+  }
+
+  /// Runs a command to its end.
+  static void run(List<String> command, Path log) throws IOException, BenchFailure {
+    try (ChildProcess process = start(command, log)) {
+      if (process.awaitExit() != 0) {
+        throw new BenchFailure("%s failed: %s", command, process.output());
+      }
+    }
   }
 
   /// Returns the resident memory, including file-backed pages.

@@ -4,11 +4,13 @@ import dev.evenkeel.tools.bench.BenchFailure;
 import dev.evenkeel.tools.bench.Workload;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
-/// Compares the end-to-end cost of GetItem in this checkout with another commit. Both servers run
-/// at the same time and are measured alternately. They are restarted several times, because JIT
-/// compilation varies between starts by more than most code changes cost.
+/// Compares the end-to-end cost of GetItem and PutItem in this checkout with another commit. Both
+/// servers run at the same time and are measured alternately. They are restarted several times,
+/// because JIT compilation varies between starts by more than most code changes cost.
 final class CommitComparison {
   private static final int STARTS = 7;
   private static final int PAIRS_EACH = 3;
@@ -18,30 +20,40 @@ final class CommitComparison {
   private CommitComparison() {}
 
   static List<Figure> measure(Plan plan, String commit) throws IOException, BenchFailure {
-    Rounds all = new Rounds(new ArrayList<>(), new ArrayList<>());
+    Map<Workload, Rounds> all = new LinkedHashMap<>();
+    for (Workload workload : List.of(Workload.GET, Workload.WRITE_ONLY)) {
+      all.put(workload, new Rounds(new ArrayList<>(), new ArrayList<>()));
+    }
     try (Checkout checkout = Checkout.of(plan, commit)) {
       for (int start = 0; start < STARTS; start++) {
         try (Server other = Server.start(plan.in(checkout.root()), "there-" + start);
             Server current = Server.start(plan, "here-" + start)) {
           load(plan, other, Workload.LOAD).prepare();
           load(plan, current, Workload.LOAD).prepare();
-          Rounds rounds =
-              Rounds.of(
-                  plan.withRounds(PAIRS_EACH),
-                  load(plan, other, Workload.GET),
-                  load(plan, current, Workload.GET));
-          all.first().addAll(rounds.first());
-          all.second().addAll(rounds.second());
+          for (Map.Entry<Workload, Rounds> each : all.entrySet()) {
+            Rounds rounds =
+                Rounds.of(
+                    plan.withRounds(PAIRS_EACH),
+                    load(plan, other, each.getKey()),
+                    load(plan, current, each.getKey()));
+            each.getValue().first().addAll(rounds.first());
+            each.getValue().second().addAll(rounds.second());
+          }
         }
       }
     }
-    return List.of(figure(all, commit));
+    return all.entrySet().stream()
+        .map(each -> figure(each.getKey(), each.getValue(), commit))
+        .toList();
   }
 
-  private static Figure figure(Rounds rounds, String commit) {
+  private static Figure figure(Workload workload, Rounds rounds, String commit) {
     double ratio = rounds.cpuRatio();
     return new Figure(
-        "CPU per consistent GetItem, against " + commit,
+        "CPU per "
+            + (workload == Workload.GET ? "consistent GetItem" : "PutItem")
+            + ", against "
+            + commit,
         Text.of("%.3f ×", ratio),
         Text.of("≤ %.2f ×", COST_MAX),
         ratio <= COST_MAX,

@@ -76,6 +76,14 @@ record Load(ChildProcess process, BenchOptions options) {
                 data.seed())));
   }
 
+  Load withConnections(int connections) {
+    return new Load(process, options.withPace(pace(connections, 0, Duration.ZERO)));
+  }
+
+  Load withTarget(BenchOptions.Target target) {
+    return new Load(process, options.withTarget(target));
+  }
+
   /// Returns a copy with a different workload.
   Load withWorkload(Workload workload) {
     return new Load(process, options.withWorkload(workload));
@@ -83,18 +91,19 @@ record Load(ChildProcess process, BenchOptions options) {
 
   /// Runs at maximum throughput for the given time.
   Sample run(Duration length) throws BenchFailure, IOException {
-    return run(pace(CONNECTIONS, 0, length));
+    return run(pace(options.pace().connections(), 0, length));
   }
 
   /// Runs at a fixed rate.
   Sample run(Duration length, double rate) throws BenchFailure, IOException {
-    return run(pace(CONNECTIONS, rate, length));
+    return run(pace(options.pace().connections(), rate, length));
   }
 
   /// Runs the given number of operations at maximum throughput.
   Sample run(long operations) throws BenchFailure, IOException {
     return run(
-        new BenchOptions.Pace(CONNECTIONS, 1, 1, 0, Duration.ZERO, Duration.ZERO, operations));
+        new BenchOptions.Pace(
+            options.pace().connections(), 1, 1, 0, Duration.ZERO, Duration.ZERO, operations));
   }
 
   /// Runs a finite workload to completion on the given number of connections.

@@ -102,7 +102,7 @@ record Server(ChildProcess process, int port, Duration timeToFirstResponse)
     return values;
   }
 
-  private static void await(ChildProcess process, int port) throws IOException, BenchFailure {
+  static void await(ChildProcess process, int port) throws IOException, BenchFailure {
     long deadline = System.nanoTime() + START_MAX.toNanos();
     while (!Probe.responds(port)) {
       if (!process.isAlive() || System.nanoTime() - deadline > 0) {

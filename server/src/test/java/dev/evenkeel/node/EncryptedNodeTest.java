@@ -1,13 +1,22 @@
 package dev.evenkeel.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.engine.rpc.Certificates;
 import dev.evenkeel.platform.runtime.NetworkOptions.TlsFiles;
+import dev.evenkeel.tools.bench.Bench;
+import dev.evenkeel.tools.bench.BenchOptions;
+import dev.evenkeel.tools.bench.BenchResult;
+import dev.evenkeel.tools.bench.Workload;
 import dev.evenkeel.tools.cli.server.Launcher;
+import dev.evenkeel.tools.client.Trust;
+import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -48,6 +57,27 @@ class EncryptedNodeTest {
     assertThat(shell.run("tables", "--endpoint", endpoint)).isZero();
     assertThat(shell.out()).contains("places");
     assertThat(shell.run("status", "--endpoint", endpoint)).isZero();
+  }
+
+  @Test
+  void benchTrustsConfiguredCa() throws Exception {
+    BenchResult result =
+        Bench.measure(
+            benchOptions(Trust.of(Map.of("AWS_CA_BUNDLE", files.authority().toString()))),
+            System.out);
+    assertThat(result.operations()).isEqualTo(20);
+    assertThatThrownBy(() -> Bench.drive(benchOptions(Trust.DEFAULT), System.out))
+        .hasMessageContaining("set AWS_CA_BUNDLE");
+  }
+
+  private BenchOptions benchOptions(Trust trust) {
+    return new BenchOptions(
+        new BenchOptions.Target(
+            URI.create(endpoint), "local", null, "usertable", Duration.ofSeconds(30), trust),
+        Workload.GET,
+        new BenchOptions.Data(10, 1_024, 10, 1, null, false, 1),
+        new BenchOptions.Pace(2, 1, 1, 0, Duration.ZERO, Duration.ZERO, 20),
+        false);
   }
 
   @Test

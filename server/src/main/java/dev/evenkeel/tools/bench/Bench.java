@@ -47,6 +47,9 @@ public final class Bench {
         }
       }
     }
+    if (!options.workload().isFinite() && options.pace().warmup().toSeconds() == 0) {
+      GeneratorWarmup.run(options);
+    }
     return drive(options, progress);
   }
 

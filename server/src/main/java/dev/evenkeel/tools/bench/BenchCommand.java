@@ -2,6 +2,8 @@ package dev.evenkeel.tools.bench;
 
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.tools.client.Credentials;
+import dev.evenkeel.tools.client.Trust;
+import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
@@ -201,7 +203,12 @@ public final class BenchCommand implements Callable<Integer> {
     validateShape();
     return new BenchOptions(
         new BenchOptions.Target(
-            uri(), region, credentials(environment), table, parseDuration("--timeout", timeout)),
+            uri(),
+            region,
+            credentials(environment),
+            table,
+            parseDuration("--timeout", timeout),
+            trust(environment)),
         workload(),
         new BenchOptions.Data(items, itemBytes, fields, collection, distribution(), eventual, seed),
         pace(),
@@ -241,6 +248,14 @@ public final class BenchCommand implements Callable<Integer> {
       return uri;
     } catch (URISyntaxException _) {
       throw usageError("--endpoint " + endpoint + " is not a URL of the form http://host:port");
+    }
+  }
+
+  private Trust trust(Map<String, String> environment) {
+    try {
+      return endpoint.startsWith("https:") ? Trust.of(environment) : Trust.DEFAULT;
+    } catch (IOException e) {
+      throw usageError(String.valueOf(e.getMessage()));
     }
   }
 

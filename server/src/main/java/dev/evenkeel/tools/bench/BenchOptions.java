@@ -1,6 +1,7 @@
 package dev.evenkeel.tools.bench;
 
 import dev.evenkeel.tools.client.Credentials;
+import dev.evenkeel.tools.client.Trust;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,7 +26,22 @@ public record BenchOptions(Target target, Workload workload, Data data, Pace pac
       String region,
       @Nullable Credentials credentials,
       String table,
-      Duration timeout) {}
+      Duration timeout,
+      Trust trust) {
+    /// Creates a target that trusts the JDK's certificate authorities.
+    public Target(
+        URI endpoint,
+        String region,
+        @Nullable Credentials credentials,
+        String table,
+        Duration timeout) {
+      this(endpoint, region, credentials, table, timeout, Trust.DEFAULT);
+    }
+
+    boolean isSecure() {
+      return "https".equals(endpoint.getScheme());
+    }
+  }
 
   /// The table's contents and the access pattern.
   ///
@@ -87,7 +103,16 @@ public record BenchOptions(Target target, Workload workload, Data data, Pace pac
   BenchOptions withTable(String table) {
     Target other =
         new Target(
-            target.endpoint(), target.region(), target.credentials(), table, target.timeout());
+            target.endpoint(),
+            target.region(),
+            target.credentials(),
+            table,
+            target.timeout(),
+            target.trust());
+    return withTarget(other);
+  }
+
+  public BenchOptions withTarget(Target other) {
     return new BenchOptions(other, workload, data, pace, json);
   }
 

@@ -64,7 +64,7 @@ final class BenchRun {
   }
 
   private void open(EventLoopGroup loops) throws BenchFailure, InterruptedException {
-    Connector connector = new Connector(options.target().endpoint());
+    Connector connector = new Connector(options.target());
     List<EventLoop> eventLoops = new ArrayList<>();
     AtomicLong budget = new AtomicLong(budget());
     InsertedKeys keys =

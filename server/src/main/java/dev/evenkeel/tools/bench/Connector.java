@@ -10,12 +10,14 @@ import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
-import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.concurrent.Future;
 import java.net.URI;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /// Opens connections to the endpoint and replaces those that are lost during the run.
@@ -26,16 +28,11 @@ final class Connector {
   private static final int RECEIVE_BYTES = 8 * 1024;
 
   private final URI endpoint;
-  private final @Nullable SslContext tls;
+  private final @Nullable SSLContext tls;
 
-  Connector(URI endpoint) throws BenchFailure {
-    this.endpoint = endpoint;
-    try {
-      this.tls =
-          "https".equals(endpoint.getScheme()) ? SslContextBuilder.forClient().build() : null;
-    } catch (SSLException e) {
-      throw new BenchFailure("TLS is not available: " + e.getMessage());
-    }
+  Connector(BenchOptions.Target target) {
+    this.endpoint = target.endpoint();
+    this.tls = target.isSecure() ? target.trust().context() : null;
   }
 
   /// Returns the endpoint's port, or the default port of its scheme.
@@ -46,17 +43,23 @@ final class Connector {
     return "https".equals(endpoint.getScheme()) ? 443 : 80;
   }
 
-  /// Opens an initial connection. The future completes when the attempt succeeds or fails.
+  /// Opens an initial connection. The future completes when the attempt, including any TLS
+  /// handshake, succeeds or fails.
   CompletableFuture<Void> open(EventLoop loop, Driver driver, ScanCursor cursor) {
     CompletableFuture<Void> opened = new CompletableFuture<>();
-    connect(loop, driver, cursor)
-        .addListener(result -> {
-          if (result.isSuccess()) {
-            opened.complete(null);
-          } else {
-            opened.completeExceptionally(result.cause());
-          }
-        });
+    ChannelFuture connected = connect(loop, driver, cursor);
+    connected.addListener(_ -> {
+      @Nullable SslHandler handler = connected.channel().pipeline().get(SslHandler.class);
+      Future<?> ready =
+          handler != null && connected.isSuccess() ? handler.handshakeFuture() : connected;
+      ready.addListener(result -> {
+        if (result.isSuccess()) {
+          opened.complete(null);
+        } else {
+          opened.completeExceptionally(result.cause());
+        }
+      });
+    });
     return opened;
   }
 
@@ -101,9 +104,12 @@ final class Connector {
       @Override
       protected void initChannel(Channel channel) {
         if (tls != null) {
-          channel
-              .pipeline()
-              .addLast(tls.newHandler(channel.alloc(), endpoint.getHost(), port(endpoint)));
+          SSLEngine engine = tls.createSSLEngine(endpoint.getHost(), port(endpoint));
+          SSLParameters parameters = engine.getSSLParameters();
+          parameters.setEndpointIdentificationAlgorithm("HTTPS");
+          engine.setSSLParameters(parameters);
+          engine.setUseClientMode(true);
+          channel.pipeline().addLast(new SslHandler(engine));
         }
         channel.pipeline().addLast(connection);
       }

@@ -1,6 +1,7 @@
 package dev.evenkeel.tools.bench;
 
 import dev.evenkeel.tools.client.Signer;
+import dev.evenkeel.tools.client.Trust;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -13,6 +14,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.net.ssl.SSLException;
 
 /// Ensures that the table exists before the run starts. Sends one blocking request at a time.
 final class TableSetup {
@@ -40,6 +42,7 @@ final class TableSetup {
         HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
             .connectTimeout(target.timeout())
+            .sslContext(target.trust().context())
             .build()) {
       HttpResponse<String> described = call(client, "DescribeTable", named(table));
       boolean missing = described.body().contains("ResourceNotFoundException");
@@ -140,7 +143,8 @@ final class TableSetup {
 
   /// Returns a failure with a one-line explanation of why `endpoint` is unreachable.
   static BenchFailure unreachable(URI endpoint, Throwable cause) {
-    String reason = cause.getMessage();
+    String reason =
+        cause instanceof SSLException failure ? Trust.reason(failure) : cause.getMessage();
     if (reason == null) {
       boolean refused = cause instanceof ConnectException;
       reason = refused ? "connection refused" : cause.getClass().getSimpleName();

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.NoSuchAlgorithmException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,11 +26,16 @@ public final class Trust {
 
   private static final String BUNDLE = "AWS_CA_BUNDLE";
 
+  private final @Nullable SSLContext context;
+
+  /// Kept, because connections are reused only with the same factory.
   private final @Nullable SSLSocketFactory sockets;
+
   private final boolean skipsHostnameCheck;
 
-  private Trust(@Nullable SSLSocketFactory sockets, boolean skipsHostnameCheck) {
-    this.sockets = sockets;
+  private Trust(@Nullable SSLContext context, boolean skipsHostnameCheck) {
+    this.context = context;
+    this.sockets = context == null ? null : context.getSocketFactory();
     this.skipsHostnameCheck = skipsHostnameCheck;
   }
 
@@ -39,7 +45,7 @@ public final class Trust {
   /// @throws IOException if the bundle is unusable
   public static Trust of(Map<String, String> variables) throws IOException {
     String bundle = variables.getOrDefault(BUNDLE, "");
-    return bundle.isEmpty() ? DEFAULT : new Trust(sockets(Path.of(bundle), BUNDLE + ": "), false);
+    return bundle.isEmpty() ? DEFAULT : new Trust(context(Path.of(bundle), BUNDLE + ": "), false);
   }
 
   /// Trusts the CAs in a file in addition to those that [#of] trusts.
@@ -51,7 +57,7 @@ public final class Trust {
     try {
       List<X509Certificate> all = new ArrayList<>(PemCertificates.read(authorities));
       all.addAll(bundle.isEmpty() ? Authorities.ofJdk() : PemCertificates.read(Path.of(bundle)));
-      return new Trust(sockets(all), false);
+      return new Trust(context(all), false);
     } catch (GeneralSecurityException e) {
       throw new IOException(e.getMessage(), e);
     }
@@ -62,7 +68,7 @@ public final class Trust {
   ///
   /// @throws IOException if the file is unusable
   public static Trust only(Path certificate) throws IOException {
-    return new Trust(sockets(certificate, ""), true);
+    return new Trust(context(certificate, ""), true);
   }
 
   /// Trusts only the server whose certificate has the given hash; see [PinnedCertificate].
@@ -70,25 +76,34 @@ public final class Trust {
     try {
       SSLContext context = SSLContext.getInstance("TLS");
       context.init(null, new TrustManager[] {new PinnedCertificate(hash)}, null);
-      return new Trust(context.getSocketFactory(), true);
+      return new Trust(context, true);
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("every JDK supports TLS", e);
     }
   }
 
-  private static SSLSocketFactory sockets(Path file, String errorPrefix) throws IOException {
+  private static SSLContext context(Path file, String errorPrefix) throws IOException {
     try {
-      return sockets(PemCertificates.read(file));
+      return context(PemCertificates.read(file));
     } catch (GeneralSecurityException | IOException e) {
       throw new IOException(errorPrefix + e.getMessage(), e);
     }
   }
 
-  private static SSLSocketFactory sockets(List<X509Certificate> authorities)
+  private static SSLContext context(List<X509Certificate> authorities)
       throws GeneralSecurityException {
     SSLContext context = SSLContext.getInstance("TLS");
     context.init(null, Authorities.trustManagers(authorities), null);
-    return context.getSocketFactory();
+    return context;
+  }
+
+  /// Returns the context for a client that makes its own connections, and checks host names itself.
+  public SSLContext context() {
+    try {
+      return context == null ? SSLContext.getDefault() : context;
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every JDK supports TLS", e);
+    }
   }
 
   /// Configures a connection to trust only these certificates.
