@@ -9,7 +9,6 @@ import dev.evenkeel.frontend.api.Authorizer;
 import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Origin;
 import dev.evenkeel.frontend.api.wire.JsonOut;
-import dev.evenkeel.frontend.http.NodeState;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.Responses;
@@ -39,7 +38,7 @@ final class ConsoleCalls {
     this.status = status;
   }
 
-  /// See [NodeState#serveConsole].
+  /// See [dev.evenkeel.frontend.http.NodeState#serveConsole].
   byte[] serve(String name, Origin origin, byte[] body) {
     try {
       return switch (name) {

@@ -1,6 +1,5 @@
 package dev.evenkeel.cluster.message;
 
-import dev.evenkeel.data.monitoring.Activity;
 import dev.evenkeel.data.monitoring.ActivityView;
 import dev.evenkeel.data.monitoring.AlarmState;
 import dev.evenkeel.data.monitoring.MonitorView;
@@ -30,7 +29,7 @@ public sealed interface AvailabilityMessage extends NodeMessage {
 
   /// Requests a [RecentActivity].
   ///
-  /// @param resource see [Activity.Key]
+  /// @param resource the ID of a table or index, 0 for the region, or -1 for everything
   record GetActivity(long resource, long fromMillis) implements AvailabilityMessage {}
 
   /// The response to [GetActivity].

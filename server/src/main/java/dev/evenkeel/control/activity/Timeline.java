@@ -7,8 +7,8 @@ import dev.evenkeel.platform.environment.Clock;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -29,7 +29,7 @@ public final class Timeline {
       new ConcurrentSkipListSet<>(
           Comparator.comparingLong(ActivityView.Event::millis)
               .thenComparing(ActivityView.Event::message));
-  private final SortedMap<String, String> releases = new ConcurrentSkipListMap<>();
+  private final Map<String, String> releases = new ConcurrentSkipListMap<>();
 
   /// @param time the region clock
   public Timeline(Clock time) {
@@ -77,7 +77,10 @@ public final class Timeline {
   /// @param resource see [Activity.Key], or [#EVERYTHING]
   public ActivityView view(long resource, long fromMillis) {
     return new ActivityView(
-        intervals.tailMap(Math.ceilDiv(fromMillis, Activity.INTERVAL_MILLIS)).values().stream()
+        intervals
+            .tailMap(Math.ceilDiv(fromMillis, Activity.INTERVAL_MILLIS), true)
+            .values()
+            .stream()
             .map(each -> resource == EVERYTHING ? each : each.only(resource))
             .toList(),
         List.copyOf(events),

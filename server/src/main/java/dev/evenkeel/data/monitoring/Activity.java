@@ -37,7 +37,7 @@ public record Activity(
       Comparator.<Map.Entry<Key, Double>, Boolean>comparing(
               each -> each.getKey().resource != REGION)
           .thenComparing(each -> each.getKey().measure.isCapacity())
-          .thenComparing(each -> -each.getValue());
+          .thenComparingDouble(each -> -each.getValue());
 
   /// @param resource the ID of a table or global index, or [#REGION]
   /// @param range [Range#NONE] unless the measure is of one partition

@@ -23,6 +23,7 @@ final class FastGzip extends GZIPOutputStream {
   }
 
   @Override
+  @SuppressWarnings("UnsynchronizedOverridesSynchronized") // only one thread writes a file
   public void write(byte[] bytes, int offset, int length) throws IOException {
     super.write(bytes, offset, length);
     if (!isSampled && def.getBytesRead() >= SAMPLE_BYTES) {
