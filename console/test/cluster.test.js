@@ -112,6 +112,8 @@ test('loads without a quorum, and says what it cannot know', { skip }, async () 
   await card('Alarms').getByText('Restart the unreachable nodes').first().waitFor({ timeout: 120_000 });
   await card('Server errors').getByText(/Errors [1-9]/).waitFor();
   await inspect(page, 'no-quorum');
+  await visit('table/orders/settings');
+  await page.getByText('Size unknown').waitFor();
   for (const path of ['cluster', 'verification']) {
     await visit(path);
     await page.getByText('The catalogue is unavailable').waitFor();

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { ENDPOINT, call, createTable, inspect, newPage, noEndpoint as skip } from './harness.js';
+import { ENDPOINT, call, createTable, inspect, newPage, noEndpoint as skip, until } from './harness.js';
 import { canonical, picker, randomItem } from './random.js';
 
 const INPUTS = fileURLToPath(new URL('../../../shared/inputs/', import.meta.url));
@@ -152,4 +152,34 @@ test('asks for the decimal separator, and rejects a row with an extra cell', { s
   await page.getByLabel('Decimal separator').selectOption('COMMA');
   await finishImport();
   assert.deepEqual((await stored(table)).map((item) => item.price.N), ['1234', '2500']);
+});
+
+test('changing a type and changing it back keeps the value', { skip }, async () => {
+  const item = { id: { S: 'one' }, m: { M: { x: { S: '1' } } }, s: { S: 'hello' }, mark: { S: '' } };
+  const table = await open([item]);
+  await button('one').click();
+  for (const [name, types] of [['m', ['L', 'S', 'M']], ['s', ['N', 'BOOL', 'NULL', 'S']]]) {
+    for (const type of types) {
+      await page.getByLabel(`Type of ${name}`, { exact: true }).selectOption(type);
+    }
+  }
+  await page.getByLabel('mark', { exact: true }).fill('saved');
+  await page.keyboard.press('Control+Enter');
+  await page.getByRole('cell', { name: 'saved' }).waitFor();
+  assert.deepEqual(await stored(table), [{ ...item, mark: { S: 'saved' } }]);
+  assert.equal(await page.evaluate(() => document.activeElement.textContent), 'one');
+});
+
+test('does not change a table that has replaced the one on the screen', { skip }, async () => {
+  const Item = { id: { S: 'one' } };
+  const TableName = await open([Item]);
+  await page.getByLabel('Select row 1').check();
+  await button('Delete 1…').click();
+  await call(ENDPOINT, 'DeleteTable', { TableName });
+  await until(() => createTable(ENDPOINT, TableName).then(() => true));
+  await call(ENDPOINT, 'PutItem', { TableName, Item });
+  await button('Delete').click();
+  await page.getByText('was deleted and created again').waitFor();
+  assert.deepEqual(await stored(TableName), [Item]);
+  await button('Cancel').click();
 });

@@ -35,7 +35,8 @@ test('summarises a large value quickly', () => {
   const large = { L: Array.from({ length: 100_000 }, () => ({ S: 'x'.repeat(100) })) };
   assert.equal(summary(large, 50).length, 51);
   assert.equal(summary({ S: 'short' }), 'short');
-  assert.equal(summary({ B: 'QQ==' }), '1 byte');
+  assert.equal(summary({ B: 'QQ==' }), 'QQ==');
+  assert.equal(summary({ B: 'AAAA'.repeat(100) }), '300 bytes');
   assert.equal(lineText({ M: { a: { SS: ['x'] } } }), '{"a": ["x"]}');
 });
 

@@ -5,6 +5,7 @@ import dev.evenkeel.control.membership.RegionView;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.engine.rpc.NodeIdentity;
+import dev.evenkeel.replication.storagenode.LocalNodes;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -15,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Records in the [Timeline] how this process's view of the cluster changes. Not thread-safe.
 public final class EventDetector {
+  private static final long PAUSE_MILLIS = 10_000;
+
   private final RegionView region;
   private final ClusterVersion version;
   private final Timeline timeline;
@@ -27,17 +30,24 @@ public final class EventDetector {
   private Map<Long, Integer> partitions = new HashMap<>();
 
   private int clusterVersion;
+  private long polledMillis;
 
   public EventDetector(RegionView region, ClusterVersion version, Timeline timeline) {
     this.region = region;
     this.version = version;
     this.timeline = timeline;
     this.clusterVersion = version.current();
+    this.polledMillis = region.peers().time().monotonicMillis();
     region.catalogue().onChange(() -> hasCatalogueChanged.set(true));
   }
 
   public void poll() {
-    pollNodes();
+    long previous = polledMillis;
+    polledMillis = region.peers().time().monotonicMillis();
+    // Just after a pause of this process, all others seem unreachable.
+    if (polledMillis - previous < PAUSE_MILLIS) {
+      pollNodes();
+    }
     if (hasCatalogueChanged.getAndSet(false)) {
       pollPartitions();
     }
@@ -48,8 +58,14 @@ public final class EventDetector {
   }
 
   private void pollNodes() {
+    LocalNodes local = region.localNodes();
     Set<Integer> connected =
-        region.connected().stream().map(NodeIdentity::node).collect(Collectors.toSet());
+        region.connected().stream()
+            .filter(node ->
+                local.stream().anyMatch(each -> each.self() == node)
+                    || local.first().isReachable(node))
+            .map(NodeIdentity::node)
+            .collect(Collectors.toSet());
     region
         .zones()
         .zones()

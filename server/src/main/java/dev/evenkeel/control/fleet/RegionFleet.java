@@ -337,6 +337,12 @@ public final class RegionFleet implements Fleet {
     if (!route.configuration().isStorage(member)) {
       throw ApiException.validation("Node " + to + " has no replica of partition " + partition);
     }
+    if (route.leader() != member && region.peers().status(member).report().lossy()) {
+      throw ApiException.validation(
+          "Node "
+              + to
+              + " avoids leadership, because it loses packets or an alarm's mitigation applies to it");
+    }
     Plan done = new Plan(0, "node " + to + " leads partition " + partition);
     if (isDryRun) {
       return done;

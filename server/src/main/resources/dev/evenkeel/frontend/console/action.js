@@ -5,6 +5,8 @@ import { admin } from './api.js';
 import { Dialog, Input, Message, Problem, useWork } from './parts.js';
 import { usePoll } from './poll.js';
 
+const NOTICE_MILLIS = 6000;
+
 /**
  * @typedef {object} Plan
  * @property {string} title
@@ -37,14 +39,17 @@ export const fleetOperation = (operation, body) => ({
 export function useActions(onDone) {
   const [plan, setPlan] = useState(/** @type {Plan | undefined} */ (undefined));
   const close = () => setPlan(undefined);
+  const [notice, setNotice] = useState('');
   const done = () => {
+    setNotice(`Accepted: ${plan?.title}. The page may take a few seconds to show it.`);
+    setTimeout(() => setNotice(''), NOTICE_MILLIS);
     close();
     onDone();
   };
   return [
     (label, wanted) => html`<button type="button" class="small" aria-label=${`${wanted.title}…`}
       onClick=${() => setPlan(wanted)}>${label}…</button>`,
-    plan && html`<${Action} plan=${plan} onClose=${close} onDone=${done} />`,
+    html`<p class="notice" role="status">${notice}</p>${plan && html`<${Action} plan=${plan} onClose=${close} onDone=${done} />`}`,
   ];
 }
 
@@ -71,7 +76,7 @@ function Action({ plan, onClose, onDone }) {
     <${Problem} error=${dryRun.error ?? work.error} />
     <div class="actions">
       <button type="button" onClick=${onClose}>Cancel</button>
-      <button class=${plan.confirm ? 'danger' : 'primary'} disabled=${!isReady}>${work.busy ? 'Working…' : plan.verb}</button>
+      <button class=${plan.confirm ? 'danger' : 'primary'} aria-disabled=${!isReady}>${work.busy ? 'Working…' : plan.verb}</button>
     </div>
   </form></${Dialog}>`;
 }

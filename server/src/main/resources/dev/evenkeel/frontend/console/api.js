@@ -40,7 +40,41 @@ export function onSignedOut(listener) {
  * @param {AbortSignal} [signal]
  * @returns {Promise<any>} the response body
  */
-export const call = (operation, body, signal) => post('api', JSON.stringify(body), signal, target(operation));
+export async function call(operation, body, signal) {
+  if (!/^(Describe|List|Get|Query|Scan)/.test(operation)) {
+    await requireShownTable(signal);
+  }
+  return post('api', JSON.stringify(body), signal, target(operation));
+}
+
+/** @type {{ name: string, id: string, checkedMillis: number } | undefined} */
+let shownTable;
+
+/** A series of writes checks the table only this often. */
+const CHECK_MILLIS = 200;
+
+/**
+ * Makes every change fail once the table on the screen has been replaced by another with the same name.
+ *
+ * @param {string} name @param {string} id @returns {() => void} a function that ends the checks
+ */
+export function guardTable(name, id) {
+  shownTable = { name, id, checkedMillis: -Infinity };
+  return () => {
+    shownTable = undefined;
+  };
+}
+
+/** @param {AbortSignal} [signal] */
+async function requireShownTable(signal) {
+  const shown = shownTable;
+  if (shown && performance.now() - shown.checkedMillis > CHECK_MILLIS) {
+    if ((await call('DescribeTable', { TableName: shown.name }, signal)).Table.TableId !== shown.id) {
+      throw new Error(`The table ${shown.name} was deleted and created again after you opened it. Reload the page.`);
+    }
+    shown.checkedMillis = performance.now();
+  }
+}
 
 /** Calls an operation of the admin API. @type {typeof call} */
 export const admin = (operation, body, signal) =>

@@ -1,6 +1,6 @@
 // The form view of an item: a tree of values with their types.
 
-import { html, useState } from './vendor/preact.js';
+import { html, useRef, useState } from './vendor/preact.js';
 import { EMPTY, asShown, collection, converted, elementsOf, withEdit } from './editing.js';
 import { count } from './format.js';
 import { Choice } from './parts.js';
@@ -76,17 +76,27 @@ function Field({ name, path, value, isTop, isKey, isFixed, hasFixedType, onChang
   const isNested = type === 'M' || type === 'L' || isSet(value);
   const members = isNested ? Object.keys(contentOf(value)).length : 0;
   const [isOpen, setOpen] = useState(members === 0 || (Boolean(isTop) && members <= OPEN_MAX));
+  // Arrow keys select every type on the way, so each conversion starts from the value before the first one.
+  const conversion = useRef({ from: value, to: value });
+  const convert = (/** @type {string} */ next) => {
+    const from = conversion.current.to === value ? conversion.current.from : value;
+    conversion.current = { from, to: next === typeOf(from) ? from : converted(from, next) };
+    onChange(conversion.current.to);
+  };
+  const remove = (/** @type {any} */ event) => {
+    event.target.closest('.fields').querySelector(':scope > .add > *').focus({ preventScroll: true });
+    onChange();
+  };
   return html`<div class="field">
       <span class="name ${isKey ? 'key' : ''}">${name}</span>
       ${isKey || hasFixedType ? html`<span class="muted">${TYPES[type]}</span>`
-        : html`<${Choice} hidden label=${`Type of ${path}`} options=${TYPES} value=${type}
-          onChange=${(/** @type {string} */ next) => onChange(converted(value, next))} />`}
+        : html`<${Choice} hidden label=${`Type of ${path}`} options=${TYPES} value=${type} onChange=${convert} />`}
       ${isNested ? html`<button type="button" class="quiet toggle" aria-expanded=${isOpen}
         aria-label=${`Contents of ${path}`} onClick=${() => setOpen(!isOpen)}>${isOpen ? '▾' : '▸'} ${
         count(members, type === 'M' ? 'attribute' : 'element')}</button>`
         : html`<${Scalar} path=${path} value=${value} isFixed=${isFixed} onChange=${onChange} />`}
       ${isKey ? html`<span></span>` : html`<button type="button" class="quiet" aria-label=${`Remove ${path}`}
-        onClick=${() => onChange()}>✕</button>`}
+        onClick=${remove}>✕</button>`}
     </div>
     ${isNested && isOpen && (type === 'M'
       ? html`<${Fields} item=${value.M} path=${path} onChange=${(/** @type {Item} */ M) => onChange({ M })} />`
@@ -107,7 +117,7 @@ function Scalar({ path, value, isFixed, onChange }) {
   // In a single line, Enter is more likely to be a slip than a wanted line break.
   const ignoreEnter = (/** @type {KeyboardEvent} */ event) =>
     event.key === 'Enter' && !event.shiftKey && !text.includes('\n') && event.preventDefault();
-  return html`<textarea rows=${Math.min(8, Math.max(text.split('\n', 8).length, Math.ceil(text.length / 50)))}
+  return html`<textarea rows=${Math.min(8, Math.max(text.split('\n', 8).length, Math.ceil(text.length / 32)))}
     aria-label=${path} readonly=${isFixed} spellcheck=${false} value=${text} onKeyDown=${ignoreEnter}
     onInput=${(/** @type {any} */ event) => onChange({ [type]: withEdit(value[type], event.target.value) })}></textarea>`;
 }

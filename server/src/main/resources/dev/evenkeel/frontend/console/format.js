@@ -2,6 +2,9 @@
 
 /** @param {number} bytes */
 export function size(bytes) {
+  if (Number.isNaN(bytes)) {
+    return '? bytes';
+  }
   const units = ['bytes', 'KB', 'MB', 'GB', 'TB'];
   const step = Math.min(units.length - 1, Math.floor(Math.log10(Math.max(1, bytes)) / 3));
   const scaled = bytes / 1000 ** step;
@@ -12,7 +15,7 @@ const WHOLE = new Intl.NumberFormat('en', { maximumFractionDigits: 0 });
 const SMALL = new Intl.NumberFormat('en', { maximumSignificantDigits: 3 });
 
 /** @param {number} number */
-export const amount = (number) => (number >= 100 ? WHOLE : SMALL).format(number);
+export const amount = (number) => (Number.isNaN(number) ? '?' : (number >= 100 ? WHOLE : SMALL).format(number));
 
 /** @param {number} number @param {string} one @param {string} [many] */
 export const count = (number, one, many = `${one}s`) => `${amount(number)} ${number === 1 ? one : many}`;

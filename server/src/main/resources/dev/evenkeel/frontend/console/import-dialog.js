@@ -28,10 +28,10 @@ const OPTIONS = [
 
 /** Names this dialog's controls where a message names the CLI's flags. @param {string} message */
 const withControls = (message) => message
-  .replace(/pass --decimal [^;)]*/, 'choose the decimal separator')
+  .replace(/pass --decimal [^;)]*/g, 'choose the decimal separator')
   .replace(/pass --types .*/, "choose the column's type to keep or confirm it")
   .replace(/(pass|override with) --encoding/, 'choose the encoding')
-  .replace(/pass --format [^;)]*/, 'choose how objects are read');
+  .replace(/pass --format [^;)]*/g, 'choose how objects are read');
 
 /** @param {{ schema: Schema, onClose: () => void, onDone: () => void }} props */
 export function Import({ schema, onClose, onDone }) {
@@ -99,9 +99,10 @@ function Preview({ schema, parsed, onType }) {
   const [layout, setLayout] = useState({});
   const columns = parsed.columns.filter((/** @type {any} */ column) => !schema.types[column.name]);
   return html`
-    <p role="status"><strong>${count(parsed.items.length, 'item')}.</strong> ${withControls(parsed.note)}.
+    <p role="status"><strong>${count(parsed.items.length, 'item')}.</strong>
       ${parsed.repeated > 0 && ` The last item of each key wins over ${count(parsed.repeated, 'earlier one')}.`}
       ${' '}Items in the table with the same keys are replaced.</p>
+    <small class="note" tabindex="0">Read as ${withControls(parsed.note)}.</small>
     ${columns.length > 0 && html`<div class="columns">${columns.map((/** @type {any} */ { name, type }) =>
       html`<${Choice} key=${name} label=${name} options=${TYPES} value=${type.toLowerCase()}
         onChange=${(/** @type {string} */ chosen) => onType(name, chosen)} />`)}</div>`}

@@ -74,11 +74,15 @@ function Editor({ schema, may, item, old, onClose, onSaved, onDuplicate }) {
   });
   const save = (/** @type {Event} */ event) => {
     event.preventDefault();
-    read((now) => work.run(() => (old ? update(schema, item, now) : create(schema, now)).then(onSaved)));
+    if (maySave && !work.busy) {
+      read((now) => work.run(() => (old ? update(schema, item, now) : create(schema, now)).then(onSaved)));
+    }
   };
+  const saveOnShortcut = (/** @type {KeyboardEvent} */ event) =>
+    event.key === 'Enter' && (event.ctrlKey || event.metaKey) && save(event);
   const close = () => (hasChanges ? setClosing(true) : onClose());
   return html`<${Dialog} wide title=${old ? maySave ? 'Edit item' : 'Item' : 'Create item'} onClose=${close}>
-    <form onSubmit=${save} class="item">
+    <form onSubmit=${save} class="item" onKeyDown=${saveOnShortcut}>
       <div class="tabs" role="group" aria-label="View">${FORMS.map(([each, label]) =>
         html`<button key=${each} type="button" aria-pressed=${each === form}
           onClick=${() => switchTo(each)}>${label}</button>`)}</div>
@@ -93,7 +97,7 @@ function Editor({ schema, may, item, old, onClose, onSaved, onDuplicate }) {
         ${old && may('PutItem') && html`<button type="button" onClick=${() => read(onDuplicate)}>Duplicate</button>`}
         <span class="space"></span>
         <button type="button" onClick=${close}>${maySave ? 'Cancel' : 'Close'}</button>
-        ${maySave && html`<button class="primary" disabled=${work.busy}>${work.busy ? 'Saving…' : 'Save'}</button>`}
+        ${maySave && html`<button class="primary" aria-disabled=${work.busy}>${work.busy ? 'Saving…' : 'Save'}</button>`}
       </div>
     </form>
   </${Dialog}>

@@ -48,13 +48,15 @@ export function Items({ schema, may, query, onChanged }) {
   const read = () => {
     setChosen(new Set());
     setSofar(undefined);
-    reading.show(undefined);
     reading.run((signal) => readPage(schema, requestOf(schema, search),
       { size: pageSize, after: query.after, signal, progress: setSofar }));
   };
-  useEffect(read, [schema.table, JSON.stringify([search, query.after, pageSize])]);
+  useEffect(() => {
+    reading.show(undefined);
+    read();
+  }, [schema.table, JSON.stringify([search, query.after, pageSize])]);
 
-  const page = /** @type {Page | undefined} */ (reading.busy ? sofar : reading.result ?? sofar);
+  const page = /** @type {Page | undefined} */ (reading.busy ? sofar ?? reading.result : reading.result ?? sofar);
   const show = (/** @type {Item | undefined} */ after) =>
     go(['table', schema.table, 'items'], { ...query, after });
   const submit = (/** @type {Search} */ wanted, /** @type {number} */ size) => {

@@ -25,6 +25,9 @@ const PAGES = { 'overview': 'Overview', 'cluster': 'Cluster', 'verification': 'V
 const VIEWS = dictionary(Object.entries(
   { overview: Overview, cluster: ClusterMap, verification: Verification, sql: Statement, new: TableForm }));
 
+/** The server waits up to four seconds for a health verdict. */
+const STATUS_TIMEOUT_MILLIS = 6000;
+
 /** The number of tables in the sidebar. */
 const LISTED_MAX = 100;
 
@@ -52,7 +55,8 @@ function Shell({ session, onSignedOut }) {
   const route = useRoute();
   const tables = usePoll((signal) =>
     api.listAll('ListTables', {}, 'LastEvaluatedTableName', 'ExclusiveStartTableName', 'TableNames', signal), 0, []);
-  const status = usePoll((signal) => api.consoleCall('status', {}, signal), 5000, []);
+  const status = usePoll((signal) =>
+    api.consoleCall('status', {}, AbortSignal.any([signal, AbortSignal.timeout(STATUS_TIMEOUT_MILLIS)])), 5000, []);
   const [open, setOpen] = useState(false);
   useEffect(() => setOpen(false), [route]);
   // Other clients create tables too, and listing thousands of them is too costly to repeat on a timer.

@@ -1,7 +1,7 @@
 // Components and hooks that several views share.
 
 import { html, useCallback, useEffect, useLayoutEffect, useRef, useState } from './vendor/preact.js';
-import { amount, capitalized } from './format.js';
+import { amount, capitalized, moment } from './format.js';
 
 /**
  * The state of an asynchronous task, and the functions that control it.
@@ -82,6 +82,7 @@ export function Dialog({ title, onClose, wide, children, actions }) {
     // A second Escape closes a dialog regardless of its handler, but only `onClose` may decide that.
     const show = () => opened.showModal();
     show();
+    /** @type {HTMLElement | null} */ (opened.querySelector('textarea:not([readonly])'))?.focus();
     opened.addEventListener('close', show);
     return () => {
       opened.removeEventListener('close', show);
@@ -163,8 +164,9 @@ export function Card({ title, note, actions, children }) {
 /** @param {{ tone: string, children?: any }} props `tone` is good, warn, bad or unknown */
 export const Badge = ({ tone, children }) => html`<span class="badge ${tone}">${children}</span>`;
 
-/** Shows a message of the server as a sentence, with its quoted commands as code. @param {{ text: string }} props */
-export const Message = ({ text }) => html`<span>${capitalized(text).split(/'(evenkeel [^']*)'/)
+/** Shows a message of the server with local times, and commands as code. @param {{ text: string }} props */
+export const Message = ({ text }) => html`<span>${capitalized(text)
+  .replaceAll(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, (time) => moment(time)).split(/'(evenkeel [^']*)'/)
   .map((part, at) => (at % 2 === 1 ? html`<code>${part}</code>` : part))}</span>`;
 
 /**

@@ -68,3 +68,11 @@ export const pick = (item, names) => dictionary(
 
 /** Returns the primary key of an item. @param {Schema} schema @param {Item} item */
 export const keyOf = (schema, item) => pick(item, schema.keys);
+
+/**
+ * DescribeTable counts an unavailable partition as empty, so its sizes are unknown (NaN) while there may be one.
+ *
+ * @param {any} description @param {import('./poll.js').Polled} status
+ */
+export const withKnownSizes = (description, status) => (['failing', 'unknown'].includes(status.result?.state)
+  ? { ...description, ItemCount: NaN, TableSizeBytes: NaN } : description);

@@ -2,7 +2,7 @@
 
 import { html, useEffect, useState } from './vendor/preact.js';
 import { call } from './api.js';
-import { amount, count, moment, size, words } from './format.js';
+import { amount, moment, size, words } from './format.js';
 import { Badge, Card, Problem, Question, Table, useWork } from './parts.js';
 import { go } from './route.js';
 import { KeyInput, keyMembers } from './table-form.js';
@@ -40,7 +40,7 @@ export function Settings({ schema, may, onChanged, onTables }) {
     </section>
     ${removing && html`<${Question} title="Delete table?" action="Delete" confirm=${table}
       onClose=${() => setRemoving(false)} onConfirm=${remove}>
-      <p>This deletes the table, its indexes and ${count(description.ItemCount, 'item')}. This cannot be undone.</p>
+      <p>This deletes the table, its indexes and all its items. This cannot be undone.</p>
     </${Question}>`}
   </div>`;
 }

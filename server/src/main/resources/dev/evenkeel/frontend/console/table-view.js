@@ -1,13 +1,13 @@
 // The page for one table, and its tabs.
 
-import { html, useCallback, useEffect } from './vendor/preact.js';
-import { call } from './api.js';
+import { html, useCallback, useEffect, useLayoutEffect } from './vendor/preact.js';
+import { call, guardTable } from './api.js';
 import { count, size } from './format.js';
 import { Items } from './items.js';
 import { Problem, useWork } from './parts.js';
 import { usePermissions } from './permissions.js';
 import { linkTo } from './route.js';
-import { schemaOf } from './schema.js';
+import { schemaOf, withKnownSizes } from './schema.js';
 import { Settings } from './settings.js';
 import { Stream } from './stream.js';
 import { Backups } from './table/backups.js';
@@ -45,7 +45,7 @@ export function TableView({ name, tab, ...rest }) {
     schemaOf((await call('DescribeTable', { TableName: name }, signal)).Table)), [name]);
   useEffect(() => {
     load();
-  }, [name, tab]);
+  }, [name, tab, rest.status.result?.state]);
   const schema = /** @type {import('./schema.js').Schema | undefined} */ (table.result);
   useEffect(() => {
     if (schema && !isSettled(schema.description) && !table.error) {
@@ -54,15 +54,17 @@ export function TableView({ name, tab, ...rest }) {
     }
     return undefined;
   }, [schema, table.error]);
+  useLayoutEffect(() => schema && guardTable(name, schema.description.TableId), [schema?.description.TableId]);
   if (!schema) {
     return html`<h1>${name}</h1>${table.busy && html`<p class="muted loading">Loading…</p>`}<${Problem} error=${table.error} />`;
   }
-  const { description } = schema;
+  const description = withKnownSizes(schema.description, rest.status);
   const shown = Object.keys(TABS).find((label) => label.toLowerCase() === tab) ?? 'Items';
   return html`
     <div class="title">
       <h1>${name}</h1>
-      <p class="muted">${count(description.ItemCount, 'item')} · ${size(description.TableSizeBytes)}${
+      <p class="muted">${Number.isNaN(description.ItemCount) ? 'Size unknown'
+        : `${count(description.ItemCount, 'item')} · ${size(description.TableSizeBytes)}`}${
         isSettled(description) ? '' : ` · ${description.TableStatus.toLowerCase()}`}</p>
     </div>
     <nav class="tabs" aria-label="Table views">${Object.keys(TABS).map((label) =>
@@ -70,5 +72,5 @@ export function TableView({ name, tab, ...rest }) {
         aria-current=${label === shown ? 'page' : undefined}>${label}</a>`)}</nav>
     <${Problem} error=${table.error} />
     ${description.TableStatus === 'CREATING' ? html`<p class="muted" role="status">The table is being created.</p>`
-      : html`<${TABS[shown]} key=${description.TableId} schema=${schema} may=${may} onChanged=${load} ...${rest} />`}`;
+      : html`<${TABS[shown]} key=${description.TableId} schema=${{ ...schema, description }} may=${may} onChanged=${load} ...${rest} />`}`;
 }

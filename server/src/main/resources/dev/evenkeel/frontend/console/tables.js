@@ -6,7 +6,9 @@ import { amount, count, size, words } from './format.js';
 import { Table, usePage } from './parts.js';
 import { usePoll, whenKnown } from './poll.js';
 import { linkTo } from './route.js';
-import { schemaOf } from './schema.js';
+import { schemaOf, withKnownSizes } from './schema.js';
+
+/** @typedef {import('./poll.js').Polled} Polled */
 
 /** @param {string[]} names @param {string} wanted */
 export const matching = (names, wanted) => names.filter((name) => name.toLowerCase().includes(wanted.toLowerCase()));
@@ -16,8 +18,8 @@ export const Finder = ({ names, value, onChange }) => names.length > 7 && html`<
   placeholder="Find a table" aria-label="Find a table" value=${value}
   onInput=${(/** @type {any} */ event) => onChange(event.target.value)} />`;
 
-/** @param {{ tables: import('./poll.js').Polled }} props */
-export function Tables({ tables }) {
+/** @param {{ tables: Polled, status: Polled }} props */
+export function Tables({ tables, status }) {
   if (tables.result?.length === 0) {
     return html`<section class="empty">
       <h1>No tables yet</h1>
@@ -27,15 +29,17 @@ export function Tables({ tables }) {
   }
   return html`<div class="title"><h1>Tables</h1><span class="space"></span>
     <a class="button primary" href="#/new">Create table</a></div>
-    ${whenKnown(tables, (names) => html`<${Described} names=${names} />`)}`;
+    ${whenKnown(tables, (names) => html`<${Described} names=${names} status=${status} />`)}`;
 }
 
-/** Describes only the tables of one page. @param {{ names: string[] }} props */
-function Described({ names }) {
+/** Describes only the tables of one page. @param {{ names: string[], status: Polled }} props */
+function Described({ names, status }) {
   const [wanted, setWanted] = useState('');
   const [shown, pager] = usePage(matching(names, wanted), 25);
   const schemas = usePoll((signal) => Promise.all(shown.map((TableName) =>
-    call('DescribeTable', { TableName }, signal).then(({ Table: table }) => schemaOf(table), () => null))), 0, [shown]);
+    call('DescribeTable', { TableName }, signal)
+      .then(({ Table: table }) => schemaOf(withKnownSizes(table, status)), () => null))),
+  0, [shown, status.result?.state]);
   const cells = (/** @type {import('./schema.js').Schema} */ { description, keys, sources }) => [keys.join(' + '),
     amount(description.ItemCount), size(description.TableSizeBytes),
     sources.length > 1 ? count(sources.length - 1, 'index', 'indexes') : '', words(description.TableStatus)];

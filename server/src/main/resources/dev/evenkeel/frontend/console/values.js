@@ -83,8 +83,7 @@ function sorted(value) {
  */
 export function summary(value, charsMax = 160) {
   if (value.B !== undefined) {
-    const bytes = bytesOf(value.B);
-    return bytes === 1 ? '1 byte' : `${bytes} bytes`;
+    return value.B.length > 0 && value.B.length <= 44 ? value.B : `${bytesOf(value.B)} bytes`;
   }
   if (value.S !== undefined) {
     return cut(value.S, charsMax);

@@ -7,6 +7,9 @@ import { complaint, isSame } from './values.js';
 /** @typedef {import('./schema.js').Schema} Schema */
 /** @typedef {import('./values.js').Item} Item */
 
+/** More would not fit into one condition expression. */
+const CHANGES_MAX = 100;
+
 /** The stored item differs from the item that was displayed. */
 export class Changed extends Error {}
 
@@ -48,6 +51,9 @@ export async function update(schema, before, after) {
     .filter((name) => !isSame(before[name], after[name]));
   if (changed.length === 0) {
     return;
+  }
+  if (changed.length > CHANGES_MAX) {
+    throw new Error(`You changed ${changed.length} attributes. Save at most ${CHANGES_MAX} at a time.`);
   }
   /** @type {Record<string, string>} */
   const names = { '#k': schema.keys[0] };

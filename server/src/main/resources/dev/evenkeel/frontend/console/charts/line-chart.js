@@ -27,7 +27,7 @@ export function LineChart({ title, unit, series, lines }) {
       const value = line.value(sample);
       const continues = samples[at - 1]?.millis === sample.millis - step && line.value(samples[at - 1]) !== undefined;
       const position = `${x(sample.millis + step / 2).toFixed(1)} ${y(value ?? 0).toFixed(1)}`;
-      return value === undefined ? '' : continues ? `L${position}` : `M${position}h0`;
+      return value === undefined ? '' : continues ? `L${position}` : `M${position}m-2 0h2`;
     }).join('');
     return html`${[0, max / 2, max].map((value) => html`<line class="rule" x1=${left} x2=${right} y1=${y(value)} y2=${y(value)} />
       <text x=${left - 6} y=${y(value) + 4} text-anchor="end">${COMPACT.format(value)}</text>`)}

@@ -35,7 +35,8 @@ export function useSeries(subject, minutes) {
     if (!isRecent) {
       return { ...await history(minutes, signal), events };
     }
-    const samples = [...previous?.samples ?? [], ...intervals].filter((each) => each.millis >= toMillis - minutes * 60_000);
+    const samples = [...previous?.samples ?? [], ...intervals]
+      .filter((each) => each.millis >= toMillis - minutes * 60_000);
     // A cluster that has just started has nothing to show for most of the period.
     const from = Math.min(samples[0]?.millis ?? toMillis, toMillis - SHORTEST_MILLIS);
     return { from, to: toMillis, step: intervalMillis, samples, events };

@@ -30,10 +30,10 @@ export function Alarms({ may }) {
     const firing = alarms.filter((/** @type {any} */ alarm) => alarm.state === 'firing');
     return html`
       ${!evaluated && html`<p class="not-known">No node is evaluating the alarm rules yet, so alarms may be missing.</p>`}
-      ${evaluated && firing.length === 0 && html`<p class="muted">No alarms are firing.</p>`}
+      ${evaluated && firing.length === 0 && html`<p class="muted">No alarms are firing. An alarm starts only after its problem has lasted for a while.</p>`}
       ${[...Map.groupBy(firing, (/** @type {any} */ alarm) => alarm.name)].map(([name, all]) => html`<article class="alarm" key=${name}>
         <header><h3>${name}</h3><${Badge} tone=${all[0].severity === 'page' ? 'bad' : 'warn'}>${words(all[0].severity)}</${Badge}>
-          <span class="space"></span><code class="muted">${all[0].runbook}</code></header>
+          <span class="space"></span><small>Runbook: <code>${all[0].runbook}</code></small></header>
         <ul>${all.map((alarm) => html`<li key=${alarm.id}>
           <p><strong>${capitalized(alarm.subject)}</strong> <span class="muted">since ${moment(alarm.since)}</span><br />
             <${Message} text=${[alarm.summary, alarm.cause, alarm.mitigation].filter(Boolean).join('; ')} /></p>

@@ -64,7 +64,7 @@ function Availability() {
         <${Badge} tone=${isMet ? 'good' : 'bad'}>${isMet ? 'Meets' : 'Misses'} the target of ${report.target}%</${Badge}></p>
       <p class="muted">Lowest for ${worst.access}s, as seen by ${SOURCES[worst.source]}: ${amount(worst.failures)} of ${
         count(worst.requests, 'request')} failed, and ${isMet ? `${worst.budgetRemaining}%` : 'none'} of the error budget is
-        left. Measured in ${report.measuredWindows} of ${windows} five-minute windows${
+        left. ${worst.windowMean < worst.availability && 'The figure is the mean of the five-minute windows, because it is lower than the share of all requests. '}Measured in ${report.measuredWindows} of ${windows} five-minute windows${
         report.incomplete.length > 0 ? `, ${report.incomplete.length} of them without all processes` : ''}.</p>`;
   })}</${Card}>`;
 }

@@ -9,7 +9,7 @@ import { permissionsOn } from '../permissions.js';
 import { usePoll, whenKnown } from '../poll.js';
 import { linkTo } from '../route.js';
 import { REPLICA_HEADINGS, replicaCells } from '../table/replicas.js';
-import { recoveryOf, restoreToTime, windowText } from '../table/restore.js';
+import { isRestorable, recoveryOf, restoreToTime, windowText } from '../table/restore.js';
 import { Finder, matching } from '../tables.js';
 
 /** @typedef {import('../action.js').Plan} Plan */
@@ -37,9 +37,10 @@ export function Verification({ status, tables, may }) {
     <h1>Verification</h1>
     ${status.result?.state === 'unknown' && html`<p class="not-known">The catalogue is unavailable, so these results may be outdated.</p>`}
     <div class="halves">
-      <${Card} title="Scrub" actions=${may('StartScrub') && action('Scrub now', scrub())}>
+      <${Card} title="Scrub" actions=${may('StartScrub') && action('Scrub all', scrub())}>
         ${whenKnown(status, (known) => html`<${Scrub} ...${known.scrub} />`)}</${Card}>
-      <${Card} title="Archive">${whenKnown(status, (known) => html`<${Archive} ...${known.archive} />`)}</${Card}>
+      <${Card} title="Archive">${whenKnown(status, (known) => (known.state === 'unknown'
+        ? html`<p class="figure">Unknown</p>` : html`<${Archive} ...${known.archive} />`))}</${Card}>
     </div>
     <${Card} title="Findings">${whenKnown(status, (known) => html`<${Table} label="Findings" empty="Scrub has recorded no findings."
       headings=${['Table', 'Kind', 'State', 'Found', 'Details']} rows=${known.scrub.findings.map((/** @type {any} */ finding) => [
@@ -62,7 +63,7 @@ function Scrub({ schedule, verified, cycle, request, findings }) {
   const checked = run.equal + run.singleCopy + run.different;
   return html`
     <p class="figure">${open > 0 ? count(open, 'open finding') : verified ? 'No open findings' : 'Not fully verified yet'}</p>
-    <p class="muted">${verified && `Every partition and file has been verified since ${moment(verified)}. `}${SCHEDULES[schedule]}</p>
+    <p class="muted">${verified && `The last complete scrub covers the data that existed at ${moment(verified)}. `}${SCHEDULES[schedule]}</p>
     ${run.number > 0 && html`<label>${run === cycle ? 'Scheduled cycle' : `Requested scrub of ${run.table || 'all tables'}`}, started ${
       moment(run.started)}: ${amount(checked)} of ${count(run.total, 'check')}${run.notCompared > 0 && `, ${run.notCompared} inconclusive`}
       <progress max=${run.total || 1} value=${checked}></progress></label>`}`;
@@ -77,7 +78,7 @@ function Archive({ behindSeconds, rehearsed, compared, problem, full }) {
     <p class="figure">${problem ? full ? 'Full' : 'Impaired' : behindSeconds === 0 ? 'Up to date' : `${count(behindSeconds, 'second')} behind`}</p>
     ${problem && html`<p class="problem"><${Message} text=${problem} /></p>`}
     <p class="muted">${rehearsed ? `Last compared with the replicas at ${moment(rehearsed)}, in ${count(compared, 'partition')}.`
-      : 'It has not been compared with the replicas yet.'}</p>`;
+      : 'No reachable node reports a comparison with the replicas.'}</p>`;
 }
 
 /**
@@ -112,6 +113,6 @@ function Tables({ names, scrubbed, action }) {
       headings=${['Table', 'Last scrubbed', 'Recovery window', '']} rows=${rows.map((/** @type {any} */ { name, table, recovery, may }) => [
         html`<a href=${linkTo(['table', name, 'backups'])}>${name}</a>`,
         table && scrubbed ? lastScrubbed(table, scrubbed) : 'Unknown', recovery ? windowText(recovery) : 'Unknown',
-        html`${recovery?.LatestRestorableDateTime && may('RestoreTableToPointInTime') && action('Restore', restoreToTime(name, recovery))}
+        html`${isRestorable(recovery) && may('RestoreTableToPointInTime') && action('Restore', restoreToTime(name, recovery))}
           ${table && may('StartScrub') && action('Scrub', scrub(table))}`])} />`)}${pager}`;
 }

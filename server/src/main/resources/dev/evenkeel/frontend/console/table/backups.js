@@ -8,7 +8,7 @@ import { Card, Input, Table } from '../parts.js';
 import { usePermissions } from '../permissions.js';
 import { usePoll, whenKnown } from '../poll.js';
 import { Switch } from '../settings.js';
-import { recoveryOf, restoreBackup, restoreToTime, windowText } from './restore.js';
+import { isRestorable, recoveryOf, restoreBackup, restoreToTime, windowText } from './restore.js';
 
 /** @typedef {import('../action.js').Plan} Plan */
 
@@ -50,10 +50,10 @@ export function Backups({ schema, may, onTables }) {
       return html`<${Switch} title="Point-in-time recovery" on=${on} mayChange=${may('UpdateContinuousBackups')} onSwitch=${setRecovery}
         text=${on ? `Recovery window: ${windowText(known)}.` : 'Lets you restore the table as it was at any second of the last 35 days.'}
         warning="The recovery window is lost. Turning it on again starts a new one.">
-        ${known.LatestRestorableDateTime && may('RestoreTableToPointInTime') && action('Restore', restoreToTime(TableName, known))}
+        ${isRestorable(known) && may('RestoreTableToPointInTime') && action('Restore', restoreToTime(TableName, known))}
       </${Switch}>`;
     })}
-    <${Card} title="Backups" actions=${may('CreateBackup') && action('Create backup', create(schema.description))}>
+    <${Card} title="Backups" actions=${may('CreateBackup') && action('Back up', create(schema.description))}>
       ${whenKnown(backups, (all) => html`<${Table} label="Backups" empty="No backups."
         headings=${['Name', 'Created', '#Size', 'Status', 'Source', '']} rows=${all.toReversed().map((/** @type {any} */ backup) => [
           backup.BackupName, moment(backup.BackupCreationDateTime * 1000),

@@ -21,7 +21,7 @@ const options = (nodes) => dictionary(nodes.map(({ node, zone }) => [String(node
 
 /** @param {any} partition @param {any[]} followers @returns {Plan} */
 const transfer = ({ partition }, followers) => ({
-  title: `Change the leader of partition ${partition}`,
+  title: `Change leader of partition ${partition}`,
   verb: 'Transfer leadership',
   values: { to: String(followers[0].node) },
   form: (field) => html`<${Choice} label="New leader" options=${options(followers)} ...${field('to')} />`,
@@ -44,14 +44,16 @@ export function Partitions({ schema, query, status }) {
   const placed = usePoll(async (signal) => (await admin('ListPartitions', { ...subject, Sizes: false }, signal)).Partitions, 5000, [subject]);
   const count = placed.result?.length;
   const sized = usePoll(async (signal) => (count <= SIZES_MAX ? (await admin('ListPartitions', subject, signal)).Partitions : []),
-    30_000, [subject, count]);
+    30_000, [subject, count, status.result?.state]);
   const may = usePermissions();
   const [action, dialog] = useActions(placed.refresh);
   const fleet = status.result?.fleet ?? [];
   const isAway = (/** @type {any} */ member) => fleet.some((/** @type {any} */ node) => node.node === member.node && node.state === 'away');
+  const hasSizes = !Number.isNaN(schema.description.ItemCount);
   const row = (/** @type {any} */ partition) => {
     const { members, leader } = partition;
-    const sizes = sized.result?.find((/** @type {any} */ each) => each.partition === partition.partition);
+    const sizes = hasSizes
+      && sized.result?.find((/** @type {any} */ each) => each.partition === partition.partition);
     const followers = members.filter((/** @type {any} */ member) => member.node !== leader && !isAway(member) && member.kind !== 'log');
     const others = fleet.filter((/** @type {any} */ node) => node.state === 'here'
       && !members.some((/** @type {any} */ member) => member.node === node.node));

@@ -71,7 +71,7 @@ export function Replicas({ schema, may, onChanged }) {
   };
   return html`<${Card} title="Replicas in other regions" actions=${html`
     ${replicas.length > 0 && may('VerifyReplicas') && action('Verify', verify(description))}
-    ${may('UpdateTable') && action('Add replica', add(description))}`}>
+    ${may('UpdateTable') && action('Add a replica', add(description))}`}>
     <${Table} label="Replicas" empty="This table has no replica in another region." headings=${[...REPLICA_HEADINGS, '']}
       rows=${replicas.map((/** @type {any} */ replica) =>
         [...cells(replica), may('UpdateTable') && action('Remove', remove(TableName, replica.RegionName))])} />

@@ -13,9 +13,13 @@ export const recoveryOf = async (TableName, signal) => (await call('DescribeCont
   .ContinuousBackupsDescription.PointInTimeRecoveryDescription;
 
 /** @param {any} recovery */
-export const windowText = ({ PointInTimeRecoveryStatus, EarliestRestorableDateTime, LatestRestorableDateTime }) =>
-  (PointInTimeRecoveryStatus !== 'ENABLED' ? 'Off' : !LatestRestorableDateTime ? 'Not restorable yet'
-    : `${moment(Math.ceil(EarliestRestorableDateTime) * 1000)} to ${moment(LatestRestorableDateTime * 1000)}`);
+export const isRestorable = (recovery) =>
+  Math.ceil(recovery?.EarliestRestorableDateTime) <= recovery?.LatestRestorableDateTime;
+
+/** @param {any} recovery */
+export const windowText = (recovery) =>
+  (recovery.PointInTimeRecoveryStatus !== 'ENABLED' ? 'Off' : !isRestorable(recovery) ? 'Not restorable yet'
+    : `${moment(Math.ceil(recovery.EarliestRestorableDateTime) * 1000)} to ${moment(recovery.LatestRestorableDateTime * 1000)}`);
 
 /** @param {string} TableName @param {AbortSignal} signal */
 async function requireFree(TableName, signal) {
@@ -43,7 +47,7 @@ export const restoreToTime = (table, recovery) => ({
     if (!(seconds >= current.EarliestRestorableDateTime && seconds <= current.LatestRestorableDateTime)) {
       throw new Error(`Choose a time in the recovery window: ${windowText(current)}.`);
     }
-    return `the new table ${target} gets the items that ${table} had at ${new Date(time).toISOString()}. The table ${table} does not change`;
+    return `the new table ${target} gets the items that ${table} had at ${moment(time)}. The table ${table} does not change`;
   },
   perform: ({ target, time }) => call('RestoreTableToPointInTime',
     { SourceTableName: table, TargetTableName: target, RestoreDateTime: Date.parse(time) / 1000 })
