@@ -119,6 +119,16 @@ public final class SettingKeys {
           value -> value.integer(TABLES_SETTING_MAX),
           "Maximum number of tables (default: {default}).");
 
+  /// The launcher, `packaging/run`, applies it before the JVM starts.
+  public static final SettingKey<Long> MEMORY =
+      define(
+          Kind.VALUE,
+          "memory",
+          "SIZE",
+          "",
+          value -> value.bytesAtLeast(400L << 20, "400 MB"),
+          "Memory for the whole process (default: up to about 2.2GB, or the container's limit if that is lower).");
+
   public static final SettingKey<Long> PARTITION_MAX =
       define(
           Kind.VALUE,

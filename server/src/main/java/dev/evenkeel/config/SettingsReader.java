@@ -37,6 +37,7 @@ import static dev.evenkeel.config.SettingKeys.KEY;
 import static dev.evenkeel.config.SettingKeys.LATENCY_TARGET;
 import static dev.evenkeel.config.SettingKeys.LISTEN;
 import static dev.evenkeel.config.SettingKeys.LOAD_BALANCER;
+import static dev.evenkeel.config.SettingKeys.MEMORY;
 import static dev.evenkeel.config.SettingKeys.METRICS_TABLES_MAX;
 import static dev.evenkeel.config.SettingKeys.NODE;
 import static dev.evenkeel.config.SettingKeys.NODES;
@@ -118,6 +119,9 @@ public final class SettingsReader {
     @Nullable MemberSettings member = member();
     boolean isMultiNode = member != null && member.isMultiNode();
     boolean inMemory = get(IN_MEMORY);
+    if (isSet(MEMORY)) {
+      long _ = get(MEMORY);
+    }
     List<String> regions = regions(member);
     Path dataDirectory = get(DATA_DIR);
     ArchiveLocation archive = archive(member, inMemory ? null : dataDirectory);

@@ -72,14 +72,17 @@ final class RocksTuning implements AutoCloseable {
   }
 
   /// Keeps indexes and filters with the files, which all stay open, instead of in the block cache,
-  /// so that scans cannot evict them. Every block has a checksum that is verified on read.
+  /// so that scans cannot evict them. With a strict budget, they are cached with a high priority.
+  /// Every block has a checksum that is verified on read.
   private BlockBasedTableConfig blocks() {
     return new BlockBasedTableConfig()
         .setBlockCache(memory.blocks())
         .setBlockSize(BLOCK_BYTES)
         .setFilterPolicy(filter)
         .setWholeKeyFiltering(true)
-        .setCacheIndexAndFilterBlocks(false);
+        .setCacheIndexAndFilterBlocks(memory.isStrict())
+        .setCacheIndexAndFilterBlocksWithHighPriority(true)
+        .setPinL0FilterAndIndexBlocksInCache(true);
   }
 
   /// Disables concurrent memtable writes: batches are large and come from few writers, so

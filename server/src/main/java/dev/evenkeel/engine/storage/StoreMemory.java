@@ -8,7 +8,8 @@ import org.rocksdb.WriteBufferManager;
 /// The memory budget shared by all stores in a process. It covers the block cache and the
 /// memtables. A busy store may use whatever the others leave free.
 ///
-/// Indexes and filters of open files are not included. They take about two bytes per 1 KB item.
+/// Only a strict budget includes the indexes and filters of open files. They take about two bytes
+/// per 1 KB item.
 public final class StoreMemory implements AutoCloseable {
   static {
     // Not every RocksDB class loads the native library itself.
@@ -19,6 +20,8 @@ public final class StoreMemory implements AutoCloseable {
   /// They are charged to the block cache, so it gets the whole budget while nothing is written.
   private static final int MEMTABLES_SHARE = 8;
 
+  private static final long MEMTABLE_BYTES_WANTED = 128L << 20;
+
   /// Lets the cache grow its table automatically. Cache hits take no lock.
   private static final long AUTO_SIZED = 0;
 
@@ -27,9 +30,12 @@ public final class StoreMemory implements AutoCloseable {
   private final Cache blocks;
   private final WriteBufferManager memtables;
 
-  private StoreMemory(long bytes) {
+  private final boolean isStrict;
+
+  private StoreMemory(long bytes, long memtableBytes, boolean isStrict) {
+    this.isStrict = isStrict;
     blocks = new HyperClockCache(bytes, AUTO_SIZED, SHARDS_BY_CAPACITY, false);
-    memtables = new WriteBufferManager(bytes / MEMTABLES_SHARE, blocks, false);
+    memtables = new WriteBufferManager(memtableBytes, blocks, false);
   }
 
   /// Creates a budget. Memory is allocated on demand.
@@ -37,7 +43,18 @@ public final class StoreMemory implements AutoCloseable {
   /// @param bytes the total for all stores opened with this budget. Increase this first when
   ///   tuning: a cache hit costs a fifth as much as a read from the page cache.
   public static StoreMemory of(long bytes) {
-    return new StoreMemory(bytes);
+    return new StoreMemory(bytes, bytes / MEMTABLES_SHARE, false);
+  }
+
+  /// Creates a budget that holds for any amount of data. It may be small, so the memtables get a
+  /// larger share: flushing tiny ones multiplies the work of compactions.
+  public static StoreMemory strict(long bytes) {
+    return new StoreMemory(
+        bytes, Math.max(bytes / MEMTABLES_SHARE, Math.min(bytes / 2, MEMTABLE_BYTES_WANTED)), true);
+  }
+
+  boolean isStrict() {
+    return isStrict;
   }
 
   Cache blocks() {

@@ -32,10 +32,14 @@ public final class StoreDirectory {
 
   private StoreDirectory() {}
 
-  /// Returns the memory budget shared by all stores in this process. It equals the maximum heap
-  /// size, so that one setting determines the size of the process.
+  /// Returns the memory budget shared by all stores in this process.
   public static StoreMemory memory() {
-    return StoreMemory.of(Runtime.getRuntime().maxMemory());
+    MemoryBudget budget =
+        MemoryBudget.of(
+            System.getProperty(MemoryBudget.PROPERTY), Runtime.getRuntime().maxMemory());
+    return budget.isStrict()
+        ? StoreMemory.strict(budget.storeBytes())
+        : StoreMemory.of(budget.storeBytes());
   }
 
   /// Opens the node's store.

@@ -105,6 +105,24 @@ class LauncherScriptTest {
   }
 
   @Test
+  void memorySettingSizesTheHeap() throws Exception {
+    assertThat(run("start").out()).contains("-XX:ErgoHeapSizeLimit=1g").doesNotContain("-Xmx");
+    Path file = directory.resolve("saved.properties");
+    Files.writeString(
+        file, "#memory=9GB\r\nin-memory=false\r\nMemory = \"2 GB\"\r\n", StandardCharsets.UTF_16);
+    assertThat(run("start", "--config=" + file).out()).contains("-Xmx716m -Devenkeel.memory=2048");
+    variables.put("EVENKEEL_MEMORY", "500mb");
+    assertThat(run("start", "--config", file.toString()).out()).contains("-Xmx175m");
+    assertThat(run("start", "--memory", "1GB", "--port", "0").out()).contains("-Xmx358m");
+    assertThat(run("start", "--memory=1G", "--in-memory").out()).contains("-Xmx512m");
+    assertThat(run("tables").out()).contains("-Xmx1g");
+    variables.put("EVENKEEL_HEAP", "2g");
+    assertThat(run("start").err()).contains("--memory sets the heap size");
+    variables.remove("EVENKEEL_MEMORY");
+    assertThat(run("start").out()).contains("-Xmx2g").doesNotContain("evenkeel.memory");
+  }
+
+  @Test
   void startBuildsIfJarIsMissingOrStale() throws Exception {
     Run first = run("start", "--port", "0");
     assertThat(first.code()).as(first.err()).isZero();

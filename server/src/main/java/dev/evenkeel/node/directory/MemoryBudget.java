@@ -1,0 +1,30 @@
+package dev.evenkeel.node.directory;
+
+import org.jspecify.annotations.Nullable;
+
+/// The part of a process's memory that its stores may use.
+///
+/// The launcher gives the heap 35% of the limit. The code, the threads and the JVM need a fixed
+/// amount, and buffers and compactions about a sixth. The stores get the rest.
+///
+/// @param isStrict whether the process has a limit, so that nothing may grow with the data
+record MemoryBudget(long storeBytes, boolean isStrict) {
+  /// The launcher sets it to the limit in megabytes, or to `auto` if the JVM has sized the heap.
+  static final String PROPERTY = "evenkeel.memory";
+
+  private static final long DEFAULT_HEAP_BYTES = 1L << 30;
+  private static final long FIXED_BYTES = 140L << 20;
+  private static final long STORE_BYTES_MIN = 32L << 20;
+
+  /// The share of the limit that is left for the stores and the fixed amount, relative to the heap.
+  private static final double REST_PER_HEAP = 1.35;
+
+  /// @param limit the value of [#PROPERTY]; null if the user has chosen the heap size
+  static MemoryBudget of(@Nullable String limit, long heapBytes) {
+    if (limit == null || (limit.equals("auto") && heapBytes >= DEFAULT_HEAP_BYTES)) {
+      return new MemoryBudget(heapBytes, false);
+    }
+    return new MemoryBudget(
+        Math.max(STORE_BYTES_MIN, (long) (REST_PER_HEAP * heapBytes) - FIXED_BYTES), true);
+  }
+}
