@@ -5,11 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/// Tracks the log's groups and notifies their listeners. Notifications run on a dedicated thread so
-/// that the writer can start the next batch immediately.
+/// Tracks the log's groups and notifies their listeners, one notification at a time and in order.
+///
+/// Notifications run on a dedicated thread, so that the writer can start the next batch
+/// immediately. A lone record is acknowledged by the writer itself, which has nothing else to do.
 final class Acknowledgements {
   private final Executor executor;
   private final LogMetrics metrics;
@@ -20,6 +23,9 @@ final class Acknowledgements {
   private final AtomicLong pendingBytes = new AtomicLong();
 
   private volatile @Nullable IOException failure;
+
+  /// The number of notifications that have been passed to the executor and have not finished.
+  private final AtomicInteger queued = new AtomicInteger();
 
   Acknowledgements(Executor executor, LogMetrics metrics) {
     this.executor = executor;
@@ -32,7 +38,7 @@ final class Acknowledgements {
     }
     @Nullable IOException cause = failure;
     if (cause != null) {
-      executor.execute(() -> group.fail(cause));
+      after(() -> group.fail(cause));
     }
   }
 
@@ -74,18 +80,27 @@ final class Acknowledgements {
         segment.pin(notified[i].number(), notified[i].batchSlot());
       }
     }
-    executor.execute(() -> notifyDurable(notified, sequences));
+    // With no pending bytes, no other record is waiting for the writer.
+    if (records.length == 1 && pendingBytes.get() == 0 && queued.get() == 0) {
+      notifyDurable(notified, sequences);
+    } else {
+      after(() -> notifyDurable(notified, sequences));
+    }
   }
 
   /// Notifies all groups that the log has failed.
   void failed(IOException cause) {
     failure = cause;
-    executor.execute(() -> groups.values().forEach(group -> group.fail(cause)));
+    after(() -> groups.values().forEach(group -> group.fail(cause)));
   }
 
   /// Runs the task after all notifications queued so far.
   void after(Runnable task) {
-    executor.execute(task);
+    queued.incrementAndGet();
+    executor.execute(() -> {
+      task.run();
+      queued.decrementAndGet();
+    });
   }
 
   private static void notifyDurable(LogGroup[] groups, long[] sequences) {

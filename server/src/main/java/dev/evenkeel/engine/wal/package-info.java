@@ -8,7 +8,7 @@
 ///
 /// ```
 /// append (any thread) ─▶ AppendQueue ─▶ GroupCommit ──▶ write + sync ──▶ LogListener.durable
-///                                         ▲   │ full           (thread "log-acknowledgements")
+///                                         ▲   │ full           (see Acknowledgements)
 ///                        prepared segment │   ▼ released
 ///                                     SegmentAllocator         (thread "log-segments")
 /// ```
