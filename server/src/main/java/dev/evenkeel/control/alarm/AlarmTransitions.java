@@ -67,7 +67,9 @@ public final class AlarmTransitions {
       @Nullable AlarmKind kind = AlarmKind.named(observed.symptom.name());
       if (last != null && last.isFiring()) {
         alarms.put(id, last.with(observed.symptom));
-      } else if (kind == null || nowMillis - observed.sinceMillis >= kind.pending().toMillis()) {
+      } else if (kind == null
+          || CanaryRules.isConclusive(observed.symptom)
+          || nowMillis - observed.sinceMillis >= kind.pending().toMillis()) {
         // A new occurrence must begin after the previous one, so that it wins a merge.
         long since =
             Math.max(

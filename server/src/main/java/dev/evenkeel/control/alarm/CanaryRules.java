@@ -9,6 +9,7 @@ import dev.evenkeel.data.monitoring.Symptom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -24,7 +25,16 @@ public final class CanaryRules {
   private static final long FORGOTTEN_MILLIS = Duration.ofDays(1).toMillis();
   private static final String CANARY = "canary ";
 
+  private static final String WRONG_VALUE =
+      "the database returned wrong data; run 'evenkeel scrub', and report it as a bug";
+
   private CanaryRules() {}
+
+  /// Whether the symptom raises its alarm without the usual wait. A wrong value is counted for only
+  /// [PathCounts#PERIOD], so waiting could miss it.
+  static boolean isConclusive(Symptom symptom) {
+    return symptom.cause().equals(WRONG_VALUE);
+  }
 
   /// Returns a symptom for each endpoint on which at least a quarter of a canary's probes fail. The
   /// share is below a third, which is what one bad leader among three nodes causes.
@@ -54,7 +64,9 @@ public final class CanaryRules {
                 AlarmKind.CANARY_FAILING,
                 "endpoint " + endpoint.replaceFirst(".*://", ""),
                 failing.stream().map(CanaryRules::summary).collect(Collectors.joining("; ")),
-                suspicion == null ? cause : suspicion));
+                failing.stream().anyMatch(PathCounts::hasWrongValue)
+                    ? WRONG_VALUE
+                    : Objects.requireNonNullElse(suspicion, cause)));
       }
     });
     return symptoms;

@@ -58,7 +58,9 @@ record Evaluation(List<Symptom> symptoms, boolean isComplete, @Nullable Blame bl
       // Without a verdict, this monitor may be the one that is cut off. The outage has its own
       // alarm.
       List<PathCounts> served =
-          paths.stream().filter(each -> !live.isWithdrawn(each.key().endpoint())).toList();
+          paths.stream()
+              .filter(each -> each.hasWrongValue() || !live.isWithdrawn(each.key().endpoint()))
+              .toList();
       symptoms.addAll(CanaryRules.failing(served, suspicion));
       symptoms.addAll(CanaryRules.silent(live.canaries(), alarms, nowMillis));
       symptoms.addAll(live.symptoms());

@@ -139,10 +139,10 @@ class AlarmsTest {
 
     assertThat(
             observed
-                .awaitDelivery("CanaryFailing/endpoint/node-1", true, MINUTE)
+                .awaitDelivery("CanaryFailing/endpoint/node-1", true, 19 * SECOND)
                 .symptom()
-                .summary())
-        .contains("WrongValue");
+                .toString())
+        .contains("WrongValue", "evenkeel scrub");
   }
 
   @Test
