@@ -1,10 +1,16 @@
 package dev.evenkeel.simulation.campaign;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.platform.telemetry.Telemetry;
 import java.util.List;
+import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
 
 /// The events that must occur at least once in a campaign for a passing result to be meaningful.
 final class Coverage {
+  private static final int SEEDS_FACTOR_MAX = 4;
+
   /// Injected faults and their effects on clients.
   private static final List<String> SIMULATION_EVENTS =
       List.of(
@@ -106,6 +112,20 @@ final class Coverage {
           "wal.failed");
 
   private Coverage() {}
+
+  /// Runs the seeds from `first`: at least `count`, and then more until every event has occurred.
+  /// Any change to the database changes what a seed does, so no fixed set keeps covering the rare
+  /// events.
+  static void runSeeds(long first, int count, List<String> events, ObjLongConsumer<Telemetry> run) {
+    Telemetry telemetry = new Telemetry();
+    for (int i = 0; i < SEEDS_FACTOR_MAX * count; i++) {
+      if (i >= count && telemetry.probes().missing(events).isEmpty()) {
+        return;
+      }
+      run.accept(telemetry, first + i);
+    }
+    assertThat(telemetry.probes().missing(events)).as("events that never occurred").isEmpty();
+  }
 
   static List<String> regionEvents() {
     return REGION_EVENTS;

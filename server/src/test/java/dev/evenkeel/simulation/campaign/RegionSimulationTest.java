@@ -3,7 +3,6 @@ package dev.evenkeel.simulation.campaign;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.platform.telemetry.Telemetry;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -12,25 +11,25 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// seeds. [SimulationCampaignTest] is the long version, with new seeds.
 @ExtendWith(Silence.class)
 class RegionSimulationTest {
-  /// Together, these seeds hit every event required by [Coverage].
-  private static final int FIXED_SEEDS = 31;
-
-  /// Later seeds in which a replica is discarded, and in which a group regains a zone.
-  private static final List<Integer> RARE_SEEDS = List.of(41, 62);
+  private static final int SEEDS = 28;
 
   private static final int SEEDS_RUN_TWICE = 2;
 
   @Test
   @Tag("extended")
   void nothingAcknowledgedIsLostAndEveryGroupRecovers() {
-    Telemetry telemetry = new Telemetry();
-    for (int seed = 0; seed < FIXED_SEEDS; seed++) {
-      RegionCampaign.run(seed, RegionFaults.DRAWN, telemetry);
-    }
-    RARE_SEEDS.forEach(seed -> RegionCampaign.run(seed, RegionFaults.DRAWN, telemetry));
-    assertThat(telemetry.probes().missing(Coverage.regionEvents()))
-        .as("events that never occurred")
-        .isEmpty();
+    Coverage.runSeeds(
+        0,
+        SEEDS,
+        Coverage.regionEvents(),
+        (telemetry, seed) -> RegionCampaign.run(seed, faults(seed), telemetry));
+  }
+
+  /// Every other additional seed has only faults whose effects are rare among the drawn ones.
+  private static RegionFaults faults(long seed) {
+    return seed < SEEDS || seed % 2 == 0
+        ? RegionFaults.DRAWN
+        : RegionFaults.of(seed % 4 == 1 ? "DamagedStores" : "ZonePartitions");
   }
 
   @Test

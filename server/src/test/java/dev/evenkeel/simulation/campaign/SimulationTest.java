@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// crashes. [SimulationCampaignTest] is the long version, with new seeds.
 @ExtendWith(Silence.class)
 class SimulationTest {
-  /// Together, the fixed seeds hit every event required by [Coverage].
+
   private static final int FIRST_FIXED_SEED = 10;
 
   private static final int FIXED_SEEDS = 40;
@@ -22,13 +22,11 @@ class SimulationTest {
   @Test
   @Tag("extended")
   void nothingAcknowledgedIsLostWithFixedSeeds() {
-    Telemetry telemetry = new Telemetry();
-    for (int seed = FIRST_FIXED_SEED; seed < FIRST_FIXED_SEED + FIXED_SEEDS; seed++) {
-      RegionCampaign.runNode(seed, RegionFaults.DRAWN, telemetry);
-    }
-    assertThat(telemetry.probes().missing(Coverage.events()))
-        .as("events that never occurred")
-        .isEmpty();
+    Coverage.runSeeds(
+        FIRST_FIXED_SEED,
+        FIXED_SEEDS,
+        Coverage.events(),
+        (telemetry, seed) -> RegionCampaign.runNode(seed, RegionFaults.DRAWN, telemetry));
   }
 
   @ParameterizedTest

@@ -33,7 +33,7 @@ class TransactionSimulationTest {
   @Test
   @Tag("extended")
   void moneyIsConservedAndTransactionsAreSerializable() {
-    run(0, FIXED_SEEDS - 1);
+    run(0, FIXED_SEEDS);
   }
 
   @Test
@@ -42,12 +42,12 @@ class TransactionSimulationTest {
     run(FIXED_SEEDS, MANY_SEEDS);
   }
 
-  private static void run(long from, long to) {
-    Telemetry telemetry = new Telemetry();
-    for (long seed = from; seed <= to; seed++) {
-      RegionCampaign.runTransactions(seed, RegionFaults.DRAWN, telemetry);
-    }
-    assertThat(telemetry.probes().missing(COVERAGE)).as("events that never occurred").isEmpty();
+  private static void run(long first, int count) {
+    Coverage.runSeeds(
+        first,
+        count,
+        COVERAGE,
+        (telemetry, seed) -> RegionCampaign.runTransactions(seed, RegionFaults.DRAWN, telemetry));
   }
 
   @ParameterizedTest
