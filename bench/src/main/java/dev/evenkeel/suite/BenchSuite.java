@@ -26,7 +26,15 @@ public final class BenchSuite {
   /// Parts that run only on request, because they take long or build another commit.
   private static final Set<String> EXTRA =
       Set.of(
-          "emptied", "against", "tables", "partitions", "scrub", "global", "transfers", "counting");
+          "emptied",
+          "against",
+          "tables",
+          "partitions",
+          "scrub",
+          "global",
+          "transfers",
+          "counting",
+          "predictability");
 
   private final Plan plan;
   private final Set<String> chosen;
@@ -45,6 +53,7 @@ public final class BenchSuite {
     this.plan = plan;
     this.chosen = chosen;
     parts.put("start", _ -> StartUp.measure(plan));
+    parts.put("restart", _ -> Restart.measure(plan));
     parts.put("items", this::items);
     parts.put("zones", this::zones);
     parts.put("growth", this::growth);
@@ -58,6 +67,7 @@ public final class BenchSuite {
     parts.put("indexes", few -> Indexes.measure(plan, few));
     parts.put("backups", _ -> Backups.measure(plan));
     parts.put("archiving", _ -> Archiving.measure(plan));
+    parts.put("predictability", _ -> Predictability.measure(plan));
     parts.put("tables", _ -> ManyTables.measure(plan));
     parts.put("partitions", _ -> ManyPartitions.measure(plan));
     parts.put("scrub", _ -> ScrubCost.measure(plan));

@@ -6,8 +6,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;
 
 /// Measures a global secondary index: its cost for writes, its propagation lag, and its backfill
@@ -76,12 +74,12 @@ final class Indexes {
   /// arrive at `rate`.
   private Figure lag(double rate) throws IOException, BenchFailure {
     Load load = load(Workload.WRITE_ONLY, "still");
-    CompletableFuture<Void> writes = inBackground(() -> load.run(plan.halfLoad(), rate));
+    Background writes = new Background(() -> load.run(plan.halfLoad(), rate));
     List<Double> lags = new ArrayList<>();
     while (!writes.isDone()) {
       lags.add(lagOf("probe" + lags.size()));
     }
-    join(writes);
+    writes.join();
     double[] sorted = lags.stream().mapToDouble(Double::doubleValue).sorted().toArray();
     double p99 = sorted[(int) Math.ceil(0.99 * sorted.length) - 1];
     return new Figure(
@@ -124,13 +122,13 @@ final class Indexes {
       normal.add(foreground.run(SLICE, rate));
     }
     long from = System.nanoTime();
-    server.call("UpdateTable", addition());
-    CompletableFuture<Void> backfill = inBackground(this::awaitBackfill);
+    server.call("UpdateTable", addition("filled"));
+    Background backfill = new Background(this::awaitBackfill);
     List<Load.Sample> during = new ArrayList<>();
     do {
       during.add(foreground.run(SLICE, rate));
     } while (!backfill.isDone());
-    join(backfill);
+    backfill.join();
     double seconds = (backfilledAt - from) / 1e9;
     double perSecond = plan.smallItems() / seconds;
     double before = Median.of(normal, each -> each.millis(99));
@@ -164,8 +162,11 @@ final class Indexes {
     backfilledAt = System.nanoTime();
   }
 
-  private static String addition() {
-    return "{\"TableName\":\"filled\",\"AttributeDefinitions\":["
+  /// Returns the UpdateTable request that adds the index named `index`.
+  static String addition(String table) {
+    return "{\"TableName\":\""
+        + table
+        + "\",\"AttributeDefinitions\":["
         + attribute("field0")
         + "],\"GlobalSecondaryIndexUpdates\":[{\"Create\":"
         + index("field0")
@@ -199,28 +200,5 @@ final class Indexes {
 
   private Load load(Workload workload, String table) {
     return Load.of(server.process(), server.port(), workload, table, plan.fewItems());
-  }
-
-  /// A task that can throw the same exceptions as a measurement.
-  private interface Work {
-    void run() throws IOException, BenchFailure;
-  }
-
-  private static CompletableFuture<Void> inBackground(Work work) {
-    return CompletableFuture.runAsync(() -> {
-      try {
-        work.run();
-      } catch (IOException | BenchFailure e) {
-        throw new CompletionException(e);
-      }
-    });
-  }
-
-  private static void join(CompletableFuture<Void> work) throws BenchFailure {
-    try {
-      work.join();
-    } catch (CompletionException e) {
-      throw new BenchFailure("%s", String.valueOf(e.getCause()));
-    }
   }
 }

@@ -4,6 +4,7 @@ import dev.evenkeel.tools.bench.Bench;
 import dev.evenkeel.tools.bench.BenchFailure;
 import dev.evenkeel.tools.bench.BenchOptions;
 import dev.evenkeel.tools.bench.BenchResult;
+import dev.evenkeel.tools.bench.Distribution;
 import dev.evenkeel.tools.bench.Workload;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -72,6 +73,21 @@ record Load(ChildProcess process, BenchOptions options) {
                 data.fields(),
                 collection,
                 null,
+                false,
+                data.seed())));
+  }
+
+  Load withUniformKeys() {
+    BenchOptions.Data data = options.data();
+    return new Load(
+        process,
+        options.withData(
+            new BenchOptions.Data(
+                data.items(),
+                data.itemBytes(),
+                data.fields(),
+                data.collection(),
+                Distribution.UNIFORM,
                 false,
                 data.seed())));
   }

@@ -10,14 +10,18 @@ final class Median {
 
   /// Returns the median of `value` over a non-empty collection.
   static <T> double of(Collection<T> elements, ToDoubleFunction<T> value) {
-    double[] sorted = elements.stream().mapToDouble(value).sorted().toArray();
+    return of(elements.stream().mapToDouble(value).toArray());
+  }
+
+  static double of(double[] values) {
+    double[] sorted = Arrays.stream(values).sorted().toArray();
     int middle = sorted.length / 2;
     return sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
   }
 
   /// Returns the median of the pairwise ratios `above[i] / below[i]`.
   static double ofRatios(double[] above, double[] below) {
-    return of(Arrays.stream(ratios(above, below)).boxed().toList(), Double::doubleValue);
+    return of(ratios(above, below));
   }
 
   /// Formats the interquartile and full range of the pairwise ratios for the report.

@@ -5,7 +5,6 @@ import dev.evenkeel.tools.bench.Workload;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /// Compares three zones in one process with Dynoxide on disk, and measures the cost of a write that
@@ -85,8 +84,8 @@ final class Peer {
           (double) (load.process().contextSwitches() - before) / sample.result().operations();
       cpu[round] = sample.cpuMicros();
     }
-    double switchesEach = Median.of(Arrays.stream(switches).boxed().toList(), Double::doubleValue);
-    double cpuEach = Median.of(Arrays.stream(cpu).boxed().toList(), Double::doubleValue);
+    double switchesEach = Median.of(switches);
+    double cpuEach = Median.of(cpu);
     return List.of(
         new Figure(
             "context switches per PutItem at 1,000/s",

@@ -22,6 +22,11 @@ final class Region implements AutoCloseable {
 
   private final HttpClient client = HttpClient.newHttpClient();
   private final List<Server> nodes = new ArrayList<>();
+  private final List<List<String>> nodeFlags = new ArrayList<>();
+
+  /// The flags of a process that joins the first nodes.
+  private final List<String> joinFlags;
+
   private final List<String> routerFlags;
   private Server router;
 
@@ -39,11 +44,12 @@ final class Region implements AutoCloseable {
     for (int node = 1; node <= size; node++) {
       List<String> own = new ArrayList<>(flags);
       own.addAll(List.of("--node", Integer.toString(node), "--nodes", String.join(",", all)));
-      nodes.add(Server.launch(plan, name + node, own));
+      launchNode(own);
     }
-    routerFlags = new ArrayList<>(flags);
-    routerFlags.addAll(
-        List.of("--roles", "router", "--zone", "a", "--join", String.join(",", addresses)));
+    joinFlags = new ArrayList<>(flags);
+    joinFlags.addAll(List.of("--join", String.join(",", addresses)));
+    routerFlags = new ArrayList<>(joinFlags);
+    routerFlags.addAll(List.of("--roles", "router", "--zone", "a"));
     try {
       router = Server.start(plan, name + "-router", routerFlags);
       load(router, Workload.LOAD).prepare();
@@ -51,6 +57,29 @@ final class Region implements AutoCloseable {
       nodes.forEach(Server::close);
       throw e;
     }
+  }
+
+  private void launchNode(List<String> flags) throws IOException {
+    nodeFlags.add(flags);
+    nodes.add(Server.launch(plan, name + nodeFlags.size(), flags));
+  }
+
+  /// Adds a node with the next number, and waits until it responds.
+  void addNode(String zone) throws IOException, BenchFailure {
+    List<String> flags = new ArrayList<>(joinFlags);
+    flags.addAll(
+        List.of(
+            "--node=" + (nodes.size() + 1),
+            "--zone=" + zone,
+            "--listen=127.0.0.1:" + Probe.freePort()));
+    launchNode(flags);
+    Server.await(nodes.getLast().process(), nodes.getLast().port());
+  }
+
+  /// Shuts a node down gracefully, starts it again and waits until it responds.
+  void restart(int node) throws IOException, BenchFailure {
+    nodes.get(node - 1).close();
+    nodes.set(node - 1, Server.start(plan, name + node, nodeFlags.get(node - 1)));
   }
 
   /// Returns the table name.

@@ -22,7 +22,7 @@ final class ScrubCost {
   /// Longer than the time for which a replica continues a check that was replaced.
   private static final Duration CANCELLATION = Duration.ofSeconds(12);
 
-  private static final Pattern ENDED = Pattern.compile("\"request\":\\{[^}]*\"running\":false");
+  static final Pattern ENDED = Pattern.compile("\"request\":\\{[^}]*\"running\":false");
   private static final Pattern EQUAL = Pattern.compile("\"request\":\\{[^}]*\"equal\":1,");
 
   private record Usage(double cpuSeconds, double addedMegabytes) {}

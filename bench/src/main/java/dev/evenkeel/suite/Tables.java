@@ -6,6 +6,7 @@ import dev.evenkeel.tools.bench.Workload;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 
 /// Fills and deletes tables, and waits for their changes.
 final class Tables {
@@ -72,6 +73,16 @@ final class Tables {
     long from = System.nanoTime();
     while (!server.call(operation, body).contains(text)) {
       pause(from, operation + " response does not contain " + text);
+    }
+  }
+
+  /// Polls rarely, so that waiting does not disturb a latency measurement.
+  static void awaitSlowly(Server server, String operation, String body, Predicate<String> isDone)
+      throws IOException, BenchFailure {
+    long from = System.nanoTime();
+    while (!isDone.test(server.call(operation, body))) {
+      pause(from, operation + " does not return the expected response");
+      LockSupport.parkNanos(IDLE_CHECK_NANOS);
     }
   }
 
