@@ -7,6 +7,7 @@ import dev.evenkeel.cluster.message.IndexPosition;
 import dev.evenkeel.cluster.message.ReadOutcome;
 import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.message.WriteOutcome;
+import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.GlobalIndex;
@@ -73,8 +74,7 @@ final class IndexFollower {
   private @Nullable Session session;
   private Partitioning partitioning;
 
-  /// No backfill page is read before this time, on the monotonic clock.
-  private long nextPageAt;
+  private final BackfillPace pace;
 
   /// When the latest timer fires, on the monotonic clock, or null if it has fired.
   private @Nullable Long timerAt;
@@ -86,7 +86,9 @@ final class IndexFollower {
     this.index = index;
     this.base = base;
     this.partitioning = index.partitioning();
-    this.nextPageAt = now();
+    this.pace =
+        new BackfillPace(
+            options, () -> base.limiter().readDemand() + base.limiter().writeDemand(), now());
   }
 
   StorageReplica base() {
@@ -212,7 +214,7 @@ final class IndexFollower {
       }
     }
     targets.compact();
-    List<Target> due = targets.due(applied, now() - nextPageAt >= 0);
+    List<Target> due = targets.due(applied, now() - pace.nextPageAt() >= 0);
     if (!due.isEmpty()) {
       Round round = read(Targets.start(due), applied, split == null);
       if (!round.records().isEmpty()) {
@@ -272,7 +274,8 @@ final class IndexFollower {
   }
 
   private Round read(IndexPosition from, long applied, boolean hasItems) throws IOException {
-    Round round = new RoundReader(base, index, options).read(from, applied, hasItems);
+    Round round =
+        new RoundReader(base, index, options, pace.pageBytes(now())).read(from, applied, hasItems);
     requireLeadership();
     if (ChangeRecords.trimmed(base.store(), base.group()).compareTo(from.upTo()) > 0) {
       session = null;
@@ -280,7 +283,8 @@ final class IndexFollower {
     }
     Round.Backfill page = round.page();
     if (page != null) {
-      nextPageAt = now() + page.items().size() * 1_000_000_000L / options.backfillItemsPerSecond();
+      pace.onPage(
+          page.items().size(), page.items().stream().mapToLong(BinaryItem::size).sum(), now());
     }
     return round;
   }
@@ -356,7 +360,7 @@ final class IndexFollower {
       return;
     }
     if (!targets.due(applied, true).isEmpty()) {
-      wakeAt(nextPageAt);
+      wakeAt(pace.nextPageAt());
     }
     idleUpTo = targets.awaitsChanges() ? applied : Long.MAX_VALUE;
   }

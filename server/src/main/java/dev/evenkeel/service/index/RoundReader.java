@@ -20,7 +20,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /// Reads a [Round] from a table partition's replica. Blocks on disk I/O.
-record RoundReader(StorageReplica base, GlobalIndex index, IndexOptions options) {
+///
+/// @param pageBytes the size limit of a backfill page
+record RoundReader(StorageReplica base, GlobalIndex index, IndexOptions options, long pageBytes) {
   /// Reads the changes, and the next page of items to backfill, after a position.
   ///
   /// @param applied a slot that the replica has applied
@@ -51,7 +53,7 @@ record RoundReader(StorageReplica base, GlobalIndex index, IndexOptions options)
             new StoredKeys.Range(from, all.to()),
             false,
             options.backfillItemsMax(),
-            options.bytesMax(),
+            pageBytes,
             null,
             null);
     return switch (base.readForNode(read)) {
