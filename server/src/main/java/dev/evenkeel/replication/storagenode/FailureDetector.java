@@ -13,6 +13,9 @@ import java.util.concurrent.ConcurrentHashMap;
 /// Classifies peers as failed or stable based on their heartbeats. Failed nodes are replaced in
 /// their groups, and stable nodes are candidates for new replicas.
 final class FailureDetector {
+  /// The warm-up time as a multiple of the failure timeout: 20 seconds by default.
+  private static final int WARM_FACTOR = 5;
+
   private final ReplicaContext node;
   private final long failedAfterNanos;
 
@@ -22,7 +25,7 @@ final class FailureDetector {
   /// The latest report from each node. Thread-safe.
   private final Map<Long, NodeReport> reports = new ConcurrentHashMap<>();
 
-  /// Since when each node has been continuously reachable. Accessed only by the ticker.
+  /// Since when each node has been continuously reachable. Changed only by the ticker.
   private final Map<Long, Long> reachableSince = new ConcurrentHashMap<>();
 
   /// The nodes that were connected at the last poll. Accessed only by the ticker.
@@ -93,6 +96,12 @@ final class FailureDetector {
   /// Returns the failed nodes as of the last poll. Thread-safe.
   Set<Long> failed() {
     return failed;
+  }
+
+  /// Whether a peer has been reachable for long enough to have compiled its code and filled its
+  /// caches as a follower. Thread-safe.
+  boolean isWarm(long peer, long now) {
+    return now - reachableSince.getOrDefault(peer, now) >= WARM_FACTOR * failedAfterNanos;
   }
 
   /// Returns the stable nodes as of the last poll. Thread-safe.

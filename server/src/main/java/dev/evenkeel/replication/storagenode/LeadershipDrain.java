@@ -78,10 +78,18 @@ final class LeadershipDrain {
     if (last == null || now() - last.deadline >= 0) {
       int number = last == null ? 0 : last.number + 1;
       attempts.put(replica.group(), new Attempt(number, now() + ATTEMPT_TIMEOUT.toNanos()));
+      List<Long> candidates = number == 0 ? preferWarm(successors) : successors;
       replica.prepareShutdown(
-          successors.get(Math.floorMod(replica.group() + number, successors.size())));
+          candidates.get(Math.floorMod(replica.group() + number, candidates.size())));
     }
     return true;
+  }
+
+  /// In a rolling restart, this spares the node that has just been restarted.
+  private List<Long> preferWarm(List<Long> successors) {
+    FailureDetector detector = node.healer().failureDetector();
+    List<Long> warm = successors.stream().filter(each -> detector.isWarm(each, now())).toList();
+    return warm.isEmpty() ? successors : warm;
   }
 
   /// Returns the members that could take over: storage replicas that are reachable in both

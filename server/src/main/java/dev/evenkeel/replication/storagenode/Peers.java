@@ -17,8 +17,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -82,6 +84,19 @@ public final class Peers {
     healer.failureDetector().stable().forEach(peer -> nodes.put(peer, status(peer)));
     nodes.put(node.self(), status(node.self()));
     return nodes;
+  }
+
+  /// Returns the nodes that have run for long enough to take leadership back, by ID. This node is
+  /// one of them if any other is, because it has then run for as long.
+  public Set<Long> warm() {
+    FailureDetector detector = healer.failureDetector();
+    long now = node.environment().clock().monotonicNanos();
+    Set<Long> warm = new TreeSet<>(detector.stable());
+    warm.removeIf(peer -> !detector.isWarm(peer, now));
+    if (!warm.isEmpty()) {
+      warm.add(node.self());
+    }
+    return warm;
   }
 
   /// Returns the status that a node last reported.

@@ -6,11 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.data.monitoring.Alarm;
 import dev.evenkeel.data.monitoring.AlarmKind;
-import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.tools.gameday.disk.CrashLoss;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -110,24 +108,18 @@ class AlarmsTest {
     observed.sleep(MINUTE);
     assertThat(observed.delivered)
         .anyMatch(each -> each.mitigation().startsWith("leadership is moved away from node 2"));
-    assertThat(leaders(2)).isZero();
+    assertThat(observed.leaders(2)).isZero();
     observed.canaries.cut((zone, node) -> zone.equals("a") && node == 3);
     assertThat(
             observed.awaitDelivery("CanaryFailing/endpoint/node-3", true, 2 * MINUTE).mitigation())
         .isEmpty();
     observed.sleep(MINUTE);
-    assertThat(leaders(3)).isPositive();
+    assertThat(observed.leaders(3)).isPositive();
 
     observed.canaries.cut((_, _) -> false);
     observed.awaitDelivery("CanaryFailing/endpoint/node-3", false, 2 * MINUTE);
     observed.sleep(10 * MINUTE);
-    assertThat(leaders(2)).isPositive();
-  }
-
-  private long leaders(int node) {
-    return Objects.requireNonNull(observed.nodes.get(node - 1).storage()).replicas().stream()
-        .filter(StorageReplica::serves)
-        .count();
+    assertThat(observed.leaders(2)).isPositive();
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.monitoring.Alarm;
 import dev.evenkeel.node.DatabaseBuilder;
+import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.storagenode.StorageOptions;
 import dev.evenkeel.service.archive.ArchiveOptions;
 import dev.evenkeel.simulation.Canaries;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 
 /// A simulated cluster with production timeouts, a router, canaries, a webhook and a client that
@@ -91,6 +93,13 @@ final class ObservedRegion {
   void sleep(long nanos) {
     long end = calls.simulator().nowNanos() + nanos;
     calls.simulator().runUntil(() -> calls.simulator().nowNanos() >= end, nanos + MINUTE);
+  }
+
+  /// Returns the number of groups that a node leads.
+  long leaders(int node) {
+    return Objects.requireNonNull(nodes.get(node - 1).storage()).replicas().stream()
+        .filter(StorageReplica::serves)
+        .count();
   }
 
   /// Waits for a delivery, and returns it.

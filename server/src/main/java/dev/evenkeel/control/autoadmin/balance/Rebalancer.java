@@ -72,7 +72,7 @@ public final class Rebalancer {
 
   /// The state at the previous poll. This and the following fields are accessed only by the
   /// background task.
-  private Seen seen = new Seen(-1, new TreeSet<>());
+  private Seen seen = new Seen(-1, Set.of(), Set.of());
 
   private final SmoothedLoad smoothedLoad = new SmoothedLoad();
   private int polls;
@@ -81,7 +81,7 @@ public final class Rebalancer {
   /// A summary of the region's state, used to skip polls when nothing has changed.
   ///
   /// @param changes the change counter of the routes
-  private record Seen(long changes, Set<Long> steady) {}
+  private record Seen(long changes, Set<Long> steady, Set<Long> warm) {}
 
   public Rebalancer(
       Clock clock,
@@ -109,7 +109,7 @@ public final class Rebalancer {
 
   private void reset() {
     missingSince.clear();
-    seen = new Seen(-1, new TreeSet<>());
+    seen = new Seen(-1, Set.of(), Set.of());
   }
 
   private void runOnce() {
@@ -129,7 +129,8 @@ public final class Rebalancer {
     Seen now =
         new Seen(
             region.localNodes().routes().changes(),
-            new TreeSet<>(region.peers().stable().keySet()));
+            new TreeSet<>(region.peers().stable().keySet()),
+            region.peers().warm());
     boolean isSame = now.equals(seen) && missingSince.isEmpty();
     seen = now;
     return !isSame || ++polls % IDLE_POLLS_MAX == 0;
@@ -180,13 +181,16 @@ public final class Rebalancer {
     SortedMap<Integer, String> zones = new TreeMap<>();
     Map<Integer, Long> bytes = new HashMap<>();
     Set<Integer> eligible = new HashSet<>();
+    Set<Long> warm = region.peers().warm();
     steady.forEach((identity, status) -> {
       int node = NodeIdentity.node(identity);
       String zone = region.zones().of(identity);
       if (!zone.isEmpty() && !region.zones().isLeaving(identity)) {
         zones.put(node, zone);
         bytes.put(node, status.report().bytes());
-        if (status.disks().equals(PeerDisks.State.HEALTHY) && !status.report().lossy()) {
+        if (status.disks().equals(PeerDisks.State.HEALTHY)
+            && !status.report().lossy()
+            && warm.contains(identity)) {
           eligible.add(node);
         }
       }
