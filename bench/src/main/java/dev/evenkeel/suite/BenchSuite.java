@@ -56,6 +56,7 @@ public final class BenchSuite {
     parts.put("restart", _ -> Restart.measure(plan));
     parts.put("items", this::items);
     parts.put("zones", this::zones);
+    parts.put("memory", _ -> Memory.measure(plan));
     parts.put("growth", this::growth);
     parts.put("scan", few -> ScanRate.measure(plan, few));
     parts.put("query", few -> List.of(QueryPage.measure(plan, few)));
