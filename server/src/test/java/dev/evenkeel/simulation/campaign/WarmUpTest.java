@@ -15,7 +15,7 @@ class WarmUpTest {
 
   private void restart(int node) {
     ZonedNode process = observed.nodes.get(node - 1);
-    process.restartGracefully();
+    process.restartGracefully(3 * SECOND);
     observed.calls.await(() -> !process.serves());
     observed.calls.await(process::serves);
   }
