@@ -85,7 +85,11 @@ class UnknownTablesTest {
     }
     group.advance(OneGroup.SECOND);
     assertThat(responses[0]).isGreaterThan(3 * REFRESHES_PER_SECOND);
-    assertThat(requests).hasSizeLessThanOrEqualTo(REFRESHES_PER_SECOND + 10);
+    assertThat(requests)
+        .filteredOn(Request.ReadUpdates.class::isInstance)
+        .hasSizeLessThanOrEqualTo(REFRESHES_PER_SECOND + 10);
+    // Background tasks also use the system partition, at times that depend on who leads it.
+    assertThat(requests).hasSizeLessThan(2 * REFRESHES_PER_SECOND);
   }
 
   private void flood(ZonedNode node, int[] responses) {
