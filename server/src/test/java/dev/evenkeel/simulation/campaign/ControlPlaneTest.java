@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Runs the control-plane scenario with fixed seeds.
 @ExtendWith(Silence.class)
 class ControlPlaneTest {
-  private static final int SEEDS = 12;
+  private static final int SEEDS_MAX = 12;
 
   @ParameterizedTest
   @ValueSource(longs = {5, 7, 8})
@@ -33,10 +33,6 @@ class ControlPlaneTest {
   @Test
   @Tag("extended")
   void everyControlPlaneOperationIsCalled() {
-    Set<String> called = new TreeSet<>();
-    for (long seed = 1; seed <= SEEDS; seed++) {
-      called.addAll(ControlPlaneScenario.run(seed).operations());
-    }
     Dispatcher dispatcher =
         Objects.requireNonNull(
                 RegionCalls.start(1, 1, 1).region().nodes().iterator().next().machine().service())
@@ -50,6 +46,10 @@ class ControlPlaneTest {
             .map(dispatcher::operation)
             .filter(name -> !name.isEmpty())
             .toList();
+    Set<String> called = new TreeSet<>();
+    for (long seed = 1; seed <= SEEDS_MAX && !called.containsAll(registered); seed++) {
+      called.addAll(ControlPlaneScenario.run(seed).operations());
+    }
     assertThat(registered).contains("CreateBackup", "DrainNode").isSubsetOf(called);
   }
 
