@@ -25,6 +25,9 @@ class UnknownTablesTest {
   private static final int CLIENTS = 20;
   private static final int REFRESHES_PER_SECOND = 100;
 
+  /// Background tasks send the system partition about ten other requests per second.
+  private static final int BACKGROUND_REQUESTS_MAX = 20;
+
   private final OneGroup group = new OneGroup(60 * OneGroup.SECOND);
   private final List<Request> requests = new ArrayList<>();
 
@@ -34,6 +37,15 @@ class UnknownTablesTest {
       requests.add(request);
     }
     return message;
+  }
+
+  /// Returns a node whose catalogue refreshes cross the network, where the test can count them.
+  private ZonedNode settledFollower() {
+    group.advance(10 * OneGroup.SECOND);
+    return group.region.nodes().stream()
+        .filter(each -> each != group.region.leader(SYSTEM))
+        .findFirst()
+        .orElseThrow();
   }
 
   private static String described(String table) {
@@ -46,12 +58,7 @@ class UnknownTablesTest {
     for (int i = 0; i < TABLES; i++) {
       OneGroup.assertOk(group.call("CreateTable", Session.creation("tab" + i)));
     }
-    ZonedNode node =
-        group.region.nodes().stream()
-            .filter(each -> each != group.region.leader(SYSTEM))
-            .findFirst()
-            .orElseThrow();
-    group.advance(2 * OneGroup.SECOND);
+    ZonedNode node = settledFollower();
     group.region.whenReceived(this::note);
     List<ClientResponse> responses = new ArrayList<>();
     for (int i = 0; i < REQUESTS; i++) {
@@ -61,7 +68,7 @@ class UnknownTablesTest {
     assertThat(responses)
         .allMatch(response -> response.error().equals("ResourceNotFoundException"));
     assertThat(requests).noneMatch(Request.ReadPage.class::isInstance);
-    assertThat(requests).hasSizeLessThan(10);
+    assertThat(requests).hasSizeBetween(1, 9);
 
     // A table just created through another node must still be found.
     OneGroup.assertOk(group.call("CreateTable", Session.creation("last")));
@@ -72,12 +79,7 @@ class UnknownTablesTest {
   @Test
   void sustainedFloodIsRateLimited() {
     group.start();
-    ZonedNode node =
-        group.region.nodes().stream()
-            .filter(each -> each != group.region.leader(SYSTEM))
-            .findFirst()
-            .orElseThrow();
-    group.advance(2 * OneGroup.SECOND);
+    ZonedNode node = settledFollower();
     group.region.whenReceived(this::note);
     int[] responses = new int[1];
     for (int client = 0; client < CLIENTS; client++) {
@@ -87,9 +89,10 @@ class UnknownTablesTest {
     assertThat(responses[0]).isGreaterThan(3 * REFRESHES_PER_SECOND);
     assertThat(requests)
         .filteredOn(Request.ReadUpdates.class::isInstance)
-        .hasSizeLessThanOrEqualTo(REFRESHES_PER_SECOND + 10);
-    // Background tasks also use the system partition, at times that depend on who leads it.
-    assertThat(requests).hasSizeLessThan(2 * REFRESHES_PER_SECOND);
+        .hasSizeBetween(REFRESHES_PER_SECOND - 10, REFRESHES_PER_SECOND + 10);
+    assertThat(requests)
+        .filteredOn(request -> !(request instanceof Request.ReadUpdates))
+        .hasSizeLessThanOrEqualTo(BACKGROUND_REQUESTS_MAX);
   }
 
   private void flood(ZonedNode node, int[] responses) {
