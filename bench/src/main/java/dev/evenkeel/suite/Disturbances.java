@@ -15,6 +15,9 @@ final class Disturbances {
   /// Lets the load start first, so that it covers even the shortest work.
   private static final Duration DELAY = Duration.ofMillis(500);
 
+  /// How long a restarted node stays a follower.
+  private static final Duration WARM_UP = Duration.ofSeconds(20);
+
   /// The first partition, and its replica in zone a, which has nodes 1 and 4.
   private static final Pattern REPLICA =
       Pattern.compile("\"partition\":\"(\\d+)\".*?\"node\":([14]),\"zone\"");
@@ -66,6 +69,7 @@ final class Disturbances {
       region.restart(node);
       Tables.awaitSlowly(
           router, ADMIN + "DescribeHealth", "{}", text -> text.contains("\"sound\""));
+      LockSupport.parkNanos(WARM_UP.toNanos());
     }
   }
 

@@ -53,8 +53,7 @@ final class Predictability {
 
   private void run(Plan plan) throws IOException, BenchFailure {
     load.prepare();
-    load.run(plan.warmup());
-    load.run(plan.warmup(), RATE);
+    warmUp(plan);
     compare("Route cache flush", disturbances::flushRoutes);
     compare("Scrub", disturbances::scrub);
     compare("Backup", disturbances::backUp);
@@ -62,8 +61,14 @@ final class Predictability {
     compare("Split", disturbances::split);
     compare("Rolling restart", disturbances::restartNodes);
     disturbances.addSpareNode();
-    load.run(plan.warmup(), RATE);
+    warmUp(plan);
     compare("Replica move", disturbances::move);
+  }
+
+  /// Four processes compile their code on the same cores, which takes longer than for one server.
+  private void warmUp(Plan plan) throws IOException, BenchFailure {
+    load.run(plan.warmup().multipliedBy(2));
+    load.run(plan.warmup(), RATE);
   }
 
   private void compare(String name, Background.Work work) throws IOException, BenchFailure {
