@@ -24,6 +24,17 @@ final class Await {
     }
   }
 
+  /// Like [#until], but a failure shows the value that was found instead.
+  static void untilEqual(Duration limit, String description, Object expected, Callable<?> actual)
+      throws Exception {
+    try {
+      until(limit, description, () -> expected.equals(actual.call()));
+    } catch (AssertionError late) {
+      throw new AssertionError(
+          "%s: expected %s but found %s".formatted(description, expected, actual.call()), late);
+    }
+  }
+
   static void sleep(Duration time) {
     long end = System.nanoTime() + time.toNanos();
     while (System.nanoTime() < end) {

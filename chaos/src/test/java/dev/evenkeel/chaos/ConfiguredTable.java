@@ -95,10 +95,11 @@ record ConfiguredTable(String name) {
     // Tags are eventually consistent, so the one that `retag` removed may still be listed.
     String resource = "{\"ResourceArn\": \"" + arn(client) + "\"}";
     List<?> tags = List.of(Map.of("Key", "team", "Value", "storage"));
-    Await.until(
+    Await.untilEqual(
         LIMIT,
-        "the original tags of " + name,
-        () -> tags.equals(client.call("ListTagsOfResource", resource).get("Tags")));
+        "the tags of " + name,
+        tags,
+        () -> client.call("ListTagsOfResource", resource).get("Tags"));
   }
 
   private void assertSetting(Object expected, Object description, String... path) {

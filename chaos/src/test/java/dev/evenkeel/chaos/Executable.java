@@ -54,6 +54,10 @@ record Executable(
         name, version, classPath, List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"), monitors);
   }
 
+  boolean isPrevious() {
+    return name.equals(PREVIOUS_COMMIT);
+  }
+
   Executable monitored() {
     return new Executable(name, version, classPath, options, true);
   }
