@@ -6,5 +6,5 @@ evenkeel start --port 0 --in-memory --exit-with-parent --ready-file "$ready" >/d
 until [[ -s $ready ]]; do kill -0 $!; sleep 0.1; done
 endpoint=$(<"$ready")
 
-# Here come your tests, which find the server at $endpoint.
+# Run your tests against $endpoint here.
 curl --silent --fail "$endpoint/health"

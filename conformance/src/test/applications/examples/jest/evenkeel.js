@@ -1,7 +1,7 @@
 const { spawn } = require("node:child_process");
 const { createInterface } = require("node:readline");
 
-// Evenkeel for this run of tests: in memory, on a free port, gone when Jest is.
+// Starts an in-memory server on a free port. The server exits with Jest.
 module.exports = async () => {
   const flags = ["--port", "0", "--in-memory", "--exit-with-parent"];
   const server = spawn("evenkeel", ["start", ...flags], { stdio: ["ignore", "pipe", "inherit"] });
@@ -13,11 +13,11 @@ module.exports = async () => {
       if (name === "endpoint") resolve(value);
     });
   });
-  // AWS's SDK reads these, so the code under test needs no other settings.
+  // The AWS SDK reads these variables, so the code under test needs no other settings.
   process.env.AWS_ENDPOINT_URL_DYNAMODB = endpoint;
   process.env.AWS_REGION = "local";
   process.env.AWS_ACCESS_KEY_ID = process.env.AWS_SECRET_ACCESS_KEY = "any";
-  // It ends with Jest, and Jest need not wait for it.
+  // Let Jest exit without waiting for the server.
   server.unref();
   server.stdout.unref();
 };

@@ -6,7 +6,7 @@ import pytest
 
 @pytest.fixture(scope="session")
 def dynamodb():
-    """Evenkeel for this run of tests: in memory, on a free port, gone when pytest is."""
+    """Starts an in-memory server on a free port. The server exits with pytest."""
     command = ["evenkeel", "start", "--port", "0", "--in-memory", "--exit-with-parent"]
     with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as server:
         endpoint = next(line.split()[1] for line in server.stdout if line.startswith("  endpoint "))
@@ -22,7 +22,7 @@ def dynamodb():
 
 @pytest.fixture
 def places(dynamodb):
-    """A table for one test."""
+    """Creates a table for one test."""
     table = dynamodb.create_table(
         TableName="places",
         BillingMode="PAY_PER_REQUEST",
