@@ -43,7 +43,9 @@ function Browser() {
   }, []);
   const known = /** @type {Session | undefined} */ (session.result);
   if (!known) {
-    return html`<main class="lonely"><${Problem} error=${session.error} /></main>`;
+    return html`<main class="lonely">
+      ${session.error ? html`<${Problem} error=${session.error} />` : html`<p class="muted loading">Loading…</p>`}
+    </main>`;
   }
   return known.keys && !known.user
     ? html`<${SignIn} session=${known} onSignedIn=${session.show} />`
@@ -136,4 +138,6 @@ function Mark() {
       stroke-linejoin="round" stroke-linecap="round" /></svg>`;
 }
 
-render(html`<${Browser} />`, /** @type {HTMLElement} */ (document.getElementById('app')));
+const app = /** @type {HTMLElement} */ (document.getElementById('app'));
+app.replaceChildren();
+render(html`<${Browser} />`, app);
