@@ -7,6 +7,8 @@ import { chromium } from 'playwright-core';
 const [endpoint, pid, table] = process.argv.slice(2);
 const RUNS = 5;
 const IDLE_MILLIS = 30_000;
+/** The cost of one console is smaller than the variation of an idle server. */
+const CONSOLES = 5;
 const PAGES = ['', 'overview', 'cluster', 'verification',
   ...(table ? ['items', 'traffic', 'partitions'].map((tab) => `table/${table}/${tab}`) : [])];
 
@@ -67,11 +69,13 @@ for (const path of PAGES) {
 const [closed, added] = [[], []];
 while (added.length < RUNS) {
   closed.push(await cpuPercent());
-  const page = await browser.newPage();
-  await page.goto(`${endpoint}/console/#/overview`, { waitUntil: 'networkidle' });
-  added.push(await cpuPercent() - closed.at(-1));
-  await page.close();
+  const pages = await Promise.all(Array.from({ length: CONSOLES }, () => browser.newPage()));
+  for (const page of pages) {
+    await page.goto(`${endpoint}/console/#/overview`, { waitUntil: 'networkidle' });
+  }
+  added.push((await cpuPercent() - closed.at(-1)) / CONSOLES);
+  await Promise.all(pages.map((page) => page.close()));
 }
 report('CPU without a console', closed, '%');
-report('CPU added by an open Overview page', added, '%');
+report('CPU added by each open Overview page', added, '%');
 await browser.close();

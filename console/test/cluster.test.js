@@ -63,6 +63,12 @@ test('shows the traffic of a healthy cluster', { skip }, async () => {
   await card('Requests').getByText(/Writes [1-9]/).waitFor();
 });
 
+test('polls a status that needs no pass over the local replicas', { skip }, async () => {
+  const status = await (await fetch(`${endpoint}/console/calls/status`, { method: 'POST', body: '{}' })).json();
+  assert.equal(status.fleet.length, 3);
+  assert.equal(status.nodes, undefined);
+});
+
 test('changes nothing before a dry run is confirmed', { skip }, async () => {
   await visit('cluster');
   await page.button('Drain node 3…').click();

@@ -31,7 +31,7 @@ final class ConsoleCalls {
   /// One file at a time is converted, which bounds the memory and the CPU time.
   private final ReentrantLock converting = new ReentrantLock(true);
 
-  /// @param status returns the body of `/status`, which may be a few seconds old
+  /// @param status returns a summary of `/status`, which may be a few seconds old
   ConsoleCalls(Authorizer authorizer, boolean isStatusPrivate, Supplier<String> status) {
     this.authorizer = authorizer;
     this.isStatusPrivate = isStatusPrivate;

@@ -408,7 +408,7 @@ final class Node implements Launcher.Running {
           new ConsoleCalls(
               database.iam().authorizer(),
               settings.access().isMonitoringPrivate(),
-              () -> region.json(database.verdicts().recent()));
+              () -> region.summaryJson(database.verdicts().recent()));
       region.registerGauges(telemetry);
       telemetry.gauge(
           "region.sound",

@@ -158,9 +158,18 @@ public final class RegionStatus {
   }
 
   public String json(HealthVerdict verdict) {
-    RegionHealth.Report report = health.report(verdict);
     JsonOut out = JsonOut.start().string("region", region);
     objects(out, "nodes", nodes.stream(), this::localNode);
+    return finish(out, verdict);
+  }
+
+  /// Like [#json], but without `nodes`, which takes several passes over the local replicas.
+  public String summaryJson(HealthVerdict verdict) {
+    return finish(JsonOut.start().string("region", region), verdict);
+  }
+
+  private String finish(JsonOut out, HealthVerdict verdict) {
+    RegionHealth.Report report = health.report(verdict);
     objects(out, "fleet", fleet.nodes().stream(), RegionStatus::fleetNode);
     objects(out, "jobs", fleet.cachedJobs().stream(), RegionStatus::job);
     objects(out, "indexes", indexes.get().stream(), RegionStatus::index);
