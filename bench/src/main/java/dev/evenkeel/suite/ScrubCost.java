@@ -131,6 +131,8 @@ final class ScrubCost {
       throws IOException, BenchFailure {
     List<String> all = new ArrayList<>(List.of(flags));
     all.add("--zones=" + ZONES);
+    // The default depends on the number of CPUs.
+    all.add("--scrub-max=64MB");
     return Server.start(plan, data, all);
   }
 

@@ -127,7 +127,7 @@ public final class SettingKeys {
           "SIZE",
           "",
           value -> value.bytesAtLeast(400L << 20, "400 MB"),
-          "Memory for the whole process (default: up to about 2.2GB, or the container's limit if that is lower).");
+          "Memory for the whole process (default: up to about 1.4GB, or the container's limit if that is lower).");
 
   public static final SettingKey<Long> PARTITION_MAX =
       define(
@@ -172,9 +172,9 @@ public final class SettingKeys {
           Kind.VALUE,
           "scrub-max",
           "SIZE",
-          "64MB",
+          8 * Runtime.getRuntime().availableProcessors() + "MB",
           value -> value.bytesAtLeast(1 << 20, "1 MB per second"),
-          "Maximum bytes per second that this process reads for scrub (default: {default}).");
+          "Maximum bytes per second that this process reads for scrub (default: 8MB per CPU).");
 
   public static final SettingKey<ArchiveLocation> ARCHIVE =
       optional(
