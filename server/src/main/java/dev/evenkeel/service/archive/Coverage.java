@@ -91,6 +91,17 @@ public final class Coverage {
     return until;
   }
 
+  /// Returns the last slot that belongs to the given time according to the gaps, or
+  /// `Long.MAX_VALUE` if no gap limits it. A table that is being deleted may still accept writes
+  /// after the gap that ends its log, and their commit times may precede that gap.
+  long lastSlotAt(long group, long micros) {
+    return gaps(group).stream()
+        .filter(gap -> gap.slot() > 0 && gap.from() >= micros)
+        .mapToLong(Gap::slot)
+        .min()
+        .orElse(Long.MAX_VALUE);
+  }
+
   /// Whether all partitions of a table are archived up to the end of their logs.
   boolean hasEnd(Partitioning table) {
     return table.groups().stream()

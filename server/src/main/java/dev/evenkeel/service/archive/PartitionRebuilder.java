@@ -3,6 +3,7 @@ package dev.evenkeel.service.archive;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Split;
+import dev.evenkeel.engine.paxos.Entry;
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.replication.partition.SplitRecord;
 import dev.evenkeel.replication.replica.Replay;
@@ -148,10 +149,17 @@ public final class PartitionRebuilder {
                 + replay.appliedSlot());
       }
       if (history.read(
-          plan, chain, entries -> replay.apply(entries, micros) && !isComplete.getAsBoolean())) {
+          plan, chain, entries -> apply(replay, entries) && !isComplete.getAsBoolean())) {
         return;
       }
     }
+  }
+
+  /// Returns false once the target time has passed. The result must not depend on where a batch
+  /// ends, because each replica of a restored table may read different batches.
+  private boolean apply(Replay replay, List<Entry> entries) throws IOException {
+    long last = reader.coverage().lastSlotAt(replay.partition().group(), micros);
+    return replay.apply(entries.stream().filter(entry -> entry.slot() <= last).toList(), micros);
   }
 
   private void take(Replay replay, ItemStore store, Predicate<Partition> wanted, Visitor visitor)

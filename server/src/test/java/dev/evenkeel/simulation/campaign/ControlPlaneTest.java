@@ -60,6 +60,13 @@ class ControlPlaneTest {
         .doesNotThrowAnyException();
   }
 
+  /// This seed writes to a table after the end of its archived log, and then restores it.
+  @Test
+  @Tag("extended")
+  void replicasOfARestoredDeletedTableAreEqual() {
+    assertThat(ControlPlaneScenario.run(14).operations()).contains("RestoreTableToPointInTime");
+  }
+
   @Test
   @Tag("extended")
   void theSameSeedLeavesTheSameTrace() {
