@@ -172,11 +172,11 @@ class ControlPlaneBugsTest {
             "VERSION = 0x03;",
             "VERSION = 0x04;"),
         ungated(
-            "key kind 17",
+            "key kind 99",
             "stores a new kind of key",
             "replication/partition/SplitEntry.java",
             "long group = parent.group();",
-            "long group = parent.group(); batch.put(ByteBuffer.allocate(9).putLong(group).put((byte) 17).array(), new byte[1]);"),
+            "long group = parent.group(); batch.put(ByteBuffer.allocate(9).putLong(group).put((byte) 99).array(), new byte[1]);"),
         ungated(
             "object regions/#/progress-v2/#",
             "writes a new archive object",

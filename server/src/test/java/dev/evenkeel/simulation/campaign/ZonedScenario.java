@@ -313,6 +313,7 @@ final class ZonedScenario {
     await("all nodes serve again", region::serves);
     awaitQuiescence(agreement);
     matchIndexes();
+    awaitQuiescence(agreement);
     agreement.check();
     checkStream();
     histories.checkAll();
