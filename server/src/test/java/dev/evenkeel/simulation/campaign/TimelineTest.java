@@ -32,6 +32,8 @@ class TimelineTest {
     copy.stop();
     original.start();
     original.put("abandoned", 50);
+    // The latest restorable time trails the archive by the ledger's lookahead and the clock skew.
+    original.calls.sleep(2 * SECOND);
     String abandoned = original.calls.scan("tab");
     String timeline =
         original
