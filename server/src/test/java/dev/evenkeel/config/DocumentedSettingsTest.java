@@ -37,8 +37,9 @@ class DocumentedSettingsTest {
   void literalDefaultsMatch() throws IOException {
     List<Row> rows = rows();
     for (SettingKey<?> key : SettingKeys.all()) {
-      // This default depends on the machine, so the page cannot state it as a literal.
-      String expected = key.equals(SettingKeys.COPY_MAX) ? "" : key.defaultValue();
+      // These defaults depend on the machine, so the page cannot state them as literals.
+      boolean isPerCpu = key.equals(SettingKeys.COPY_MAX) || key.equals(SettingKeys.SCRUB_MAX);
+      String expected = isPerCpu ? "" : key.defaultValue();
       assertThat(rows.stream().filter(row -> row.name().equals(key.name())).map(Row::literal))
           .as(key.name())
           .containsOnly(expected);
