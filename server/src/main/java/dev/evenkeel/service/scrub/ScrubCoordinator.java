@@ -29,7 +29,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Drives the scheduled runs or the requested runs, on the system leader. It sends each check to
@@ -254,13 +253,18 @@ final class ScrubCoordinator {
 
   private void runEach(List<Check> checks, ScrubRun now, Map<Check, Report> reports)
       throws IOException {
+    if (checks.isEmpty()) {
+      return;
+    }
+    List<ScrubFinding> earlier = context.store().findings().read();
     List<Parallel.Job> jobs = new ArrayList<>();
-    checks.forEach(check -> jobs.add(() -> reports.put(check, run(check, now))));
+    checks.forEach(check -> jobs.add(() -> reports.put(check, run(check, now, earlier))));
     Parallel.run(context.environment().tasks(), "scrub-check", concurrency(), jobs);
   }
 
-  private Report run(Check check, ScrubRun now) {
-    long startedMillis = context.nowMillis();
+  /// @param earlier the findings stored before the check began, which it may resolve. Their times
+  ///   cannot show this, because they come from other nodes' clocks.
+  private Report run(Check check, ScrubRun now, List<ScrubFinding> earlier) {
     ScrubMessage.Task request =
         check.ofIndexes() ? new ScrubMessage.CheckIndexes() : now.scope().task();
     @Nullable Report all = null;
@@ -294,10 +298,13 @@ final class ScrubCoordinator {
                 ? "scrub.not-compared"
                 : check.ofIndexes() ? "scrub.indexes-compared" : "scrub.replicas-compared");
     if (result.outcome().compareTo(Outcome.SINGLE_COPY) <= 0) {
-      resolve(each ->
-          each.group() == check.group()
-              && each.millis() <= startedMillis
-              && covers(check, result.withArchive(), each));
+      List<ScrubFinding> gone =
+          earlier.stream()
+              .filter(each -> !each.isResolved() && covers(check, result.withArchive(), each))
+              .toList();
+      if (!gone.isEmpty()) {
+        context.store().resolve(gone::contains);
+      }
     }
     return result;
   }
@@ -306,17 +313,12 @@ final class ScrubCoordinator {
   /// checked from both sides, so its findings wait for the end of the run.
   private static boolean covers(Check check, boolean withArchive, ScrubFinding finding) {
     return !check.ofIndexes()
+        && finding.group() == check.group()
         && switch (finding.kind()) {
           case REPLICA, LOCAL_ENTRIES, TOTALS -> true;
           case ARCHIVE -> withArchive;
           case GLOBAL_INDEX, FILE -> false;
         };
-  }
-
-  private void resolve(Predicate<ScrubFinding> filter) {
-    if (context.store().unresolved().stream().anyMatch(filter)) {
-      context.store().resolve(filter);
-    }
   }
 
   private boolean isFinished(ScrubRun now) {

@@ -174,6 +174,26 @@ class ScrubTest {
     region.assertAllEqual();
   }
 
+  /// The partition's leader dates a finding, and the system leader resolves it.
+  @Test
+  void findingDatedByAFastClockIsResolved() throws IOException {
+    List<ZonedNode> nodes = region.storageNodes();
+    set(nodes.get(0), item, null);
+    set(nodes.get(1), item, new byte[] {1});
+    region.scrub();
+    while (region.leader(table) == region.leader(SystemPartition.ID)) {
+      region.leader(table).machine().kill();
+      calls.sleep(10 * SECOND);
+    }
+    region.leader(table).machine().jumpClock(20_000_000);
+
+    String status = region.repair(table, "3");
+
+    assertThat(findings(status))
+        .containsExactlyInAnyOrder(
+            "replica resolved 0", "replica resolved 1", "replica resolved 2");
+  }
+
   @Test
   void majorityThatContradictsTheArchiveDoesNotWin() throws IOException {
     List<ZonedNode> nodes = region.storageNodes();
