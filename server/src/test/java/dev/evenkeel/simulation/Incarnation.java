@@ -51,6 +51,7 @@ final class Incarnation {
 
   void end() {
     over = true;
+    simulator.cancelAll(this);
   }
 
   void afterEvent() {

@@ -102,6 +102,11 @@ public final class Simulator {
     after(delayNanos, null, kind, task);
   }
 
+  /// Cancels the events of an incarnation, so that its distant timers do not keep it in memory.
+  void cancelAll(Incarnation incarnation) {
+    events.stream().filter(event -> event.incarnation == incarnation).forEach(Event::cancel);
+  }
+
   /// Adds a check that runs after each event.
   public void afterEachStep(Runnable check) {
     afterEachStep.add(check);

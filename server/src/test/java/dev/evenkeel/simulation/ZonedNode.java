@@ -222,7 +222,8 @@ public final class ZonedNode {
             RpcLimits.DEFAULT,
             hello,
             affiliation);
-    Zones zones = membership == null ? region.zones() : membership.open();
+    // A shared instance would keep every former incarnation in memory through its listeners.
+    Zones zones = membership == null ? new Zones(region.zones().zones()) : membership.open();
     StorageNode opened =
         StorageNode.open(
             new StorageNode.Setup(
