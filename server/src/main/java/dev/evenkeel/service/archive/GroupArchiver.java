@@ -49,7 +49,8 @@ final class GroupArchiver {
   /// Whether this process has been the group's only archiver since it last checked the archive.
   private volatile boolean isSoleArchiver;
 
-  /// Whether the end of the log is recorded in the archive.
+  /// Whether the end of the log is recorded in the archive. Lagging routers may still write, and a
+  /// later snapshot would add their writes to restores that have already begun.
   private boolean hasEnd;
 
   /// Whether the archive had everything that the follower had applied at its previous check.
@@ -117,7 +118,7 @@ final class GroupArchiver {
           now.bytes() > Math.max(context.options().snapshotBytes(), leader.state().items().bytes())
               || dependsOnParent(leader)
               || now.snapshotId() < snapshotsRequested();
-      snapshotReason = isDue ? SnapshotReason.TO_SHORTEN : SnapshotReason.NONE;
+      snapshotReason = isDue && !hasEnd ? SnapshotReason.TO_SHORTEN : SnapshotReason.NONE;
       return now.slot();
     } finally {
       lock.unlock();
@@ -271,7 +272,7 @@ final class GroupArchiver {
   /// Opens a snapshot, and archives the log up to its slot or records a gap instead. This must come
   /// first, because an archiver that finds a snapshot continues after it.
   ///
-  /// @return null if the snapshot must wait
+  /// @return null if the snapshot must wait or is no longer needed
   private @Nullable Begun beginSnapshot(StorageReplica leader, ArchiveRequirement requirement)
       throws IOException {
     ArchivedLog.@Nullable Snapshot unused = null;
@@ -280,7 +281,7 @@ final class GroupArchiver {
       ArchivedLog.Snapshot snapshot = leader.progress().archived().snapshot();
       unused = snapshot;
       ReplicaState state = snapshot.state();
-      if (!position.isKnown() || position.get().slot() > state.appliedSlot()) {
+      if (!needsSnapshot() || !position.isKnown() || position.get().slot() > state.appliedSlot()) {
         return null;
       }
       if (snapshotReason == SnapshotReason.TO_RESUME) {
