@@ -1,9 +1,12 @@
 package dev.evenkeel.engine.storage;
 
 import java.util.List;
+import java.util.Properties;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
+import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
+import org.rocksdb.DBOptions;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
@@ -29,7 +32,7 @@ final class RocksTuning implements AutoCloseable {
 
   /// The number of level 0 files that triggers a compaction. Twice RocksDB's default of 4, which
   /// halves write amplification while a read of an absent key still checks only a few filters.
-  private static final int LEVEL0_COMPACTION_FILES = 8;
+  static final int LEVEL0_COMPACTION_FILES = 8;
 
   /// See [ItemStore#isBusy].
   static final int LEVEL0_BUSY_FILES = 20;
@@ -48,6 +51,9 @@ final class RocksTuning implements AutoCloseable {
   /// The Bloom filter's share of the memtable size; about 150 bits per key for 1 KB items.
   private static final double MEMTABLE_FILTER_SHARE = 0.02;
 
+  /// Keeps looking for a deleted file's blocks in the cache even if very few are found.
+  private static final String EVICTION_EFFORT = "1000";
+
   private static final int LOG_FILES = 4;
   private static final long LOG_FILE_BYTES = 4 << 20;
   private static final long MANIFEST_BYTES = 16 << 20;
@@ -59,7 +65,7 @@ final class RocksTuning implements AutoCloseable {
   RocksTuning(RocksSettings settings, StoreMemory memory) {
     this.memory = memory;
     filter = new BloomFilter(FILTER_BITS_PER_KEY);
-    options = new Options();
+    options = evictingDeletedFiles();
     options.setCreateIfMissing(true).setTableFormatConfig(blocks());
     memtables(settings);
     levels();
@@ -69,6 +75,18 @@ final class RocksTuning implements AutoCloseable {
 
   Options options() {
     return options;
+  }
+
+  /// Evicts a file's blocks from the cache when a compaction deletes it. They would otherwise fill
+  /// the whole cache, however small the data. RocksDB's Java API has no setter for this option.
+  private static Options evictingDeletedFiles() {
+    Properties properties = new Properties();
+    properties.setProperty("uncache_aggressiveness", EVICTION_EFFORT);
+    try (DBOptions database = new DBOptions();
+        ColumnFamilyOptions family =
+            ColumnFamilyOptions.getColumnFamilyOptionsFromProps(properties)) {
+      return new Options(database, family);
+    }
   }
 
   /// Keeps indexes and filters with the files, which all stay open, instead of in the block cache,

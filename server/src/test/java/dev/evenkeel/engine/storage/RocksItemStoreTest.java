@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -87,6 +88,27 @@ class RocksItemStoreTest extends ItemStoreContract {
       assertThat(countItems(store.scan(key("a"), key("z"), false), false)).isEqualTo(1000);
       assertThat(countItems(store.scanMemory(key("a"), key("z"), false), false)).isEqualTo(1000);
       assertThat(countItems(store.scanMemory(key("a"), key("z"), true), false)).isEqualTo(1000);
+    }
+  }
+
+  @Test
+  @Timeout(60)
+  void compactionEvictsTheBlocksOfTheFilesThatItDeletes() throws Exception {
+    RocksSettings settings = RocksSettings.of(parent.resolve("other"));
+    try (StoreMemory memory = StoreMemory.of(64 << 20);
+        RocksItemStore store = RocksItemStore.open(settings, memory, _ -> {})) {
+      for (int files = 1; files < RocksTuning.LEVEL0_COMPACTION_FILES; files++) {
+        fill(store);
+        countItems(store.scan(key("a"), key("z"), false), false);
+      }
+      long before = memory.blocks().getUsage();
+      assertThat(before).isGreaterThan(7_000_000);
+
+      fill(store);
+
+      while (memory.blocks().getUsage() > before / 2) {
+        Thread.sleep(10);
+      }
     }
   }
 
@@ -191,9 +213,14 @@ class RocksItemStoreTest extends ItemStoreContract {
   }
 
   private static void fill(RocksSettings settings) throws IOException {
+    try (RocksItemStore store = DiskStores.open(settings)) {
+      fill(store);
+    }
+  }
+
+  private static void fill(ItemStore store) throws IOException {
     Random random = new Random(1);
-    try (RocksItemStore store = DiskStores.open(settings);
-        Batch batch = store.batch()) {
+    try (Batch batch = store.batch()) {
       for (int i = 0; i < 1000; i++) {
         byte[] value = new byte[1000];
         random.nextBytes(value);
