@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Runs the control-plane scenario with fixed seeds.
 @ExtendWith(Silence.class)
 class ControlPlaneTest {
-  private static final int SEEDS_MAX = 12;
+  private static final int SEEDS = 12;
 
   @ParameterizedTest
   @ValueSource(longs = {5, 7, 8})
@@ -47,7 +47,7 @@ class ControlPlaneTest {
             .filter(name -> !name.isEmpty())
             .toList();
     Set<String> called = new TreeSet<>();
-    for (long seed = 1; seed <= SEEDS_MAX && !called.containsAll(registered); seed++) {
+    for (long seed = 1; seed <= SEEDS; seed++) {
       called.addAll(ControlPlaneScenario.run(seed).operations());
     }
     assertThat(registered).contains("CreateBackup", "DrainNode").isSubsetOf(called);
