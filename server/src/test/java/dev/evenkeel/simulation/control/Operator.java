@@ -160,10 +160,9 @@ final class Operator {
     long deadline = calls.simulator.nowNanos() + FAULT_NANOS;
     calls.await("a write fails", () -> isStalled(node) || calls.simulator.nowNanos() > deadline);
     while (isStalled(node) && calls.simulator.nowNanos() < deadline) {
-      HealthVerdict verdict = verdict();
-      if (verdict.state() == HealthVerdict.State.HEALTHY && isStalled(node)) {
-        loseZone(verdict);
-      }
+      assertThat(verdict().state() == HealthVerdict.State.HEALTHY && isStalled(node))
+          .as("the region was reported healthy, but node %d has a full store", node.number())
+          .isFalse();
     }
     node.machine().store().writeFailures(0);
   }
