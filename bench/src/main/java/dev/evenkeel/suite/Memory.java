@@ -3,30 +3,46 @@ package dev.evenkeel.suite;
 import dev.evenkeel.tools.bench.BenchFailure;
 import dev.evenkeel.tools.bench.Workload;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 
-/// Compares the memory and throughput of a default server with one that has the lowest limit. Both
-/// have three zones, and serve equal numbers of reads and writes.
+/// Compares the memory and throughput of a default server, and of one with the lowest limit, with
+/// those of a server whose stores may use 1 GB. All have three zones, and serve equal numbers of
+/// reads and writes.
 final class Memory {
   private static final long ITEMS = 100_000;
   private static final double MEGABYTES_MAX = 400;
 
+  /// The default of release 08f59b2.
+  private static final String LARGE = "EVENKEEL_HEAP=1g";
+
   private Memory() {}
 
   static List<Figure> measure(Plan plan) throws IOException, BenchFailure {
-    try (Server unlimited = Server.start(plan, "unlimited", 3);
-        Server limited = Server.start(plan, "limited", List.of("--memory=400MB"))) {
-      Rounds rounds = Rounds.of(plan, prepare(unlimited), prepare(limited));
-      return List.of(
-          resident("by default", unlimited),
-          resident("with --memory 400MB", limited),
-          new Figure(
-              "throughput with --memory 400MB, against the default",
-              Text.of("%.2f ×", rounds.throughputRatio()),
-              "≥ 0.9 ×",
-              rounds.throughputRatio() >= 0.9,
-              rounds.throughputSpread() + "; " + rounds.throughputDetail("default", "limited")));
+    List<Figure> figures = new ArrayList<>();
+    try (Server large = Server.startWithVariable(plan, "large", LARGE)) {
+      Load reference = prepare(large);
+      try (Server server = Server.start(plan, "default", 3)) {
+        figures.addAll(compare(plan, "by default", server, reference));
+      }
+      try (Server server = Server.start(plan, "limited", List.of("--memory=400MB"))) {
+        figures.addAll(compare(plan, "with --memory 400MB", server, reference));
+      }
     }
+    return figures;
+  }
+
+  private static List<Figure> compare(Plan plan, String name, Server server, Load reference)
+      throws IOException, BenchFailure {
+    Rounds rounds = Rounds.of(plan, reference, prepare(server));
+    return List.of(
+        resident(name, server),
+        new Figure(
+            "throughput " + name + ", against " + LARGE,
+            Text.of("%.2f ×", rounds.throughputRatio()),
+            "≥ 0.9 ×",
+            rounds.throughputRatio() >= 0.9,
+            rounds.throughputSpread() + "; " + rounds.throughputDetail(LARGE, name)));
   }
 
   private static Load prepare(Server server) throws BenchFailure {

@@ -46,7 +46,21 @@ record Server(ChildProcess process, int port, Duration timeToFirstResponse)
 
   /// Launches a server on the given port without waiting for it to respond.
   static Server launch(Plan plan, String data, int port, List<String> flags) throws IOException {
-    List<String> command = new ArrayList<>();
+    return launch(plan, data, port, List.of(), flags);
+  }
+
+  /// Starts a default server with an environment variable, given as `NAME=value`.
+  static Server startWithVariable(Plan plan, String data, String variable)
+      throws IOException, BenchFailure {
+    Server server = launch(plan, data, Probe.freePort(), List.of("env", variable), List.of());
+    await(server.process, server.port);
+    return server;
+  }
+
+  private static Server launch(
+      Plan plan, String data, int port, List<String> wrapper, List<String> flags)
+      throws IOException {
+    List<String> command = new ArrayList<>(wrapper);
     command.add(plan.root().resolve("evenkeel").toString());
     command.addAll(List.of("start", "--port", Integer.toString(port)));
     command.addAll(List.of("--data-dir", plan.work().resolve("data").resolve(data).toString()));

@@ -127,7 +127,7 @@ public final class SettingKeys {
           "SIZE",
           "",
           value -> value.bytesAtLeast(400L << 20, "400 MB"),
-          "Memory for the whole process (default: up to about 2.2GB, or the container's limit if that is lower).");
+          "Memory for the whole process (default: up to about 1.4GB, or the container's limit if that is lower).");
 
   public static final SettingKey<Long> PARTITION_MAX =
       define(

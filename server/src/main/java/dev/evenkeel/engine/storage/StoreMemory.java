@@ -20,6 +20,8 @@ public final class StoreMemory implements AutoCloseable {
   /// They are charged to the block cache, so it gets the whole budget while nothing is written.
   private static final int MEMTABLES_SHARE = 8;
 
+  /// A small budget gives the memtables a larger share, up to this size, because flushing tiny ones
+  /// multiplies the work of compactions.
   private static final long MEMTABLE_BYTES_WANTED = 128L << 20;
 
   /// Lets the cache grow its table automatically. Cache hits take no lock.
@@ -32,8 +34,11 @@ public final class StoreMemory implements AutoCloseable {
 
   private final boolean isStrict;
 
-  private StoreMemory(long bytes, long memtableBytes, boolean isStrict) {
+  private StoreMemory(long bytes, boolean isStrict) {
     this.isStrict = isStrict;
+    long memtableBytesMax = bytes / (isStrict ? 2 : 3);
+    long memtableBytes =
+        Math.max(bytes / MEMTABLES_SHARE, Math.min(memtableBytesMax, MEMTABLE_BYTES_WANTED));
     blocks = new HyperClockCache(bytes, AUTO_SIZED, SHARDS_BY_CAPACITY, false);
     memtables = new WriteBufferManager(memtableBytes, blocks, false);
   }
@@ -43,14 +48,12 @@ public final class StoreMemory implements AutoCloseable {
   /// @param bytes the total for all stores opened with this budget. Increase this first when
   ///   tuning: a cache hit costs a fifth as much as a read from the page cache.
   public static StoreMemory of(long bytes) {
-    return new StoreMemory(bytes, bytes / MEMTABLES_SHARE, false);
+    return new StoreMemory(bytes, false);
   }
 
-  /// Creates a budget that holds for any amount of data. It may be small, so the memtables get a
-  /// larger share: flushing tiny ones multiplies the work of compactions.
+  /// Creates a budget that holds for any amount of data.
   public static StoreMemory strict(long bytes) {
-    return new StoreMemory(
-        bytes, Math.max(bytes / MEMTABLES_SHARE, Math.min(bytes / 2, MEMTABLE_BYTES_WANTED)), true);
+    return new StoreMemory(bytes, true);
   }
 
   boolean isStrict() {

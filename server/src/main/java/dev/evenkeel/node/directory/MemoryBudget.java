@@ -13,6 +13,7 @@ record MemoryBudget(long storeBytes, boolean isStrict) {
   static final String PROPERTY = "evenkeel.memory";
 
   private static final long DEFAULT_HEAP_BYTES = 1L << 30;
+  private static final long DEFAULT_STORE_BYTES = 192L << 20;
   private static final long FIXED_BYTES = 140L << 20;
   private static final long STORE_BYTES_MIN = 32L << 20;
 
@@ -21,8 +22,12 @@ record MemoryBudget(long storeBytes, boolean isStrict) {
 
   /// @param limit the value of [#PROPERTY]; null if the user has chosen the heap size
   static MemoryBudget of(@Nullable String limit, long heapBytes) {
-    if (limit == null || (limit.equals("auto") && heapBytes >= DEFAULT_HEAP_BYTES)) {
+    if (limit == null) {
       return new MemoryBudget(heapBytes, false);
+    }
+    if (limit.equals("auto") && heapBytes >= DEFAULT_HEAP_BYTES) {
+      // Not strict, because the indexes and filters of a large store would not fit.
+      return new MemoryBudget(DEFAULT_STORE_BYTES, false);
     }
     return new MemoryBudget(
         Math.max(STORE_BYTES_MIN, (long) (REST_PER_HEAP * heapBytes) - FIXED_BYTES), true);

@@ -8,9 +8,13 @@ class MemoryBudgetTest {
   private static final long MB = 1 << 20;
 
   @Test
-  void storesGetAsMuchAsTheHeapUnlessThereIsALimit() {
+  void storesGetAsMuchAsAHeapThatTheUserHasSized() {
     assertThat(MemoryBudget.of(null, 512 * MB)).isEqualTo(new MemoryBudget(512 * MB, false));
-    assertThat(MemoryBudget.of("auto", 1_024 * MB)).isEqualTo(new MemoryBudget(1_024 * MB, false));
+  }
+
+  @Test
+  void defaultIsSmallAndIsStrictOnlyInASmallContainer() {
+    assertThat(MemoryBudget.of("auto", 1_024 * MB)).isEqualTo(new MemoryBudget(192 * MB, false));
     assertThat(MemoryBudget.of("auto", 358 * MB).isStrict()).isTrue();
   }
 
