@@ -7,16 +7,17 @@ import dev.evenkeel.config.MemberSettings;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.frontend.auth.AccessKey;
+import dev.evenkeel.platform.runtime.ReservedPort;
 import dev.evenkeel.platform.telemetry.CapturedWarnings;
 import dev.evenkeel.tools.cli.server.Launcher;
-import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletionService;
+import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -39,14 +40,10 @@ class NodeReplacementTest {
   private final List<Launcher.Running> running = new ArrayList<>();
 
   @BeforeEach
-  void choosePorts() throws IOException {
-    try (ServerSocket a = new ServerSocket(0);
-        ServerSocket b = new ServerSocket(0);
-        ServerSocket c = new ServerSocket(0)) {
-      peers.put(1, new MemberSettings.Peer("a", LOOPBACK, a.getLocalPort()));
-      peers.put(2, new MemberSettings.Peer("b", LOOPBACK, b.getLocalPort()));
-      peers.put(3, new MemberSettings.Peer("c", LOOPBACK, c.getLocalPort()));
-    }
+  void choosePorts() {
+    peers.put(1, new MemberSettings.Peer("a", LOOPBACK, ReservedPort.next()));
+    peers.put(2, new MemberSettings.Peer("b", LOOPBACK, ReservedPort.next()));
+    peers.put(3, new MemberSettings.Peer("c", LOOPBACK, ReservedPort.next()));
   }
 
   @AfterEach
@@ -82,15 +79,21 @@ class NodeReplacementTest {
   }
 
   private void bootstrapAndLoseNode3() throws Exception {
-    try (ExecutorService threads = Executors.newCachedThreadPool()) {
+    ExecutorService threads = Executors.newCachedThreadPool();
+    try {
+      CompletionService<Launcher.Running> finished = new ExecutorCompletionService<>(threads);
       List<Future<Launcher.Running>> starts = new ArrayList<>();
       for (int node : peers.keySet()) {
         Settings settings = settings(node, "node-" + node, LOOPBACK, null);
-        starts.add(threads.submit(() -> new NodeLauncher().start(settings, _ -> {})));
+        starts.add(finished.submit(() -> new NodeLauncher().start(settings, _ -> {})));
       }
+      // If one node fails to start, the others wait for it forever.
+      finished.take().get();
       for (Future<Launcher.Running> start : starts) {
         running.add(start.get());
       }
+    } finally {
+      threads.shutdownNow();
     }
     running.removeLast().close();
   }
