@@ -5,17 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.config.MemberSettings;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.config.SettingsFixture;
+import dev.evenkeel.platform.runtime.ReservedPort;
 import dev.evenkeel.tools.cli.server.Launcher;
-import java.io.IOException;
 import java.net.ConnectException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -39,20 +36,11 @@ class StartingNodeTest {
   private final HttpClient client = HttpClient.newHttpClient();
   private final List<Runnable> stops = new CopyOnWriteArrayList<>();
   private final SortedMap<Integer, MemberSettings.Peer> peers = new TreeMap<>();
-  private final int port;
+  private final int port = ReservedPort.next();
 
-  StartingNodeTest() throws IOException {
-    List<ServerSocket> free = new ArrayList<>();
-    for (int i = 0; i <= 3; i++) {
-      free.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-    }
-    port = free.getFirst().getLocalPort();
+  StartingNodeTest() {
     for (int node = 1; node <= 3; node++) {
-      peers.put(
-          node, new MemberSettings.Peer("zone" + node, "127.0.0.1", free.get(node).getLocalPort()));
-    }
-    for (ServerSocket socket : free) {
-      socket.close();
+      peers.put(node, new MemberSettings.Peer("zone" + node, "127.0.0.1", ReservedPort.next()));
     }
   }
 
