@@ -40,7 +40,7 @@ test: ## run the unit, architecture, API and Java SDK tests, and two seeds of ea
 
 test-extended: ## run the longer tests: all fixed seeds, cluster scenarios, other SDKs, the console, a short upgrade test
 	@$(SKIPPED)
-	$(MAVEN) test -Dtests.included=extended
+	$(MAVEN) test -Dtests.included=extended -Djunit.jupiter.execution.timeout.default=15m
 
 format: ## format all Java sources
 	$(MAVEN) --quiet spotless:apply
