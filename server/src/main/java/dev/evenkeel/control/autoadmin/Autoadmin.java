@@ -55,7 +55,7 @@ public final class Autoadmin {
   /// @param partitionBytesMax the size above which a partition is split; 0 for no limit
   /// @param rebalances whether to rebalance across nodes; false if all nodes share one process
   /// @param archive waits briefly for a table that is being deleted to be fully archived, and
-  ///   returns false while a restore needs more of its log; null if there is no archive
+  ///   returns false while the deletion must wait for more of its log; null if there is no archive
   public record Setup(
       Environment environment,
       RegionView region,

@@ -26,6 +26,9 @@ public final class RecoveryWindowCache {
   private static final int LOOKUPS_MAX = 64;
   private static final int CACHED_MAX = 10_000;
 
+  /// How many timeouts a deletion waits for the end of a log, which is enough for a failover.
+  private static final int END_WAITS_MAX = 15;
+
   private final Tasks tasks;
   private final ObjectStore objects;
   private final ArchiveRecords records;
@@ -35,6 +38,9 @@ public final class RecoveryWindowCache {
 
   /// The last known windows, by table ID.
   private final Map<Long, RecoveryWindow> cache = new ConcurrentHashMap<>();
+
+  /// How often a deletion has found the archive without the end of the table's log, by table ID.
+  private final Map<Long, Integer> endWaits = new ConcurrentHashMap<>();
 
   /// Creates an empty cache.
   ///
@@ -80,17 +86,28 @@ public final class RecoveryWindowCache {
   /// are the ones users most want to restore.
   ///
   /// @param neededMicros the latest time that a pending restore needs, or 0
-  /// @return false while log that a restore needs is missing from the archive
+  /// @return false while log that a restore needs is missing from the archive; with point-in-time
+  ///   recovery, also for a limited time while the end is missing
   public boolean awaitEnd(Table table, long neededMicros) {
     Partitioning partitions = table.schema().partitioning();
     AtomicBoolean hasNeeded = new AtomicBoolean(neededMicros == 0);
+    AtomicBoolean isEndMissing = new AtomicBoolean();
     if (options.covers(table) || neededMicros > 0) {
       await(coverage -> {
         hasNeeded.compareAndSet(false, coverage.latest(partitions) >= neededMicros);
-        return hasNeeded.get() && coverage.hasEnd(partitions);
+        isEndMissing.set(!coverage.hasEnd(partitions));
+        return hasNeeded.get() && !isEndMissing.get();
       });
     }
-    return hasNeeded.get();
+    boolean isRestorable = table.settings().recovery() != null && table.restoreState() == null;
+    if (endWaits.size() > CACHED_MAX) {
+      endWaits.clear();
+    }
+    boolean waits =
+        isRestorable
+            && isEndMissing.get()
+            && endWaits.merge(table.id(), 1, Integer::sum) < END_WAITS_MAX;
+    return hasNeeded.get() && !waits;
   }
 
   private void await(Condition condition) {
