@@ -388,15 +388,20 @@ final class TransactionFixture implements ReplicaLocator, AfterEachCallback {
 
   // Background loops.
 
-  /// Starts recovery, but keeps ended ledger entries. The loops advance the clock without limit, so
-  /// an entry could otherwise expire before a test has checked it.
+  /// Starts recovery, but keeps ended ledger entries.
   void startRecovery() {
+    keepEndedEntries();
+    startRecoveryAndExpiry();
+  }
+
+  /// The loops advance the clock without limit, so an entry could otherwise expire before a test
+  /// has checked it.
+  private void keepEndedEntries() {
     fail(
         request ->
             request instanceof Request.BatchWrite(_, var writes, _)
                 && writes.getFirst().change() instanceof ItemWrite.Change.Delete,
         Fault.UNAVAILABLE);
-    startRecoveryAndExpiry();
   }
 
   void startRecoveryAndExpiry() {
@@ -426,8 +431,9 @@ final class TransactionFixture implements ReplicaLocator, AfterEachCallback {
     return runner;
   }
 
-  /// Creates a service on this node. The test must start it.
+  /// Creates a service on this node that keeps ended ledger entries. The test must start it.
   TransactionService service(Telemetry telemetry) {
+    keepEndedEntries();
     return TransactionService.of(
         environment,
         telemetry,
