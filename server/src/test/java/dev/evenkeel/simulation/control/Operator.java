@@ -3,6 +3,7 @@ package dev.evenkeel.simulation.control;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.cluster.message.HealthVerdict;
+import dev.evenkeel.node.Database;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.ZonedNode;
@@ -231,9 +232,12 @@ final class Operator {
 
   private HealthVerdict verdict() {
     HealthVerdict[] verdict = new HealthVerdict[1];
-    calls.anyProcess().verdict(received -> verdict[0] = received);
-    calls.await("a verdict arrives", () -> verdict[0] != null);
-    return verdict[0];
+    ZonedNode process = calls.anyProcess();
+    Database asked = process.machine().service();
+    process.verdict(received -> verdict[0] = received);
+    calls.await(
+        "a verdict arrives", () -> verdict[0] != null || process.machine().service() != asked);
+    return verdict[0] != null ? verdict[0] : HealthVerdict.unknown("the process exited");
   }
 
   HealthVerdict awaitHealthy() {
