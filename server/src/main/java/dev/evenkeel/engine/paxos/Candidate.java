@@ -2,6 +2,7 @@ package dev.evenkeel.engine.paxos;
 
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -193,7 +194,7 @@ final class Candidate implements Role {
 
   /// Returns the latest known configuration and every configuration proposed by a reported entry.
   private Set<Configuration> configurations() {
-    Set<Configuration> all = new java.util.LinkedHashSet<>();
+    Set<Configuration> all = new LinkedHashSet<>();
     all.add(participant.configurations.current());
     for (Collected collected : promises.values()) {
       for (Entry entry : collected.accepted) {
@@ -207,22 +208,21 @@ final class Candidate implements Role {
 
   /// Returns the configurations from which a quorum is required: the latest chosen one and any that
   /// may follow it. Earlier ones can be ignored because the leader that chose their successor
-  /// already had their quorums.
-  private Set<Configuration> binding(long chosen) {
-    Set<Configuration> all = configurations();
-    Configuration newest = participant.configurations.current();
-    for (Collected collected : promises.values()) {
-      for (Entry entry : collected.accepted) {
-        if (entry.slot() <= chosen
-            && entry.value() instanceof Value.Reconfigure(var next)
-            && collected.chosen >= entry.slot()
-            && next.generation() > newest.generation()) {
-          newest = next;
+  /// already had their quorums. So can a proposal that another entry has replaced: it was never
+  /// chosen, and its members may be gone.
+  private Set<Configuration> binding(long chosen, SortedMap<Long, Entry> adopted) {
+    Set<Configuration> all = new LinkedHashSet<>();
+    all.add(participant.configurations.current());
+    long generation = participant.configurations.current().generation();
+    for (Entry entry : adopted.values()) {
+      if (entry.value() instanceof Value.Reconfigure(var next) && next.generation() >= generation) {
+        if (entry.slot() <= chosen) {
+          generation = next.generation();
+          all.clear();
         }
+        all.add(next);
       }
     }
-    long generation = newest.generation();
-    all.removeIf(each -> each.generation() < generation);
     return all;
   }
 
@@ -233,7 +233,8 @@ final class Candidate implements Role {
         chosen = Math.max(chosen, collected.chosen);
       }
     }
-    for (Configuration configuration : binding(chosen)) {
+    SortedMap<Long, Entry> adopted = adopted(chosen);
+    for (Configuration configuration : binding(chosen, adopted)) {
       if (!configuration.isQuorum(this::isComplete)) {
         if (now - preparesSentAt > 0) {
           sendPrepares(now);
@@ -241,7 +242,7 @@ final class Candidate implements Role {
         return;
       }
     }
-    win(chosen, now);
+    participant.lead(new Leader(participant, ballot, promises, now), chosen, adopted, now);
   }
 
   private boolean isComplete(long node) {
@@ -249,7 +250,9 @@ final class Candidate implements Role {
     return collected != null && collected.complete;
   }
 
-  private void win(long chosen, long now) {
+  /// Returns the entry to adopt for each reported slot: the chosen one up to `chosen`, and after
+  /// that the one with the highest ballot.
+  private SortedMap<Long, Entry> adopted(long chosen) {
     SortedMap<Long, Entry> highest = new TreeMap<>();
     for (Collected collected : promises.values()) {
       for (Entry entry : collected.accepted) {
@@ -260,7 +263,7 @@ final class Candidate implements Role {
         }
       }
     }
-    participant.lead(new Leader(participant, ballot, promises, now), chosen, highest, now);
+    return highest;
   }
 
   private static boolean isHigher(Entry entry, @Nullable Entry known) {

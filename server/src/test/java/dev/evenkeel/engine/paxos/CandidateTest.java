@@ -13,6 +13,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CandidateTest {
   @Test
@@ -185,6 +187,34 @@ class CandidateTest {
     Subject subject = new Subject(Recovered.fresh(configuration), false);
     subject.sync();
     return subject;
+  }
+
+  /// Slot 1 holds the replacing entry, which is either chosen or only accepted.
+  @ParameterizedTest
+  @ValueSource(longs = {0, 1})
+  void needsNoQuorumOfAReplacedProposal(long chosen) {
+    Configuration five = Subject.configuration(0, ME, B, C, D, 5);
+    Configuration wider = five.with(new Member(6, Member.Kind.LOG));
+    Entry change = new Entry(1, new Ballot(2, D), new Value.Reconfigure(wider));
+    Subject subject = new Subject(Recovered.fresh(five), false);
+    subject.sync();
+    subject.receive(B, subject.promise(1, 0, change));
+    subject.receive(C, subject.promise(1, chosen, new Entry(1, new Ballot(3, D), command("new"))));
+    assertThat(subject.participant.leads()).isTrue();
+  }
+
+  @Test
+  void needsAQuorumOfAProposalThatMayBeChosen() {
+    Configuration five = Subject.configuration(0, ME, B, C, D, 5);
+    Configuration wider = five.with(new Member(6, Member.Kind.LOG));
+    Entry change = new Entry(1, new Ballot(3, D), new Value.Reconfigure(wider));
+    Subject subject = new Subject(Recovered.fresh(five), false);
+    subject.sync();
+    subject.receive(B, subject.promise(1, 0, change));
+    subject.receive(C, subject.promise(1, 0, new Entry(1, new Ballot(2, D), command("old"))));
+    assertThat(subject.participant.leads()).isFalse();
+    subject.receive(6, subject.promise(1, 0));
+    assertThat(subject.participant.leads()).isTrue();
   }
 
   @Test

@@ -150,7 +150,7 @@ final class ProtocolBugs {
           bug(
               "does not require a quorum of a reported configuration",
               "Candidate",
-              "    for (Configuration configuration : binding(chosen)) {",
+              "    for (Configuration configuration : binding(chosen, adopted)) {",
               "    for (Configuration configuration : List.of(participant.configurations.current())) {"),
           bug(
               "treats entries accepted by one member as chosen",
