@@ -49,12 +49,15 @@ final class KeyOrder {
   }
 
   private static void escaped(byte[] value, ByteArrayOutputStream out) {
-    for (byte b : value) {
-      out.write(b);
-      if (b == 0) {
+    int from = 0;
+    for (int i = 0; i < value.length; i++) {
+      if (value[i] == 0) {
+        out.write(value, from, i + 1 - from);
         out.write(ESCAPED_ZERO);
+        from = i + 1;
       }
     }
+    out.write(value, from, value.length - from);
   }
 
   private static void number(BigDecimal value, ByteArrayOutputStream out) {

@@ -28,7 +28,9 @@ public record ExpressionParameters(
   /// @throws ApiException a ValidationException if expressions are mixed with legacy parameters, or
   ///   if names or values are given without an expression that could use them
   public void check() {
-    rejectMixedParameters();
+    if (!legacy.isEmpty() && !present.isEmpty()) {
+      rejectMixedParameters();
+    }
     if (names && present.isEmpty()) {
       throw ApiException.validation(
           "ExpressionAttributeNames can only be specified when using expressions");
@@ -44,7 +46,7 @@ public record ExpressionParameters(
         present.contains(ExpressionKind.KEY_CONDITION)
             ? legacy
             : legacy.stream().filter(name -> !name.equals("KeyConditions")).toList();
-    if (!mixed.isEmpty() && !present.isEmpty()) {
+    if (!mixed.isEmpty()) {
       throw ApiException.validation(
           "Can not use both expression and non-expression parameters in the same request:"
               + " Non-expression parameters: {"

@@ -5,8 +5,12 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundInvoker;
 import io.netty.handler.codec.http.HttpDecoderConfig;
+import io.netty.handler.codec.http.HttpMessage;
 import io.netty.handler.codec.http.HttpRequestDecoder;
+import io.netty.util.AsciiString;
+import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Netty's HTTP parser in strict mode. It stops decoding while its connection is paused.
 ///
@@ -16,7 +20,19 @@ final class RequestDecoder extends HttpRequestDecoder {
   /// Bodies are copied out immediately, so there is no need to split them into small chunks.
   private static final int CHUNK_BYTES_MAX = 1024 * 1024;
 
+  /// Limits on the header names that a connection remembers.
+  private static final int NAMES_MAX = 16;
+
+  private static final int NAME_BYTES_MAX = 32;
+
   private final Connection connection;
+
+  /// The previous request's header names, by position. A client sends the same names in the same
+  /// order, so reusing them saves copying and hashing each one.
+  private final @Nullable AsciiString[] names = new @Nullable AsciiString[NAMES_MAX];
+
+  /// The position of the next header in the current request.
+  private int position;
 
   RequestDecoder(Connection connection, int lineBytesMax) {
     super(
@@ -41,6 +57,31 @@ final class RequestDecoder extends HttpRequestDecoder {
       connection.onReceiving();
       super.decode(ctx, buffer, out);
     }
+  }
+
+  @Override
+  protected HttpMessage createMessage(String[] initialLine) throws Exception {
+    position = 0;
+    return super.createMessage(initialLine);
+  }
+
+  @Override
+  protected AsciiString splitHeaderName(byte[] line, int start, int length) {
+    if (position == NAMES_MAX || length > NAME_BYTES_MAX) {
+      return super.splitHeaderName(line, start, length);
+    }
+    AsciiString name = names[position];
+    if (name == null || !matches(name, line, start, length)) {
+      name = super.splitHeaderName(line, start, length);
+      names[position] = name;
+    }
+    position++;
+    return name;
+  }
+
+  private static boolean matches(AsciiString name, byte[] line, int start, int length) {
+    int from = name.arrayOffset();
+    return Arrays.equals(name.array(), from, from + name.length(), line, start, start + length);
   }
 
   /// Bypasses the superclass while paused, because it requests another read if nothing was decoded.

@@ -120,6 +120,16 @@ class SmugglingTest {
     assertThat(harness.dispatcher.bodies).containsExactly("good");
   }
 
+  /// The decoder reuses the previous request's header names.
+  @Test
+  void headerIsNotMistakenForThatOfThePreviousRequest() {
+    HttpHarness harness = new HttpHarness();
+    harness.send(HEAD + "Content-Length: 1\r\nContent-Lengtx: 5\r\n\r\na");
+    harness.send(HEAD + "Content-Lengtx: 5\r\nContent-Length: 2\r\n\r\nbb");
+    harness.send(HEAD + "Content-Length: 3\r\nContent-Lengt: 5\r\n\r\nccc");
+    assertThat(harness.take()).extracting(HttpReply::text).containsExactly("a", "bb", "ccc");
+  }
+
   @Test
   void trailersDoNotBecomeHeaders() {
     HttpHarness harness = new HttpHarness();

@@ -100,12 +100,15 @@ public final class GetItem implements Operation {
       ReadOutcome outcome, @Nullable Projection projection, Members in, ResponseBudget budget) {
     @Nullable BinaryItem item = item(outcome);
     int size = BinaryItem.sizeOf(item);
-    JsonOut out = JsonOut.start(size + OVERHEAD_BYTES, budget);
-    if (item != null) {
-      out.name("Item");
-      out.item(projection == null ? item : projection.apply(item));
-    }
+    @Nullable BinaryItem shown = item == null || projection == null ? item : projection.apply(item);
     String capacity = in.get(RETURN_CONSUMED_CAPACITY);
+    if (shown != null && !ConsumedCapacity.isRequested(capacity)) {
+      return new Response(200, JsonOut.onlyItem(shown, size + OVERHEAD_BYTES, budget), "");
+    }
+    JsonOut out = JsonOut.start(size + OVERHEAD_BYTES, budget);
+    if (shown != null) {
+      out.name("Item").item(shown);
+    }
     if (ConsumedCapacity.isRequested(capacity)) {
       consumed(in.need(TABLE_NAME), item, in.get(CONSISTENT_READ, false)).write(out, capacity);
     }

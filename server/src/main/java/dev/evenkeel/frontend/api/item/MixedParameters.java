@@ -50,6 +50,9 @@ final class MixedParameters {
 
   /// @throws dev.evenkeel.data.model.ApiException a ValidationException if the parameters conflict
   void check() {
-    new ExpressionParameters(possible, present, legacy, names, values).check();
+    // Without an expression, only names or values can be invalid.
+    if (!present.isEmpty() || names || values) {
+      new ExpressionParameters(possible, present, legacy, names, values).check();
+    }
   }
 }

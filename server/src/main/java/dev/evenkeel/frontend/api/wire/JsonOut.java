@@ -22,6 +22,7 @@ import tools.jackson.core.JsonToken;
 /// Not thread-safe and not reusable: the response takes ownership of the buffer.
 public final class JsonOut {
   private static final int BYTES_TYPICAL = 1024;
+  private static final byte[] ITEM_START = "{\"Item\":".getBytes(StandardCharsets.US_ASCII);
 
   private final ResponseBuffer body;
   private final ItemJsonWriter items;
@@ -47,6 +48,16 @@ public final class JsonOut {
   /// Starts a potentially large response that reserves its memory from `budget`.
   public static JsonOut start(int bytes, ResponseBudget budget) {
     return new JsonOut(bytes, budget);
+  }
+
+  /// Returns the complete body `{"Item":…}`. It uses no generator, whose setup costs nearly as much
+  /// as writing a 1 KB item.
+  public static ResponseBuffer onlyItem(BinaryItem item, int bytes, ResponseBudget budget) {
+    ResponseBuffer body = new ResponseBuffer(bytes, budget);
+    body.write(ITEM_START);
+    new ItemJsonWriter(body).write(item);
+    body.write('}');
+    return body;
   }
 
   /// Returns the underlying generator, for values that need custom serialization.
