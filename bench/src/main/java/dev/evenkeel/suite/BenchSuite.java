@@ -126,6 +126,8 @@ public final class BenchSuite {
     Path data = plan.work().resolve("data");
     delete(data);
     Files.createDirectories(data);
+    Path report = plan.work().resolve("report.md");
+    Files.deleteIfExists(report);
     String loadBefore = Report.loadAverage();
     try (Server few = Server.start(plan, "few")) {
       Load.of(few.process(), few.port(), Workload.LOAD, "few", plan.fewItems()).prepare();
@@ -134,13 +136,13 @@ public final class BenchSuite {
         if (isDefault || chosen.contains(part.getKey())) {
           System.err.println("bench: " + part.getKey());
           figures.addAll(part.getValue().measure(few));
+          // Saved after every part, so that a later failure does not lose the results.
+          Files.writeString(report, Report.of(plan, loadBefore, figures), UTF_8);
         }
       }
     }
     delete(data);
-    String report = Report.of(plan, loadBefore, figures);
-    Files.writeString(plan.work().resolve("report.md"), report, UTF_8);
-    System.out.println(report);
+    System.out.println(Files.readString(report, UTF_8));
   }
 
   private List<Figure> items(Server few) throws IOException, BenchFailure {
