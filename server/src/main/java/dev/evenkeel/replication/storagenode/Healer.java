@@ -194,6 +194,10 @@ public final class Healer implements AutoCloseable {
 
   /// Includes the replica in the next pass, after its leader, configuration or state has changed.
   void onChanged(StorageReplica replica) {
+    if (replica.leader() != node.self()) {
+      // If leadership comes back, an old request must not send it to a node that is shutting down.
+      requestedMoves.remove(replica.group());
+    }
     changed.add(replica.group());
   }
 

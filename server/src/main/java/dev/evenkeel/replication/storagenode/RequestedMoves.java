@@ -20,6 +20,10 @@ final class RequestedMoves {
     byGroup.put(move.group(), new RequestedMove(move, now + VALID_NANOS));
   }
 
+  void remove(long group) {
+    byGroup.remove(group);
+  }
+
   /// Returns the group's requested move, or null if there is none, it has expired or it was based
   /// on a different configuration.
   PlacementMessage.@Nullable Move find(long group, Configuration configuration, long now) {
