@@ -20,6 +20,9 @@ final class LeadershipDrain {
   /// How long to wait for one member before trying the next.
   private static final Duration ATTEMPT_TIMEOUT = Duration.ofMillis(500);
 
+  /// Long enough for a round trip to a busy peer.
+  private static final Duration LINGER = Duration.ofMillis(250);
+
   private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
   private final StorageNode node;
@@ -49,6 +52,19 @@ final class LeadershipDrain {
     // Keep the replicas from taking back the leadership that they have transferred.
     node.replicas().forEach(replica -> replica.prepareShutdown(0));
     context.probes().hit(pending == 0 ? "replica.handed-over" : "replica.hand-over-given-up");
+  }
+
+  /// Keeps the connections open after the node has announced its shutdown, so that requests that
+  /// are already on their way get a redirect. If a connection closed instead, the sender could not
+  /// tell whether its write had been applied, and would have to fail it.
+  void linger() {
+    if (!context.messenger().connected().isEmpty()) {
+      try {
+        context.environment().tasks().pause(LINGER);
+      } catch (InterruptedException _) {
+        Thread.currentThread().interrupt();
+      }
+    }
   }
 
   private int poll() {

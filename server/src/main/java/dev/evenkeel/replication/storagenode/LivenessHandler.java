@@ -55,10 +55,7 @@ final class LivenessHandler implements MessageHandler<LivenessMessage>, PeerList
           node.peers().packetLoss().record(from, context.messenger().packets(from), now());
         }
       }
-      case LivenessMessage.ShuttingDown _ -> {
-        context.support().withdraw(from);
-        context.requestTicks().onPeerReport();
-      }
+      case LivenessMessage.ShuttingDown _ -> node.ticker().onPeerShutdown(from);
     }
   }
 
@@ -71,6 +68,7 @@ final class LivenessHandler implements MessageHandler<LivenessMessage>, PeerList
   @Override
   public void disconnected(long identity) {
     node.routeService().routePublisher().onDisconnected(identity);
+    node.ticker().onDisconnected(identity);
   }
 
   /// Notifies the leaders in batches, so that heartbeats are not delayed.

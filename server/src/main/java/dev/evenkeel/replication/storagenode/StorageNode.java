@@ -76,6 +76,7 @@ public final class StorageNode implements AutoCloseable {
   private volatile Consumer<IOException> corruptionListener = _ -> {};
   private volatile boolean mayBootstrap = true;
 
+  private volatile @Nullable LeadershipDrain drain;
   private boolean hasLeft;
 
   /// Incremented whenever the node's groups or their members may have changed.
@@ -435,6 +436,10 @@ public final class StorageNode implements AutoCloseable {
     return context.support().isGiven(node, context.environment().clock().monotonicNanos());
   }
 
+  Ticker ticker() {
+    return ticker;
+  }
+
   public Healer healer() {
     return healer;
   }
@@ -506,7 +511,8 @@ public final class StorageNode implements AutoCloseable {
   public void drainLeadership() throws InterruptedException {
     replicaLifecycle.close();
     healer.close();
-    new LeadershipDrain(this, context).run();
+    drain = new LeadershipDrain(this, context);
+    drain.run();
   }
 
   /// Stops all replicas and then notifies peers that this node leads nothing. Blocks until the
@@ -524,6 +530,9 @@ public final class StorageNode implements AutoCloseable {
         .messenger()
         .connected()
         .forEach(peer -> context.messenger().send(peer, new LivenessMessage.ShuttingDown()));
+    if (drain != null) {
+      drain.linger();
+    }
   }
 
   /// Drains the log's queue and flushes the store, so that the next start is fast.

@@ -42,6 +42,9 @@ final class Ticker implements AutoCloseable {
   /// The replicas to tick. Busy replicas add themselves at every step, so insertion must be cheap.
   private final Map<Long, StorageReplica> watched = new ConcurrentHashMap<>();
 
+  /// The connected peers that have announced their shutdown.
+  private final Set<Long> leaving = ConcurrentHashMap.newKeySet();
+
   /// A monotonic time. This and the next three fields are accessed only on the serial executor.
   private long nextHeartbeatAt;
 
@@ -103,6 +106,18 @@ final class Ticker implements AutoCloseable {
     }
   }
 
+  /// Withdraws support from a peer that is shutting down. Calls to it stay pending, because it
+  /// still responds to them; see [LeadershipDrain#linger].
+  void onPeerShutdown(long peer) {
+    leaving.add(peer);
+    context.support().withdraw(peer);
+    onPeerReport();
+  }
+
+  void onDisconnected(long peer) {
+    leaving.remove(peer);
+  }
+
   @Override
   public void close() {
     closed = true;
@@ -154,7 +169,9 @@ final class Ticker implements AutoCloseable {
       // by now. If this node is losing packets, the silence is probably its own fault and responses
       // may still arrive.
       if (!reporter.isLossy()) {
-        lapsed.forEach(context.messenger()::abandonCalls);
+        lapsed.stream()
+            .filter(peer -> !leaving.contains(peer))
+            .forEach(context.messenger()::abandonCalls);
       }
     }
     tickReplicas(lapsed, now);
