@@ -149,6 +149,21 @@ public final class BackupStore implements JobSource {
     }
   }
 
+  /// Rewrites a backup's record unchanged, so that a concurrent [#change] has to start again.
+  ///
+  /// @return false if the backup has been deleted
+  public boolean touch(String id) {
+    while (true) {
+      @Nullable Stored<Backup> seen = read(id);
+      if (seen == null || seen.value().state() == Backup.State.DELETED) {
+        return false;
+      }
+      if (records.replace(key(seen.value()), seen, seen.value()) != null) {
+        return true;
+      }
+    }
+  }
+
   /// Removes a backup's record after its objects have been deleted.
   public void remove(String id) {
     @Nullable Stored<Backup> seen = read(id);

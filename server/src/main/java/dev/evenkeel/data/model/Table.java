@@ -211,6 +211,13 @@ public record Table(
         identity, definitions, settings, derivedState, tags, next, status, restoreState);
   }
 
+  /// Returns this table with its restore canceled and its deletion started.
+  public Table withRestoreAbandoned() {
+    return withRestoreState(null)
+        .withSettings(current -> current.withRecovery(null))
+        .with(Status.DELETING);
+  }
+
   /// Whether a restore is still loading items. If so, the table's groups may not have leaders yet.
   public boolean isLoading() {
     return restoreState != null && restoreState.phase() == RestoreState.Phase.LOADING;

@@ -109,10 +109,11 @@ public final class ArchiveCleaner {
   /// no restore or transfer uses.
   private boolean isObsolete(Backup backup) {
     long now = context.time().wallMillis();
-    if (backup.moment() == null) {
-      return backup.isFinal() && now > backup.expiresMillis();
-    }
-    return now - backup.createdMillis() > TARGET_TABLE_GRACE.toMillis()
+    boolean hasExpired =
+        backup.moment() == null
+            ? backup.isFinal() && now > backup.expiresMillis()
+            : now - backup.createdMillis() > TARGET_TABLE_GRACE.toMillis();
+    return hasExpired
         && context.catalogue().tables().stream()
             .map(Table::restoreState)
             .noneMatch(each -> each != null && each.backup().equals(backup.id()))

@@ -53,8 +53,12 @@ record BackupRules(BackupOperations.@Nullable Archive archive, Arns arns) {
         || backup.moment() != null
         || backup.state() == Backup.State.DELETED
         || !backup.arn().equals(arn)) {
-      throw ApiException.of(ApiException.Kind.BACKUP_NOT_FOUND, "Backup not found: " + arn);
+      throw notFound(arn);
     }
     return backup;
+  }
+
+  static ApiException notFound(String arn) {
+    return ApiException.of(ApiException.Kind.BACKUP_NOT_FOUND, "Backup not found: " + arn);
   }
 }

@@ -52,16 +52,23 @@ final class DeleteBackup implements Operation.Blocking {
     if (backup.type() == Backup.Type.SYSTEM && !isObstacle) {
       throw ApiException.validation("A system backup cannot be deleted");
     }
+    @Nullable Backup deleted =
+        rules.requireArchive().backups().change(backup.id(), this::deleteIfUnused);
+    JsonOut out = JsonOut.start();
+    BackupJson.description(deleted == null ? backup.with(Backup.State.DELETED) : deleted, out);
+    return Response.ok(out);
+  }
+
+  /// Runs between the read and the conditional write of the record. A restore creates its table and
+  /// then touches the record, so either this check sees the table or the restore sees the deletion.
+  private Backup deleteIfUnused(Backup backup) {
+    tables.catalogue().refresh();
     if ((backup.state() == Backup.State.CREATING && !backup.isStalled())
         || isBeingRestored(backup)) {
       throw ApiException.of(
           ApiException.Kind.BACKUP_IN_USE, "Backup is being used: " + backup.arn());
     }
-    @Nullable Backup deleted =
-        rules.requireArchive().backups().change(backup.id(), now -> now.with(Backup.State.DELETED));
-    JsonOut out = JsonOut.start();
-    BackupJson.description(deleted == null ? backup.with(Backup.State.DELETED) : deleted, out);
-    return Response.ok(out);
+    return backup.with(Backup.State.DELETED);
   }
 
   private boolean isBeingRestored(Backup backup) {

@@ -3,6 +3,7 @@ package dev.evenkeel.frontend.api.backup;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.RestoreState;
+import dev.evenkeel.data.model.Table;
 import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
@@ -57,6 +58,12 @@ final class RestoreTableFromBackup implements Operation.Blocking {
     }
     RestoreState restoration =
         RestoreState.started(backup, backup.arn(), backup.table().arn(), clock.wallMillis());
-    return restored.create(restored.of(request, TABLE, backup.table(), restoration));
+    Table table = restored.of(request, TABLE, backup.table(), restoration);
+    restored.add(table);
+    // A concurrent DeleteBackup may have missed the new table.
+    if (!rules.requireArchive().backups().touch(backup.id()) && restored.abandon(table)) {
+      throw BackupRules.notFound(backup.arn());
+    }
+    return restored.respond(table);
   }
 }

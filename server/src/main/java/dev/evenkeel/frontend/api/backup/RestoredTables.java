@@ -133,11 +133,34 @@ public final class RestoredTables {
 
   /// @throws ApiException if a table with that name already exists
   public Response create(Table table) {
+    add(table);
+    return respond(table);
+  }
+
+  /// @throws ApiException if a table with that name already exists
+  void add(Table table) {
     if (!tables.catalogue().create(table)) {
       throw exists(table.name());
     }
-    waiter.await(table);
-    return json.respond("TableDescription", table);
+  }
+
+  Response respond(Table added) {
+    waiter.await(added);
+    return json.respond("TableDescription", added);
+  }
+
+  /// Deletes an added table unless it has already loaded its items, and returns whether it did.
+  boolean abandon(Table added) {
+    Table now =
+        tables
+            .catalogue()
+            .change(
+                added.name(),
+                table ->
+                    table.id() == added.id() && table.isLoading()
+                        ? table.withRestoreAbandoned()
+                        : table);
+    return now.id() == added.id() && now.status() == Table.Status.DELETING;
   }
 
   /// Returns at least as many partitions as the source had, so that the new ones start no larger

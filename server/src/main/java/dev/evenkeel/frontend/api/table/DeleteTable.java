@@ -55,7 +55,8 @@ final class DeleteTable implements Operation.Blocking {
             table -> {
               @Nullable RestoreState restoration = table.restoreState();
               if (restoration != null && (restoration.isStalled() || restoration.isImport())) {
-                return abandonRestore(table);
+                // The restore would otherwise hold on to its table name and backup forever.
+                return table.withRestoreAbandoned();
               }
               TableStates.checkChangeable(table);
               TableStates.checkNoIndexCreating(table);
@@ -77,14 +78,5 @@ final class DeleteTable implements Operation.Blocking {
           "Resource cannot be deleted as it is currently protected against deletion. Disable"
               + " deletion protection first.");
     }
-  }
-
-  /// Abandons a stalled restore, which would otherwise hold on to its table name and backup
-  /// forever.
-  private static Table abandonRestore(Table table) {
-    return table
-        .withRestoreState(null)
-        .withSettings(settings -> settings.withRecovery(null))
-        .with(Table.Status.DELETING);
   }
 }
