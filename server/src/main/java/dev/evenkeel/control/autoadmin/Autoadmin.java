@@ -174,7 +174,9 @@ public final class Autoadmin {
         new LedgerSplitter(
             setup.environment.tasks(), region, setup.items, partitions, setup.rebalances);
     runner.start(ledgerSplitter.task());
-    runner.start(new SplitParentCleaner(nodes, splits, ledgerSplitter, dropConditions).task());
+    runner.start(
+        new SplitParentCleaner(nodes, region.catalogue(), splits, ledgerSplitter, dropConditions)
+            .task());
     runner.start(
         new Rebalancer(clock, region, setup.router, jobs, surveyor, nodeRegistry, setup.rebalances)
             .task());

@@ -42,6 +42,15 @@ class TransactionSimulationTest {
     run(FIXED_SEEDS, MANY_SEEDS);
   }
 
+  /// Regression test: a member lost its disk, and the children of a split parent were split again.
+  @Test
+  @Tag("extended")
+  void dropsParentWhoseChildrenWereSplitAgain() {
+    Telemetry telemetry = new Telemetry();
+    RegionCampaign.runTransactions(243346633582L, RegionFaults.DRAWN, telemetry);
+    assertThat(telemetry.probes().counts()).containsKey("simulation.ledger-split");
+  }
+
   private static void run(long first, int count) {
     Coverage.runSeeds(
         first,

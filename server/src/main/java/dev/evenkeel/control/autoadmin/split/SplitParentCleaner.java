@@ -1,9 +1,11 @@
 package dev.evenkeel.control.autoadmin.split;
 
+import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.ReservedGroups;
 import dev.evenkeel.cluster.message.Route;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Partition;
+import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.storagenode.LocalNodes;
@@ -21,6 +23,7 @@ public final class SplitParentCleaner {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
   private final LocalNodes localNodes;
+  private final Catalogue catalogue;
   private final SplitCoordinator splits;
   private final LedgerSplitter ledgerSplitter;
   private final List<Predicate<StorageReplica>> dropConditions;
@@ -32,10 +35,12 @@ public final class SplitParentCleaner {
   /// @param dropConditions conditions that must all hold before a parent is dropped
   public SplitParentCleaner(
       LocalNodes localNodes,
+      Catalogue catalogue,
       SplitCoordinator splits,
       LedgerSplitter ledgerSplitter,
       List<Predicate<StorageReplica>> dropConditions) {
     this.localNodes = localNodes;
+    this.catalogue = catalogue;
     this.splits = splits;
     this.ledgerSplitter = ledgerSplitter;
     this.dropConditions = List.copyOf(dropConditions);
@@ -70,11 +75,27 @@ public final class SplitParentCleaner {
   }
 
   /// Whether every member has stored the split durably or is not a member of the children.
-  private static boolean isKnownToAll(StorageNode node, StorageReplica replica) {
+  private boolean isKnownToAll(StorageNode node, StorageReplica replica) {
     return replica.lineage().membersMissingSplit().join().stream()
         .allMatch(member ->
             replica.lineage().children().stream()
-                .allMatch(child -> excludes(node, child.group(), member)));
+                .allMatch(child ->
+                    excludes(node, child.group(), member)
+                        || descendantsExclude(node, child, member)));
+  }
+
+  /// A child that has been split in turn never replaces a lost member, and may be gone. The active
+  /// partitions in its range then decide.
+  private boolean descendantsExclude(StorageNode node, Partition child, long member) {
+    @Nullable Partitioning table =
+        child.table() == ReservedGroups.LEDGER
+            ? catalogue.ledger()
+            : catalogue.partitioning(child.table());
+    return table != null
+        && table.end(child.group()) != null
+        && table.all().stream()
+            .filter(child::overlaps)
+            .allMatch(each -> excludes(node, each.group(), member));
   }
 
   private static boolean excludes(StorageNode node, long group, long member) {
