@@ -56,9 +56,9 @@ final class RestoreTableFromBackup implements Operation.Blocking {
               + backup.problem()
               + ". If you can put the object back, do so and run 'evenkeel archive verify'");
     }
-    RestoreState restoration =
+    RestoreState state =
         RestoreState.started(backup, backup.arn(), backup.table().arn(), clock.wallMillis());
-    Table table = restored.of(request, TABLE, backup.table(), restoration);
+    Table table = restored.of(request, TABLE, backup.table(), state);
     restored.add(table);
     // A concurrent DeleteBackup may have missed the new table.
     if (!rules.requireArchive().backups().touch(backup.id()) && restored.abandon(table)) {
