@@ -29,6 +29,9 @@ final class RecoveryScenario {
   /// The maximum offset between the nodes' clocks.
   private static final long CLOCK_OFFSET_NANOS_MAX = 2 * RegionCalls.SECOND;
 
+  /// How far a leader's clock may be from the median, with a margin.
+  private static final long SKEW_MILLIS = 1_000;
+
   /// How long it takes until the archive has deleted the parents of the ledger's splits.
   private static final long PARENTS_EXPIRED_NANOS = 35 * RegionCalls.SECOND;
 
@@ -41,6 +44,9 @@ final class RecoveryScenario {
 
   private final int[] acknowledged = new int[KEYS];
   private boolean writes = true;
+
+  /// The highest median clock at which a write was acknowledged.
+  private long acknowledgedMillis;
 
   /// Whether writers pause once their last write has been acknowledged.
   private boolean pauses;
@@ -72,6 +78,7 @@ final class RecoveryScenario {
             response -> {
               if (response.isOk()) {
                 acknowledged[key] = number;
+                acknowledgedMillis = Math.max(acknowledgedMillis, region.millis());
               }
               region.simulator().after(PAUSE_NANOS, "write", () -> write(region, key));
             });
@@ -87,11 +94,18 @@ final class RecoveryScenario {
 
   /// Captures the current time. Leaders use their own clocks for commit times, so a write shortly
   /// before or after it may fall on either side.
+  ///
+  /// Simulated clocks drift seconds apart, and a restart replaces a node's clock. The median can
+  /// therefore step back, in which case this waits for it to catch up.
   private Moment now(RegionCalls region) {
     List<Integer> min = copy(acknowledged);
+    long minMillis = acknowledgedMillis;
     region.sleep(CLOCK_OFFSET_NANOS_MAX);
+    // The extra 500 ms allow for rounding to seconds.
+    region.await(() -> region.millis() >= minMillis + SKEW_MILLIS + 500);
     long time = region.seconds();
     region.sleep(CLOCK_OFFSET_NANOS_MAX);
+    region.await(() -> region.millis() >= time * 1_000 + SKEW_MILLIS);
     return new Moment(time, min, copy(sent));
   }
 

@@ -88,12 +88,20 @@ public record RegionCalls(Simulator simulator, ZonedRegion region) {
   /// Returns the median of the nodes' clocks, in seconds since the epoch.
   long seconds() {
     await(region::serves);
+    return Math.round(millis() / 1e3);
+  }
+
+  /// Returns the median of the running nodes' clocks in ms since the epoch, or 0 if none is
+  /// running.
+  long millis() {
     long[] all =
         region.nodes().stream()
-            .mapToLong(node -> Objects.requireNonNull(node.storage()).peers().time().wallMillis())
+            .map(ZonedNode::storage)
+            .filter(Objects::nonNull)
+            .mapToLong(storage -> storage.peers().time().wallMillis())
             .sorted()
             .toArray();
-    return Math.round(all[all.length / 2] / 1e3);
+    return all.length == 0 ? 0 : all[all.length / 2];
   }
 
   /// Turns point-in-time recovery on or off.
