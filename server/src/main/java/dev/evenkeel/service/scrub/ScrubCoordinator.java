@@ -1,6 +1,5 @@
 package dev.evenkeel.service.scrub;
 
-import dev.evenkeel.cluster.catalogue.ReservedGroups;
 import dev.evenkeel.cluster.catalogue.ScrubFinding;
 import dev.evenkeel.cluster.catalogue.ScrubRun;
 import dev.evenkeel.cluster.catalogue.ScrubRun.Check;
@@ -157,7 +156,7 @@ final class ScrubCoordinator {
     for (Map.Entry<Check, Report> result : runAll(before, due).entrySet()) {
       after =
           plan.partitions(result.getKey()).isEmpty()
-              ? after.without(result.getKey(), isDeleted(before.scope()))
+              ? after.without(result.getKey(), plan.isDeleted(before.scope()))
               : after.after(result.getKey(), result.getValue());
       hasProgressed |= !result.getValue().outcome().isInconclusive();
       if (result.getValue().outcome() == Outcome.REBUILDING) {
@@ -167,12 +166,6 @@ final class ScrubCoordinator {
     after = after.at(remaining.isEmpty() ? Check.END : remaining.getFirst(), remaining.size());
     store(before, isFinished(after) ? finish(after) : after);
     return hasProgressed;
-  }
-
-  private boolean isDeleted(ScrubRun.Scope scope) {
-    return !scope.isAll()
-        && !ReservedGroups.has(scope.table())
-        && context.catalogue().owner(scope.table()) == null;
   }
 
   private ScrubRun current() {
@@ -348,6 +341,10 @@ final class ScrubCoordinator {
   /// verification.
   private ScrubRun finish(ScrubRun now) {
     ScrubRun.Scope scope = now.scope();
+    if (now.notCompared() == 0 && plan.isDeleted(scope)) {
+      // A plan made after the deletion has no checks that could report it.
+      return now.without(Check.FIRST, true).ended(context.nowMillis());
+    }
     if (now.notCompared() == 0 && now.counts().different() == 0 && scope.group() == 0) {
       boolean withArchive = scope.task().withArchive();
       context

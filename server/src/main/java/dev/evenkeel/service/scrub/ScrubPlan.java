@@ -47,6 +47,11 @@ record ScrubPlan(Catalogue catalogue) {
     return checks.stream().filter(check -> check.compareTo(run.next()) >= 0).sorted().toList();
   }
 
+  /// Whether the scope is one table, and that table has been deleted or is being deleted.
+  boolean isDeleted(ScrubRun.Scope scope) {
+    return !scope.isAll() && partitionings(scope.table()).isEmpty();
+  }
+
   /// Returns the partitions of a table that is in use, followed by those of its active indexes.
   private List<Partitioning> partitionings(long id) {
     if (ReservedGroups.has(id)) {

@@ -263,6 +263,17 @@ class ScrubTest {
     assertThat(status).contains("\"verified\":\"\"");
   }
 
+  @Test
+  void tableDeletedBeforeItsChecksIsReportedAsNotCompared() {
+    region.call("StartScrub", "{'TableName':'tab'}");
+    region.call("DeleteTable", "{'TableName':'tab'}");
+    calls.until("DescribeScrub", "{}", status -> request(status).contains("\"running\":false"));
+
+    assertThat(request(region.status()))
+        .contains("the table has been deleted")
+        .doesNotContain("\"notCompared\":0");
+  }
+
   /// The third node missed the latest writes, so only the logs of the other two still have them.
   @Test
   void twoNodesThatLoseThePartitionLoseNoWrite() {
