@@ -48,8 +48,12 @@ final class Client {
   /// @throws IOException if a request got no response; its possible effect has been recorded
   void run(int port, BooleanSupplier stopped) throws IOException {
     try (Connection connection = Connection.open(port)) {
-      while (!stopped.getAsBoolean()) {
-        step(connection);
+      try {
+        while (!stopped.getAsBoolean()) {
+          step(connection);
+        }
+      } finally {
+        sentAt = connection.sentAt();
       }
     }
   }
@@ -151,10 +155,7 @@ final class Client {
   }
 
   private Response call(Connection connection, String operation, String body) throws IOException {
-    sentAt = Long.MAX_VALUE;
-    connection.send(operation, "{\"TableName\": \"chaos\", " + body + "}");
-    sentAt = System.nanoTime();
-    return connection.receive();
+    return connection.call(operation, "{\"TableName\": \"chaos\", " + body + "}");
   }
 
   private void read(Connection connection, Register register) throws IOException {
@@ -214,7 +215,7 @@ final class Client {
     return uncertainIncrements;
   }
 
-  /// Returns when the current request was sent, or `Long.MAX_VALUE` while it is still being sent.
+  /// Returns [Connection#sentAt] for the last request of the last run.
   long sentAt() {
     return sentAt;
   }

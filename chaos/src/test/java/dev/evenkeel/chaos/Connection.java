@@ -49,6 +49,7 @@ final class Connection implements AutoCloseable {
   private final Socket socket;
   private final InputStream in;
   private boolean closing;
+  private long sentAt = Long.MAX_VALUE;
 
   private Connection(Socket socket) throws IOException {
     this.socket = socket;
@@ -113,7 +114,14 @@ final class Connection implements AutoCloseable {
     byte[] request = new byte[head.length() + payload.length];
     System.arraycopy(head.getBytes(StandardCharsets.US_ASCII), 0, request, 0, head.length());
     System.arraycopy(payload, 0, request, head.length(), payload.length);
+    sentAt = Long.MAX_VALUE;
     socket.getOutputStream().write(request);
+    sentAt = System.nanoTime();
+  }
+
+  /// Returns when the last request was sent, or `Long.MAX_VALUE` if it was not sent completely.
+  long sentAt() {
+    return sentAt;
   }
 
   private static String service(String operation) {
