@@ -61,7 +61,7 @@ public final class StreamFollower {
   public int poll() throws InterruptedException {
     stream = stream.isEmpty() ? arn() : stream;
     if (areShardsStale && !stream.isEmpty()) {
-      areShardsStale = !findShards();
+      areShardsStale = !findShards() || lacksChildren();
     }
     int count = 0;
     for (Shard shard : shards.values()) {
@@ -71,6 +71,15 @@ public final class StreamFollower {
       }
     }
     return count;
+  }
+
+  /// Whether an ended shard has no known child. The process that lists the shards may learn of a
+  /// split later than the one that served the last page.
+  private boolean lacksChildren() {
+    return shards.values().stream()
+        .filter(shard -> shard.hasEnded)
+        .anyMatch(
+            ended -> shards.values().stream().noneMatch(each -> each.parent.equals(ended.id)));
   }
 
   private String arn() throws InterruptedException {
