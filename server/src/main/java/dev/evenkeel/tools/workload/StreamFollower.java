@@ -19,15 +19,16 @@ import org.jspecify.annotations.Nullable;
 public final class StreamFollower {
   private static final String STREAMS = "DynamoDBStreams_20120810.";
 
+  /// The shards are listed regularly, because a shard can end before its children are listed.
+  private static final int POLLS_PER_LISTING = 10;
+
   private final String table;
   private final Session session;
   private final Random random;
   private final StreamRecords records;
   private final Map<String, Shard> shards = new LinkedHashMap<>();
   private String stream = "";
-
-  /// Whether the shard list must be refreshed because a shard has been read to its end.
-  private boolean areShardsStale = true;
+  private long polls;
 
   /// The read position in one shard. A missing value is an empty string.
   private static final class Shard {
@@ -60,8 +61,8 @@ public final class StreamFollower {
   /// @return the number of records read
   public int poll() throws InterruptedException {
     stream = stream.isEmpty() ? arn() : stream;
-    if (areShardsStale && !stream.isEmpty()) {
-      areShardsStale = !findShards() || lacksChildren();
+    if (!stream.isEmpty() && polls++ % POLLS_PER_LISTING == 0) {
+      findShards();
     }
     int count = 0;
     for (Shard shard : shards.values()) {
@@ -73,15 +74,6 @@ public final class StreamFollower {
     return count;
   }
 
-  /// Whether an ended shard has no known child. The process that lists the shards may learn of a
-  /// split later than the one that served the last page.
-  private boolean lacksChildren() {
-    return shards.values().stream()
-        .filter(shard -> shard.hasEnded)
-        .anyMatch(
-            ended -> shards.values().stream().noneMatch(each -> each.parent.equals(ended.id)));
-  }
-
   private String arn() throws InterruptedException {
     return Responses.objects(call("ListStreams", object("TableName", table)).get("Streams"))
         .stream()
@@ -90,8 +82,8 @@ public final class StreamFollower {
         .orElse("");
   }
 
-  /// Refreshes the shard list. Returns false if a request failed.
-  private boolean findShards() throws InterruptedException {
+  /// Adds the shards that are new. Stops at the first failed request.
+  private void findShards() throws InterruptedException {
     String last = "";
     do {
       AttributeValue.M request =
@@ -100,16 +92,12 @@ public final class StreamFollower {
               : object("StreamArn", stream, "ExclusiveStartShardId", last);
       Map<String, AttributeValue> description =
           Responses.members(call("DescribeStream", request).get("StreamDescription"));
-      if (description.isEmpty()) {
-        return false;
-      }
       for (Map<String, AttributeValue> shard : Responses.objects(description.get("Shards"))) {
         shards.computeIfAbsent(
             text(shard.get("ShardId")), id -> new Shard(id, text(shard.get("ParentShardId"))));
       }
       last = text(description.get("LastEvaluatedShardId"));
     } while (!last.isEmpty());
-    return true;
   }
 
   private int read(Shard shard) throws InterruptedException {
@@ -135,7 +123,6 @@ public final class StreamFollower {
     }
     shard.iterator = text(page.get("NextShardIterator"));
     shard.hasEnded = shard.iterator.isEmpty();
-    areShardsStale |= shard.hasEnded;
     return received.size();
   }
 
