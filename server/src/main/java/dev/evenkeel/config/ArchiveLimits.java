@@ -11,9 +11,12 @@ import java.time.Duration;
 /// @param archiveInterval the interval between uploads of the log
 /// @param verifyInterval the interval between comparisons of the archive with the stored data; zero
 ///   disables them
+/// @param backedUpPerSecond the maximum bytes per second that this process reads for backups and
+///   archive snapshots while it serves clients
 public record ArchiveLimits(
     long bytesMax,
     long backlogBytesMax,
     boolean rejectsWrites,
     Duration archiveInterval,
-    Duration verifyInterval) {}
+    Duration verifyInterval,
+    long backedUpPerSecond) {}

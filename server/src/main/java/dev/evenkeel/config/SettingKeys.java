@@ -222,6 +222,15 @@ public final class SettingKeys {
           value -> value.bytesAtLeast(1 << 30, "1 GB"),
           "Maximum amount of unarchived log that a node retains (default: {default}).");
 
+  public static final SettingKey<Long> BACKUP_MAX =
+      define(
+          Kind.VALUE,
+          "backup-max",
+          "SIZE",
+          4 * Runtime.getRuntime().availableProcessors() + "MB",
+          value -> value.bytesAtLeast(1 << 20, "1 MB per second"),
+          "Maximum bytes per second that this process reads for backups and archive snapshots while it serves clients (default: 4MB per CPU).");
+
   /// True if writes are rejected while the backlog is full.
   public static final SettingKey<Boolean> ARCHIVE_FULL =
       define(

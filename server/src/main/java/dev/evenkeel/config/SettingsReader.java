@@ -14,6 +14,7 @@ import static dev.evenkeel.config.SettingKeys.ARCHIVE_MAX;
 import static dev.evenkeel.config.SettingKeys.AUDIT_LOG;
 import static dev.evenkeel.config.SettingKeys.AVAILABILITY_DAYS;
 import static dev.evenkeel.config.SettingKeys.AVAILABILITY_TARGET;
+import static dev.evenkeel.config.SettingKeys.BACKUP_MAX;
 import static dev.evenkeel.config.SettingKeys.BIND;
 import static dev.evenkeel.config.SettingKeys.BOOTSTRAP;
 import static dev.evenkeel.config.SettingKeys.BUCKETS;
@@ -293,7 +294,8 @@ public final class SettingsReader {
         get(ARCHIVE_BACKLOG_MAX),
         get(ARCHIVE_FULL),
         get(ARCHIVE_INTERVAL),
-        get(ARCHIVE_COMPARED));
+        get(ARCHIVE_COMPARED),
+        get(BACKUP_MAX));
   }
 
   private @Nullable ServerTls serverTls() throws CommandException {

@@ -45,6 +45,7 @@ import dev.evenkeel.service.archive.ArchiveReaders;
 import dev.evenkeel.service.archive.ArchiveRecords;
 import dev.evenkeel.service.archive.ArchiveWatch;
 import dev.evenkeel.service.archive.ArchivedRegions;
+import dev.evenkeel.service.archive.BackupPace;
 import dev.evenkeel.service.archive.LogArchiver;
 import dev.evenkeel.service.archive.RecoveryWindowCache;
 import dev.evenkeel.service.archive.ReferenceReplicas;
@@ -189,7 +190,9 @@ final class ArchiveWiring {
     return new Options(
         objects,
         log.withIntervals(
-            settings.archiveLimits().archiveInterval(), settings.archiveLimits().verifyInterval()),
+                settings.archiveLimits().archiveInterval(),
+                settings.archiveLimits().verifyInterval())
+            .withBackedUpPerSecond(settings.archiveLimits().backedUpPerSecond()),
         settings.usesDisk()
             ? new ScratchDirectory(settings.dataDirectory().toAbsolutePath())
             : ScratchStore::inMemory,
@@ -266,6 +269,8 @@ final class ArchiveWiring {
             readers,
             options.log,
             options.stores,
+            new BackupPace(
+                environment, options.log.backedUpPerSecond(), region.localNodes()::clientRequests),
             region::isSystemLeader,
             this::isFull,
             region.catalogue().select(options.log::covers),

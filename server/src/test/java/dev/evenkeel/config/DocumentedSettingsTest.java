@@ -38,7 +38,9 @@ class DocumentedSettingsTest {
     List<Row> rows = rows();
     for (SettingKey<?> key : SettingKeys.all()) {
       // These defaults depend on the machine, so the page cannot state them as literals.
-      boolean isPerCpu = key.equals(SettingKeys.COPY_MAX) || key.equals(SettingKeys.SCRUB_MAX);
+      boolean isPerCpu =
+          List.of(SettingKeys.COPY_MAX, SettingKeys.SCRUB_MAX, SettingKeys.BACKUP_MAX)
+              .contains(key);
       String expected = isPerCpu ? "" : key.defaultValue();
       assertThat(rows.stream().filter(row -> row.name().equals(key.name())).map(Row::literal))
           .as(key.name())

@@ -39,7 +39,13 @@ class SettingsReaderTest {
                 (4L << 20) * Runtime.getRuntime().availableProcessors(),
                 CapacityMode.AS_FOUNDED,
                 new ArchiveLocation.Directory(Path.of("evenkeel-data", "archive").toAbsolutePath()),
-                new ArchiveLimits(0, 10L << 30, false, Duration.ofSeconds(5), Duration.ofDays(1)),
+                new ArchiveLimits(
+                    0,
+                    10L << 30,
+                    false,
+                    Duration.ofSeconds(5),
+                    Duration.ofDays(1),
+                    (4L << 20) * Runtime.getRuntime().availableProcessors()),
                 new BucketSettings(Map.of(), Path.of("evenkeel-data", "buckets").toAbsolutePath()),
                 null,
                 null,
@@ -209,10 +215,12 @@ class SettingsReaderTest {
             "archive-max", "50GB",
             "archive-backlog-max", "2gb",
             "archive-full", "reject-writes",
-            "archive-compared", "0");
+            "archive-compared", "0",
+            "backup-max", "3MB");
     assertThat(read(flags, Map.of()).archiveLimits())
         .isEqualTo(
-            new ArchiveLimits(50L << 30, 2L << 30, true, Duration.ofSeconds(5), Duration.ZERO));
+            new ArchiveLimits(
+                50L << 30, 2L << 30, true, Duration.ofSeconds(5), Duration.ZERO, 3 << 20));
     assertRejected(Map.of("archive-backlog-max", "10MB"), Map.of(), "must be at least 1 GB");
     assertRejected(Map.of("archive-full", "wait"), Map.of(), "leave-gap or reject-writes");
     assertThat(

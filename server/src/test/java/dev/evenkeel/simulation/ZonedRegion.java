@@ -90,7 +90,8 @@ public final class ZonedRegion implements FaultTarget {
               Duration.ofSeconds(20),
               Duration.ofSeconds(5),
               Duration.ofSeconds(10)),
-          8 << 10);
+          8 << 10,
+          1 << 20);
 
   /// Scrub options with a cycle that is short enough to complete within a run.
   public static final ScrubOptions SCRUB =

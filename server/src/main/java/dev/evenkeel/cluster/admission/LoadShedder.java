@@ -154,6 +154,10 @@ final class LoadShedder {
     return shares;
   }
 
+  int requestCount() {
+    return requestCount;
+  }
+
   private void count() {
     if (++requestCount % REQUESTS_PER_POLL == 0 || isShedding) {
       poll();

@@ -62,6 +62,12 @@ public final class NodeLimits {
     loadShedder.tenant(table).consumed.add(halves);
   }
 
+  /// Returns an approximate count of the client requests and replicated writes so far, which may
+  /// overflow.
+  public int clientRequests() {
+    return loadShedder.requestCount();
+  }
+
   public CommitDelay commitDelay() {
     return commitDelay;
   }

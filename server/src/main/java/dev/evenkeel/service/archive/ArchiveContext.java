@@ -45,6 +45,7 @@ public record ArchiveContext(
     ArchiveReaders readers,
     ArchiveOptions options,
     ScratchStore.Opener stores,
+    BackupPace pace,
     BooleanSupplier isSystemLeader,
     BooleanSupplier isFull,
     TableSelection covered,

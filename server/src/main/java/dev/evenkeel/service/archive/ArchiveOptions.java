@@ -10,8 +10,11 @@ import java.util.List;
 /// @param archivesAll whether everything is archived, so that the region can be restored from
 ///   scratch; otherwise only tables with point-in-time recovery are archived
 /// @param snapshotBytes minimum amount of log between two snapshots of a partition
-public record ArchiveOptions(boolean archivesAll, Timing timing, long snapshotBytes) {
-  public static final ArchiveOptions DEFAULT = new ArchiveOptions(true, Timing.DEFAULT, 256L << 20);
+/// @param backedUpPerSecond see [BackupPace]
+public record ArchiveOptions(
+    boolean archivesAll, Timing timing, long snapshotBytes, long backedUpPerSecond) {
+  public static final ArchiveOptions DEFAULT =
+      new ArchiveOptions(true, Timing.DEFAULT, 256L << 20, 16L << 20);
 
   /// Archiving intervals and retention.
   ///
@@ -47,7 +50,7 @@ public record ArchiveOptions(boolean archivesAll, Timing timing, long snapshotBy
 
   /// Returns a copy that archives only tables with point-in-time recovery.
   public ArchiveOptions recoverableTablesOnly() {
-    return new ArchiveOptions(false, timing, snapshotBytes);
+    return new ArchiveOptions(false, timing, snapshotBytes, backedUpPerSecond);
   }
 
   /// Returns a copy with the given intervals.
@@ -64,12 +67,16 @@ public record ArchiveOptions(boolean archivesAll, Timing timing, long snapshotBy
             timing.retention,
             timing.cleanupInterval,
             verifyInterval);
-    return new ArchiveOptions(archivesAll, next, snapshotBytes);
+    return new ArchiveOptions(archivesAll, next, snapshotBytes, backedUpPerSecond);
+  }
+
+  public ArchiveOptions withBackedUpPerSecond(long bytes) {
+    return new ArchiveOptions(archivesAll, timing, snapshotBytes, bytes);
   }
 
   /// Returns a copy that archives everything.
   public ArchiveOptions allTables() {
-    return new ArchiveOptions(true, timing, snapshotBytes);
+    return new ArchiveOptions(true, timing, snapshotBytes, backedUpPerSecond);
   }
 
   /// Whether the given table's log is archived.

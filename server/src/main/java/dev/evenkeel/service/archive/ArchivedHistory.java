@@ -4,6 +4,7 @@ import dev.evenkeel.engine.paxos.Entry;
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.environment.Tasks;
+import dev.evenkeel.platform.task.ByteRate;
 import dev.evenkeel.platform.task.Prefetch;
 import dev.evenkeel.replication.replica.Replay;
 import java.io.IOException;
@@ -28,8 +29,19 @@ record ArchivedHistory(Tasks tasks, RegionArchive archive, JournalTail tail, lon
 
   /// Receives the entries of a log in order. Batches may overlap.
   interface EntryReader {
-    /// Processes a batch's entries and returns whether to continue reading.
+    /// Processes consecutive entries and returns whether to continue reading.
     boolean accept(List<Entry> entries) throws IOException;
+  }
+
+  /// Receives the index ranges of a list of records, and returns whether to continue.
+  private interface SliceReader {
+    boolean accept(int from, int to) throws IOException;
+  }
+
+  /// A batch that waits for its turn. It stays compressed, because the garbage collector would have
+  /// to copy its records.
+  private interface Fetched {
+    EncodedBatch parse() throws IOException;
   }
 
   /// Batches ordered by last slot.
@@ -91,25 +103,58 @@ record ArchivedHistory(Tasks tasks, RegionArchive archive, JournalTail tail, lon
   }
 
   EncodedBatch read(LogBatch batch) throws IOException {
+    return fetch(batch).parse();
+  }
+
+  private Fetched fetch(LogBatch batch) throws IOException {
     @Nullable EncodedBatch recent = tail.read(group, batch);
-    return recent == null ? EncodedBatch.read(archive.objects(), directory(), batch) : recent;
+    if (recent != null) {
+      return () -> recent;
+    }
+    String name = batch.name(directory());
+    byte[] content = Records.fetch(archive.objects(), name);
+    return () -> EncodedBatch.parse(name, content, batch);
   }
 
   /// Reads planned batches, and checks that each continues the chain.
   ///
   /// @return whether the reader stopped early
-  boolean read(List<LogBatch> plan, ChainCheck chain, EntryReader reader) throws IOException {
-    try (Prefetch<LogBatch, EncodedBatch> batches =
-        new Prefetch<>(tasks, plan, LogBatch::bytes, this::read)) {
+  boolean read(List<LogBatch> plan, ChainCheck chain, Progress progress, EntryReader reader)
+      throws IOException {
+    try (Prefetch<LogBatch, Fetched> batches =
+        new Prefetch<>(tasks, plan, LogBatch::bytes, this::fetch)) {
       for (int i = 0; i < plan.size(); i++) {
-        EncodedBatch batch = batches.next();
+        EncodedBatch batch = batches.next().parse();
         chain.advance(batch);
-        if (!reader.accept(batch.entries())) {
+        if (!inSlices(
+            batch.records(), 1, progress, (from, to) -> reader.accept(batch.entries(from, to)))) {
           return true;
         }
       }
       return false;
     }
+  }
+
+  /// Processes records a few at a time, so that the task can pause in between.
+  ///
+  /// @param step the number of records that must stay together
+  /// @return false if the reader stopped early
+  private static boolean inSlices(
+      List<byte[]> records, int step, Progress progress, SliceReader reader) throws IOException {
+    int from = 0;
+    long bytes = 0;
+    for (int to = 1; to <= records.size(); to++) {
+      bytes += records.get(to - 1).length;
+      if (to == records.size() || (bytes >= ByteRate.SLICE_BYTES && to % step == 0)) {
+        progress.onRead(bytes);
+        if (!reader.accept(from, to)) {
+          return false;
+        }
+        from = to;
+        bytes = 0;
+      }
+    }
+    return true;
   }
 
   PartitionSnapshot.Manifest manifest(PartitionSnapshot snapshot) throws IOException {
@@ -123,20 +168,26 @@ record ArchivedHistory(Tasks tasks, RegionArchive archive, JournalTail tail, lon
       PartitionSnapshot snapshot,
       PartitionSnapshot.Manifest manifest,
       ItemStore store,
-      ReferenceReplicas.Progress progress)
+      Progress progress)
       throws IOException {
     String directory = snapshot.pairs(archive.layout(), group);
     List<Integer> numbers = IntStream.range(0, manifest.objects()).boxed().toList();
-    try (Prefetch<Integer, List<byte[]>> pairs =
+    try (Prefetch<Integer, byte[]> contents =
         new Prefetch<>(
             tasks,
             numbers,
             _ -> ChunkedObject.OBJECT_BYTES,
-            number -> ChunkedObject.read(archive.objects(), directory, number))) {
+            number -> Records.fetch(archive.objects(), ChunkedObject.name(directory, number)))) {
       for (int i = 0; i < manifest.objects(); i++) {
-        List<byte[]> next = pairs.next();
-        ScratchStore.put(store, next);
-        progress.onRead(next.stream().mapToLong(part -> part.length).sum());
+        List<byte[]> pairs = Records.parse(ChunkedObject.name(directory, i), contents.next());
+        inSlices(
+            pairs,
+            2,
+            progress,
+            (from, to) -> {
+              ScratchStore.put(store, pairs.subList(from, to));
+              return true;
+            });
       }
     }
     return Replay.ofSnapshot(store, group, manifest.state());

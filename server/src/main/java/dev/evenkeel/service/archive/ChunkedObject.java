@@ -21,7 +21,10 @@ public final class ChunkedObject implements Closeable {
 
   private final ObjectSink archive;
   private final String directory;
-  private Records records = new Records();
+
+  /// Null between two objects.
+  private @Nullable RecordWriter records;
+
   private int objects;
   private boolean isFinished;
 
@@ -35,30 +38,35 @@ public final class ChunkedObject implements Closeable {
 
   /// Appends records that must be stored in the same object.
   public void add(byte[]... together) throws IOException {
+    RecordWriter open = records == null ? new RecordWriter(archive) : records;
+    records = open;
     for (byte[] record : together) {
-      records.add(record);
+      open.add(record);
     }
-    if (records.bytes() >= OBJECT_BYTES) {
+    if (open.bytes() >= OBJECT_BYTES) {
       write();
     }
   }
 
   private void write() throws IOException {
-    records.write(archive, name(directory, objects++));
-    records = new Records();
+    if (records != null) {
+      records.write(name(directory, objects++));
+      records = null;
+    }
   }
 
   /// Writes any buffered records and returns the number of objects.
   public int finish() throws IOException {
-    if (records.bytes() > 0) {
-      write();
-    }
+    write();
     isFinished = true;
     return objects;
   }
 
   @Override
   public void close() throws IOException {
+    if (records != null) {
+      records.close();
+    }
     if (!isFinished) {
       archive.objects().deleteAll(directory + "/");
     }
@@ -103,7 +111,7 @@ public final class ChunkedObject implements Closeable {
     }
   }
 
-  private static String name(String directory, int object) {
+  static String name(String directory, int object) {
     return directory + "/" + String.format(Locale.ROOT, "%06d", object);
   }
 }

@@ -90,7 +90,12 @@ record EncodedBatch(LogBatch header, List<byte[]> records) {
   static EncodedBatch read(ObjectStore archive, String directory, LogBatch header)
       throws IOException {
     String name = header.name(directory);
-    List<byte[]> records = Records.read(archive, name);
+    return parse(name, Records.fetch(archive, name), header);
+  }
+
+  /// @throws DamagedObjectException if the object is corrupt or does not match its name
+  static EncodedBatch parse(String name, byte[] content, LogBatch header) throws IOException {
+    List<byte[]> records = Records.parse(name, content);
     EncodedBatch batch = new EncodedBatch(header, records);
     if (records.size() != header.last() - header.first() + 1
         || digest(records) != header.digest()
@@ -109,10 +114,15 @@ record EncodedBatch(LogBatch header, List<byte[]> records) {
   }
 
   List<Entry> entries() throws IOException {
+    return entries(0, records.size());
+  }
+
+  /// Decodes the records from one index up to, but not including, another.
+  List<Entry> entries(int from, int to) throws IOException {
     List<Entry> entries = new ArrayList<>();
-    for (byte[] record : records) {
+    for (byte[] record : records.subList(from, to)) {
       if (!(RecordFormat.decode(record) instanceof AcceptorRecord.Accepted(var entry, _))
-          || entry.slot() != header.first() + entries.size()) {
+          || entry.slot() != header.first() + from + entries.size()) {
         throw new DamagedObjectException(
             "archived batch " + header.name("") + " contains unexpected records");
       }

@@ -254,7 +254,12 @@ final class GroupArchiver {
     try (ArchivedLog.Snapshot snapshot = begun.snapshot) {
       written =
           PartitionSnapshot.write(
-              snapshot, session.archive().layout(), session.archive().sink(), id, begun.chain);
+              snapshot,
+              session.archive().layout(),
+              session.archive().sink(),
+              id,
+              begun.chain,
+              context.pace());
     }
     lock.lock();
     try {

@@ -119,7 +119,7 @@ public final class PartitionRebuilder {
       Replay replay =
           snapshot == null || manifest == null
               ? Replay.ofNew(store, partition)
-              : history.load(snapshot, manifest, store, _ -> {});
+              : history.load(snapshot, manifest, store, Progress.IGNORED);
       replayLog(replay, chain, plan);
       take(replay, store, wanted, visitor);
     }
@@ -149,7 +149,10 @@ public final class PartitionRebuilder {
                 + replay.appliedSlot());
       }
       if (history.read(
-          plan, chain, entries -> apply(replay, entries) && !isComplete.getAsBoolean())) {
+          plan,
+          chain,
+          Progress.IGNORED,
+          entries -> apply(replay, entries) && !isComplete.getAsBoolean())) {
         return;
       }
     }

@@ -32,7 +32,8 @@ record PartitionSnapshot(long micros, long slot, long id, @Nullable HashChain ch
       ArchiveLayout layout,
       ObjectSink archive,
       long id,
-      @Nullable HashChain chain)
+      @Nullable HashChain chain,
+      Progress progress)
       throws IOException {
     long group = snapshot.state().partition().group();
     PartitionSnapshot written =
@@ -42,7 +43,10 @@ record PartitionSnapshot(long micros, long slot, long id, @Nullable HashChain ch
     try (ChunkedObject pairs = new ChunkedObject(archive, written.pairs(layout, group))) {
       for (Cursor part : snapshot.parts()) {
         while (part.next()) {
-          pairs.add(part.key(), part.value());
+          byte[] key = part.key();
+          byte[] value = part.value();
+          pairs.add(key, value);
+          progress.onRead((long) key.length + value.length);
         }
       }
       objects = pairs.finish();

@@ -2,10 +2,7 @@ package dev.evenkeel.service.archive;
 
 import dev.evenkeel.platform.environment.DamagedObjectException;
 import dev.evenkeel.platform.environment.ObjectStore;
-import java.io.BufferedOutputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -15,42 +12,37 @@ import java.util.List;
 /// the package documentation for the format. Not thread-safe.
 public final class Records {
   private final List<byte[]> records = new ArrayList<>();
-  private long bytes;
 
   /// Appends a record, which the caller must not modify afterwards.
   public void add(byte[] record) {
     records.add(record);
-    bytes += record.length;
-  }
-
-  /// Returns the uncompressed size of the records added so far.
-  long bytes() {
-    return bytes;
   }
 
   public void write(ObjectSink archive, String name) throws IOException {
-    ObjectCodec codec = archive.codec();
-    ByteArrayOutputStream object = new ByteArrayOutputStream();
-    try (DataOutputStream out =
-        new DataOutputStream(
-            new BufferedOutputStream(codec.compress(object), ObjectCodec.BUFFER_BYTES))) {
+    try (RecordWriter writer = new RecordWriter(archive)) {
       for (byte[] record : records) {
-        out.writeInt(record.length);
-        out.write(record);
+        writer.add(record);
       }
+      writer.write(name);
     }
-    archive.objects().put(name, codec.sealed(name, object.toByteArray()));
   }
 
   /// Reads the records of an object.
   ///
   /// @throws DamagedObjectException if the object is missing or corrupt
   static List<byte[]> read(ObjectStore archive, String name) throws IOException {
+    return parse(name, fetch(archive, name));
+  }
+
+  /// Returns an object's content, still compressed.
+  ///
+  /// @throws DamagedObjectException if the object is missing
+  static byte[] fetch(ObjectStore archive, String name) throws IOException {
     byte[] content = archive.get(name);
     if (content == null) {
       throw new DamagedObjectException("the archive is missing " + name);
     }
-    return parse(name, content);
+    return content;
   }
 
   /// Parses the records in an object's content.

@@ -31,11 +31,6 @@ public final class ReferenceReplicas {
     T visit(ItemStore store, ReplicaState state) throws IOException;
   }
 
-  /// Called between two objects. It may pause, or throw to end the rebuild.
-  public interface Progress {
-    void onRead(long bytes) throws IOException;
-  }
-
   public ReferenceReplicas(ArchiveContext context, MessageHandler<ArchiveMessage> archiver) {
     this.context = context;
     this.faults = new ArchiveFaults(context);
@@ -141,12 +136,11 @@ public final class ReferenceReplicas {
       history.read(
           source.log,
           chain,
-          entries -> {
-            progress.onRead(logBytes / source.log.size());
-            return replay.apply(
-                entries.stream().filter(entry -> entry.slot() <= live.appliedSlot()).toList(),
-                Long.MAX_VALUE);
-          });
+          progress,
+          entries ->
+              replay.apply(
+                  entries.stream().filter(entry -> entry.slot() <= live.appliedSlot()).toList(),
+                  Long.MAX_VALUE));
       context.telemetry().probes().hit("archive.rehearsed");
       return visitor.visit(store, replay.state());
     }

@@ -11,11 +11,11 @@ import dev.evenkeel.engine.storage.Cursor;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.service.archive.ChunkedObject;
 import dev.evenkeel.service.archive.ObjectSink;
+import dev.evenkeel.service.archive.Progress;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Reads and writes the chunks of a backup, which are archive objects containing items.
@@ -23,11 +23,7 @@ final class BackupChunks {
   private BackupChunks() {}
 
   static Backup.Part write(
-      ObjectSink archive,
-      String directory,
-      Partition partition,
-      Cursor items,
-      BooleanSupplier isClosed)
+      ObjectSink archive, String directory, Partition partition, Cursor items, Progress progress)
       throws IOException {
     long count = 0;
     long bytes = 0;
@@ -37,9 +33,7 @@ final class BackupChunks {
         chunks.add(item);
         count++;
         bytes += BinaryItem.wrap(item).size();
-        if (isClosed.getAsBoolean()) {
-          throw new IOException("the node is shutting down");
-        }
+        progress.onRead(item.length);
       }
       return new Backup.Part(partition, directory, chunks.finish(), count, bytes);
     }

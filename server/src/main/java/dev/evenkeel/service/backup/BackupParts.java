@@ -5,6 +5,7 @@ import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.engine.storage.Cursor;
 import dev.evenkeel.service.archive.ArchiveContext;
+import dev.evenkeel.service.archive.Progress;
 import dev.evenkeel.service.archive.RegionArchive;
 import java.io.IOException;
 import java.time.Duration;
@@ -27,17 +28,24 @@ final class BackupParts {
   private final Backup backup;
   private final int nonce;
   private final BooleanSupplier isClosed;
+  private final Progress progress;
   private final List<Backup.Part> batch = new ArrayList<>();
   private long batchBytes;
   private long flushedAt;
 
   /// @param nonce a random number that distinguishes this attempt from those of crashed nodes
   /// @param isClosed whether the write should be aborted
-  BackupParts(ArchiveContext context, Backup backup, int nonce, BooleanSupplier isClosed) {
+  BackupParts(
+      ArchiveContext context,
+      Backup backup,
+      int nonce,
+      BooleanSupplier isClosed,
+      Progress progress) {
     this.context = context;
     this.backup = backup;
     this.nonce = nonce;
     this.isClosed = isClosed;
+    this.progress = progress;
     this.flushedAt = context.environment().clock().monotonicNanos();
   }
 
@@ -48,12 +56,20 @@ final class BackupParts {
             + partition.group()
             + "-"
             + Integer.toHexString(nonce);
-    batch.add(BackupChunks.write(context.archive().sink(), directory, partition, items, isClosed));
+    batch.add(
+        BackupChunks.write(context.archive().sink(), directory, partition, items, this::onRead));
     batchBytes += BackupStore.partBytes(partition);
     if (batchBytes >= BATCH_BYTES_MAX
         || context.environment().clock().monotonicNanos() - flushedAt >= BATCH_TIME.toNanos()) {
       flush();
     }
+  }
+
+  private void onRead(long bytes) throws IOException {
+    if (isClosed.getAsBoolean()) {
+      throw new IOException("the node is shutting down");
+    }
+    progress.onRead(bytes);
   }
 
   /// Adds the written parts to the record. Discards a part if the backup was deleted or another

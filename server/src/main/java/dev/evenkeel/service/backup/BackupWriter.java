@@ -17,7 +17,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
@@ -36,6 +38,12 @@ public final class BackupWriter {
   /// Retry cooldowns by backup ID. Accessed only by the background task.
   private final RetryCooldown<String> cooldown;
 
+  private final AtomicBoolean hasChanged = new AtomicBoolean(true);
+
+  /// Whether several backups were in progress at the last check. Accessed only by the background
+  /// task.
+  private boolean hasSeveral;
+
   /// A point-in-time view of a partition's items.
   private record Snapshot(StorageReplica replica, Cursor cursor) {}
 
@@ -46,7 +54,12 @@ public final class BackupWriter {
     this.cooldown = new RetryCooldown<>(context.time());
     this.random = environment.entropy().stream("backups");
     this.task = BackgroundTask.onDemand("backup-writer", this::runOnce);
-    backups.onChange(context.catalogue(), task::wake);
+    backups.onChange(
+        context.catalogue(),
+        () -> {
+          hasChanged.set(true);
+          task.wake();
+        });
   }
 
   public BackgroundTask task() {
@@ -55,8 +68,8 @@ public final class BackupWriter {
 
   private void runOnce() {
     boolean isDone = true;
-    for (Backup backup : backups.inState(Backup.State.CREATING)) {
-      if (backup.moment() == null && !task.isStopped()) {
+    for (Backup backup : inProgress()) {
+      if (!task.isStopped()) {
         isDone = false;
         if (isOrphaned(backup)) {
           backups.change(backup.id(), BackupWriter::abandoned);
@@ -69,6 +82,12 @@ public final class BackupWriter {
     if (!isDone) {
       task.wakeAfter(RETRY_DELAY);
     }
+  }
+
+  private List<Backup> inProgress() {
+    return backups.inState(Backup.State.CREATING).stream()
+        .filter(backup -> backup.moment() == null)
+        .toList();
   }
 
   /// Whether the backup's table is gone, so that it can never finish. That happens when a process
@@ -122,7 +141,8 @@ public final class BackupWriter {
           }
         }
       }
-      BackupParts parts = new BackupParts(context, backup, random.nextInt(), task::isStopped);
+      BackupParts parts =
+          new BackupParts(context, backup, random.nextInt(), task::isStopped, this::pace);
       while (!snapshots.isEmpty()) {
         try (Cursor cursor = snapshots.getFirst().cursor) {
           parts.write(snapshots.removeFirst().replica.partition(), cursor);
@@ -131,6 +151,21 @@ public final class BackupWriter {
       parts.flush();
     } finally {
       snapshots.forEach(snapshot -> snapshot.cursor.close());
+    }
+  }
+
+  /// Does not pause while another backup may be waiting, because that would delay its snapshots.
+  private void pace(long bytes) throws IOException {
+    if (hasChanged.getAndSet(false)) {
+      try {
+        hasSeveral = inProgress().size() > 1;
+      } catch (ApiException _) {
+        // The catalogue is unavailable, which is no reason to give up the partition.
+        hasSeveral = true;
+      }
+    }
+    if (!hasSeveral) {
+      context.pace().onRead(bytes);
     }
   }
 

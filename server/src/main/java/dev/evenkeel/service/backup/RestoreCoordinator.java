@@ -14,6 +14,7 @@ import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.RetryCooldown;
 import dev.evenkeel.service.archive.ArchiveContext;
 import dev.evenkeel.service.archive.Coverage;
+import dev.evenkeel.service.archive.Progress;
 import dev.evenkeel.service.archive.RegionArchive;
 import java.io.IOException;
 import java.time.Duration;
@@ -256,7 +257,8 @@ public final class RestoreCoordinator {
   /// Saves a table's earlier items as a backup, because the replicas of cluster version 2 can load
   /// nothing else.
   private void build(Backup backup, Backup.Moment moment) throws IOException {
-    BackupParts parts = new BackupParts(context, backup, random.nextInt(), task::isStopped);
+    BackupParts parts =
+        new BackupParts(context, backup, random.nextInt(), task::isStopped, Progress.IGNORED);
     try (PointInTime archive = new PointInTime(context, moment)) {
       archive.read(
           backup.table().schema().partitioning(),

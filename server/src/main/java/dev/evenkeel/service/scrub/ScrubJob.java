@@ -6,6 +6,7 @@ import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.engine.storage.Cursor;
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.platform.task.Backoff;
+import dev.evenkeel.platform.task.ByteRate;
 import dev.evenkeel.replication.partition.Command;
 import dev.evenkeel.replication.partition.Correction;
 import dev.evenkeel.replication.replica.ScrubAccess;
@@ -21,9 +22,6 @@ import org.jspecify.annotations.Nullable;
 /// One running task of a local replica. It paces the task's reads, and ends the task when its
 /// result is no longer wanted. Accessed only by the task's thread.
 final class ScrubJob {
-  /// The task pauses after reading this much, so that it never holds a CPU for long.
-  private static final long SLICE_BYTES = 128 << 10;
-
   /// What a lookup of a single key is charged, in addition to its value.
   static final int LOOKUP_BYTES = 4 << 10;
 
@@ -97,7 +95,7 @@ final class ScrubJob {
   /// Accounts for a read, and pauses if the rate requires it.
   void charge(long bytes) throws IOException {
     uncharged += bytes;
-    if (uncharged >= SLICE_BYTES) {
+    if (uncharged >= ByteRate.SLICE_BYTES) {
       try {
         throttle.charge(uncharged);
       } catch (InterruptedException e) {
@@ -121,7 +119,7 @@ final class ScrubJob {
       byte[] value = cursor.value();
       visitor.visit(key, value);
       uncharged += (long) key.length + value.length;
-      if (uncharged >= SLICE_BYTES) {
+      if (uncharged >= ByteRate.SLICE_BYTES) {
         charge(0);
       }
     }

@@ -124,7 +124,8 @@ public final class ArchiveSamples {
               layout,
               sink,
               snapshot.id(),
-              snapshot.chain());
+              snapshot.chain(),
+              Progress.IGNORED);
         });
   }
 

@@ -1,0 +1,99 @@
+package dev.evenkeel.simulation.campaign;
+
+import static dev.evenkeel.simulation.campaign.RegionCalls.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/// Tests the rate limit of backups and archive snapshots, which is 1 MB per second in simulations.
+/// One of the table's two partitions has at least 5 MB, which is more than one object.
+@ExtendWith(Silence.class)
+class BackupPaceTest {
+  private static final int ITEMS = 104;
+  private static final String VALUE = "x".repeat(100 << 10);
+
+  private final ArchivedRegion region = new ArchivedRegion(1);
+  private final RegionCalls calls = region.calls;
+
+  @BeforeEach
+  void fill() {
+    for (int i = 0; i < ITEMS; i++) {
+      calls.call(
+          "PutItem",
+          "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"S\":\"%d\"},\"v\":{\"S\":\"%s\"}}}"
+              .formatted(i, VALUE));
+    }
+    calls.sleep(20 * SECOND);
+  }
+
+  @Test
+  void aBackupIsSlowOnlyWhileClientsSendRequests() {
+    assertThat(time(region::backUp)).isLessThan(3 * SECOND);
+
+    keepWriting();
+    long from = calls.simulator().nowNanos();
+    String arn = region.backUp();
+    assertThat(calls.simulator().nowNanos() - from).isBetween(5 * SECOND, 13 * SECOND);
+
+    calls.call("RestoreTableFromBackup", "{\"TargetTableName\":\"copy\"," + arn + "}");
+    calls.awaitActive("copy");
+    assertCopyHasAllItems();
+  }
+
+  @Test
+  void theLimitDoesNotDelayTheSnapshotsOfASecondBackup() {
+    keepWriting();
+    calls.call("CreateBackup", "{\"TableName\":\"tab\",\"BackupName\":\"first\"}");
+    calls.simulator().after(2 * SECOND, "late writes", () -> send("late"));
+    String arn = region.backUp();
+
+    calls.call("RestoreTableFromBackup", "{\"TargetTableName\":\"copy\"," + arn + "}");
+    calls.awaitActive("copy");
+    for (int i = 0; i < 10; i++) {
+      assertThat(get("tab", "late-" + i)).contains("late");
+      assertThat(get("copy", "late-" + i)).doesNotContain("late");
+    }
+  }
+
+  @Test
+  void aSnapshotIsLimitedAndCanBeRestored() {
+    keepWriting();
+    assertThat(time(region::snapshot)).isGreaterThan(5 * SECOND);
+    region.assertRestoresLatest("copy");
+    assertCopyHasAllItems();
+  }
+
+  private void assertCopyHasAllItems() {
+    for (int i = 0; i < ITEMS; i++) {
+      assertThat(get("copy", "" + i).contains(VALUE)).as("item %d", i).isTrue();
+    }
+  }
+
+  private String get(String table, String key) {
+    String request =
+        "{\"TableName\":\"%s\",\"ConsistentRead\":true,\"Key\":{\"p\":{\"S\":\"%s\"}}}";
+    return calls.call("GetItem", request.formatted(table, key)).body();
+  }
+
+  private long time(Runnable work) {
+    long from = calls.simulator().nowNanos();
+    work.run();
+    return calls.simulator().nowNanos() - from;
+  }
+
+  /// Rewrites existing items, so the table does not change.
+  private void keepWriting() {
+    send("first");
+    calls.simulator().after(SECOND / 2, "write", this::keepWriting);
+  }
+
+  /// Writes ten items without waiting for the responses.
+  private void send(String prefix) {
+    String request = "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"S\":\"%s-%d\"}}}";
+    for (int i = 0; i < 10; i++) {
+      calls.region().call("PutItem", request.formatted(prefix, i), _ -> {});
+    }
+  }
+}
