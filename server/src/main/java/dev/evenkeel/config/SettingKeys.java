@@ -172,9 +172,9 @@ public final class SettingKeys {
           Kind.VALUE,
           "scrub-max",
           "SIZE",
-          8 * Runtime.getRuntime().availableProcessors() + "MB",
+          4 * Runtime.getRuntime().availableProcessors() + "MB",
           value -> value.bytesAtLeast(1 << 20, "1 MB per second"),
-          "Maximum bytes per second that this process reads for scrub (default: 8MB per CPU).");
+          "Maximum bytes per second that this process reads for scrub (default: 4MB per CPU).");
 
   public static final SettingKey<ArchiveLocation> ARCHIVE =
       optional(

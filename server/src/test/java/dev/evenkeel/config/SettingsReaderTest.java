@@ -53,7 +53,7 @@ class SettingsReaderTest {
                 false,
                 2_500,
                 Duration.ofDays(1),
-                (8L << 20) * Runtime.getRuntime().availableProcessors(),
+                (4L << 20) * Runtime.getRuntime().availableProcessors(),
                 new MonitoringSettings(
                     99.99 / 100,
                     Duration.ofMillis(500),

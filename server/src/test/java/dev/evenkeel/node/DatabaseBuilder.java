@@ -61,7 +61,7 @@ public final class DatabaseBuilder {
             throw new IOException("cannot reach " + to);
           },
           GlobalTables.Timing.DEFAULT,
-          SendOptions.ofScrubRate(64 << 20),
+          SendOptions.ofScrubRate(32 << 20),
           null);
 
   public DatabaseBuilder(

@@ -17,7 +17,7 @@ public record SendOptions(
     long verifiedPerSecond,
     Duration parentTimeout) {
   /// Verification gets this fraction of scrub's rate, because it runs much more often.
-  private static final int SCRUB_RATE_DIVISOR = 8;
+  private static final int SCRUB_RATE_DIVISOR = 4;
 
   public static SendOptions ofScrubRate(long bytesPerSecond) {
     return new SendOptions(
