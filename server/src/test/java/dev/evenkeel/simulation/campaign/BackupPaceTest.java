@@ -72,9 +72,12 @@ class BackupPaceTest {
   }
 
   private String get(String table, String key) {
-    String request =
-        "{\"TableName\":\"%s\",\"ConsistentRead\":true,\"Key\":{\"p\":{\"S\":\"%s\"}}}";
-    return calls.call("GetItem", request.formatted(table, key)).body();
+    return calls
+        .call(
+            "GetItem",
+            "{\"TableName\":\"%s\",\"ConsistentRead\":true,\"Key\":{\"p\":{\"S\":\"%s\"}}}"
+                .formatted(table, key))
+        .body();
   }
 
   private long time(Runnable work) {
@@ -91,9 +94,13 @@ class BackupPaceTest {
 
   /// Writes ten items without waiting for the responses.
   private void send(String prefix) {
-    String request = "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"S\":\"%s-%d\"}}}";
     for (int i = 0; i < 10; i++) {
-      calls.region().call("PutItem", request.formatted(prefix, i), _ -> {});
+      calls
+          .region()
+          .call(
+              "PutItem",
+              "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"S\":\"%s-%d\"}}}".formatted(prefix, i),
+              _ -> {});
     }
   }
 }
