@@ -6,7 +6,6 @@ import dev.evenkeel.engine.paxos.Ballot;
 import dev.evenkeel.engine.paxos.Entry;
 import dev.evenkeel.engine.paxos.RecordFormat;
 import dev.evenkeel.platform.environment.DamagedObjectException;
-import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.replication.replica.Replay;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -84,13 +83,6 @@ record EncodedBatch(LogBatch header, List<byte[]> records) {
     Records object = new Records();
     records.forEach(object::add);
     object.write(archive, header.name(directory));
-  }
-
-  /// @throws DamagedObjectException if the object is missing, corrupt or does not match its name
-  static EncodedBatch read(ObjectStore archive, String directory, LogBatch header)
-      throws IOException {
-    String name = header.name(directory);
-    return parse(name, Records.fetch(archive, name), header);
   }
 
   /// @throws DamagedObjectException if the object is corrupt or does not match its name

@@ -81,7 +81,9 @@ public final class ArchiveSamples {
   private Decoded logBatch() throws IOException {
     String directory = layout.log(group());
     LogBatch batch = Objects.requireNonNull(LogBatch.of(ArchiveLayout.numbers(directory, name)));
-    List<Entry> entries = EncodedBatch.read(archive().objects(), directory, batch).entries();
+    String name = batch.name(directory);
+    List<Entry> entries =
+        EncodedBatch.parse(name, Records.fetch(archive().objects(), name), batch).entries();
     return compressed(
         List.of(batch, entries),
         () -> EncodedBatch.of(entries, batch.micros(), batch.before()).write(sink, directory));
