@@ -73,12 +73,11 @@ record BadBuild(String name, String file, String original, String replacement) {
                 classes.toString(),
                 changed.toString());
     assertThat(status).as("the exit status of the compiler").isZero();
-    Executable current = Executable.CURRENT.shortLived().monitored();
+    Executable current = Executable.CURRENT.shortLived();
     return new Executable(
         name,
         current.version(),
         classes + File.pathSeparator + current.classPath(),
-        current.options(),
-        true);
+        current.options());
   }
 }

@@ -79,6 +79,7 @@ class ByteFlipTest {
     Path file = files.get(random.nextInt(files.size()));
     int before = region.node(node).errors().length();
     long offset = random.nextLong(usedBytes(file));
+    region.expectDamagedFiles(node);
     Scrubs.flip(file, offset, 1 + random.nextInt(255));
 
     Scrubs.awaitClean(() -> region.connect((node + 1) % region.count()));

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CutOffClientsTest {
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final Path ALERTMANAGER = Path.of("/usr/bin/prometheus-alertmanager");
-  private static final Executable BUILD = Executable.CURRENT.shortLived().monitored();
+  private static final Executable BUILD = Executable.CURRENT.shortLived();
   private static final Map<String, String> CREDENTIALS =
       Map.of(
           "AWS_ACCESS_KEY_ID",
@@ -41,13 +41,16 @@ class CutOffClientsTest {
   private static final int CLIENTS = 4;
 
   private final Lifecycle lifecycle = new Lifecycle();
+  private final List<ServerProcess> processes = new ArrayList<>();
   private List<NetworkNamespace> networks = List.of();
 
   @TempDir private Path directory;
 
   @AfterEach
   void stop() {
-    lifecycle.close();
+    try (lifecycle) {
+      ServerProcess.closeAll(processes);
+    }
   }
 
   private String url(int network) {
@@ -80,7 +83,6 @@ class CutOffClientsTest {
 
   private void startCluster() throws Exception {
     String nodes = "--nodes=1=a@10.0.1.2:9000,2=b@10.0.2.2:9000,3=c@10.0.3.2:9000";
-    List<ServerProcess> processes = new ArrayList<>();
     for (int i = 0; i <= ROUTER; i++) {
       Path data = directory.resolve("process-" + i);
       List<String> arguments =
@@ -105,9 +107,7 @@ class CutOffClientsTest {
             "--id=" + CREDENTIALS.get("AWS_ACCESS_KEY_ID"),
             "--secret-env=AWS_SECRET_ACCESS_KEY");
       }
-      processes.add(
-          lifecycle.add(
-              ServerProcess.launch(BUILD, networks.get(i), data, 8000, arguments, Map.of())));
+      processes.add(ServerProcess.launch(BUILD, networks.get(i), data, 8000, arguments, Map.of()));
     }
     for (ServerProcess process : processes) {
       Await.until(LIMIT, "readiness", () -> isReady(process));

@@ -31,6 +31,7 @@ class DamagedBlockTest {
             port,
             more,
             Map.of("EVENKEEL_SCRUB_INTERVAL", "0"))
+        .expectDamagedFiles()
         .started();
   }
 

@@ -49,7 +49,8 @@ class DamagedLogTest {
 
   private ServerProcess launch(int zones) throws IOException {
     List<String> more = List.of("--zones", Integer.toString(zones));
-    return ServerProcess.launch(ProcessNetwork.LOCAL, data, port, more, Map.of());
+    return ServerProcess.launch(ProcessNetwork.LOCAL, data, port, more, Map.of())
+        .expectDamagedFiles();
   }
 
   @Test

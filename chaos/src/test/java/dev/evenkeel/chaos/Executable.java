@@ -1,8 +1,9 @@
 package dev.evenkeel.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import dev.evenkeel.data.model.Feature;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -14,15 +15,9 @@ import java.util.Map;
 ///
 /// @param version the newest cluster version that the build supports
 /// @param options additional JVM options
-/// @param monitors whether it runs canaries and stores availability. Most tests turn both off,
-///   because they take the leaders of internal tables for those of their own table.
-record Executable(
-    String name, int version, String classPath, List<String> options, boolean monitors) {
+record Executable(String name, int version, String classPath, List<String> options) {
   static final Executable CURRENT =
-      new Executable("the current build", 3, ServerProcess.classPath(), List.of(), false);
-
-  private static final String PREVIOUS_COMMIT = "08f59b2";
-  private static final int PREVIOUS_VERSION = 2;
+      new Executable("the current build", Feature.NEWEST, ServerProcess.classPath(), List.of());
 
   /// The exit status of `scripts/build-release` if the Git history does not contain the commit.
   private static final int NO_HISTORY = 3;
@@ -30,36 +25,32 @@ record Executable(
   /// The exit status of a command, and its standard output and standard error combined.
   record Result(int status, String output) {}
 
-  /// Returns the previous release, which is built from the Git history unless the property
-  /// `chaos.previous` names its jar. Skips the test if the history does not contain the release.
+  /// Returns the release from which a rolling upgrade leads to the current build.
   static Executable previous() throws IOException, InterruptedException {
-    String jar = System.getProperty("chaos.previous");
-    if (jar == null) {
-      Result build =
-          run(List.of("../scripts/build-release", PREVIOUS_COMMIT, "target/releases"), Map.of());
-      if (build.status() == NO_HISTORY) {
-        System.out.println("chaos: skipped: " + build.output());
-        abort(build.output());
-      }
-      assertThat(build.status()).as("cannot build the release: %s", build.output()).isZero();
-      jar = Path.of("target/releases", PREVIOUS_COMMIT, "evenkeel.jar").toAbsolutePath().toString();
-    }
-    return new Executable(PREVIOUS_COMMIT, PREVIOUS_VERSION, jar, List.of(), false);
+    return release("0.3.0", 3);
+  }
+
+  /// Returns the last release whose data directories have no cluster ID.
+  static Executable withoutClusterIds() throws IOException, InterruptedException {
+    return release("0.2.0", 2);
+  }
+
+  /// Builds a release from the Git history. Skips the test if the history does not contain it.
+  private static Executable release(String number, int version)
+      throws IOException, InterruptedException {
+    Result build = run(List.of("../scripts/build-release", number), Map.of());
+    assumeFalse(build.status() == NO_HISTORY, build.output());
+    assertThat(build.status()).as("cannot build the release: %s", build.output()).isZero();
+    // Even a quiet Maven may print terminal codes before the path.
+    String line = build.output().lines().toList().getLast();
+    return new Executable(number, version, line.substring(line.indexOf('/')), List.of());
   }
 
   /// Returns this build without the optimizing JIT compiler, which costs a short-lived process more
   /// CPU time than it saves.
   Executable shortLived() {
     return new Executable(
-        name, version, classPath, List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"), monitors);
-  }
-
-  boolean isPrevious() {
-    return name.equals(PREVIOUS_COMMIT);
-  }
-
-  Executable monitored() {
-    return new Executable(name, version, classPath, options, true);
+        name, version, classPath, List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
   }
 
   /// Returns the command line up to Evenkeel's own arguments.

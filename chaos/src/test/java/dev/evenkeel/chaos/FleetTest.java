@@ -45,21 +45,19 @@ class FleetTest {
           Await.sleep(BASELINE);
           double baseline = faults.counts().availability();
           awaitHealthy(region, faults);
-          try (ServerProcess tenth = region.join(NODES + 1, 'c')) {
-            tenth.awaitReady();
-            removeLast(region);
-            do {
-              for (int i = 0; i < KILLS; i++) {
-                int node = members.get(random.nextInt(members.size()));
-                region.kill(node);
-                Await.sleep(Duration.ofMillis(random.nextInt(4_000)));
-                region.restart(node);
-              }
-              killZone(region, random);
-              faults.awaitWrites();
-            } while (faults.counts().checked() < ACKNOWLEDGED);
-            awaitHealthy(region, faults);
-          }
+          region.join(NODES + 1, 'c').awaitReady();
+          removeLast(region);
+          do {
+            for (int i = 0; i < KILLS; i++) {
+              int node = members.get(random.nextInt(members.size()));
+              region.kill(node);
+              Await.sleep(Duration.ofMillis(random.nextInt(4_000)));
+              region.restart(node);
+            }
+            killZone(region, random);
+            faults.awaitWrites();
+          } while (faults.counts().checked() < ACKNOWLEDGED);
+          awaitHealthy(region, faults);
           faults
               .counts()
               .report(

@@ -21,10 +21,10 @@ class ForeignVolumeTest {
 
   @TempDir private Path directory;
 
-  @ParameterizedTest(name = "previous release: {0}, nodes: {1}")
+  @ParameterizedTest(name = "release 0.2.0: {0}, nodes: {1}")
   @CsvSource({"false, 3", "false, 1", "true, 3", "true, 1"})
-  void nodeExitsAndNeitherClusterChanges(boolean isPrevious, int size) throws Exception {
-    Executable theirBuild = isPrevious ? Executable.previous() : CURRENT;
+  void nodeExitsAndNeitherClusterChanges(boolean isOld, int size) throws Exception {
+    Executable theirBuild = isOld ? Executable.withoutClusterIds() : CURRENT;
     int[] theirAddresses = Arrays.copyOf(THEIRS, size);
     try (Machines machines = new Machines(directory)) {
       List<ServerProcess> theirs = machines.cluster(theirBuild, "theirs", theirAddresses);

@@ -44,6 +44,7 @@ class JoiningTest {
             faults.awaitWrites();
           }
           assertZoneCannotChange(region);
+          region.join(4, 'c').awaitReady();
         });
   }
 

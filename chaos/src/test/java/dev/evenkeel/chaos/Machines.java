@@ -149,7 +149,7 @@ final class Machines implements AutoCloseable {
     for (ServerProcess process : processes) {
       String name = "process " + (processes.indexOf(process) + 1) + ": ";
       process.errors().lines().forEach(line -> System.out.println(name + line));
-      process.close();
     }
+    ServerProcess.closeAll(processes);
   }
 }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RealGameDayTest {
   private static final int ROUTER = RegionProcesses.NODES;
   private static final Duration LIMIT = Duration.ofMinutes(3);
-  private static final Executable CURRENT = Executable.CURRENT.shortLived().monitored();
+  private static final Executable CURRENT = Executable.CURRENT.shortLived();
 
   /// Records its call, and freezes or resumes the nodes in `$FROZEN`.
   private static final String FREEZE =

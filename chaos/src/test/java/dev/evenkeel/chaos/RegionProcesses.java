@@ -10,10 +10,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -52,8 +55,11 @@ final class RegionProcesses implements AutoCloseable {
   /// One disk per node, or empty if the cluster does not use volatile disks.
   private final List<VolatileDisk> disks = new ArrayList<>();
 
-  /// The arguments that only the current build accepts.
-  private final List<String> currentArguments = new ArrayList<>();
+  /// Every process that was started, so that none escapes the check of its log.
+  private final List<ServerProcess> launched = new CopyOnWriteArrayList<>();
+
+  /// The nodes whose files the test has damaged.
+  private final Set<Integer> damaged = new HashSet<>();
 
   RegionProcesses(Path directory) throws IOException {
     this(directory, RegionSetup.plain());
@@ -101,11 +107,6 @@ final class RegionProcesses implements AutoCloseable {
   /// Sets the build that a process runs from its next start.
   void install(int process, Executable executable) {
     executables[process] = executable;
-  }
-
-  /// Adds an argument for every later start of the current build.
-  void addCurrentArgument(String argument) {
-    currentArguments.add(argument);
   }
 
   Executable executable(int process) {
@@ -162,9 +163,6 @@ final class RegionProcesses implements AutoCloseable {
     List<String> more =
         new ArrayList<>(isRouter(node) ? routerArguments() : arguments(node, peerPorts));
     more.addAll(arguments);
-    if (executables[node].version() == Executable.CURRENT.version()) {
-      more.addAll(currentArguments);
-    }
     ServerProcess process =
         ServerProcess.launch(
             executables[node],
@@ -174,6 +172,11 @@ final class RegionProcesses implements AutoCloseable {
             more,
             disks.isEmpty() ? Map.of() : disks.get(node).environment());
     nodes[node] = process;
+    return track(damaged.contains(node) ? process.expectDamagedFiles() : process);
+  }
+
+  private ServerProcess track(ServerProcess process) {
+    launched.add(process);
     return process;
   }
 
@@ -188,12 +191,13 @@ final class RegionProcesses implements AutoCloseable {
   ServerProcess launchDuplicate(int node, Path directory) throws IOException {
     int[] at = peerPorts.clone();
     at[node] = ServerProcess.freePort();
-    return ServerProcess.launch(
-        setup.networks().get(node),
-        directory,
-        ServerProcess.freePort(),
-        arguments(node, at),
-        Map.of());
+    return track(
+        ServerProcess.launch(
+            setup.networks().get(node),
+            directory,
+            ServerProcess.freePort(),
+            arguments(node, at),
+            Map.of()));
   }
 
   /// Starts an additional node that joins through the last two initial nodes, without waiting for
@@ -205,26 +209,32 @@ final class RegionProcesses implements AutoCloseable {
             .skip(Math.max(0, count() - 2))
             .mapToObj(port -> host + port)
             .collect(Collectors.joining(","));
-    return ServerProcess.launch(
-        setup.networks().getFirst(),
-        directory.resolve("node-" + number),
-        ServerProcess.freePort(),
-        List.of(
-            "--node",
-            Integer.toString(number),
-            "--zone",
-            String.valueOf(zone),
-            "--listen",
-            host + ServerProcess.freePort(),
-            "--join",
-            seeds),
-        Map.of());
+    return track(
+        ServerProcess.launch(
+            setup.networks().getFirst(),
+            directory.resolve("node-" + number),
+            ServerProcess.freePort(),
+            List.of(
+                "--node",
+                Integer.toString(number),
+                "--zone",
+                String.valueOf(zone),
+                "--listen",
+                host + ServerProcess.freePort(),
+                "--join",
+                seeds),
+            Map.of()));
   }
 
   /// Starts a router-only process in the given network, without waiting for it.
   ServerProcess launchRouter(ProcessNetwork place) throws IOException {
-    return ServerProcess.launch(
-        place, directory.resolve("router"), ServerProcess.freePort(), routerArguments(), Map.of());
+    return track(
+        ServerProcess.launch(
+            place,
+            directory.resolve("router"),
+            ServerProcess.freePort(),
+            routerArguments(),
+            Map.of()));
   }
 
   /// Returns the arguments that start a router of this cluster.
@@ -279,9 +289,22 @@ final class RegionProcesses implements AutoCloseable {
     DirectoryTrees.delete(directory(node));
   }
 
+  /// Allows scrub to report damaged files on a node from now on.
+  void expectDamagedFiles(int node) {
+    damaged.add(node);
+    node(node).expectDamagedFiles();
+  }
+
+  /// Whether a finding of `DescribeScrub` is about files that the test has damaged.
+  boolean isExpected(Object finding) {
+    return "file".equals(Json.at(finding, "kind"))
+        && damaged.contains(Integer.parseInt(String.valueOf(Json.at(finding, "node"))) - 1);
+  }
+
   /// Flips a bit near the start of several blocks of a node's log. Batches are zero-padded to a
   /// block boundary, so at least one of these blocks begins with a batch header.
   void damageLog(int node) throws IOException {
+    expectDamagedFiles(node);
     try (Stream<Path> files = Files.list(directory(node).resolve("log"))) {
       Path oldest =
           files
@@ -314,7 +337,8 @@ final class RegionProcesses implements AutoCloseable {
   /// Whether the node leads a partition of a user table.
   boolean leads(int node) {
     Map<?, ?> status = status(node);
-    return status != null && ((List<?>) at(status, "leading")).size() > systemGroups(status);
+    return status != null
+        && userGroups(node).stream().anyMatch(((List<?>) at(status, "leading"))::contains);
   }
 
   /// Returns the node that leads the group, or -1 if it currently has no leader.
@@ -330,32 +354,43 @@ final class RegionProcesses implements AutoCloseable {
 
   /// Returns the ID of one replication group of the only user table.
   String groupOfTable() throws Exception {
-    Await.until(LEADER_LIMIT, "a leader of the table", () -> leader() >= 0);
-    return ((List<?>) at(Objects.requireNonNull(status(leader())), "leading"))
-        .stream()
-            .map(String.class::cast)
-            .filter(group -> !isSystemGroup(group))
-            .findFirst()
-            .orElseThrow();
+    List<String> groups = new ArrayList<>();
+    Await.until(LEADER_LIMIT, "the table's partitions", () -> groups.addAll(userGroups(0)));
+    return groups.getFirst();
   }
 
-  private static long systemGroups(Map<?, ?> status) {
-    return ((List<?>) at(status, "leading"))
-        .stream().map(String.class::cast).filter(RegionProcesses::isSystemGroup).count();
+  /// Returns the groups of the tables that the test has created, or none if the node cannot list
+  /// them. The tables of the canaries and other internal tables are not listed.
+  private List<String> userGroups(int node) {
+    List<String> groups = new ArrayList<>();
+    try (Connection connection = Connection.open(network(node), ports[node], STATUS_LIMIT)) {
+      for (Object table : listed(connection.call("ListTables", "{}"), "TableNames")) {
+        String request = "{\"TableName\": \"" + table + "\", \"Sizes\": false}";
+        for (Object each : listed(connection.call("ListPartitions", request), "Partitions")) {
+          groups.add((String) at((Map<?, ?>) each, "partition"));
+        }
+      }
+      return groups;
+    } catch (IOException unreachable) {
+      return List.of();
+    }
   }
 
-  /// Whether the group belongs to the catalogue or the transaction ledger.
-  private static boolean isSystemGroup(String group) {
-    return group.equals("1") || Long.parseLong(group) >= 1L << 62;
+  private static List<?> listed(Response response, String member) {
+    return response.isSuccess() ? (List<?>) at(response.json(), member) : List.of();
   }
 
   /// Whether all nodes are connected and all groups are fully replicated, according to `/status`.
   boolean isFullyReplicated() {
+    Set<Object> replicaCounts = new HashSet<>();
     for (int i = 0; i < count(); i++) {
       Map<?, ?> status = status(i);
+      if (status == null) {
+        return false;
+      }
+      replicaCounts.add(at(status, "groups"));
       boolean quiet =
-          status != null
-              && ((List<?>) at(status, "peers")).size() == count() - 1
+          ((List<?>) at(status, "peers")).size() == count() - 1
               && ((List<?>) at(status, "away")).isEmpty()
               && Integer.parseInt((String) at(status, "groups")) >= setup.groups()
               && ((List<?>) at(status, "repairs")).isEmpty()
@@ -364,7 +399,7 @@ final class RegionProcesses implements AutoCloseable {
         return false;
       }
     }
-    return leader() >= 0;
+    return replicaCounts.size() == 1 && leader() >= 0;
   }
 
   private static Object at(Map<?, ?> status, String name) {
@@ -407,11 +442,7 @@ final class RegionProcesses implements AutoCloseable {
   }
 
   @Override
-  public void close() throws IOException {
-    for (ServerProcess node : nodes) {
-      if (node != null) {
-        node.kill();
-      }
-    }
+  public void close() {
+    ServerProcess.closeAll(launched);
   }
 }

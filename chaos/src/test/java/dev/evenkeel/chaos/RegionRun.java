@@ -1,5 +1,7 @@
 package dev.evenkeel.chaos;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.Random;
 import java.util.function.LongFunction;
 
@@ -42,6 +44,9 @@ final class RegionRun {
               load.counts(), faults.kills(), faults.cuts(), faults.undone());
       load.verify(region);
       faults.verifyGaps();
+      assertThat(Scrubs.awaitClean(() -> region.connect(0)))
+          .as("the findings of the final scrub")
+          .allMatch(region::isExpected);
     } catch (Exception | AssertionError e) {
       throw new AssertionError(Seed.repeat(test, seed) + "; " + e.getMessage(), e);
     }

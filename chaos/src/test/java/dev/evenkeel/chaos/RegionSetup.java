@@ -53,8 +53,8 @@ record RegionSetup(
     return new RegionSetup(tables, networks, arguments, true);
   }
 
-  /// Returns the number of replicas per node, covering the catalogue, the transaction ledger and
-  /// the tables.
+  /// Returns the minimum number of replicas per node, covering the catalogue, the transaction
+  /// ledger and the tables.
   int groups() {
     return 1 + (1 + tables) * ServerProcess.PARTITIONS;
   }

@@ -84,7 +84,7 @@ class ReportedAvailabilityTest {
   void theCountsMatchOrTheWindowIsIncomplete() throws Exception {
     try (RegionProcesses region = new RegionProcesses(directory, RegionSetup.plain(), 1)) {
       for (int i = 0; i < region.processes(); i++) {
-        region.install(i, Executable.CURRENT.shortLived().monitored());
+        region.install(i, Executable.CURRENT.shortLived());
       }
       region.start();
       try (Connection connection = region.connect(ROUTER)) {

@@ -16,16 +16,10 @@ final class RetryingClient implements AutoCloseable {
   private static final int ATTEMPTS = 10;
   private static final Duration FIRST_DELAY = Duration.ofMillis(50);
 
-  /// A router of release 08f59b2 learns of catalogue changes once per second.
-  private static final Duration PREVIOUS_RELEASE_LAG = Duration.ofSeconds(2);
-
   private final RegionProcesses region;
   private final int first;
   private final List<Session> sessions = new ArrayList<>();
   private int attemptsMax;
-
-  /// The process that received the latest attempt, or −1.
-  private int latest = -1;
 
   /// @param first selects the process that receives each first attempt, modulo their number
   RetryingClient(RegionProcesses region, int first) {
@@ -62,16 +56,12 @@ final class RetryingClient implements AutoCloseable {
       }
       attemptsMax = Math.max(attemptsMax, attempt);
       Session session = sessions.get(target % sessions.size());
-      response = null;
-      if (session.isOpen()) {
-        moveTo((first + target) % region.processes());
-        response = session.call(operation, body);
-      }
+      response = session.isOpen() ? session.call(operation, body) : null;
       if (response == null) {
         target++;
       } else if (attempt > 1 && Stream.of(ifRepeated).anyMatch(response::isError)) {
         return new Response(200, "{}");
-      } else if (!response.isRetryable() && !awaitsEarlierAttempt(response, attempt)) {
+      } else if (!response.isRetryable() && !response.isError("TransactionInProgressException")) {
         return response;
       } else if (!isReady(first + target)) {
         target++;
@@ -82,27 +72,9 @@ final class RetryingClient implements AutoCloseable {
         "%s failed after %d attempts: %s for %s".formatted(operation, ATTEMPTS, response, body));
   }
 
-  /// Lets a process of release 08f59b2 learn of the changes that this client made through another
-  /// process. That release acknowledges a change without storing it if its stale catalogue view
-  /// already shows the result, such as the removal of a tag that it has not seen yet.
-  private void moveTo(int process) {
-    if (latest >= 0 && process != latest && region.executable(process).isPrevious()) {
-      Await.sleep(PREVIOUS_RELEASE_LAG);
-    }
-    latest = process;
-  }
-
-  /// Whether an earlier attempt of a transaction is in the way. Release 08f59b2 reports the locks
-  /// of a canceled attempt as a conflict, which applications must retry themselves.
-  private static boolean awaitsEarlierAttempt(Response response, int attempt) {
-    return response.isError("TransactionInProgressException")
-        || (attempt > 1 && response.body().contains("TransactionConflict"));
-  }
-
-  /// Uses `/health`, because release 08f59b2 has no `/health/ready`.
   private boolean isReady(int process) {
     try (Connection connection = region.connect(process % region.processes())) {
-      return connection.get("/health").isSuccess();
+      return connection.get("/health/ready").isSuccess();
     } catch (IOException unreachable) {
       return false;
     }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 
@@ -63,16 +62,8 @@ final class RollingRestart {
         .allMatch(process -> region.state(process).equals("sound"));
   }
 
-  /// Requests the verdict from an upgraded process, because release 08f59b2 has no such operation.
   private boolean isSafeToStop(int node) {
-    OptionalInt upgraded =
-        IntStream.range(0, region.processes())
-            .filter(process -> region.executable(process).version() == Executable.CURRENT.version())
-            .max();
-    if (upgraded.isEmpty()) {
-      return isHealthy();
-    }
-    try (RetryingClient client = new RetryingClient(region, upgraded.getAsInt())) {
+    try (RetryingClient client = new RetryingClient(region, region.processes() - 1)) {
       Object verdict = client.call("DescribeSafeToStop", "{\"Node\": " + (node + 1) + "}");
       return "true".equals(Json.at(verdict, "safe"));
     }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RolloutTest {
   private static final int ROUTER = RegionProcesses.NODES;
   private static final Duration LIMIT = Duration.ofMinutes(5);
-  private static final Executable CURRENT = Executable.CURRENT.shortLived().monitored();
+  private static final Executable CURRENT = Executable.CURRENT.shortLived();
 
   /// Leaves a request for the test, which owns the processes, and waits until it is carried out.
   private static final String RESTART =
@@ -73,7 +73,7 @@ class RolloutTest {
         assertThat(restarts).containsExactly("1 new", "2 new", "2 new", "3 new");
         System.out.println("chaos: none of " + application.stop() + " SDK calls failed");
         assertThat(call("DescribeUpgrade"))
-            .contains("\"clusterVersion\":2", "\"rollbackPossible\":true");
+            .contains("\"clusterVersion\":" + build("old").version(), "\"rollbackPossible\":true");
       }
     });
   }
@@ -121,12 +121,11 @@ class RolloutTest {
           operator.repeat("restarts", this::restartIfRequested);
           try {
             Await.until(LIMIT, "a healthy cluster", () -> region.state(ROUTER).equals("sound"));
-            if (build("old").equals(CURRENT)) {
-              Await.until(
-                  LIMIT,
-                  "the endpoints are known",
-                  () -> call("DescribeCanaries").split("\"url\"", -1).length > 4);
-            }
+
+            Await.until(
+                LIMIT,
+                "the endpoints are known",
+                () -> call("DescribeCanaries").split("\"url\"", -1).length > 4);
             scenario.run();
           } finally {
             processes.forEach(Process::destroyForcibly);
@@ -184,12 +183,6 @@ class RolloutTest {
                 "2m",
                 "--endpoint",
                 region.node(ROUTER).endpoint()));
-    // The previous release does not announce its client URL.
-    for (int node = 0;
-        build("old").version() < CURRENT.version() && node < RegionProcesses.NODES;
-        node++) {
-      arguments.addAll(List.of("--node-url", (node + 1) + "=" + region.node(node).endpoint()));
-    }
     arguments.addAll(List.of(more));
     return cli(arguments.toArray(String[]::new));
   }

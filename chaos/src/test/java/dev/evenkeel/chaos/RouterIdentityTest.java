@@ -21,10 +21,10 @@ class RouterIdentityTest {
 
   @TempDir private Path directory;
 
-  @ParameterizedTest(name = "previous release: {0}, nodes: {1}")
+  @ParameterizedTest(name = "release 0.2.0: {0}, nodes: {1}")
   @CsvSource({"false, 3", "false, 1", "true, 3", "true, 1"})
-  void leftoverRouterDoesNotDisturbANewCluster(boolean isPrevious, int size) throws Exception {
-    Executable earlierBuild = isPrevious ? Executable.previous() : CURRENT;
+  void leftoverRouterDoesNotDisturbANewCluster(boolean isOld, int size) throws Exception {
+    Executable earlierBuild = isOld ? Executable.withoutClusterIds() : CURRENT;
     try (Machines machines = new Machines(directory)) {
       List<ServerProcess> earlier = machines.cluster(earlierBuild, "earlier", 1, 2, 3);
       Machines.label(earlier.getFirst(), "earlier");
@@ -49,11 +49,11 @@ class RouterIdentityTest {
     }
   }
 
-  /// @param isPrevious whether the previous release left its node list in the router's directory
-  @ParameterizedTest(name = "previous release: {0}")
+  /// @param isOld whether release 0.2.0 left its node list in the router's directory
+  @ParameterizedTest(name = "release 0.2.0: {0}")
   @ValueSource(booleans = {false, true})
-  void routerFollowsJoinAndIgnoresItsDirectory(boolean isPrevious) throws Exception {
-    Executable testBuild = isPrevious ? Executable.previous() : CURRENT;
+  void routerFollowsJoinAndIgnoresItsDirectory(boolean isOld) throws Exception {
+    Executable testBuild = isOld ? Executable.withoutClusterIds() : CURRENT;
     try (Machines machines = new Machines(directory)) {
       ServerProcess test = machines.cluster(testBuild, "test", 1).getFirst();
       ServerProcess production = machines.cluster(CURRENT, "production", 2).getFirst();

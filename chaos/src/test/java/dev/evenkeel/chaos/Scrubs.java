@@ -1,7 +1,12 @@
 package dev.evenkeel.chaos;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.engine.storage.Batch;
+import dev.evenkeel.engine.storage.Cursor;
+import dev.evenkeel.engine.storage.DiskStores;
+import dev.evenkeel.engine.storage.ItemStore;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;
@@ -66,6 +71,23 @@ final class Scrubs {
       open.seek(offset);
       open.write(old ^ bits);
       return old;
+    }
+  }
+
+  /// Replaces the value `unaltered` in a stopped node's store, with valid checksums.
+  static void alter(Path directory) throws IOException {
+    try (ItemStore store = DiskStores.open(directory)) {
+      try (Cursor cursor = store.scan(new byte[] {0}, new byte[] {-1}, false);
+          Batch batch = store.batch()) {
+        while (cursor.next()) {
+          String value = new String(cursor.value(), ISO_8859_1);
+          if (value.contains("unaltered")) {
+            batch.put(cursor.key(), value.replace("unaltered", "different").getBytes(ISO_8859_1));
+          }
+        }
+        store.write(batch);
+      }
+      store.flush();
     }
   }
 

@@ -111,8 +111,17 @@ final class SecureCluster implements AutoCloseable {
     processes.clear();
   }
 
+  /// Repeats a scrub until it has compared everything. [#close] reports its findings.
+  void scrub() throws Exception {
+    Await.until(Duration.ofMinutes(2), "a complete scrub", () -> attempt("scrub").status() == 0);
+  }
+
+  /// Kills the processes, and checks the logs of all their runs with [ServerLog].
   @Override
-  public void close() {
+  public void close() throws IOException {
     processes.forEach(process -> process.destroyForcibly().onExit().join());
+    for (int node = 0; node <= ROUTER; node++) {
+      ServerLog.assertClean(Files.readString(home(node).resolve("output")), false);
+    }
   }
 }

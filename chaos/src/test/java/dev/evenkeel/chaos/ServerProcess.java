@@ -1,5 +1,9 @@
 package dev.evenkeel.chaos;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
+
+import dev.evenkeel.data.model.Feature;
+import dev.evenkeel.platform.runtime.DirectoryTrees;
 import dev.evenkeel.platform.runtime.ReservedPort;
 import dev.evenkeel.tools.gameday.disk.VolatileDisk;
 import java.io.IOException;
@@ -10,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /// A server running in a separate process.
 final class ServerProcess implements AutoCloseable {
@@ -30,6 +33,7 @@ final class ServerProcess implements AutoCloseable {
   private final Path directory;
 
   private final Path errors;
+  private boolean hasDamagedFiles;
 
   private ServerProcess(
       Process process, ProcessNetwork network, int port, Path directory, Path errors) {
@@ -118,13 +122,8 @@ final class ServerProcess implements AutoCloseable {
     builder.environment().keySet().removeIf(name -> name.startsWith("EVENKEEL_"));
     // Turn off throughput limits, so that tests run as fast as the machine allows.
     builder.environment().put("EVENKEEL_CAPACITY", "count");
-    if (executable.version() >= Executable.CURRENT.version()) {
+    if (Feature.SCRUB.isIn(executable.version())) {
       builder.environment().put("EVENKEEL_SCRUB_INTERVAL", "15s");
-      if (!executable.monitors()) {
-        builder
-            .environment()
-            .putAll(Map.of("EVENKEEL_NO_CANARY", "true", "EVENKEEL_AVAILABILITY_DAYS", "0"));
-      }
     }
     builder.environment().putAll(environment);
     return new ServerProcess(builder.start(), network, port, directory, errors);
@@ -228,21 +227,26 @@ final class ServerProcess implements AutoCloseable {
     return Files.readString(errors);
   }
 
+  /// Allows scrub to report damaged files, because the test damages them. Returns this process.
+  ServerProcess expectDamagedFiles() {
+    hasDamagedFiles = true;
+    return this;
+  }
+
+  /// Closes all processes, even if the log of one of them fails its check.
+  static void closeAll(List<ServerProcess> processes) {
+    processes.forEach(ServerProcess::killAsync);
+    assertAll(processes.stream().map(process -> process::close));
+  }
+
+  /// Kills the process and checks its log with [ServerLog]. Later calls do nothing.
   @Override
   public void close() throws IOException {
     kill();
-
-    List<String> findings =
-        errors().lines().filter(line -> line.contains("scrub: partition")).toList();
-    try (Stream<Path> files = Files.list(directory)) {
-      for (Path file : files.toList()) {
-        Files.delete(file);
-      }
-    }
-    Files.delete(directory);
-    if (!findings.isEmpty()) {
-      // No test changes data behind the log's back, so this is a bug or a false alarm.
-      throw new AssertionError("scrub found a difference: " + findings);
+    if (Files.exists(directory)) {
+      String log = errors();
+      DirectoryTrees.delete(directory);
+      ServerLog.assertClean(log, hasDamagedFiles);
     }
   }
 }

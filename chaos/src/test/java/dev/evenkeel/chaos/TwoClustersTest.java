@@ -1,19 +1,13 @@
 package dev.evenkeel.chaos;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.data.model.AttributeValue;
-import dev.evenkeel.engine.storage.Batch;
-import dev.evenkeel.engine.storage.Cursor;
-import dev.evenkeel.engine.storage.DiskStores;
-import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.gameday.LinkProxy;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -72,9 +66,13 @@ class TwoClustersTest {
       awaitContact(east);
       assertThat(east.run("replicas", "verify", "orders")).contains("are equal");
 
+      east.scrub();
+      west.scrub();
+
+      // With all replicas altered alike, only the other region shows the difference.
       west.stop();
       for (int node = 0; node < SecureCluster.NODES; node++) {
-        alter(west.home(node).resolve("data/store"));
+        Scrubs.alter(west.home(node).resolve("data/store"));
       }
       west.launch();
       west.run("status", "--wait");
@@ -141,23 +139,5 @@ class TwoClustersTest {
       throws ClientException, InterruptedException {
     return client.call(
         operation, ("{'TableName':'orders'," + members + "}").replace('\'', '"').getBytes(UTF_8));
-  }
-
-  /// Changes a value in a stopped node's store. With all replicas changed alike, scrub cannot
-  /// notice it.
-  private static void alter(Path directory) throws IOException {
-    try (ItemStore store = DiskStores.open(directory)) {
-      try (Cursor cursor = store.scan(new byte[] {0}, new byte[] {-1}, false);
-          Batch batch = store.batch()) {
-        while (cursor.next()) {
-          String value = new String(cursor.value(), ISO_8859_1);
-          if (value.contains("unaltered")) {
-            batch.put(cursor.key(), value.replace("unaltered", "different").getBytes(ISO_8859_1));
-          }
-        }
-        store.write(batch);
-      }
-      store.flush();
-    }
   }
 }

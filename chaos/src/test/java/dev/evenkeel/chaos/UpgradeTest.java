@@ -43,13 +43,14 @@ class UpgradeTest {
   void upgradeRollbackAndFinalizationLoseNothing() throws Exception {
     Executable previous = Executable.previous().shortLived();
     String archive = "--archive=file:" + Files.createDirectory(directory.resolve("archive"));
-    RegionSetup setup = RegionSetup.plain().withEach(List.of(archive, "--partitions", "2"));
+    Path bucket = Files.createDirectory(directory.resolve("bucket"));
+    String buckets = "--buckets=" + Transfers.BUCKET + "=file:" + bucket;
+    RegionSetup setup =
+        RegionSetup.plain().withEach(List.of(archive, buckets, "--partitions", "2"));
     RegionProcesses region = new RegionProcesses(directory, setup, 1);
     for (int process = 0; process < region.processes(); process++) {
       region.install(process, previous);
     }
-    Path bucket = Files.createDirectory(directory.resolve("bucket"));
-    region.addCurrentArgument("--buckets=" + Transfers.BUCKET + "=file:" + bucket);
     RegionRun.of(
         UpgradeTest.class,
         region,
@@ -61,7 +62,7 @@ class UpgradeTest {
   private record Backup(String arn, Map<String, String> items) {}
 
   private final class Scenario {
-    private final Executable current = Executable.CURRENT.shortLived().monitored();
+    private final Executable current = Executable.CURRENT.shortLived();
     private final Executable previous;
     private final RegionFaults faults;
     private final RegionProcesses region;
@@ -103,13 +104,11 @@ class UpgradeTest {
         replace(List.of(1, 2, 0), current, (killed + 2) % RegionProcesses.NODES);
         finalization.assertRejected("supports only version " + previous.version());
         replace(List.of(ROUTER), current, ROUTER);
-        Transfers transfers = new Transfers(client);
-        assertThat(transfers.export(table, exportTime).body())
-            .contains("Cluster version 3 is required");
         finalizeUpgrade();
         assertRestores(client, byPrevious);
 
         // The previous release archived the log that this export reads.
+        Transfers transfers = new Transfers(client);
         Response export = transfers.export(table, exportTime);
         restarts.stop(0, SIGKILL);
         assertThat(transfers.importAs("imported", export).items(client)).isEqualTo(exported);
