@@ -1,14 +1,12 @@
 // Checks in a real browser that editing, exporting and importing change no data by accident.
 
 import assert from 'node:assert/strict';
-import { existsSync } from 'node:fs';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { ENDPOINT, call, createTable, inspect, newPage, noEndpoint as skip, until } from './harness.js';
 import { canonical, picker, randomItem } from './random.js';
 
-const INPUTS = fileURLToPath(new URL('../../../shared/inputs/', import.meta.url));
-const noInputs = skip || (!existsSync(INPUTS) && `${INPUTS} does not exist`);
+const INPUTS = fileURLToPath(new URL('../../server/src/test/resources/inputs/', import.meta.url));
 
 const page = skip || await newPage();
 const { button } = page;
@@ -132,7 +130,7 @@ const FILES = {
 };
 
 for (const [name, [count, attributes]] of Object.entries(FILES)) {
-  test(`imports and shows ${name}`, { skip: noInputs }, async () => {
+  test(`imports and shows ${name}`, { skip }, async () => {
     const table = await open();
     await choose(INPUTS + name);
     await finishImport();
@@ -143,7 +141,7 @@ for (const [name, [count, attributes]] of Object.entries(FILES)) {
   });
 }
 
-test('asks for the decimal separator, and rejects a row with an extra cell', { skip: noInputs }, async () => {
+test('asks for the decimal separator, and rejects a row with an extra cell', { skip }, async () => {
   const table = await open();
   await choose(`${INPUTS}extra-cell.csv`);
   await page.getByText('Line 2: the row has 3 cells').waitFor();

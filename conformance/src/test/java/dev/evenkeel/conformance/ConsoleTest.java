@@ -1,6 +1,7 @@
 package dev.evenkeel.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,7 +45,11 @@ class ConsoleTest {
 
   @Test
   void passesBrowserTests() throws IOException, InterruptedException {
-    assertThat(run("test")).contains("# fail 0");
+    String output = run("test");
+    assertThat(output).contains("# fail 0");
+    assumeTrue(
+        output.contains("# skipped 0"),
+        () -> output.lines().filter(line -> line.contains("# SKIP")).findFirst().orElse(output));
   }
 
   private String run(String script) throws IOException, InterruptedException {

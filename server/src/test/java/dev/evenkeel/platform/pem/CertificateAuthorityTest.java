@@ -74,6 +74,7 @@ class CertificateAuthorityTest {
 
   @Test
   void rejectsAnotherProgramsAuthority() throws Exception {
+    ExternalCommand.assumeInstalled("openssl");
     ExternalCommand.run(
             directory,
             "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -subj /CN=x -keyout ca.key -out ca.crt")
@@ -91,6 +92,7 @@ class CertificateAuthorityTest {
   }
 
   private ExternalCommand verify(String options) throws Exception {
+    ExternalCommand.assumeInstalled("openssl");
     return ExternalCommand.run(
         directory,
         "openssl verify -x509_strict -check_ss_sig -auth_level 3 -CAfile ca.crt "

@@ -2,11 +2,10 @@ package dev.evenkeel.platform.pem;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.evenkeel.platform.runtime.ExternalCommand;
 import java.io.IOException;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -32,7 +31,7 @@ class PemFilesTest {
 
   @BeforeAll
   static void createKeysAndCertificates() throws Exception {
-    assumeTrue(Files.isExecutable(Path.of("/usr/bin/openssl")), "no openssl on this machine");
+    ExternalCommand.assumeInstalled("openssl");
     shell(
         """
         openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:prime256v1 -out ec.pem
@@ -50,14 +49,7 @@ class PemFilesTest {
   }
 
   private static void shell(String commands) throws IOException, InterruptedException {
-    Process process =
-        new ProcessBuilder("sh", "-e", "-c", commands)
-            .directory(directory.toFile())
-            .redirectErrorStream(true)
-            .start();
-    process.getOutputStream().close();
-    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(process.waitFor()).as(output).isZero();
+    ExternalCommand.run(directory, commands).orFail();
   }
 
   private static PrivateKey key(String file) throws IOException, GeneralSecurityException {

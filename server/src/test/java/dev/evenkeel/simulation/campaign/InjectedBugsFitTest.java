@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Tests that every injected bug still applies to the current source and compiles. A change that
-/// breaks one is then noticed without running `make mutants`.
+/// Tests that every injected bug still applies to the current source. A change that breaks one is
+/// then noticed without `make mutants`, which compiles and runs them.
 @Tag("extended")
 class InjectedBugsFitTest {
   static Stream<InjectedBug> bugs() {
@@ -36,8 +37,9 @@ class InjectedBugsFitTest {
 
   @ParameterizedTest
   @MethodSource("bugs")
-  void bugAppliesAndCompiles(InjectedBug bug) throws IOException {
+  void bugApplies(InjectedBug bug) throws IOException {
     assertThat(bug.wrong()).isNotEqualToIgnoringWhitespace(bug.right());
-    assertThatCode(() -> MutantLoader.inject(bug)).doesNotThrowAnyException();
+    String source = Files.readString(MutantLoader.SOURCES.resolve(bug.file()));
+    assertThatCode(() -> bug.inject(source)).doesNotThrowAnyException();
   }
 }

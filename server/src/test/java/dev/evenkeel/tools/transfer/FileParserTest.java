@@ -3,7 +3,6 @@ package dev.evenkeel.tools.transfer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.text.SyntaxException;
@@ -27,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Checks that the console reads files like the CLI, and within its limits.
 class FileParserTest {
-  private static final Path INPUTS = Path.of("../../shared/inputs");
+  private static final Path INPUTS = Path.of("src/test/resources/inputs");
   private static final String TABLE =
       "{'TableName':'tab','KeySchema':[{'AttributeName':'id','KeyType':'HASH'}],'AttributeDefinitions':[{'AttributeName':'id','AttributeType':'S'}]}"
           .replace('\'', '"');
@@ -74,7 +73,6 @@ class FileParserTest {
 
   @Test
   void everySampleFileGivesTheSameResultAsInTheCli(@TempDir Path directory) throws Exception {
-    assumeTrue(Files.isDirectory(INPUTS), INPUTS + " does not exist");
     try (Stream<Path> files = Files.list(INPUTS)) {
       for (Path file : files.toList()) {
         Path copy = Files.copy(file, directory.resolve(file.getFileName()));

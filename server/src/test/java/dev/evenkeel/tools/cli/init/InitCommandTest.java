@@ -264,6 +264,7 @@ class InitCommandTest {
   }
 
   private void verifyAll() throws Exception {
+    ExternalCommand.assumeInstalled("openssl");
     ExternalCommand.run(root, "openssl verify -x509_strict -CAfile client/ca.crt */tls/*.crt")
         .orFail();
   }
