@@ -151,7 +151,6 @@ final class Blueprint {
     // The client works with any DynamoDB endpoint and knows nothing about the server.
     allow("tools.client", "platform.pem", "data.text");
     allow("tools.transfer", "tools.client");
-    allow("tools.bench", "tools.client");
     allow("tools.canary", "tools.client", "data.monitoring");
     allow("tools.push", "tools.client", "data.monitoring");
     allow("tools.cluster", "tools.client");
@@ -161,6 +160,7 @@ final class Blueprint {
     allow("tools.gameday.disk", "platform.runtime");
     allow("tools.gameday", "tools.workload", "tools.gameday.disk");
     allow("tools.cli.shell", "tools.transfer", "tools.cluster", "config");
+    allow("tools.bench", "tools.cli.shell");
     allow("tools.cli.rollout", "tools.cli.shell", "tools.rollout", "platform.runtime");
     allow("tools.cli.gameday", "tools.cli.shell", "tools.gameday", "data.monitoring");
     allow("tools.cli.replica", "tools.cli.shell");

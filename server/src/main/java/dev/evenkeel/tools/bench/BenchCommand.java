@@ -1,13 +1,13 @@
 package dev.evenkeel.tools.bench;
 
+import dev.evenkeel.config.CommandException;
 import dev.evenkeel.data.model.TableSchema;
-import dev.evenkeel.tools.client.Credentials;
-import dev.evenkeel.tools.client.Trust;
-import java.io.IOException;
-import java.net.URI;
-import java.net.URISyntaxException;
+import dev.evenkeel.tools.cli.shell.CommandContext;
+import dev.evenkeel.tools.cli.shell.ServerOptions;
+import dev.evenkeel.tools.client.Target;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Locale;
 import java.util.Map;
@@ -16,6 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -30,28 +31,17 @@ import picocli.CommandLine.Spec;
     footer = {
       "",
       "Without --rate, each connection sends a request as soon as it gets a response (closed loop).",
-      "With --rate, latency is measured from each operation's scheduled start time (open loop).",
-      "Requests are signed when AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY are set."
+      "With --rate, latency is measured from each operation's scheduled start time (open loop)."
     })
 public final class BenchCommand implements Callable<Integer> {
   private static final Pattern TIME = Pattern.compile("(\\d+(?:\\.\\d+)?)(ms|s|m|h)?");
   private static final int ITEM_BYTES_MAX = 400 * 1024;
 
+  private final CommandContext context;
+
   @Spec private @Nullable CommandSpec spec;
 
-  @Option(
-      names = "--endpoint",
-      paramLabel = "URL",
-      defaultValue = "http://127.0.0.1:8000",
-      description = "Endpoint URL (default: ${DEFAULT-VALUE}).")
-  private String endpoint = "";
-
-  @Option(
-      names = "--region",
-      paramLabel = "NAME",
-      defaultValue = "${AWS_REGION:-local}",
-      description = "Region used to sign requests (default: AWS_REGION, or local).")
-  private String region = "";
+  @Mixin private ServerOptions server = new ServerOptions();
 
   @Option(
       names = {"-w", "--workload"},
@@ -173,6 +163,10 @@ public final class BenchCommand implements Callable<Integer> {
   @Option(names = "--json", description = "Print the result as JSON.")
   private boolean json;
 
+  public BenchCommand(CommandContext context) {
+    this.context = context;
+  }
+
   /// The valid values of `--workload`.
   static final class WorkloadNames implements Iterable<String> {
     @Override
@@ -183,11 +177,10 @@ public final class BenchCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return Bench.run(options(System.getenv()), System.out, System.err);
+    return Bench.run(options(), context.out(), context.err());
   }
 
-  /// Builds the options from the flags and from the credentials in `environment`.
-  BenchOptions options(Map<String, String> environment) {
+  BenchOptions options() {
     require(TableSchema.isName(table), "--table " + table + " is not a valid table name");
     require(items >= 1 && items < 1_000_000_000_000L, "--items must be 1 to 999999999999");
     require(itemBytes >= 1 && itemBytes <= ITEM_BYTES_MAX, "--item-bytes must be 1 to 409600");
@@ -202,13 +195,7 @@ public final class BenchCommand implements Callable<Integer> {
         "--collection must be 1 to " + ItemShape.COLLECTION_MAX);
     validateShape();
     return new BenchOptions(
-        new BenchOptions.Target(
-            uri(),
-            region,
-            credentials(environment),
-            table,
-            parseDuration("--timeout", timeout),
-            trust(environment)),
+        target(),
         workload(),
         new BenchOptions.Data(items, itemBytes, fields, collection, distribution(), eventual, seed),
         pace(),
@@ -238,23 +225,22 @@ public final class BenchCommand implements Callable<Integer> {
     }
   }
 
-  private URI uri() {
-    try {
-      URI uri = new URI(endpoint.endsWith("/") ? endpoint.replaceAll("/+$", "") : endpoint);
-      boolean http = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());
-      boolean bare = uri.getHost() != null && uri.getRawPath().isEmpty();
-      require(
-          http && bare, "--endpoint " + endpoint + " is not a URL of the form http://host:port");
-      return uri;
-    } catch (URISyntaxException _) {
-      throw usageError("--endpoint " + endpoint + " is not a URL of the form http://host:port");
+  private BenchOptions.Target target() {
+    Map<String, String> variables = new HashMap<>(context.variables());
+    if (!server.endpoint(variables).startsWith("https:")) {
+      // A benchmark contacts no other URL, so an unusable CA bundle does not matter.
+      variables.remove("AWS_CA_BUNDLE");
     }
-  }
-
-  private Trust trust(Map<String, String> environment) {
     try {
-      return endpoint.startsWith("https:") ? Trust.of(environment) : Trust.DEFAULT;
-    } catch (IOException e) {
+      Target target = server.target(variables);
+      return new BenchOptions.Target(
+          target.endpoint(),
+          target.region(),
+          target.credentials(),
+          table,
+          parseDuration("--timeout", timeout),
+          target.trust());
+    } catch (CommandException e) {
       throw usageError(String.valueOf(e.getMessage()));
     }
   }
@@ -279,15 +265,6 @@ public final class BenchCommand implements Callable<Integer> {
       }
     }
     throw usageError("--distribution " + distribution + " is not one of uniform, zipfian, latest");
-  }
-
-  private @Nullable Credentials credentials(Map<String, String> environment) {
-    String id = environment.get("AWS_ACCESS_KEY_ID");
-    String secret = environment.get("AWS_SECRET_ACCESS_KEY");
-    if (id == null || secret == null || id.isEmpty() || secret.isEmpty()) {
-      return null;
-    }
-    return new Credentials(id, secret, environment.get("AWS_SESSION_TOKEN"));
   }
 
   private Duration parseDuration(String flag, String text) {

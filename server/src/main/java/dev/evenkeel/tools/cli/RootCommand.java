@@ -56,9 +56,6 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -73,6 +70,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
     name = "evenkeel",
     description = "A replicated, DynamoDB-compatible database.",
     synopsisSubcommandLabel = "COMMAND",
+    commandListHeading = "",
     mixinStandardHelpOptions = true,
     versionProvider = Version.class)
 public final class RootCommand implements Runnable {
@@ -96,12 +94,7 @@ public final class RootCommand implements Runnable {
                   + " run 'export LC_ALL=C.UTF-8' and retry");
       return ExitCodes.USAGE;
     }
-    Map<String, Supplier<Object>> commands = commands(launcher, context);
-    Supplier<Object> named = args.length == 0 ? null : commands.get(args[0]);
-    CommandLine line =
-        named == null
-            ? all(commands)
-            : new CommandLine(new RootCommand()).addSubcommand(named.get());
+    CommandLine line = commands(launcher, context).select(args.length == 0 ? "" : args[0]);
     line.setCaseInsensitiveEnumValuesAllowed(true)
         .registerConverter(Path.class, RootCommand::path)
         .setOut(writer(context.out()))
@@ -111,64 +104,65 @@ public final class RootCommand implements Runnable {
     return line.execute(args);
   }
 
-  /// Returns the subcommands as lazy suppliers, because picocli's reflection on each class is slow.
-  private static Map<String, Supplier<Object>> commands(Launcher launcher, CommandContext context) {
-    Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
-    commands.put("start", () -> new StartCommand(launcher, context));
-    commands.put("init", () -> InitCommand.line(launcher, context));
-    commands.put("policy", () -> PolicyCommand.line(context));
-    commands.put("tables", () -> new TablesCommand(context));
-    commands.put("create", () -> new CreateCommand(context));
-    commands.put("drop", () -> new DropCommand(context));
-    commands.put("put", () -> new PutCommand(context));
-    commands.put("get", () -> new GetCommand(context));
-    commands.put("delete", () -> new DeleteCommand(context));
-    commands.put("query", () -> new QueryCommand(context));
-    commands.put("scan", () -> new ScanCommand(context));
-    commands.put("sql", () -> new SqlCommand(context));
-    commands.put("import", () -> new ImportCommand(context));
-    commands.put("export", () -> new ExportCommand(context));
-    commands.put("partitions", () -> new PartitionsCommand(context));
-    commands.put("hot", () -> new HotCommand(context));
-    commands.put("split", () -> new SplitCommand(context));
-    commands.put("nodes", () -> new NodesCommand(context));
-    commands.put("jobs", () -> new JobsCommand(context));
-    commands.put("import-errors", () -> new ImportErrorsCommand(context));
-    commands.put("move", () -> new MoveCommand(context));
-    commands.put("transfer", () -> new TransferCommand(context));
-    commands.put("forget-routes", () -> new ForgetRoutesCommand(context));
-    commands.put("restore", () -> RestoreCommand.line(launcher, context));
-    commands.put("safe-to-stop", () -> new SafeToStopCommand(context));
-    commands.put("upgrade", () -> UpgradeCommand.line(context));
-    commands.put("rollout", () -> RolloutCommand.line(context));
-    commands.put("gameday", () -> new GameDayCommand(context));
-    commands.put("archive", () -> ArchiveCommand.line(context));
-    commands.put("scrub", () -> ScrubCommand.line(context));
-    commands.put("peers", () -> PeersCommand.line(context));
-    commands.put("replicas", () -> ReplicasCommand.line(context));
-    commands.put("link", () -> new LinkCommand(context));
-    commands.put("isolate", () -> new IsolateCommand(context));
-    commands.put("drain", () -> new DrainCommand(context));
-    commands.put("decommission", () -> new DecommissionCommand(context));
-    commands.put("keys", () -> KeysCommand.line(launcher, context));
-    commands.put("status", () -> new StatusCommand(context));
-    commands.put("health", () -> new HealthCommand(context));
-    commands.put("availability", () -> new AvailabilityCommand(context));
-    commands.put("alarms", () -> AlarmsCommand.line(context));
-    commands.put("canary", () -> CanaryCommand.line(context));
-    commands.put("csm-agent", () -> new CsmAgentCommand(context));
-    commands.put("ttl", () -> TtlCommand.line(context));
-    commands.put("bench", BenchCommand::new);
-    commands.put("rehearse", () -> new RehearseCommand(launcher));
-    commands.put("completion", () -> new CompletionCommand(context, () -> all(commands)));
-    commands.put("help", () -> new HelpCommand(context, () -> all(commands)));
+  static Subcommands commands(Launcher launcher, CommandContext context) {
+    Subcommands commands = new Subcommands(RootCommand::new);
+    commands.group("Server commands");
+    commands.add("start", () -> new StartCommand(launcher, context));
+    commands.add("init", () -> InitCommand.line(launcher, context));
+    commands.add("restore", () -> RestoreCommand.line(launcher, context));
+    commands.add("rehearse", () -> new RehearseCommand(launcher));
+    commands.group("Data commands");
+    commands.add("tables", () -> new TablesCommand(context));
+    commands.add("create", () -> new CreateCommand(context));
+    commands.add("drop", () -> new DropCommand(context));
+    commands.add("put", () -> new PutCommand(context));
+    commands.add("get", () -> new GetCommand(context));
+    commands.add("delete", () -> new DeleteCommand(context));
+    commands.add("query", () -> new QueryCommand(context));
+    commands.add("scan", () -> new ScanCommand(context));
+    commands.add("sql", () -> new SqlCommand(context));
+    commands.add("import", () -> new ImportCommand(context));
+    commands.add("export", () -> new ExportCommand(context));
+    commands.add("import-errors", () -> new ImportErrorsCommand(context));
+    commands.group("Cluster commands");
+    commands.add("nodes", () -> new NodesCommand(context));
+    commands.add("jobs", () -> new JobsCommand(context));
+    commands.add("partitions", () -> new PartitionsCommand(context));
+    commands.add("split", () -> new SplitCommand(context));
+    commands.add("move", () -> new MoveCommand(context));
+    commands.add("transfer", () -> new TransferCommand(context));
+    commands.add("drain", () -> new DrainCommand(context));
+    commands.add("decommission", () -> new DecommissionCommand(context));
+    commands.add("safe-to-stop", () -> new SafeToStopCommand(context));
+    commands.add("upgrade", () -> UpgradeCommand.line(context));
+    commands.add("rollout", () -> RolloutCommand.line(context));
+    commands.add("archive", () -> ArchiveCommand.line(context));
+    commands.add("scrub", () -> ScrubCommand.line(context));
+    commands.add("forget-routes", () -> new ForgetRoutesCommand(context));
+    commands.group("Monitoring commands");
+    commands.add("status", () -> new StatusCommand(context));
+    commands.add("health", () -> new HealthCommand(context));
+    commands.add("alarms", () -> AlarmsCommand.line(context));
+    commands.add("availability", () -> new AvailabilityCommand(context));
+    commands.add("hot", () -> new HotCommand(context));
+    commands.add("canary", () -> CanaryCommand.line(context));
+    commands.add("csm-agent", () -> new CsmAgentCommand(context));
+    commands.group("Access commands");
+    commands.add("keys", () -> KeysCommand.line(launcher, context));
+    commands.add("policy", () -> PolicyCommand.line(context));
+    commands.group("Global table commands");
+    commands.add("peers", () -> PeersCommand.line(context));
+    commands.add("replicas", () -> ReplicasCommand.line(context));
+    commands.group("Testing commands");
+    commands.add("bench", () -> new BenchCommand(context));
+    commands.add("gameday", () -> new GameDayCommand(context));
+    commands.add("ttl", () -> TtlCommand.line(context));
+    commands.add("link", () -> new LinkCommand(context));
+    commands.add("isolate", () -> new IsolateCommand(context));
+    commands.group("Other commands");
+    commands.add("completion", () -> new CompletionCommand(context, commands::all));
+    commands.add("help", () -> new HelpCommand(context, commands::all));
     return commands;
-  }
-
-  private static CommandLine all(Map<String, Supplier<Object>> commands) {
-    CommandLine line = new CommandLine(new RootCommand());
-    commands.values().forEach(command -> line.addSubcommand(command.get()));
-    return line;
   }
 
   @Override

@@ -53,6 +53,26 @@ class RootCommandTest {
   }
 
   @Test
+  void helpListsEachCommandOnceInItsGroup() {
+    run("help");
+    assertThat(out())
+        .containsSubsequence(
+            "\nServer commands:\n  start ",
+            "\nData commands:\n  tables ",
+            "\nCluster commands:\n  nodes ",
+            "\nMonitoring commands:\n  status ",
+            "\nAccess commands:\n  keys ",
+            "\nGlobal table commands:\n  peers ",
+            "\nTesting commands:\n  bench ",
+            "\nOther commands:\n  completion ");
+    CommandContext context = new CommandContext(variables, System.out, System.err);
+    for (String name :
+        RootCommand.commands(launcher, context).all().getHelp().subcommands().keySet()) {
+      assertThat(out()).containsOnlyOnce("\n  " + name + " ");
+    }
+  }
+
+  @Test
   void helpCommandPrintsTheSameAsTheFlag() {
     for (String command : List.of("", "start", "keys", "restore region")) {
       run((command + " --help").strip().split(" ", -1));

@@ -5,6 +5,7 @@ import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.config.ServerTls;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.tools.cli.shell.CommandContext;
+import dev.evenkeel.tools.cli.shell.ServerOptions;
 import dev.evenkeel.tools.cli.shell.SettingOptions;
 import dev.evenkeel.tools.cli.shell.StatusClient;
 import dev.evenkeel.tools.client.Trust;
@@ -15,26 +16,25 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /// `evenkeel health`: reports through its exit status whether a node is serving requests, for
-/// command-based health checks. By default it checks the node that `start` would run with the same
-/// environment variables and configuration file.
+/// command-based health checks. A server configuration overrides the endpoint variables, because a
+/// server's environment may set `AWS_ENDPOINT_URL` for another service.
 @Command(
     name = "health",
     description = "Check whether a node is serving requests (exit status 0 if so, otherwise 1).",
     mixinStandardHelpOptions = true,
-    sortOptions = false)
+    sortOptions = false,
+    footer = {
+      "",
+      "If there is a configuration file or a server setting such as EVENKEEL_PORT, the default endpoint is that server's address."
+    })
 public final class HealthCommand implements Callable<Integer> {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private final CommandContext context;
 
-  @Option(
-      names = "--endpoint",
-      paramLabel = "URL",
-      description = "Node to check (default: the configured address and port).")
-  private @Nullable String endpoint;
+  @Mixin private ServerOptions server = new ServerOptions();
 
   @Mixin private SettingOptions options = new SettingOptions(List.of());
 
@@ -45,7 +45,9 @@ public final class HealthCommand implements Callable<Integer> {
   @Override
   public Integer call() throws CommandException {
     StatusClient node =
-        endpoint == null ? configured() : StatusClient.at(endpoint, context.variables());
+        !server.hasEndpoint() && options.hasConfiguration(context)
+            ? configured()
+            : server.statusClient(context.variables());
     node.get("/health", TIMEOUT);
     return ExitCodes.OK;
   }

@@ -5,6 +5,7 @@ import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.tools.cli.shell.CommandContext;
+import dev.evenkeel.tools.cli.shell.ServerOptions;
 import dev.evenkeel.tools.cli.shell.StatusClient;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.Responses;
@@ -15,6 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// `evenkeel status`: shows the status of a running node and its cluster. On a terminal it prints a
@@ -43,11 +45,7 @@ public final class StatusCommand implements Callable<Integer> {
 
   private final CommandContext context;
 
-  @Option(
-      names = "--endpoint",
-      paramLabel = "URL",
-      description = "Node to query (default: " + StatusClient.DEFAULT_HELP + ").")
-  private String endpoint;
+  @Mixin private ServerOptions server = new ServerOptions();
 
   @Option(names = "--json", description = "Print the full status as JSON, even on a terminal.")
   private boolean json;
@@ -70,7 +68,6 @@ public final class StatusCommand implements Callable<Integer> {
 
   public StatusCommand(CommandContext context) {
     this.context = context;
-    this.endpoint = StatusClient.defaultEndpoint(context.variables());
   }
 
   @Override
@@ -78,7 +75,7 @@ public final class StatusCommand implements Callable<Integer> {
     if (timeout != null && (!waits || timeout < 0)) {
       throw CommandException.usage("--timeout requires --wait and must not be negative");
     }
-    StatusClient node = StatusClient.at(endpoint, context.variables());
+    StatusClient node = server.statusClient(context.variables());
     String status = waits ? awaitHealthy(node) : node.get("/status", TIMEOUT);
     if (text || (context.isOutTerminal() && !json)) {
       StatusScreen.lines(parse(status)).forEach(context.out()::println);
@@ -110,7 +107,7 @@ public final class StatusCommand implements Callable<Integer> {
         if (!members.containsKey("tolerates")) {
           // An earlier release reports "sound" even while replicas are being rebuilt.
           obstacle =
-              endpoint
+              node.endpoint()
                   + " runs an earlier release that cannot check the whole cluster; pass the"
                   + " --endpoint of an upgraded process";
         } else if (state.equals(HEALTHY)) {

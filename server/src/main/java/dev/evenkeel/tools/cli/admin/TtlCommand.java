@@ -4,13 +4,13 @@ import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.tools.cli.shell.CommandContext;
-import dev.evenkeel.tools.cli.shell.StatusClient;
+import dev.evenkeel.tools.cli.shell.ServerOptions;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /// `evenkeel ttl`: controls the deletion of expired items on a running node.
@@ -44,15 +44,10 @@ public final class TtlCommand {
     @Parameters(paramLabel = "TABLE", description = "Table name.")
     private @Nullable String table;
 
-    @Option(
-        names = "--endpoint",
-        paramLabel = "URL",
-        description = "Node to connect to (default: " + StatusClient.DEFAULT_HELP + ").")
-    private String endpoint;
+    @Mixin private ServerOptions server = new ServerOptions();
 
     Sweep(CommandContext context) {
       this.context = context;
-      this.endpoint = StatusClient.defaultEndpoint(context.variables());
     }
 
     @Override
@@ -63,8 +58,7 @@ public final class TtlCommand {
       context
           .out()
           .print(
-              StatusClient.at(endpoint, context.variables())
-                  .post("/ttl/sweep?table=" + table, TIMEOUT));
+              server.statusClient(context.variables()).post("/ttl/sweep?table=" + table, TIMEOUT));
       context.out().flush();
       return ExitCodes.OK;
     }

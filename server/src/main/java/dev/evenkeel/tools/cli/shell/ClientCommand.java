@@ -66,7 +66,7 @@ public abstract class ClientCommand implements Callable<Integer> {
     if (table != null && !TableSchema.isName(table) && !table.startsWith("arn:")) {
       throw CommandException.usage("invalid table name '" + table + "'");
     }
-    DynamoClient client = server.client(context.variables(), retryTimeout());
+    DynamoClient client = new DynamoClient(server.target(context.variables()), retryTimeout());
     try {
       return run(client);
     } catch (ClientException failure) {
@@ -83,7 +83,7 @@ public abstract class ClientCommand implements Callable<Integer> {
       throws InterruptedException {
     if (failure.code().equals(ClientException.UNREACHABLE)) {
       boolean isDefaultEndpoint =
-          client.target().endpoint().toString().equals(StatusClient.DEFAULT);
+          client.target().endpoint().toString().equals(ServerOptions.DEFAULT);
       return CommandException.withExitCode(
           ExitCodes.UNREACHABLE,
           failure.reason() + (isDefaultEndpoint ? "; run 'evenkeel start' to start one" : ""));

@@ -1,21 +1,28 @@
 package dev.evenkeel.tools.cli.shell;
 
 import dev.evenkeel.config.CommandException;
-import dev.evenkeel.tools.client.DynamoClient;
+import dev.evenkeel.tools.client.Credentials;
 import dev.evenkeel.tools.client.Profile;
 import dev.evenkeel.tools.client.Target;
 import dev.evenkeel.tools.client.Trust;
 import java.io.IOException;
 import java.net.URI;
-import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/// The options that select the server and the credentials for a command.
-final class ServerOptions {
+/// The options that select the server and the credentials for a command. Every command that
+/// contacts a cluster uses them, so all commands of a script reach the same cluster.
+public final class ServerOptions {
+  static final String DEFAULT = "http://127.0.0.1:8000";
+
+  /// In order of precedence. An empty variable counts as unset.
+  private static final List<String> ENDPOINT_VARIABLES =
+      List.of("AWS_ENDPOINT_URL_DYNAMODB", "AWS_ENDPOINT_URL", "EVENKEEL_ENDPOINT");
+
   private static final Pattern AWS_HOST =
       Pattern.compile(
           "(?:\\w+\\.ddb|dynamodb(?:-fips)?)\\.([a-z0-9-]+)\\.(?:amazonaws|api\\.aws).*");
@@ -24,8 +31,8 @@ final class ServerOptions {
       names = "--endpoint",
       paramLabel = "URL",
       description =
-          "Server URL (default: AWS_ENDPOINT_URL_DYNAMODB, AWS_ENDPOINT_URL, "
-              + StatusClient.DEFAULT_HELP
+          "Server URL (default: AWS_ENDPOINT_URL_DYNAMODB, AWS_ENDPOINT_URL, EVENKEEL_ENDPOINT or "
+              + DEFAULT
               + ").")
   private @Nullable String endpoint;
 
@@ -41,33 +48,62 @@ final class ServerOptions {
       description = "Profile in ~/.aws to take credentials from (default: same as the AWS CLI).")
   private @Nullable String profile;
 
-  boolean hasEndpoint() {
+  /// Whether `--endpoint` is on the command line.
+  public boolean hasEndpoint() {
     return endpoint != null;
   }
 
-  /// @param retryTimeout how long to retry transient failures
-  DynamoClient client(Map<String, String> variables, Duration retryTimeout)
-      throws CommandException {
-    String named =
-        endpoint != null
-            ? endpoint
-            : variables.getOrDefault(
-                "AWS_ENDPOINT_URL_DYNAMODB",
-                variables.getOrDefault(
-                    "AWS_ENDPOINT_URL", StatusClient.defaultEndpoint(variables)));
+  /// Returns the selected endpoint as the user wrote it.
+  public String endpoint(Map<String, String> variables) {
+    return endpoint != null
+        ? endpoint
+        : ENDPOINT_VARIABLES.stream()
+            .map(name -> variables.getOrDefault(name, ""))
+            .filter(value -> !value.isEmpty())
+            .findFirst()
+            .orElse(DEFAULT);
+  }
+
+  /// Returns the target of API requests.
+  public Target target(Map<String, String> variables) throws CommandException {
+    String named = endpoint(variables);
     URI uri = Target.endpoint(named);
     if (uri == null) {
-      throw CommandException.usage(
-          "--endpoint: '" + named + "' is not a URL such as " + StatusClient.DEFAULT);
+      throw invalidEndpoint(named);
     }
     try {
       Profile found = Profile.find(variables, profile);
-      return new DynamoClient(
-          new Target(uri, region(uri, found.region()), found.credentials(), Trust.of(variables)),
-          retryTimeout);
+      return new Target(uri, region(uri, found.region()), found.credentials(), Trust.of(variables));
     } catch (IOException e) {
       throw CommandException.failure(String.valueOf(e.getMessage()));
     }
+  }
+
+  /// Returns a client for the status pages of the same server.
+  public StatusClient statusClient(Map<String, String> variables) throws CommandException {
+    try {
+      return new StatusClient(
+          endpoint(variables), Trust.of(variables), optionalCredentials(variables));
+    } catch (IOException e) {
+      throw CommandException.failure(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /// Status pages rarely need credentials, so unreadable ones are an error only with `--profile`.
+  private @Nullable Credentials optionalCredentials(Map<String, String> variables)
+      throws IOException {
+    try {
+      return Profile.find(variables, profile).credentials();
+    } catch (IOException e) {
+      if (profile != null) {
+        throw e;
+      }
+      return null;
+    }
+  }
+
+  static CommandException invalidEndpoint(String named) {
+    return CommandException.usage("--endpoint: '" + named + "' is not a URL such as " + DEFAULT);
   }
 
   private String region(URI uri, @Nullable String configured) {

@@ -4,11 +4,15 @@ import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.SettingKey;
 import dev.evenkeel.config.SettingKeys;
 import dev.evenkeel.config.SettingsReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -39,6 +43,15 @@ public final class SettingOptions {
   @Spec
   void addTo(CommandSpec mixin) {
     options.values().forEach(mixin::addOption);
+  }
+
+  /// Whether a flag, an environment variable or the default file configures a server.
+  public boolean hasConfiguration(CommandContext context) {
+    return options.values().stream().anyMatch(option -> !option.originalStringValues().isEmpty())
+        || Stream.concat(SettingKeys.all().stream(), Stream.of(SettingKeys.CONFIG))
+            .map(key -> "EVENKEEL_" + key.name().toUpperCase(Locale.ROOT).replace('-', '_'))
+            .anyMatch(context.variables()::containsKey)
+        || Files.exists(Path.of(SettingKeys.CONFIG.defaultValue()));
   }
 
   /// Returns a reader of the parsed flags, the environment and the configuration file.

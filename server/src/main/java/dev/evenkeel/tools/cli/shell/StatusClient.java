@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.tools.client.Connections;
 import dev.evenkeel.tools.client.Credentials;
-import dev.evenkeel.tools.client.Profile;
 import dev.evenkeel.tools.client.Signer;
 import dev.evenkeel.tools.client.Target;
 import dev.evenkeel.tools.client.Trust;
@@ -14,51 +13,20 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Map;
 import java.util.Objects;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /// An HTTP client for the status pages of a running node.
 ///
-/// @param endpoint the endpoint as given on the command line
+/// @param endpoint the endpoint as the user wrote it
 /// @param trust the certificates to trust if the endpoint uses HTTPS
 /// @param credentials signs requests, for a node with `--private-monitoring`; may be null
 public record StatusClient(String endpoint, Trust trust, @Nullable Credentials credentials) {
-  public static final String DEFAULT = "http://127.0.0.1:8000";
-
-  /// Describes [#defaultEndpoint] in help text.
-  public static final String DEFAULT_HELP = "EVENKEEL_ENDPOINT or " + DEFAULT;
-
   private static final int OK = 200;
 
   public StatusClient(String endpoint, Trust trust) {
     this(endpoint, trust, null);
-  }
-
-  /// Returns the endpoint to use if the user names none.
-  public static String defaultEndpoint(Map<String, String> variables) {
-    String named = variables.getOrDefault("EVENKEEL_ENDPOINT", "");
-    return named.isEmpty() ? DEFAULT : named;
-  }
-
-  /// @param variables the environment variables, which may name a CA bundle
-  public static StatusClient at(String endpoint, Map<String, String> variables)
-      throws CommandException {
-    try {
-      return new StatusClient(endpoint, Trust.of(variables), credentials(variables));
-    } catch (IOException e) {
-      throw CommandException.failure(String.valueOf(e.getMessage()));
-    }
-  }
-
-  /// Most nodes need no credentials, so unusable ones are no reason to fail.
-  private static @Nullable Credentials credentials(Map<String, String> variables) {
-    try {
-      return Profile.find(variables, null).credentials();
-    } catch (IOException _) {
-      return null;
-    }
   }
 
   /// Sends a GET request and returns the response body.
@@ -122,8 +90,7 @@ public record StatusClient(String endpoint, Trust trust, @Nullable Credentials c
       }
       return uri.resolve(path);
     } catch (IllegalArgumentException e) {
-      throw CommandException.usage(
-          "--endpoint: '" + endpoint + "' is not a URL such as " + DEFAULT);
+      throw ServerOptions.invalidEndpoint(endpoint);
     }
   }
 }

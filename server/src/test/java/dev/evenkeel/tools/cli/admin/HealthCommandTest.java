@@ -12,11 +12,14 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// Tests the exit status and output of `evenkeel health`.
 class HealthCommandTest {
@@ -74,6 +77,27 @@ class HealthCommandTest {
     assertThat(run(variables, "health")).isEqualTo(1);
     assertThat(err.toString(UTF_8))
         .startsWith("evenkeel: cannot reach a node at http://127.0.0.1:");
+  }
+
+  @Test
+  void serverConfigurationOverridesEndpointVariables(@TempDir Path directory) throws IOException {
+    String port = Integer.toString(node.getAddress().getPort());
+    String file =
+        Files.writeString(directory.resolve("node.properties"), "port=" + port).toString();
+    for (String name : List.of("AWS_ENDPOINT_URL", "EVENKEEL_ENDPOINT")) {
+      assertThat(run(Map.of(name, "unused", "EVENKEEL_PORT", port), "health")).isZero();
+      assertThat(run(Map.of(name, "unused", "EVENKEEL_CONFIG", file), "health")).isZero();
+      assertThat(run(Map.of(name, "unused"), "health", "--config", file)).isZero();
+    }
+  }
+
+  @Test
+  void toleratesAPathAndUnreadableCredentials(@TempDir Path directory) {
+    String endpoint = "http://127.0.0.1:" + node.getAddress().getPort() + "/health";
+    Map<String, String> variables =
+        Map.of("AWS_CONFIG_FILE", directory.toString(), "EVENKEEL_PORT", "0");
+    assertThat(run(variables, "health", "--endpoint", endpoint)).isZero();
+    assertThat(run(variables, "health", "--endpoint", endpoint, "--profile", "ops")).isOne();
   }
 
   @Test
