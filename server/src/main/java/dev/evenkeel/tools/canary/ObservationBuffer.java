@@ -2,6 +2,7 @@ package dev.evenkeel.tools.canary;
 
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.tools.client.ClientException;
+import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.Transport;
 import java.util.ArrayDeque;
@@ -17,7 +18,7 @@ import java.util.function.LongSupplier;
 /// Keeps observations until an endpoint has accepted them. [#add] is thread-safe; the other methods
 /// must be called by one thread at a time.
 final class ObservationBuffer {
-  private static final String OPERATION = "EvenkeelAdmin_1.ReportObservations";
+  private static final String OPERATION = DynamoClient.ADMIN + "ReportObservations";
 
   /// The API's limit for one report.
   private static final int BATCH_MAX = 1_000;

@@ -2,6 +2,7 @@ package dev.evenkeel.tools.canary;
 
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.tools.client.ClientException;
+import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.client.Transport;
@@ -26,7 +27,8 @@ record Plan(String table, long tableId, List<Key> targets, List<Node> nodes) {
   static Plan fetch(Transport transport, Transport.Endpoint from)
       throws ClientException, InterruptedException {
     Map<String, AttributeValue> plan =
-        transport.call(from, "EvenkeelAdmin_1.DescribeCanaries", JsonText.object("Plan", true));
+        transport.call(
+            from, DynamoClient.ADMIN + "DescribeCanaries", JsonText.object("Plan", true));
     return new Plan(
         Responses.text(plan.get("table")),
         Responses.number(plan.get("tableId")),

@@ -20,6 +20,9 @@ import javax.net.ssl.SSLException;
 /// Transient failures, such as throttling, a server that is starting or a lost connection, are
 /// retried with exponential backoff. Use [#callOnce] for calls that are not idempotent.
 public final class DynamoClient {
+  /// The prefix of the names of admin operations.
+  public static final String ADMIN = "EvenkeelAdmin_1.";
+
   private static final String SERVICE = "DynamoDB_20120810.";
   private static final Duration READ_TIMEOUT = Duration.ofMinutes(1);
   private static final Backoff BACKOFF = Backoff.ofMillis(25, 5_000);

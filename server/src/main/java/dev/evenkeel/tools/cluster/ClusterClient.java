@@ -4,6 +4,8 @@ import static dev.evenkeel.tools.client.JsonText.object;
 
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.tools.client.ClientException;
+import dev.evenkeel.tools.client.DynamoClient;
+import dev.evenkeel.tools.client.Fields;
 import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.client.Transport;
 import java.net.URI;
@@ -20,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 /// Sends each request to the first process that can serve it, so that a tool keeps working while it
 /// stops processes. A request may be executed more than once. Thread-safe.
 public final class ClusterClient {
-  private static final String ADMIN = "EvenkeelAdmin_1.";
   private static final String UNKNOWN_OPERATION = "UnknownOperationException";
 
   private final Transport transport;
@@ -46,25 +47,19 @@ public final class ClusterClient {
     }
   }
 
-  /// An alarm that is firing.
-  public record FiringAlarm(String id, boolean isPage, boolean isSilenced, String summary) {
-    /// Whether the alarm is delivered, and needs attention now.
-    public boolean pages() {
-      return isPage && !isSilenced;
-    }
-
-    @Override
-    public String toString() {
-      return "the alarm " + id + " is firing (" + summary + ")";
-    }
-  }
-
   /// The identity of a cluster, and its cluster version.
   public record Identity(String id, int version) {}
 
   public ClusterClient(Transport transport, List<String> urls) {
     this.transport = transport;
     this.urls = List.copyOf(urls);
+  }
+
+  /// Returns a client that sends everything through `client`, with its retries. Not thread-safe.
+  public static ClusterClient of(DynamoClient client) {
+    return new ClusterClient(
+        (_, operation, request) -> client.call(operation, request.values()),
+        List.of(client.target().endpoint().toString()));
   }
 
   /// Returns a client that can also use the given processes.
@@ -102,14 +97,47 @@ public final class ClusterClient {
 
   public Map<String, AttributeValue> admin(String operation, Object... namesAndValues)
       throws ClientException, InterruptedException {
-    return call(ADMIN + operation, object(namesAndValues));
+    return call(DynamoClient.ADMIN + operation, object(namesAndValues));
+  }
+
+  /// Calls an admin operation, and returns a reader of the required members of its response.
+  public Fields read(String operation, Object... namesAndValues)
+      throws ClientException, InterruptedException {
+    return new Fields(operation, admin(operation, namesAndValues));
+  }
+
+  public List<NodeStatus> listNodes() throws ClientException, InterruptedException {
+    return read("ListNodes").list("Nodes", NodeStatus::parse);
+  }
+
+  public List<JobStatus> listJobs() throws ClientException, InterruptedException {
+    return read("ListJobs").list("Jobs", JobStatus::parse);
+  }
+
+  /// Returns the partitions of the table or index that the request names.
+  public List<PartitionStatus> listPartitions(AttributeValue.M request)
+      throws ClientException, InterruptedException {
+    return new Fields("ListPartitions", call(DynamoClient.ADMIN + "ListPartitions", request))
+        .list("Partitions", PartitionStatus::parse);
+  }
+
+  public Alarms listAlarms() throws ClientException, InterruptedException {
+    return Alarms.parse(read("ListAlarms"));
+  }
+
+  /// Requests a scrub of a table, or of everything if it is null. Returns the number of the run.
+  public long startScrub(@Nullable String table) throws ClientException, InterruptedException {
+    return (table == null ? read("StartScrub") : read("StartScrub", "TableName", table))
+        .number("request");
+  }
+
+  public ScrubStatus describeScrub() throws ClientException, InterruptedException {
+    return ScrubStatus.parse(read("DescribeScrub"));
   }
 
   public Identity identity() throws ClientException, InterruptedException {
-    Map<String, AttributeValue> status = admin("DescribeUpgrade");
-    return new Identity(
-        Responses.text(status.get("clusterId")),
-        (int) Responses.number(status.get("clusterVersion")));
+    Fields status = read("DescribeUpgrade");
+    return new Identity(status.text("clusterId"), (int) status.number("clusterVersion"));
   }
 
   /// Returns the verdict of the first process that has one.
@@ -139,43 +167,28 @@ public final class ClusterClient {
 
   private Health healthOfPreferred() throws InterruptedException {
     try {
-      Map<String, AttributeValue> health = admin("DescribeHealth");
+      Fields health = read("DescribeHealth");
       return new Health(
-          Responses.text(health.get("state")),
-          Responses.objects(health.get("problems")).stream()
-              .map(each -> Responses.text(each.get("message")))
-              .findFirst()
-              .orElse(""));
+          health.text("state"),
+          health.list("problems", each -> each.text("message")).stream().findFirst().orElse(""));
     } catch (ClientException e) {
       return new Health(Health.UNKNOWN, e.reason());
     }
   }
 
   /// Returns the firing alarms, or nothing if no process evaluates alarms or responds.
-  public Optional<List<FiringAlarm>> alarms() throws InterruptedException {
-    Map<String, AttributeValue> list;
+  public Optional<List<Alarms.Alarm>> alarms() throws InterruptedException {
     try {
-      list = admin("ListAlarms");
+      return Optional.of(listAlarms()).filter(Alarms::isEvaluated).map(Alarms::firing);
     } catch (ClientException _) {
       return Optional.empty();
     }
-    List<FiringAlarm> firing =
-        Responses.objects(list.get("alarms")).stream()
-            .filter(each -> Responses.text(each.get("state")).equals("firing"))
-            .map(each ->
-                new FiringAlarm(
-                    Responses.text(each.get("id")),
-                    Responses.text(each.get("severity")).equals("page"),
-                    Responses.isTrue(each.get("silenced")),
-                    Responses.text(each.get("summary"))))
-            .toList();
-    return Responses.isTrue(list.get("evaluated")) ? Optional.of(firing) : Optional.empty();
   }
 
   /// Describes an alarm that needs attention now, if one is known.
   public Optional<String> page() throws InterruptedException {
     return alarms().orElse(List.of()).stream()
-        .filter(FiringAlarm::pages)
+        .filter(Alarms.Alarm::pages)
         .map(Object::toString)
         .findFirst();
   }
@@ -190,16 +203,16 @@ public final class ClusterClient {
     known.putAll(given);
     URI like = URI.create(urls.getFirst());
     List<Member> members = new ArrayList<>();
-    for (Map<String, AttributeValue> node : Responses.objects(admin("ListNodes").get("Nodes"))) {
-      int number = (int) Responses.number(node.get("node"));
-      String host = Responses.text(node.get("address")).replaceFirst(":[0-9]+$", "");
-      if (!host.isEmpty() && !Responses.text(node.get("state")).equals("routes")) {
+    for (NodeStatus node : listNodes()) {
+      int number = node.node();
+      String host = node.address().replaceFirst(":[0-9]+$", "");
+      if (!host.isEmpty() && !node.isRouter()) {
         String assumed =
             like.getScheme() + "://" + host + (like.getPort() < 0 ? "" : ":" + like.getPort());
         members.add(
             new Member(
                 number,
-                Responses.text(node.get("zone")),
+                node.zone(),
                 host.replaceAll("[\\[\\]]", ""),
                 known.getOrDefault(number, assumed)));
       }

@@ -26,7 +26,6 @@ public final class RegionLoss {
 
   private static final String LOST = REGIONS.getFirst();
   private static final String TABLE = "evenkeel-gameday-regions";
-  private static final String ADMIN = "EvenkeelAdmin_1.";
   private static final int DELAY_MILLIS = 80;
   private static final Duration WARM_UP = Duration.ofSeconds(4);
 
@@ -56,7 +55,7 @@ public final class RegionLoss {
     try (RegionTraffic traffic = new RegionTraffic(TABLE, regions, scenario)) {
       timing.sleep(WARM_UP);
       log.accept("isolating " + LOST + ", which coordinates the table");
-      call(operator, ADMIN + "SetLink", "Regions", List.of(LOST), "Cut", true);
+      call(operator, DynamoClient.ADMIN + "SetLink", "Regions", List.of(LOST), "Cut", true);
       Instant lostAt = Instant.now();
       timing.sleep(scenario.hold());
       check(
@@ -68,7 +67,13 @@ public final class RegionLoss {
                   : Optional.empty());
       String receivedUpTo = Responses.text(lostReplica().get("receivedUpTo"));
       log.accept("removing " + LOST + " from the table");
-      call(operator, ADMIN + "RemoveLostReplicas", "TableName", TABLE, "Regions", List.of(LOST));
+      call(
+          operator,
+          DynamoClient.ADMIN + "RemoveLostReplicas",
+          "TableName",
+          TABLE,
+          "Regions",
+          List.of(LOST));
       check(
           "Removal",
           "the table is ACTIVE with the two remaining replicas",
@@ -119,7 +124,7 @@ public final class RegionLoss {
       for (String other : REGIONS.subList(0, i)) {
         call(
             first,
-            ADMIN + "SetLink",
+            DynamoClient.ADMIN + "SetLink",
             "Regions",
             List.of(other, REGIONS.get(i)),
             "DelayMillis",
@@ -164,7 +169,7 @@ public final class RegionLoss {
   private void checkFencing() throws ClientException, InterruptedException {
     Map<String, AttributeValue> before = scan(operator);
     log.accept("reconnecting " + LOST);
-    call(operator, ADMIN + "SetLink", "Regions", List.of(LOST), "Cut", false);
+    call(operator, DynamoClient.ADMIN + "SetLink", "Regions", List.of(LOST), "Cut", false);
     check(
         "Fencing",
         LOST + " rejects writes after its return, and has not changed the survivors",
@@ -205,7 +210,8 @@ public final class RegionLoss {
   private Map<String, AttributeValue> lostReplica() throws ClientException, InterruptedException {
     Map<String, AttributeValue> table =
         Responses.objects(
-                call(operator, ADMIN + "DescribeReplicas", "TableName", TABLE).get("tables"))
+                call(operator, DynamoClient.ADMIN + "DescribeReplicas", "TableName", TABLE)
+                    .get("tables"))
             .getFirst();
     return Responses.objects(table.get("replicas")).getFirst();
   }

@@ -1,13 +1,11 @@
 package dev.evenkeel.tools.gameday;
 
-import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.tools.client.ClientException;
-import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.cluster.ClusterClient;
+import dev.evenkeel.tools.cluster.ScrubStatus;
 import dev.evenkeel.tools.cluster.Timing;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -24,27 +22,27 @@ record ScrubCheck(ClusterClient cluster, Timing timing, Duration timeout) {
     long equal = 0;
     long withArchive = 0;
     for (String table : tables.isEmpty() ? List.of("") : tables) {
-      Map<String, AttributeValue> status;
+      ScrubStatus status;
       try {
         status = scrubConclusively(table);
       } catch (ClientException e) {
         return new Result.Check(
             NAME, Result.Verdict.INCOMPLETE, "the scrub did not run: " + e.reason());
       }
-      Map<String, AttributeValue> run = Responses.members(status.get("request"));
+      ScrubStatus.Run run = status.request();
       Optional<String> finding = finding(status, tables.isEmpty());
-      if (finding.isPresent() || Responses.number(run.get("different")) > 0) {
+      if (finding.isPresent() || run.different() > 0) {
         return new Result.Check(
             NAME, Result.Verdict.FAILED, "scrub: " + finding.orElse("copies differ"));
       }
-      if (!isConclusive(run)) {
+      if (!status.isConclusive()) {
         return new Result.Check(
             NAME,
             Result.Verdict.INCOMPLETE,
-            "the scrub could not compare everything: " + Responses.text(run.get("reason")));
+            "the scrub could not compare everything: " + run.reason());
       }
-      equal += Responses.number(run.get("equal"));
-      withArchive += Responses.number(run.get("withArchive"));
+      equal += run.equal();
+      withArchive += run.withArchive();
     }
     return new Result.Check(
         NAME,
@@ -58,47 +56,32 @@ record ScrubCheck(ClusterClient cluster, Timing timing, Duration timeout) {
   }
 
   /// @param includesEarlier whether findings of the scheduled scrub count too
-  private static Optional<String> finding(
-      Map<String, AttributeValue> status, boolean includesEarlier) {
-    return Responses.objects(status.get("findings")).stream()
-        .filter(each -> includesEarlier || Responses.isTrue(each.get("inRequest")))
-        .map(each -> Responses.text(each.get("message")))
+  private static Optional<String> finding(ScrubStatus status, boolean includesEarlier) {
+    return status.findings().stream()
+        .filter(each -> includesEarlier || each.isInRequest())
+        .map(ScrubStatus.Finding::message)
         .findFirst();
   }
 
-  private static boolean isConclusive(Map<String, AttributeValue> run) {
-    return Responses.number(run.get("notCompared")) == 0
-        && Responses.elements(run.get("unverifiedFiles")).isEmpty();
-  }
-
-  private Map<String, AttributeValue> scrubConclusively(String table)
-      throws ClientException, InterruptedException {
+  private ScrubStatus scrubConclusively(String table) throws ClientException, InterruptedException {
     for (int attempt = 1; ; attempt++) {
-      Map<String, AttributeValue> status = scrub(table);
-      if (attempt == ATTEMPTS
-          || isConclusive(Responses.members(status.get("request")))
-          || finding(status, false).isPresent()) {
+      ScrubStatus status = scrub(table);
+      if (attempt == ATTEMPTS || status.isConclusive() || finding(status, false).isPresent()) {
         return status;
       }
     }
   }
 
-  private Map<String, AttributeValue> scrub(String table)
-      throws ClientException, InterruptedException {
-    long number =
-        Responses.number(
-            (table.isEmpty()
-                    ? cluster.admin("StartScrub")
-                    : cluster.admin("StartScrub", "TableName", table))
-                .get("request"));
+  private ScrubStatus scrub(String table) throws ClientException, InterruptedException {
+    long number = cluster.startScrub(table.isEmpty() ? null : table);
     BooleanSupplier isLate = timing.timer(timeout);
     while (!isLate.getAsBoolean()) {
-      Map<String, AttributeValue> status = cluster.admin("DescribeScrub");
-      Map<String, AttributeValue> run = Responses.members(status.get("request"));
-      if (Responses.number(run.get("number")) > number) {
+      ScrubStatus status = cluster.describeScrub();
+      ScrubStatus.Run run = status.request();
+      if (run.number() > number) {
         throw new ClientException("Replaced", "a later scrub request has replaced it");
       }
-      if (Responses.number(run.get("number")) == number && !Responses.isTrue(run.get("running"))) {
+      if (run.number() == number && !run.isRunning()) {
         return status;
       }
       timing.sleep(POLL_INTERVAL);

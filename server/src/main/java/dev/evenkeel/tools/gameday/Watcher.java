@@ -1,5 +1,6 @@
 package dev.evenkeel.tools.gameday;
 
+import dev.evenkeel.tools.cluster.Alarms;
 import dev.evenkeel.tools.cluster.ClusterClient;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,7 +17,7 @@ final class Watcher {
   private final ClusterClient cluster;
   private final Timeline timeline;
   private final String tablePrefix;
-  private List<ClusterClient.FiringAlarm> alarms = List.of();
+  private List<Alarms.Alarm> alarms = List.of();
   private volatile Duration alarmsSeen = Duration.ZERO;
   private volatile @Nullable String page;
 
@@ -29,13 +30,13 @@ final class Watcher {
 
   void poll() throws InterruptedException {
     Duration since = timeline.now();
-    Optional<List<ClusterClient.FiringAlarm>> current = cluster.alarms();
+    Optional<List<Alarms.Alarm>> current = cluster.alarms();
     if (current.isPresent()) {
       alarms = current.get();
       alarmsSeen = timeline.now();
     }
     List<Timeline.Condition> conditions = new ArrayList<>();
-    for (ClusterClient.FiringAlarm alarm : alarms) {
+    for (Alarms.Alarm alarm : alarms) {
       conditions.add(
           new Timeline.Condition(
               alarm.isPage() ? Timeline.PAGE : "ticket", alarm.id(), alarm.summary()));

@@ -6,10 +6,10 @@ import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.tools.client.ClientException;
-import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.cluster.ClusterClient;
 import dev.evenkeel.tools.cluster.Member;
 import dev.evenkeel.tools.cluster.OwnTables;
+import dev.evenkeel.tools.cluster.PartitionStatus;
 import dev.evenkeel.tools.cluster.Sample;
 import dev.evenkeel.tools.cluster.Timing;
 import java.time.Duration;
@@ -79,30 +79,31 @@ final class Probes {
   }
 
   List<Target> targets() throws ClientException, InterruptedException {
-    NavigableMap<String, Map<String, AttributeValue>> byStart = new TreeMap<>();
-    Responses.objects(cluster.admin("ListPartitions", "TableName", table).get("Partitions"))
-        .forEach(each -> byStart.put(Responses.text(each.get("from")), each));
+    NavigableMap<String, PartitionStatus> byStart = new TreeMap<>();
+    cluster
+        .listPartitions(object("TableName", table))
+        .forEach(each -> byStart.put(each.from(), each));
     SortedMap<String, Target> targets = new TreeMap<>();
     for (int i = 0; targets.size() < byStart.size() && i < KEYS_TRIED_MAX; i++) {
       String key = "key-" + i;
       // The position of a key does not depend on the table.
       String position =
           PartitionKeys.hash(StoredKeys.item(1, new AttributeValue.S(key), null)).toString();
-      Map.Entry<String, Map<String, AttributeValue>> partition =
+      Map.Entry<String, PartitionStatus> partition =
           Objects.requireNonNull(byStart.floorEntry(position));
       targets.computeIfAbsent(partition.getKey(), _ -> target(partition.getValue(), key));
     }
     return List.copyOf(targets.values());
   }
 
-  private static Target target(Map<String, AttributeValue> partition, String key) {
+  private static Target target(PartitionStatus partition, String key) {
     return new Target(
-        Responses.text(partition.get("partition")),
+        partition.partition(),
         key,
-        (int) Responses.number(partition.get("leader")),
-        Responses.objects(partition.get("members")).stream()
-            .filter(each -> Responses.text(each.get("kind")).equals("storage"))
-            .map(each -> (int) Responses.number(each.get("node")))
+        partition.leader(),
+        partition.replicas().stream()
+            .filter(each -> each.kind().equals("storage"))
+            .map(PartitionStatus.Replica::node)
             .toList());
   }
 

@@ -5,6 +5,7 @@ import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.cluster.ClusterClient;
 import dev.evenkeel.tools.cluster.Member;
+import dev.evenkeel.tools.cluster.NodeStatus;
 import dev.evenkeel.tools.cluster.OwnTables;
 import dev.evenkeel.tools.cluster.Sample;
 import dev.evenkeel.tools.cluster.Timing;
@@ -327,9 +328,9 @@ public final class Rollout {
       return false;
     }
     try {
-      return Responses.objects(context.cluster.admin("ListNodes").get("Nodes")).stream()
-          .filter(node -> Responses.number(node.get("node")) == member.node())
-          .allMatch(node -> Responses.text(node.get("state")).equals("away"));
+      return context.cluster.listNodes().stream()
+          .filter(node -> node.node() == member.node())
+          .allMatch(NodeStatus::isUnreachable);
     } catch (ClientException e) {
       return e.isServerFailure() && !mayBeCutOff();
     }

@@ -18,9 +18,6 @@ import picocli.CommandLine.Parameters;
 /// Base class for commands that act on the partitions of a table or global secondary index. These
 /// commands work only against Evenkeel.
 abstract class AdminCommand extends ClientCommand {
-  /// The `X-Amz-Target` prefix of admin operations.
-  static final String SERVICE = "EvenkeelAdmin_1.";
-
   @Parameters(index = "0", paramLabel = "TABLE", description = "Table name.")
   private String table = "";
 

@@ -11,7 +11,8 @@ import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.JsonText;
-import dev.evenkeel.tools.client.Responses;
+import dev.evenkeel.tools.cluster.Alarms;
+import dev.evenkeel.tools.cluster.ClusterClient;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -50,54 +51,42 @@ public final class AlarmsCommand extends ClientCommand {
 
   @Override
   protected int run(DynamoClient client) throws ClientException, InterruptedException {
-    Map<String, AttributeValue> state = client.call(AdminCommand.SERVICE + "ListAlarms", Map.of());
-    List<Map<String, AttributeValue>> alarms = Responses.objects(state.get("alarms"));
-    List<Map<String, AttributeValue>> firing =
-        alarms.stream().filter(AlarmsCommand::isFiring).toList();
-    boolean isEvaluated = Responses.isTrue(state.get("evaluated"));
+    Alarms alarms = ClusterClient.of(client).listAlarms();
+    List<Alarms.Alarm> firing = alarms.firing();
     if (json) {
-      print(JsonText.text(AttributeValue.M.of(state)));
+      print(JsonText.text(alarms.response().json()));
     } else {
       print(
-          !isEvaluated
+          !alarms.isEvaluated()
               ? "No node is evaluating alarms, so this list may be outdated. One takes over within 30 seconds."
               : firing.isEmpty()
                   ? "No alarms are firing."
                   : firing.size()
                       + (firing.size() == 1 ? " alarm is firing." : " alarms are firing."));
       firing.stream()
-          .sorted(Comparator.comparing(each -> text(each, "severity")))
+          .sorted(Comparator.comparing(Alarms.Alarm::severity))
           .forEach(this::printAlarm);
-      alarms.stream().filter(each -> all && !isFiring(each)).forEach(this::printAlarm);
-      for (Map<String, AttributeValue> silence : Responses.objects(state.get("silences"))) {
-        String reason = text(silence, "reason");
+      alarms.all().stream().filter(each -> all && !each.isFiring()).forEach(this::printAlarm);
+      for (Alarms.Silence silence : alarms.silences()) {
+        String reason = silence.reason();
         print(
             "\n"
-                + text(silence, "alarm")
+                + silence.alarm()
                 + " is silenced until "
-                + text(silence, "until")
+                + silence.until()
                 + (reason.isEmpty() ? "" : ": " + reason));
       }
     }
-    return isEvaluated && firing.stream().allMatch(each -> Responses.isTrue(each.get("silenced")))
+    return alarms.isEvaluated() && firing.stream().allMatch(Alarms.Alarm::isSilenced)
         ? ExitCodes.OK
         : ExitCodes.FAILURE;
   }
 
-  private static boolean isFiring(Map<String, AttributeValue> alarm) {
-    return text(alarm, "state").equals("firing");
-  }
-
-  private void printAlarm(Map<String, AttributeValue> alarm) {
-    print(
-        "\n"
-            + text(alarm, "id")
-            + " ("
-            + text(alarm, "severity")
-            + (Responses.isTrue(alarm.get("silenced")) ? ", silenced)" : ")"));
+  private void printAlarm(Alarms.Alarm alarm) {
+    print("\n" + alarm.id() + " (" + alarm.severity() + (alarm.isSilenced() ? ", silenced)" : ")"));
     for (String field : List.of("since", "resolved", "summary", "cause", "mitigation", "runbook")) {
-      if (!text(alarm, field).isEmpty()) {
-        print(String.format(Locale.ROOT, "  %-11s %s", field, text(alarm, field)));
+      if (!alarm.detail(field).isEmpty()) {
+        print(String.format(Locale.ROOT, "  %-11s %s", field, alarm.detail(field)));
       }
     }
   }
@@ -144,7 +133,7 @@ public final class AlarmsCommand extends ClientCommand {
       }
       Map<String, AttributeValue> result =
           client.call(
-              AdminCommand.SERVICE + "SilenceAlarm",
+              DynamoClient.ADMIN + "SilenceAlarm",
               JsonText.object("Alarm", alarm, "Seconds", length.toSeconds(), "Reason", reason)
                   .values());
       print(

@@ -3,14 +3,18 @@ package dev.evenkeel.tools.cli.admin;
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.tools.cli.shell.ClientCommand;
+import dev.evenkeel.tools.cli.shell.CommandClock;
 import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.Responses;
+import dev.evenkeel.tools.cluster.ClusterClient;
+import dev.evenkeel.tools.cluster.Timing;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -21,7 +25,7 @@ import picocli.CommandLine.Command;
     synopsisSubcommandLabel = "COMMAND",
     mixinStandardHelpOptions = true)
 public final class ArchiveCommand {
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+  private static final Timing TIMING = CommandClock.pollingEvery(Duration.ofMillis(500));
   private static final String CONTINUES = "The work continues if you interrupt the command.";
 
   private ArchiveCommand() {}
@@ -40,23 +44,21 @@ public final class ArchiveCommand {
   private static Map<String, AttributeValue> await(
       DynamoClient client, CommandContext context, String operation, String progress)
       throws ClientException, InterruptedException {
-    long request =
-        Responses.number(client.call(AdminCommand.SERVICE + operation, Map.of()).get("request"));
-    @Nullable String reported = null;
-    while (true) {
-      Map<String, AttributeValue> status =
-          client.call(AdminCommand.SERVICE + "DescribeArchive", Map.of());
+    ClusterClient cluster = ClusterClient.of(client);
+    long request = cluster.read(operation).number("request");
+    AtomicReference<String> reported = new AtomicReference<>("");
+    return TIMING.await(() -> {
+      Map<String, AttributeValue> status = cluster.admin("DescribeArchive");
       if (Responses.number(status.get(progress)) >= request) {
-        return status;
+        return Optional.of(status);
       }
       String problem = Responses.text(status.get("problem"));
-      if (!problem.isEmpty() && !problem.equals(reported)) {
+      if (!problem.equals(reported.getAndSet(problem)) && !problem.isEmpty()) {
         context.err().println("evenkeel: " + problem);
         context.err().flush();
       }
-      reported = problem;
-      Thread.sleep(POLL_INTERVAL);
-    }
+      return Optional.empty();
+    });
   }
 
   @Command(

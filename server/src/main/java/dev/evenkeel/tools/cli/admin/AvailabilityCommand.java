@@ -81,7 +81,7 @@ public final class AvailabilityCommand extends ClientCommand {
       request.put("TableName", new AttributeValue.S(table));
     }
     Map<String, AttributeValue> report =
-        client.call(AdminCommand.SERVICE + "DescribeAvailability", request);
+        client.call(DynamoClient.ADMIN + "DescribeAvailability", request);
     if (json) {
       print(JsonText.text(AttributeValue.M.of(report)));
     } else {

@@ -165,7 +165,7 @@ public final class CanaryCommand extends ObserverCommand {
     @Override
     protected int run(DynamoClient client) throws ClientException, InterruptedException {
       Map<String, AttributeValue> status =
-          client.call(AdminCommand.SERVICE + "DescribeCanaries", Map.of());
+          client.call(DynamoClient.ADMIN + "DescribeCanaries", Map.of());
       List<Map<String, AttributeValue>> paths = Responses.objects(status.get("paths"));
       List<Map<String, AttributeValue>> canaries = Responses.objects(status.get("canaries"));
       List<Map<String, AttributeValue>> silent =

@@ -8,6 +8,7 @@ import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.Responses;
+import dev.evenkeel.tools.cluster.ClusterClient;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import picocli.CommandLine.Option;
@@ -39,12 +40,12 @@ public abstract class FleetCommand extends ClientCommand {
     if (dryRun) {
       request.put("DryRun", new AttributeValue.Bool(true));
     }
-    Map<String, AttributeValue> response = client.call(AdminCommand.SERVICE + operation(), request);
+    Map<String, AttributeValue> response = client.call(DynamoClient.ADMIN + operation(), request);
     print((dryRun ? "dry run: " : "") + Responses.text(response.get("sentence")));
     context().out().flush();
     long job = Responses.number(response.get("job"));
     if (job > 0 && waits()) {
-      new JobWatch(client, context(), job).await();
+      new JobWatch(ClusterClient.of(client), context(), job).await();
     }
     return ExitCodes.OK;
   }

@@ -49,7 +49,7 @@ public final class HotCommand extends ClientCommand {
         Responses.elements(
             client
                 .call(
-                    AdminCommand.SERVICE + "ListHotKeys",
+                    DynamoClient.ADMIN + "ListHotKeys",
                     Map.of("TableName", new AttributeValue.S(table)))
                 .get("Keys"));
     if (json) {

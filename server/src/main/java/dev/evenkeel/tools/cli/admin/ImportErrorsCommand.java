@@ -33,7 +33,7 @@ public final class ImportErrorsCommand extends ClientCommand {
     do {
       Map<String, AttributeValue> page =
           client.call(
-              AdminCommand.SERVICE + "ListImportErrors",
+              DynamoClient.ADMIN + "ListImportErrors",
               JsonText.object("ImportArn", arn, "NextToken", token).values());
       Responses.elements(page.get("errors")).forEach(error -> print(JsonText.text(error)));
       token = Responses.text(page.get("NextToken"));

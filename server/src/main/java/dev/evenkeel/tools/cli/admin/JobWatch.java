@@ -1,29 +1,31 @@
 package dev.evenkeel.tools.cli.admin;
 
 import dev.evenkeel.config.CommandException;
-import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.tools.cli.shell.CommandClock;
 import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.cli.shell.ProgressLine;
 import dev.evenkeel.tools.client.ClientException;
-import dev.evenkeel.tools.client.DynamoClient;
-import dev.evenkeel.tools.client.Responses;
+import dev.evenkeel.tools.cluster.ClusterClient;
+import dev.evenkeel.tools.cluster.JobStatus;
+import dev.evenkeel.tools.cluster.Timing;
 import java.time.Duration;
-import java.util.Map;
+import java.util.Optional;
 
 /// Waits for a cluster job and shows its progress on the terminal.
 final class JobWatch {
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
+  private static final Timing TIMING = CommandClock.pollingEvery(Duration.ofMillis(300));
 
   /// Gives up after this many consecutive polls find the job blocked, since it probably needs
   /// operator action.
   private static final int BLOCKED_POLLS_MAX = 30;
 
-  private final DynamoClient client;
+  private final ClusterClient cluster;
   private final CommandContext context;
   private final long number;
+  private int blockedPolls;
 
-  JobWatch(DynamoClient client, CommandContext context, long number) {
-    this.client = client;
+  JobWatch(ClusterClient cluster, CommandContext context, long number) {
+    this.cluster = cluster;
     this.context = context;
     this.number = number;
   }
@@ -32,52 +34,36 @@ final class JobWatch {
   ///
   /// @throws CommandException if the job has failed or is blocked
   void await() throws ClientException, CommandException, InterruptedException {
-    int waiting = 0;
     try {
-      for (AttributeValue job = find(); JobLines.isActive(job); job = find()) {
-        show(job);
-        boolean isWaiting = JobLines.text(job, "state").equals("waiting");
-        waiting = isWaiting ? waiting + 1 : 0;
-        if (waiting > BLOCKED_POLLS_MAX) {
-          throw CommandException.failure(
-              "job "
-                  + number
-                  + " is blocked: "
-                  + JobLines.text(job, "reason")
-                  + "; it will resume automatically");
-        }
-        Thread.sleep(POLL_INTERVAL);
-      }
+      TIMING.await(this::poll);
     } finally {
-      clear();
+      ProgressLine.show(context, "");
     }
   }
 
-  private AttributeValue find() throws ClientException, CommandException, InterruptedException {
-    for (AttributeValue job :
-        Responses.elements(client.call(AdminCommand.SERVICE + "ListJobs", Map.of()).get("Jobs"))) {
-      if (JobLines.number(job, "job") == number && !JobLines.text(job, "kind").equals("split")) {
-        if (JobLines.text(job, "state").equals("failed")) {
-          throw CommandException.failure(
-              "job " + number + " failed: " + JobLines.text(job, "reason"));
-        }
-        return job;
-      }
+  /// Returns the job once it is done.
+  private Optional<JobStatus> poll()
+      throws ClientException, CommandException, InterruptedException {
+    JobStatus job =
+        cluster.listJobs().stream()
+            .filter(each -> each.number() == number && !each.kind().equals("split"))
+            .findFirst()
+            .orElseThrow(() -> failure("no longer exists"));
+    if (job.state().equals("failed")) {
+      throw failure("failed: " + job.reason());
     }
-    throw CommandException.failure("job " + number + " no longer exists");
+    if (!job.isActive()) {
+      return Optional.of(job);
+    }
+    ProgressLine.show(context, ProgressLine.bar(job.done(), job.total()) + JobLines.progress(job));
+    blockedPolls = job.isWaiting() ? blockedPolls + 1 : 0;
+    if (blockedPolls > BLOCKED_POLLS_MAX) {
+      throw failure("is blocked: " + job.reason() + "; it will resume automatically");
+    }
+    return Optional.empty();
   }
 
-  private void show(AttributeValue job) {
-    if (context.isErrTerminal()) {
-      String bar = ProgressLine.bar(JobLines.number(job, "done"), JobLines.number(job, "total"));
-      context.err().print(ProgressLine.CLEAR + bar + JobLines.progress(job));
-      context.err().flush();
-    }
-  }
-
-  private void clear() {
-    if (context.isErrTerminal()) {
-      context.err().print(ProgressLine.CLEAR);
-    }
+  private CommandException failure(String outcome) {
+    return CommandException.failure("job " + number + " " + outcome);
   }
 }

@@ -7,9 +7,9 @@ import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.JsonText;
-import dev.evenkeel.tools.client.Responses;
+import dev.evenkeel.tools.cluster.ClusterClient;
+import dev.evenkeel.tools.cluster.JobStatus;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -29,10 +29,9 @@ public final class JobsCommand extends ClientCommand {
 
   @Override
   protected int run(DynamoClient client) throws ClientException, InterruptedException {
-    List<AttributeValue> jobs =
-        Responses.elements(client.call(AdminCommand.SERVICE + "ListJobs", Map.of()).get("Jobs"));
+    List<JobStatus> jobs = ClusterClient.of(client).listJobs();
     if (json) {
-      print(JsonText.text(new AttributeValue.L(jobs)));
+      print(JsonText.text(new AttributeValue.L(jobs.stream().map(JobStatus::json).toList())));
     } else {
       JobLines.table(jobs).lines().forEach(this::print);
     }

@@ -9,9 +9,9 @@ import dev.evenkeel.tools.cli.shell.TextTable;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.JsonText;
-import dev.evenkeel.tools.client.Responses;
+import dev.evenkeel.tools.cluster.ClusterClient;
+import dev.evenkeel.tools.cluster.NodeStatus;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -31,10 +31,9 @@ public final class NodesCommand extends ClientCommand {
 
   @Override
   protected int run(DynamoClient client) throws ClientException, InterruptedException {
-    List<AttributeValue> nodes =
-        Responses.elements(client.call(AdminCommand.SERVICE + "ListNodes", Map.of()).get("Nodes"));
+    List<NodeStatus> nodes = ClusterClient.of(client).listNodes();
     if (json) {
-      print(JsonText.text(new AttributeValue.L(nodes)));
+      print(JsonText.text(new AttributeValue.L(nodes.stream().map(NodeStatus::json).toList())));
     } else {
       table(nodes).lines().forEach(this::print);
     }
@@ -54,20 +53,19 @@ public final class NodesCommand extends ClientCommand {
     };
   }
 
-  static TextTable table(List<AttributeValue> nodes) {
+  static TextTable table(List<NodeStatus> nodes) {
     TextTable table = new TextTable();
     table.add(List.of("NODE", "ZONE", "STATE", "REPLICAS", "LEADERS", "SIZE", "ADDRESS"));
-    for (AttributeValue node : nodes) {
-      Map<String, AttributeValue> members = Responses.members(node);
+    for (NodeStatus node : nodes) {
       table.add(
           List.of(
-              Long.toString(Responses.number(members.get("node"))),
-              Responses.text(members.get("zone")),
-              stateLabel(Responses.text(members.get("state"))),
-              Long.toString(Responses.number(members.get("replicas"))),
-              Long.toString(Responses.number(members.get("leads"))),
-              ByteSizes.format(Responses.number(members.get("bytes"))),
-              Responses.text(members.get("address"))));
+              Long.toString(node.node()),
+              node.zone(),
+              stateLabel(node.state()),
+              Long.toString(node.replicas()),
+              Long.toString(node.leaders()),
+              ByteSizes.format(node.bytes()),
+              node.address()));
     }
     return table;
   }

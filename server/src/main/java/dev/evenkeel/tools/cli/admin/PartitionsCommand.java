@@ -7,8 +7,9 @@ import dev.evenkeel.tools.cli.shell.TextTable;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.JsonText;
-import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.client.TableShape;
+import dev.evenkeel.tools.cluster.ClusterClient;
+import dev.evenkeel.tools.cluster.PartitionStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -42,32 +43,34 @@ public final class PartitionsCommand extends AdminCommand {
   @Override
   void run(DynamoClient client, TableShape tableOrIndex, Map<String, AttributeValue> request)
       throws ClientException, InterruptedException {
-    List<AttributeValue> partitions =
-        Responses.elements(client.call(SERVICE + "ListPartitions", request).get("Partitions"));
+    List<PartitionStatus> partitions =
+        ClusterClient.of(client).listPartitions(AttributeValue.M.of(request));
     if (json) {
-      print(JsonText.text(new AttributeValue.L(partitions)));
+      print(
+          JsonText.text(
+              new AttributeValue.L(partitions.stream().map(PartitionStatus::json).toList())));
     } else {
       table(partitions).lines().forEach(this::print);
     }
   }
 
   /// Formats the partitions as a table with one column per zone.
-  static TextTable table(List<AttributeValue> partitions) {
+  static TextTable table(List<PartitionStatus> partitions) {
     SortedSet<String> zones = new TreeSet<>();
-    for (AttributeValue partition : partitions) {
-      members(partition).forEach(member -> zones.add(text(member, "zone")));
+    for (PartitionStatus partition : partitions) {
+      partition.replicas().forEach(member -> zones.add(member.zone()));
     }
     TextTable table = new TextTable();
     List<String> titles = new ArrayList<>(List.of("PARTITION", "FROM", "ITEMS", "SIZE"));
     zones.forEach(zone -> titles.add("ZONE " + zone));
     table.add(titles);
-    for (AttributeValue partition : partitions) {
-      String from = text(partition, "from");
+    for (PartitionStatus partition : partitions) {
+      String from = partition.from();
       List<String> row = new ArrayList<>();
-      row.add(text(partition, "partition"));
+      row.add(partition.partition());
       row.add(from.isEmpty() ? "start" : from);
-      row.add(Long.toString(number(partition, "items")));
-      row.add(ByteSizes.format(number(partition, "bytes")));
+      row.add(Long.toString(partition.items()));
+      row.add(ByteSizes.format(partition.bytes()));
       zones.forEach(zone -> row.add(replicas(partition, zone)));
       table.add(row);
     }
@@ -75,27 +78,15 @@ public final class PartitionsCommand extends AdminCommand {
   }
 
   /// Lists the nodes in a zone that have a replica of the partition: `1 (leader)`, `2`, `3 (log)`.
-  private static String replicas(AttributeValue partition, String zone) {
-    long leader = number(partition, "leader");
-    return members(partition).stream()
-        .filter(member -> text(member, "zone").equals(zone))
+  private static String replicas(PartitionStatus partition, String zone) {
+    long leader = partition.leader();
+    return partition.replicas().stream()
+        .filter(member -> member.zone().equals(zone))
         .map(member -> {
-          long node = number(member, "node");
-          boolean isLog = text(member, "kind").equals("log");
+          long node = member.node();
+          boolean isLog = member.kind().equals("log");
           return node + (node == leader ? " (leader)" : isLog ? " (log)" : "");
         })
         .collect(Collectors.joining(", "));
-  }
-
-  private static List<AttributeValue> members(AttributeValue partition) {
-    return Responses.elements(Responses.members(partition).get("members"));
-  }
-
-  private static String text(AttributeValue object, String name) {
-    return Responses.text(Responses.members(object).get(name));
-  }
-
-  private static long number(AttributeValue object, String name) {
-    return Responses.number(Responses.members(object).get(name));
   }
 }

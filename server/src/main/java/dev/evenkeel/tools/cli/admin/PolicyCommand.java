@@ -32,7 +32,6 @@ import picocli.CommandLine.Parameters;
     synopsisSubcommandLabel = "COMMAND",
     mixinStandardHelpOptions = true)
 public final class PolicyCommand {
-  private static final String ADMIN = "EvenkeelAdmin_1.";
 
   private PolicyCommand() {}
 
@@ -128,7 +127,7 @@ public final class PolicyCommand {
       if (index != null) {
         request.put("IndexName", new AttributeValue.S(index));
       }
-      Map<String, AttributeValue> result = client.call(ADMIN + "CheckPolicy", request);
+      Map<String, AttributeValue> result = client.call(DynamoClient.ADMIN + "CheckPolicy", request);
       boolean isAllowed = Responses.isTrue(result.get("allowed"));
       if (isJson) {
         print(JsonText.text(AttributeValue.M.of(result)));
@@ -204,7 +203,8 @@ public final class PolicyCommand {
               ? JsonText.object("Issuer", issuer)
               : JsonText.object("Issuer", issuer, "Keys", read(file));
       String provider =
-          Responses.text(client.call(ADMIN + "PutOidcKeys", request.values()).get("provider"));
+          Responses.text(
+              client.call(DynamoClient.ADMIN + "PutOidcKeys", request.values()).get("provider"));
       print((file == null ? "removed" : "stored") + " the keys of " + provider);
       return ExitCodes.OK;
     }

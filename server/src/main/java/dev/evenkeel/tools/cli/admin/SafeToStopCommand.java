@@ -36,7 +36,7 @@ public final class SafeToStopCommand extends ClientCommand {
       throws ClientException, CommandException, InterruptedException {
     Map<String, AttributeValue> response =
         client.call(
-            AdminCommand.SERVICE + "DescribeSafeToStop", Map.of("Node", AttributeValue.N.of(node)));
+            DynamoClient.ADMIN + "DescribeSafeToStop", Map.of("Node", AttributeValue.N.of(node)));
     String message = Responses.text(response.get("sentence"));
     if (!Responses.isTrue(response.get("safe"))) {
       throw CommandException.failure(message);

@@ -2,18 +2,18 @@ package dev.evenkeel.tools.cli.admin;
 
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
-import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.tools.cli.shell.ClientCommand;
+import dev.evenkeel.tools.cli.shell.CommandClock;
 import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.cli.shell.ProgressLine;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
-import dev.evenkeel.tools.client.Responses;
+import dev.evenkeel.tools.cluster.ClusterClient;
+import dev.evenkeel.tools.cluster.ScrubStatus;
+import dev.evenkeel.tools.cluster.Timing;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.stream.Stream;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
       "The exit status is 1 if there is a finding, or if something could not be compared. The work continues if you interrupt the command."
     })
 public final class ScrubCommand extends ClientCommand {
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+  private static final Timing TIMING = CommandClock.pollingEvery(Duration.ofMillis(250));
 
   @Parameters(
       index = "0",
@@ -66,144 +66,92 @@ public final class ScrubCommand extends ClientCommand {
     if (showsStatus && table != null) {
       throw CommandException.usage("--status shows all tables; omit the table name");
     }
+    ClusterClient cluster = ClusterClient.of(client);
     if (showsStatus) {
-      return showStatus(describe(client));
+      return showStatus(cluster.describeScrub());
     }
-    Map<String, AttributeValue> status =
-        await(
-            client,
-            context(),
-            "StartScrub",
-            table == null ? Map.of() : Map.of("TableName", new AttributeValue.S(table)));
-    List<AttributeValue> findings = findingsOfRequest(status);
-    findings.forEach(finding -> lines(finding).forEach(this::print));
-    AttributeValue run = Objects.requireNonNull(status.get("request"));
-    List<AttributeValue> files = Responses.elements(Responses.members(run).get("unverifiedFiles"));
-    files.forEach(reason -> print("files not verified: " + Responses.text(reason)));
+    ScrubStatus status = await(cluster, context(), cluster.startScrub(table));
+    List<ScrubStatus.Finding> findings =
+        status.findings().stream().filter(ScrubStatus.Finding::isInRequest).toList();
+    findings.forEach(this::printFinding);
+    ScrubStatus.Run run = status.request();
+    List<String> files = status.unverifiedFiles();
+    files.forEach(reason -> print("files not verified: " + reason));
     print(summary(run) + (table == null && files.isEmpty() ? "; all files are intact" : ""));
-    boolean isClean =
-        findings.isEmpty()
-            && files.isEmpty()
-            && JobLines.number(run, "different") + JobLines.number(run, "notCompared") == 0;
+    boolean isClean = findings.isEmpty() && status.isConclusive() && run.different() == 0;
     return isClean ? ExitCodes.OK : ExitCodes.FAILURE;
   }
 
-  private int showStatus(Map<String, AttributeValue> status) {
-    String verified = Responses.text(status.get("verified"));
+  private int showStatus(ScrubStatus status) {
+    String verified = status.verified();
     print(
         verified.isEmpty()
             ? "not all data has been verified yet"
             : "all data has been verified since " + verified);
-    AttributeValue cycle = Objects.requireNonNull(status.get("cycle"));
-    if (JobLines.number(cycle, "number") > 0) {
-      print(
-          "cycle "
-              + JobLines.number(cycle, "number")
-              + ", started "
-              + JobLines.text(cycle, "started")
-              + ": "
-              + summary(cycle));
+    ScrubStatus.Run cycle = status.cycle();
+    if (cycle.number() > 0) {
+      print("cycle " + cycle.number() + ", started " + cycle.started() + ": " + summary(cycle));
     }
-    List<AttributeValue> findings = Responses.elements(status.get("findings"));
-    findings.forEach(finding -> lines(finding).forEach(this::print));
+    List<ScrubStatus.Finding> findings = status.findings();
+    findings.forEach(this::printFinding);
     if (findings.isEmpty()) {
       print("no findings");
     }
-    return findings.stream().allMatch(ScrubCommand::isResolved) ? ExitCodes.OK : ExitCodes.FAILURE;
+    return findings.stream().allMatch(ScrubStatus.Finding::isResolved)
+        ? ExitCodes.OK
+        : ExitCodes.FAILURE;
   }
 
-  private static Map<String, AttributeValue> describe(DynamoClient client)
-      throws ClientException, InterruptedException {
-    return client.call(AdminCommand.SERVICE + "DescribeScrub", Map.of());
-  }
-
-  /// Requests a run and shows its progress until it has ended.
-  ///
-  /// @return the final status
-  private static Map<String, AttributeValue> await(
-      DynamoClient client,
-      CommandContext context,
-      String operation,
-      Map<String, AttributeValue> request)
+  /// Shows the progress of a requested run until it has ended, and returns the final status.
+  private static ScrubStatus await(ClusterClient cluster, CommandContext context, long number)
       throws ClientException, CommandException, InterruptedException {
-    long number =
-        Responses.number(client.call(AdminCommand.SERVICE + operation, request).get("request"));
     try {
-      while (true) {
-        Map<String, AttributeValue> status = describe(client);
-        AttributeValue run = Objects.requireNonNull(status.get("request"));
-        if (JobLines.number(run, "number") != number) {
+      return TIMING.await(() -> {
+        ScrubStatus status = cluster.describeScrub();
+        ScrubStatus.Run run = status.request();
+        if (run.number() != number) {
           throw CommandException.failure("a later scrub request has replaced this one");
         }
-        if (!isTrue(run, "running")) {
-          return status;
+        if (!run.isRunning()) {
+          return Optional.of(status);
         }
         ProgressLine.show(
             context,
-            ProgressLine.bar(compared(run), JobLines.number(run, "total"))
-                + compared(run)
+            ProgressLine.bar(run.compared(), run.total())
+                + run.compared()
                 + " of "
-                + JobLines.number(run, "total")
+                + run.total()
                 + " checks");
-        Thread.sleep(POLL_INTERVAL);
-      }
+        return Optional.empty();
+      });
     } finally {
       ProgressLine.show(context, "");
     }
   }
 
-  private static long compared(AttributeValue run) {
-    return JobLines.number(run, "equal")
-        + JobLines.number(run, "singleCopy")
-        + JobLines.number(run, "different");
-  }
-
-  private static String summary(AttributeValue run) {
-    long single = JobLines.number(run, "singleCopy");
-    long withArchive = JobLines.number(run, "withArchive");
-    long notCompared = JobLines.number(run, "notCompared");
-    long total = JobLines.number(run, "total");
-    long waiting = total - compared(run) - notCompared;
+  private static String summary(ScrubStatus.Run run) {
+    long single = run.singleCopy();
+    long withArchive = run.withArchive();
+    long notCompared = run.notCompared();
+    long total = run.total();
+    long waiting = total - run.compared() - notCompared;
     return total
         + (total == 1 ? " check: " : " checks: ")
-        + JobLines.number(run, "equal")
+        + run.equal()
         + " equal, "
         + (single == 0 ? "" : single + " with a single copy, ")
-        + JobLines.number(run, "different")
+        + run.different()
         + " different, "
         + notCompared
         + " not compared"
-        + (notCompared == 0 ? "" : " (" + JobLines.text(run, "reason") + ")")
+        + (notCompared == 0 ? "" : " (" + run.reason() + ")")
         + (waiting == 0 ? "" : ", " + waiting + " to come")
         + (withArchive == 0 ? "" : "; " + withArchive + " included the archive");
   }
 
-  private static List<AttributeValue> findingsOfRequest(Map<String, AttributeValue> status) {
-    return Responses.elements(status.get("findings")).stream()
-        .filter(finding -> isTrue(finding, "inRequest"))
-        .toList();
-  }
-
-  private static boolean isTrue(AttributeValue object, String member) {
-    return Responses.isTrue(Responses.members(object).get(member));
-  }
-
-  private static boolean isResolved(AttributeValue finding) {
-    return JobLines.text(finding, "state").equals("resolved");
-  }
-
-  private static List<String> lines(AttributeValue finding) {
-    String title =
-        JobLines.text(finding, "found")
-            + " "
-            + JobLines.text(finding, "state")
-            + ": "
-            + JobLines.text(finding, "message");
-    return Stream.concat(
-            Stream.of(title),
-            Responses.elements(Responses.members(finding).get("keys")).stream()
-                .map(key -> "  " + Responses.text(key)))
-        .toList();
+  private void printFinding(ScrubStatus.Finding finding) {
+    print(finding.found() + " " + finding.state() + ": " + finding.message());
+    finding.keys().forEach(key -> print("  " + key));
   }
 
   @Command(
@@ -233,20 +181,14 @@ public final class ScrubCommand extends ClientCommand {
     @Override
     protected int run(DynamoClient client)
         throws ClientException, CommandException, InterruptedException {
-      Map<String, AttributeValue> status =
-          await(
-              client,
-              context(),
-              "RepairPartition",
-              Map.of(
-                  "Partition",
-                  new AttributeValue.S(Long.toString(partition)),
-                  "From",
-                  new AttributeValue.S(from)));
-      AttributeValue run = Objects.requireNonNull(status.get("request"));
-      if (JobLines.number(run, "equal") == 0) {
-        throw CommandException.failure(
-            "the repair is not complete: " + JobLines.text(run, "reason"));
+      ClusterClient cluster = ClusterClient.of(client);
+      long number =
+          cluster
+              .read("RepairPartition", "Partition", Long.toString(partition), "From", from)
+              .number("request");
+      ScrubStatus.Run run = await(cluster, context(), number).request();
+      if (run.equal() == 0) {
+        throw CommandException.failure("the repair is not complete: " + run.reason());
       }
       print("partition " + partition + " is repaired, and all its copies are equal");
       return ExitCodes.OK;

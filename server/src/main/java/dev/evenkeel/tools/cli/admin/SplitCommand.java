@@ -67,7 +67,8 @@ public final class SplitCommand extends AdminCommand {
     }
     request.put("ByLoad", new AttributeValue.Bool(byLoad));
     // Not idempotent: a retry would split one of the halves again.
-    Map<String, AttributeValue> response = client.callOnce(SERVICE + "SplitPartition", request);
+    Map<String, AttributeValue> response =
+        client.callOnce(DynamoClient.ADMIN + "SplitPartition", request);
     String parent = Responses.text(response.get("partition"));
     if (!Responses.isTrue(response.get("done"))) {
       throw CommandException.failure(

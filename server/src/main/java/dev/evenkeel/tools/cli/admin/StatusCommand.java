@@ -4,16 +4,21 @@ import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.text.SyntaxException;
+import dev.evenkeel.tools.cli.shell.CommandClock;
 import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.cli.shell.ServerOptions;
 import dev.evenkeel.tools.cli.shell.StatusClient;
+import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.Responses;
+import dev.evenkeel.tools.cluster.Timing;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -37,11 +42,7 @@ public final class StatusCommand implements Callable<Integer> {
   static final String HEALTHY = "sound";
 
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
-  private static final Duration POLL = Duration.ofMillis(500);
-
-  /// Matches the problem messages at the end of the JSON. None contains a quote followed by a
-  /// comma.
-  private static final Pattern PROBLEMS = Pattern.compile("\"problems\":\\[\"(.+)\"]}\\s*$");
+  private static final Timing TIMING = CommandClock.pollingEvery(Duration.ofMillis(500));
 
   private final CommandContext context;
 
@@ -76,33 +77,41 @@ public final class StatusCommand implements Callable<Integer> {
       throw CommandException.usage("--timeout requires --wait and must not be negative");
     }
     StatusClient node = server.statusClient(context.variables());
-    String status = waits ? awaitHealthy(node) : node.get("/status", TIMEOUT);
-    if (text || (context.isOutTerminal() && !json)) {
-      StatusScreen.lines(parse(status)).forEach(context.out()::println);
-      context.out().flush();
-      return ExitCodes.OK;
-    }
-    context.out().print(status);
-    context.out().flush();
-    Matcher problems = PROBLEMS.matcher(status);
-    if (problems.find()) {
-      for (String problem : problems.group(1).split("\",\"", -1)) {
-        context.err().println("evenkeel: " + problem);
-      }
+    try {
+      show(waits ? awaitHealthy(node) : node.get("/status", TIMEOUT));
+    } catch (ClientException e) {
+      throw CommandException.failure(e.reason());
     }
     return ExitCodes.OK;
   }
 
+  private void show(String status) throws ClientException, CommandException {
+    if (text || (context.isOutTerminal() && !json)) {
+      StatusScreen.lines(parse(status)).forEach(context.out()::println);
+      context.out().flush();
+    } else {
+      context.out().print(status);
+      context.out().flush();
+      problems(parse(status)).forEach(problem -> context.err().println("evenkeel: " + problem));
+    }
+  }
+
+  private static Stream<String> problems(Map<String, AttributeValue> status) {
+    return Responses.elements(status.get("problems")).stream().map(Responses::text);
+  }
+
   /// Polls until the cluster is healthy. A node that does not respond yet is retried, so that a
   /// script can call this right after starting it.
-  private String awaitHealthy(StatusClient node) throws CommandException, InterruptedException {
-    long start = System.nanoTime();
-    String reported = "";
-    while (true) {
+  private String awaitHealthy(StatusClient node)
+      throws ClientException, CommandException, InterruptedException {
+    BooleanSupplier isLate =
+        timeout == null ? () -> false : TIMING.timer(Duration.ofSeconds(timeout));
+    AtomicReference<String> reported = new AtomicReference<>("");
+    return TIMING.await(() -> {
       String obstacle;
       try {
         String status = node.get("/status", TIMEOUT);
-        Map<String, AttributeValue> members = Responses.members(parse(status));
+        Map<String, AttributeValue> members = parse(status);
         String state = Responses.text(members.get("state"));
         if (!members.containsKey("tolerates")) {
           // An earlier release reports "sound" even while replicas are being rebuilt.
@@ -111,13 +120,9 @@ public final class StatusCommand implements Callable<Integer> {
                   + " runs an earlier release that cannot check the whole cluster; pass the"
                   + " --endpoint of an upgraded process";
         } else if (state.equals(HEALTHY)) {
-          return status;
+          return Optional.of(status);
         } else {
-          obstacle =
-              Responses.elements(members.get("problems")).stream()
-                  .map(Responses::text)
-                  .findFirst()
-                  .orElse("the cluster is " + state);
+          obstacle = problems(members).findFirst().orElse("the cluster is " + state);
         }
       } catch (CommandException error) {
         if (error.exitCode() == ExitCodes.USAGE) {
@@ -125,21 +130,20 @@ public final class StatusCommand implements Callable<Integer> {
         }
         obstacle = String.valueOf(error.getMessage());
       }
-      if (timeout != null && Duration.ofNanos(System.nanoTime() - start).toSeconds() >= timeout) {
+      if (isLate.getAsBoolean()) {
         throw CommandException.failure(
             "the cluster is not healthy after " + timeout + " s: " + obstacle);
       }
-      if (!obstacle.equals(reported)) {
+      if (!obstacle.equals(reported.getAndSet(obstacle))) {
         context.err().println("evenkeel: waiting: " + obstacle);
-        reported = obstacle;
       }
-      Thread.sleep(POLL);
-    }
+      return Optional.empty();
+    });
   }
 
-  private static AttributeValue parse(String status) throws CommandException {
+  private static Map<String, AttributeValue> parse(String status) throws CommandException {
     try {
-      return JsonText.parse(status);
+      return Responses.members(JsonText.parse(status));
     } catch (SyntaxException error) {
       throw CommandException.failure("unexpected response from the node: " + error.reason());
     }

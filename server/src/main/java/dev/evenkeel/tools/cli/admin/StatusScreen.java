@@ -3,7 +3,11 @@ package dev.evenkeel.tools.cli.admin;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.tools.cli.shell.ByteSizes;
 import dev.evenkeel.tools.cli.shell.TextTable;
+import dev.evenkeel.tools.client.ClientException;
+import dev.evenkeel.tools.client.Fields;
 import dev.evenkeel.tools.client.Responses;
+import dev.evenkeel.tools.cluster.JobStatus;
+import dev.evenkeel.tools.cluster.NodeStatus;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -26,24 +30,25 @@ final class StatusScreen {
   }
 
   /// @param status the response to `GET /status`
-  static List<String> lines(AttributeValue status) {
-    StatusScreen screen = new StatusScreen(Responses.members(status));
+  static List<String> lines(Map<String, AttributeValue> status) throws ClientException {
+    StatusScreen screen = new StatusScreen(status);
     screen.write();
     return screen.lines;
   }
 
-  private List<AttributeValue> list(String name) {
-    return Responses.elements(status.get(name));
+  /// Release 0.1.0 reports neither the fleet nor jobs.
+  private <T> List<T> optionalList(String name, Fields.Parser<T> parser) throws ClientException {
+    return status.containsKey(name) ? new Fields("/status", status).list(name, parser) : List.of();
   }
 
-  private void write() {
+  private void write() throws ClientException {
     String state = Responses.text(status.get("state"));
     lines.add(
         "region "
             + Responses.text(status.get("region"))
             + " is "
             + (state.equals(StatusCommand.HEALTHY) ? "healthy" : state));
-    List<AttributeValue> problems = list("problems");
+    List<AttributeValue> problems = Responses.elements(status.get("problems"));
     problems.stream()
         .limit(PROBLEMS_MAX)
         .forEach(problem -> lines.add("  - " + Responses.text(problem)));
@@ -53,9 +58,10 @@ final class StatusScreen {
     scrub();
     globalTables();
     lines.add("");
-    List<AttributeValue> nodes = list("fleet");
+    List<NodeStatus> nodes = optionalList("fleet", NodeStatus::parse);
     lines.addAll((nodes.size() > NODES_MAX ? byZone(nodes) : NodesCommand.table(nodes)).lines());
-    List<AttributeValue> jobs = list("jobs").stream().filter(JobLines::isActive).toList();
+    List<JobStatus> jobs =
+        optionalList("jobs", JobStatus::parse).stream().filter(JobStatus::isActive).toList();
     if (!jobs.isEmpty()) {
       lines.add("");
       lines.addAll(JobLines.table(jobs.stream().limit(JOBS_MAX).toList()).lines());
@@ -161,39 +167,26 @@ final class StatusScreen {
 
   /// Summarizes nodes with one row per zone and role, plus one row for each node in an abnormal
   /// state.
-  private static TextTable byZone(List<AttributeValue> nodes) {
+  private static TextTable byZone(List<NodeStatus> nodes) {
     TextTable table = new TextTable();
     table.add(List.of("ZONE", "NODES", "STATE", "REPLICAS", "LEADERS", "SIZE"));
-    SortedMap<String, List<AttributeValue>> groups = new TreeMap<>();
-    for (AttributeValue node : nodes) {
-      String state = JobLines.text(node, "state");
-      String name =
-          state.equals("here") || state.equals("routes")
-              ? state
-              : state + " " + JobLines.number(node, "node");
-      groups
-          .computeIfAbsent(JobLines.text(node, "zone") + "\n" + name, _ -> new ArrayList<>())
-          .add(node);
+    SortedMap<String, List<NodeStatus>> groups = new TreeMap<>();
+    for (NodeStatus node : nodes) {
+      String state = node.state();
+      String name = state.equals("here") || node.isRouter() ? state : state + " " + node.node();
+      groups.computeIfAbsent(node.zone() + "\n" + name, _ -> new ArrayList<>()).add(node);
     }
     groups.forEach((key, group) -> {
       boolean isOne = group.size() == 1;
       table.add(
           List.of(
-              JobLines.text(group.getFirst(), "zone"),
-              isOne ? "node " + JobLines.number(group.getFirst(), "node") : group.size() + " nodes",
-              NodesCommand.stateLabel(JobLines.text(group.getFirst(), "state")),
-              sum(group, "replicas"),
-              sum(group, "leads"),
-              ByteSizes.format(total(group, "bytes"))));
+              group.getFirst().zone(),
+              isOne ? "node " + group.getFirst().node() : group.size() + " nodes",
+              NodesCommand.stateLabel(group.getFirst().state()),
+              Long.toString(group.stream().mapToLong(NodeStatus::replicas).sum()),
+              Long.toString(group.stream().mapToLong(NodeStatus::leaders).sum()),
+              ByteSizes.format(group.stream().mapToLong(NodeStatus::bytes).sum())));
     });
     return table;
-  }
-
-  private static String sum(List<AttributeValue> nodes, String name) {
-    return Long.toString(total(nodes, name));
-  }
-
-  private static long total(List<AttributeValue> nodes, String name) {
-    return nodes.stream().mapToLong(node -> JobLines.number(node, name)).sum();
   }
 }

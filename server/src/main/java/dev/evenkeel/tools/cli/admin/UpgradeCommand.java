@@ -46,7 +46,7 @@ public final class UpgradeCommand {
     @Override
     protected int run(DynamoClient client) throws ClientException, InterruptedException {
       Map<String, AttributeValue> status =
-          client.call(AdminCommand.SERVICE + "DescribeUpgrade", Map.of());
+          client.call(DynamoClient.ADMIN + "DescribeUpgrade", Map.of());
       if (json) {
         print(JsonText.text(AttributeValue.M.of(status)));
         return ExitCodes.OK;

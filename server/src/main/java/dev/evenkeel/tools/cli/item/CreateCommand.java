@@ -4,15 +4,19 @@ import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.tools.cli.shell.ClientCommand;
+import dev.evenkeel.tools.cli.shell.CommandClock;
 import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.TableShape;
+import dev.evenkeel.tools.cluster.Timing;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -33,7 +37,7 @@ import picocli.CommandLine.Parameters;
       "Keys are strings by default. Use NAME:N for a number or NAME:B for binary.",
     })
 public final class CreateCommand extends ClientCommand {
-  private static final long POLL_MILLIS = 100;
+  private static final Timing TIMING = CommandClock.pollingEvery(Duration.ofMillis(100));
 
   @Parameters(index = "0", paramLabel = "TABLE", description = "Table name.")
   private String table = "";
@@ -80,9 +84,8 @@ public final class CreateCommand extends ClientCommand {
         (name, type) -> definitions.add(stringMap("AttributeName", name, "AttributeType", type)));
     request.put("AttributeDefinitions", new AttributeValue.L(definitions));
     client.callOnce("CreateTable", request);
-    while (!TableShape.describe(client, table).status().equals("ACTIVE")) {
-      Thread.sleep(POLL_MILLIS);
-    }
+    TIMING.await(
+        () -> Optional.of(TableShape.describe(client, table).status()).filter("ACTIVE"::equals));
     return ExitCodes.OK;
   }
 

@@ -20,7 +20,7 @@ abstract class ReplicaCommand extends ClientCommand {
   /// Calls an admin operation with alternating member names and values.
   static Map<String, AttributeValue> call(DynamoClient client, String operation, Object... members)
       throws ClientException, InterruptedException {
-    return client.call("EvenkeelAdmin_1." + operation, JsonText.object(members).values());
+    return client.call(DynamoClient.ADMIN + operation, JsonText.object(members).values());
   }
 
   static String text(Map<String, AttributeValue> object, String member) {

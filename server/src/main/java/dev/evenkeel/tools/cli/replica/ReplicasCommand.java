@@ -3,15 +3,18 @@ package dev.evenkeel.tools.cli.replica;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.tools.cli.shell.CommandClock;
 import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.cli.shell.ProgressLine;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.Responses;
+import dev.evenkeel.tools.cluster.Timing;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -29,7 +32,7 @@ import picocli.CommandLine.Parameters;
     synopsisSubcommandLabel = "[COMMAND]",
     footer = {"", "The exit status is 1 if a replica is unreachable or differs."})
 public final class ReplicasCommand extends ReplicaCommand {
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+  private static final Timing TIMING = CommandClock.pollingEvery(Duration.ofMillis(250));
 
   @Parameters(
       index = "0",
@@ -115,7 +118,7 @@ public final class ReplicasCommand extends ReplicaCommand {
                   "ReplicaUpdates",
                   List.of(JsonText.object(action, JsonText.object("RegionName", region))))
               .values());
-      while (true) {
+      return TIMING.await(() -> {
         Map<String, AttributeValue> description =
             Responses.members(
                 client
@@ -127,13 +130,13 @@ public final class ReplicasCommand extends ReplicaCommand {
               .filter(each -> text(each, "RegionName").equals(region))
               .map(each -> text(each, "ReplicaStatus"))
               .findFirst()
-              .orElse("");
+              .or(() -> Optional.of(""));
         }
         tables(describe(client, null)).stream()
             .filter(each -> each.name().equals(table))
             .forEach(this::showProgress);
-        Thread.sleep(POLL_INTERVAL);
-      }
+        return Optional.empty();
+      });
     }
 
     /// Compares all regions, and returns the result.
@@ -141,8 +144,8 @@ public final class ReplicasCommand extends ReplicaCommand {
         throws ClientException, CommandException, InterruptedException {
       call(client, "VerifyReplicas", "TableName", table);
       try {
-        while (true) {
-          Thread.sleep(POLL_INTERVAL);
+        TIMING.sleep(TIMING.pollInterval());
+        return TIMING.await(() -> {
           ReplicaLines state = tables(describe(client, table)).getFirst();
           if (!state.obstacles().isEmpty()) {
             throw CommandException.failure(
@@ -150,10 +153,11 @@ public final class ReplicasCommand extends ReplicaCommand {
                     + state.obstacles().getFirst());
           }
           if (!Responses.isTrue(state.table().get("verifying"))) {
-            return state;
+            return Optional.of(state);
           }
           showProgress(state);
-        }
+          return Optional.empty();
+        });
       } finally {
         showProgress("");
       }

@@ -2,16 +2,19 @@ package dev.evenkeel.tools.cli.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.tools.client.Fields;
 import dev.evenkeel.tools.client.JsonText;
-import dev.evenkeel.tools.client.Responses;
+import dev.evenkeel.tools.cluster.PartitionStatus;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /// Tests the table that `evenkeel partitions` prints.
 class PartitionsCommandTest {
   private static List<String> lines(String json) throws Exception {
-    return PartitionsCommand.table(Responses.elements(JsonText.parse(json.replace('\'', '"'))))
-        .lines();
+    Fields response =
+        new Fields("test", Map.of("Partitions", JsonText.parse(json.replace('\'', '"'))));
+    return PartitionsCommand.table(response.list("Partitions", PartitionStatus::parse)).lines();
   }
 
   @Test

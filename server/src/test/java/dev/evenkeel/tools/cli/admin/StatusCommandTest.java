@@ -73,10 +73,19 @@ class StatusCommandTest {
   }
 
   @Test
+  void problemsAreDecodedWhereverTheyAppear() throws Exception {
+    runSuccessfully("{\"problems\":[\"cannot read \\\"a\\\"\"],\"state\":\"failing\"}");
+    assertThat(err.toString(UTF_8).lines()).containsExactly("evenkeel: cannot read \"a\"");
+  }
+
+  @Test
   void summaryUsesStandardTerms() throws Exception {
     String fleet =
         Stream.of("here", "away", "leaving", "full", "slow", "routes")
-            .map(state -> "{\"node\":1,\"zone\":\"a\",\"state\":\"" + state + "\"}")
+            .map(state ->
+                "{\"node\":1,\"zone\":\"a\",\"state\":\""
+                    + state
+                    + "\",\"address\":\"\",\"replicas\":0,\"leads\":0,\"bytes\":0}")
             .collect(Collectors.joining(","));
     // A larger cluster is summarized by zone.
     for (String nodes : List.of(fleet, String.join(",", fleet, fleet, fleet))) {

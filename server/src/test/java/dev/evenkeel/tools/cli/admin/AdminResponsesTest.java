@@ -1,0 +1,129 @@
+package dev.evenkeel.tools.cli.admin;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.evenkeel.tools.cli.FakeLauncher;
+import dev.evenkeel.tools.cli.RootCommand;
+import dev.evenkeel.tools.cli.shell.CommandContext;
+import dev.evenkeel.tools.client.JsonText;
+import dev.evenkeel.tools.cluster.ClusterClient;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Tests how commands read admin responses, including incomplete ones and those of other releases.
+class AdminResponsesTest {
+  /// A response of release 0.3.0, which has no `message`.
+  private static final String PLAN = "{'job':5,'sentence':'draining node 1'}";
+
+  private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+
+  /// Runs a command that must request exactly these responses.
+  private int run(String command, String... responses) throws IOException {
+    Queue<String> remaining = new ConcurrentLinkedQueue<>(List.of(responses));
+    HttpServer node =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    node.createContext(
+        "/",
+        exchange -> {
+          byte[] body = remaining.remove().replace('\'', '"').getBytes(UTF_8);
+          exchange.sendResponseHeaders(200, body.length);
+          exchange.getResponseBody().write(body);
+          exchange.close();
+        });
+    node.start();
+    try {
+      PrintStream out = new PrintStream(output, true, UTF_8);
+      Map<String, String> variables =
+          Map.of("EVENKEEL_ENDPOINT", "http://127.0.0.1:" + node.getAddress().getPort());
+      int status =
+          RootCommand.run(
+              command.split(" ", -1),
+              new FakeLauncher(Path.of("unused")),
+              new CommandContext(variables, out, out));
+      assertThat(remaining).isEmpty();
+      return status;
+    } finally {
+      node.stop(0);
+    }
+  }
+
+  private static String jobs(String state) {
+    return "[{'job':5,'kind':'drain','table':'','partition':'','from':1,'to':0,'state':'"
+        + state
+        + "','done':1,'total':2,'since':'','reason':'disk full','added':true}]";
+  }
+
+  private static String listJobs(String state) {
+    return "{'Jobs':" + jobs(state) + "}";
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "nodes | {} | ListNodes: member 'Nodes' is missing",
+        "nodes | {'Nodes':[{'node':'1'}]} | member 'node' has the wrong type",
+        "jobs | {'Jobs':[{'job':5}]} | member 'kind' is missing",
+        "alarms | {'evaluated':true} | member 'alarms' is missing",
+        "scrub --status | {'verified':'','cycle':{}} | member 'number' is missing",
+        "archive verify | {} | member 'request' is missing",
+        "status --text | {'fleet':[{}]} | /status: member 'node' is missing"
+      })
+  void incompleteResponseIsAnError(String command, String response, String error)
+      throws IOException {
+    assertThat(run(command, response)).isOne();
+    assertThat(output.toString(UTF_8)).contains(error);
+  }
+
+  @Test
+  void incompleteHealthIsUnknown() throws InterruptedException {
+    ClusterClient cluster =
+        new ClusterClient(
+            (_, _, _) -> JsonText.object("state", "sound").values(), List.of("unused"));
+    assertThat(cluster.health().toString()).startsWith("unknown").contains("'problems' is missing");
+  }
+
+  @Test
+  void jsonOutputKeepsUnknownMembersAndTheirOrder() throws IOException {
+    assertThat(run("jobs --json", listJobs("done"))).isZero();
+    assertThat(output.toString(UTF_8)).isEqualTo(jobs("done").replace('\'', '"') + "\n");
+  }
+
+  @Test
+  void summaryAcceptsAJobWithANumericPartition() throws IOException {
+    String move =
+        jobs("running").replace("drain", "move").replace("'partition':''", "'partition':7");
+    assertThat(run("status --text", "{'jobs':" + move + "}")).isZero();
+    assertThat(output.toString(UTF_8)).contains("move partition 7, node 1");
+  }
+
+  @Test
+  void commandPollsUntilItsJobIsDone() throws IOException {
+    assertThat(run("drain 1", PLAN, listJobs("running"), listJobs("done"))).isZero();
+    assertThat(output.toString(UTF_8)).isEqualTo("draining node 1\n");
+  }
+
+  @Test
+  void commandFailsWithItsJob() throws IOException {
+    assertThat(run("drain 1", PLAN, listJobs("failed"))).isOne();
+    assertThat(output.toString(UTF_8)).contains("job 5 failed: disk full");
+  }
+
+  @Test
+  void jobWithoutAStateIsNotDone() throws IOException {
+    assertThat(run("drain 1", PLAN, listJobs("running").replace("state", "renamed"))).isOne();
+  }
+}
