@@ -30,7 +30,8 @@ import java.util.stream.Stream;
 /// {"region":"local","nodes":[
 ///   {"node":1,"identity":"1-00000000002a","zone":"a","peers":["2-…","3-…"],
 ///    "groups":3,"leads":1,"leading":[7],"lacking":1,
-///    "away":[{"node":4,"zone":"a","since":"2026-05-01T12:00:00Z","why":"refused","sentence":"…"}],
+///    "away":[{"node":4,"zone":"a","since":"2026-05-01T12:00:00Z","why":"refused","sentence":"…",
+///      "message":"…"}],
 ///    "stopped":[9],"endangered":[{"zone":"b","groups":[7]}],
 ///    "repairs":[{"group":7,"members":["1-… storage","2-… log"]}],
 ///    "restores":[{"group":9,"fetchedBytes":1048576}]}],
@@ -211,7 +212,8 @@ public final class RegionStatus {
         .string("zone", zones.zones().getOrDefault(peer.node(), ""))
         .string("since", peer.since().toString())
         .string("why", peer.cause().kind().toString())
-        .string("sentence", JsonOut.singleLine(peer.cause().message()));
+        .string("sentence", JsonOut.singleLine(peer.cause().message()))
+        .string("message", JsonOut.singleLine(peer.cause().message()));
   }
 
   private static void atRisk(JsonOut out, Map.Entry<String, List<Long>> zone) {

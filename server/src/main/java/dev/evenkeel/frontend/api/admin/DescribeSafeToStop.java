@@ -31,6 +31,10 @@ record DescribeSafeToStop(Fleet fleet) implements AdminOperation {
     @Nullable String reason = fleet.reasonUnsafeToStop(node);
     String message =
         "node " + node + (reason == null ? " is safe to stop" : " is not safe to stop: " + reason);
-    return Response.ok(JsonOut.start().bool("safe", reason == null).string("sentence", message));
+    return Response.ok(
+        JsonOut.start()
+            .bool("safe", reason == null)
+            .string("sentence", message)
+            .string("message", message));
   }
 }

@@ -40,6 +40,7 @@ record DescribeUpgrade(Upgrades upgrades) implements AdminOperation {
       }
       out.end();
     }
-    return Response.ok(out.endArray().string("sentence", status.message()));
+    return Response.ok(
+        out.endArray().string("sentence", status.message()).string("message", status.message()));
   }
 }

@@ -120,6 +120,9 @@ record FleetOperation(String name, Structure input, Function<Members, Fleet.Plan
   public Response run(Members request) {
     Fleet.Plan plan = step.apply(request);
     return Response.ok(
-        JsonOut.start().number("job", plan.job()).string("sentence", plan.message()));
+        JsonOut.start()
+            .number("job", plan.job())
+            .string("sentence", plan.message())
+            .string("message", plan.message()));
   }
 }
