@@ -252,8 +252,7 @@ final class ArchiveWiring {
       Lifecycle lifecycle,
       Telemetry telemetry,
       Autoadmin autoadmin,
-      TransferStore transfers,
-      RequestRouter router) {
+      TransferStore transfers) {
     ArchiveContext context =
         new ArchiveContext(
             environment,
@@ -280,7 +279,7 @@ final class ArchiveWiring {
     runner.start(new BackupWriter(context).task());
     lifecycle.add(new Preloader(context)).start();
     runner.start(
-        new RestoreCoordinator(context, router, new GroupFactory(autoadmin.partitions())).task());
+        new RestoreCoordinator(context, autoadmin.partitions()::preload).task());
     runner.start(new ArchiveCleaner(context, this::referenceMicros).task());
     new TransferWorker(context, options.buckets, new TextFormats()).start(runner);
     references = new ReferenceReplicas(context, archiver);
@@ -330,19 +329,5 @@ final class ArchiveWiring {
         problem,
         !full.isEmpty(),
         archiver.snapshotsUpTo());
-  }
-
-  private record GroupFactory(RegionPartitionAdmin partitions)
-      implements RestoreCoordinator.Groups {
-    @Override
-    public @Nullable Supplier<PlacementMessage.Preloaded> preload(Partitioning table)
-        throws IOException {
-      return partitions.preload(table);
-    }
-
-    @Override
-    public void open(Partitioning table) throws IOException, InterruptedException {
-      partitions.create(table);
-    }
   }
 }

@@ -445,7 +445,7 @@ final class Wiring {
       return new ArchiveStatus(nodes, null);
     }
     Supplier<ArchiveReport> report =
-        archiving.start(runner, lifecycle, options.telemetry(), autoadmin, transfers, router);
+        archiving.start(runner, lifecycle, options.telemetry(), autoadmin, transfers);
     if (isMultiProcess) {
       nodes.peers().setArchiveReportSource(report);
     }

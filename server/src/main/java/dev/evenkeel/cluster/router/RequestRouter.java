@@ -45,10 +45,6 @@ import org.jspecify.annotations.Nullable;
 /// If the leader is in this process, a request costs a single method call. Otherwise [RetryingCall]
 /// finds a replica.
 public final class RequestRouter {
-
-  private static final Duration BUSY_PAUSE = Duration.ofMillis(200);
-  private static final int BUSY_TRIES_MAX = 50;
-
   private final Environment environment;
   private final ReplicaLocator replicas;
   private final RouteLookups lookups;
@@ -87,47 +83,18 @@ public final class RequestRouter {
     }
   }
 
-  /// Writes items into a table that is being restored. Works like [#writeEach], but waits and
-  /// retries when a node is overloaded.
-  public List<WriteOutcome.Part> load(List<ItemWrite> writes) {
-    List<WriteOutcome.Part> parts = new ArrayList<>(writeEach(writes, true));
-    try {
-      List<Integer> busy = indexesOf(parts, RequestRouter::isBusy);
-      for (int tries = 0; !busy.isEmpty() && tries < BUSY_TRIES_MAX; tries++) {
-        environment.tasks().pause(BUSY_PAUSE);
-        List<WriteOutcome.Part> retried = writeEach(busy.stream().map(writes::get).toList(), true);
-        for (int i = 0; i < retried.size(); i++) {
-          parts.set(busy.get(i), retried.get(i));
-        }
-        busy = indexesOf(parts, RequestRouter::isBusy);
-      }
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    }
-    return parts;
-  }
-
-  private static boolean isBusy(WriteOutcome outcome) {
-    return outcome instanceof WriteOutcome.Unavailable
-        || (outcome instanceof WriteOutcome.Rejected(var error) && error.isBusyPartition());
-  }
-
   /// Writes several distinct items, each of which succeeds or fails independently. Writes for the
   /// same leader are sent together. Blocks, so call it from a virtual thread.
   ///
   /// @return one outcome per write, in order
   public List<WriteOutcome.Part> writeEach(List<ItemWrite> writes) {
-    return writeEach(writes, false);
-  }
-
-  private List<WriteOutcome.Part> writeEach(List<ItemWrite> writes, boolean loads) {
-    List<WriteOutcome.Part> parts = new ArrayList<>(writeBatched(writes, loads));
+    List<WriteOutcome.Part> parts = new ArrayList<>(writeBatched(writes));
     // Resend to the children any writes whose partition has been split in the meantime.
     for (List<Integer> indexes = splitIndexes(parts);
         !indexes.isEmpty();
         indexes = splitIndexes(parts)) {
       List<WriteOutcome.Part> retried =
-          writeBatched(indexes.stream().map(writes::get).toList(), loads);
+          writeBatched(indexes.stream().map(writes::get).toList());
       for (int i = 0; i < indexes.size(); i++) {
         parts.set(indexes.get(i), retried.get(i));
       }
@@ -136,23 +103,16 @@ public final class RequestRouter {
   }
 
   private static List<Integer> splitIndexes(List<WriteOutcome.Part> parts) {
-    return indexesOf(
-        parts, outcome -> outcome instanceof NotLeader notLeader && notLeader.isSplit());
-  }
-
-  /// Returns the indexes of the writes that failed with an outcome matching `reason`.
-  private static List<Integer> indexesOf(
-      List<WriteOutcome.Part> parts, Predicate<WriteOutcome> reason) {
     return IntStream.range(0, parts.size())
         .filter(index ->
             parts.get(index) instanceof WriteOutcome.Part.NotDone(var outcome)
-                && reason.test(outcome))
+                && outcome instanceof NotLeader notLeader && notLeader.isSplit())
         .boxed()
         .toList();
   }
 
-  private List<WriteOutcome.Part> writeBatched(List<ItemWrite> writes, boolean loads) {
-    WriteBatches batches = new WriteBatches(writes, this::group, loads);
+  private List<WriteOutcome.Part> writeBatched(List<ItemWrite> writes) {
+    WriteBatches batches = new WriteBatches(writes, this::group);
     List<CompletableFuture<WriteOutcome>> outcomes = new ArrayList<>();
     for (Request.BatchWrite request : batches.requests()) {
       CompletableFuture<WriteOutcome> outcome = new CompletableFuture<>();

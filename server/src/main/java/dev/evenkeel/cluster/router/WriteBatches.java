@@ -19,8 +19,7 @@ final class WriteBatches {
   record Batch(Request.BatchWrite request, List<Integer> indexes) {}
 
   /// @param groups returns the destination group of a write
-  /// @param loads see [Request.BatchWrite]
-  WriteBatches(List<ItemWrite> writes, ToLongFunction<ItemWrite> groups, boolean loads) {
+  WriteBatches(List<ItemWrite> writes, ToLongFunction<ItemWrite> groups) {
     this.writes = writes.size();
     Map<Long, Batch> open = new LinkedHashMap<>();
     Map<Long, Long> bytes = new LinkedHashMap<>();
@@ -31,8 +30,7 @@ final class WriteBatches {
       if (batch == null
           || batch.indexes.size() == Request.WRITES_MAX
           || bytes.getOrDefault(group, 0L) >= Request.BATCH_BYTES) {
-        batch =
-            new Batch(new Request.BatchWrite(group, new ArrayList<>(), loads), new ArrayList<>());
+        batch = new Batch(new Request.BatchWrite(group, new ArrayList<>()), new ArrayList<>());
         batches.add(batch);
         open.put(group, batch);
         bytes.put(group, 0L);

@@ -81,10 +81,6 @@ public record Backup(
     parts = List.copyOf(parts);
   }
 
-  public List<Part> partsInKeyOrder() {
-    return parts.stream().sorted(Comparator.comparing(part -> part.partition().from())).toList();
-  }
-
   /// Returns a backup ID that sorts by creation time, given in epoch milliseconds.
   ///
   /// @param distinct distinguishes backups created in the same millisecond

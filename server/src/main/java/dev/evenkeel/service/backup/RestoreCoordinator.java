@@ -1,7 +1,6 @@
 package dev.evenkeel.service.backup;
 
 import dev.evenkeel.cluster.message.PlacementMessage;
-import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.DerivedState;
@@ -54,7 +53,6 @@ public final class RestoreCoordinator {
   private static final int PROGRESS_CHUNKS = 32;
 
   private final ArchiveContext context;
-  private final LogBasedRestore logBasedRestore;
   private final Groups groups;
   private final RandomGenerator random;
   private final BackgroundTask task;
@@ -71,16 +69,12 @@ public final class RestoreCoordinator {
   /// Whether a restore in this run waits for the archive. Accessed only by the background task.
   private boolean awaitsArchive;
 
-  /// Creates the replication groups of a table. Methods block.
+  /// Creates the replication groups of a table. Blocks.
   public interface Groups {
     /// Creates the groups preloaded with the items of a backup.
     ///
-    /// @return a function that advances the preload on each call, or null if the groups were
-    ///   created empty
-    @Nullable Supplier<PlacementMessage.Preloaded> preload(Partitioning table) throws IOException;
-
-    /// Makes the groups ready to serve requests.
-    void open(Partitioning table) throws IOException, InterruptedException;
+    /// @return a function that advances the preload on each call
+    Supplier<PlacementMessage.Preloaded> preload(Partitioning table) throws IOException;
   }
 
   /// The state of one table's preload. Times are on the monotonic clock.
@@ -98,9 +92,8 @@ public final class RestoreCoordinator {
     }
   }
 
-  public RestoreCoordinator(ArchiveContext context, RequestRouter router, Groups groups) {
+  public RestoreCoordinator(ArchiveContext context, Groups groups) {
     this.context = context;
-    this.logBasedRestore = new LogBasedRestore(context, router);
     this.groups = groups;
     this.cooldown = new RetryCooldown<>(context.time());
     this.random = context.environment().entropy().stream("restores");
@@ -177,7 +170,7 @@ public final class RestoreCoordinator {
     }
   }
 
-  private boolean tryLoad(Table table) throws InterruptedException {
+  private boolean tryLoad(Table table) {
     long startedAt = context.time().monotonicNanos();
     try {
       if (cooldown.isOver(table.id())) {
@@ -212,7 +205,7 @@ public final class RestoreCoordinator {
   }
 
   /// Advances the restore by one step and returns whether the table has all its items.
-  private boolean load(Table table) throws IOException, InterruptedException {
+  private boolean load(Table table) throws IOException {
     RestoreState restore = Objects.requireNonNull(table.restoreState());
     @Nullable Backup backup = context.backups().find(restore.backup());
     if (backup == null) {
@@ -227,16 +220,12 @@ public final class RestoreCoordinator {
         awaitsArchive |= moment != null && !restore.isImport();
         return false;
       }
-      @Nullable Preloading direct =
-          context.version().allowsNow(Feature.ARCHIVE_JOURNAL) ? preloading(table) : null;
-      if (direct != null) {
-        return advance(table, backup, direct);
+      if (!context.version().allowsNow(Feature.ARCHIVE_JOURNAL)) {
+        build(backup, moment);
+        return false;
       }
-      build(backup, moment);
-      return false;
     }
-    @Nullable Preloading preload = preloading(table);
-    return preload == null ? writeNext(table, backup) : advance(table, backup, preload);
+    return advance(table, backup, preloading(table));
   }
 
   private Coverage coverage() throws IOException {
@@ -269,15 +258,15 @@ public final class RestoreCoordinator {
     parts.flush();
   }
 
-  private @Nullable Preloading preloading(Table table) throws IOException {
-    if (!preloading.containsKey(table.id())) {
-      @Nullable Supplier<PlacementMessage.Preloaded> step =
-          groups.preload(table.schema().partitioning());
-      if (step != null) {
-        preloading.put(table.id(), new Preloading(step, context.time().monotonicNanos()));
-      }
+  private Preloading preloading(Table table) throws IOException {
+    @Nullable Preloading preload = preloading.get(table.id());
+    if (preload == null) {
+      preload =
+          new Preloading(
+              groups.preload(table.schema().partitioning()), context.time().monotonicNanos());
+      preloading.put(table.id(), preload);
     }
-    return preloading.get(table.id());
+    return preload;
   }
 
   private boolean advance(Table table, Backup backup, Preloading preload) throws IOException {
@@ -308,20 +297,6 @@ public final class RestoreCoordinator {
     return !context.options().archivesAll()
         || context.isFull().getAsBoolean()
         || coverage().latest(table.schema().partitioning()) > 0;
-  }
-
-  /// Writes the next chunks through the log. See [LogBasedRestore].
-  private boolean writeNext(Table table, Backup backup) throws IOException, InterruptedException {
-    groups.open(table.schema().partitioning());
-    int done = Objects.requireNonNull(table.restoreState()).done();
-    int end = Math.min(backup.chunks(), done + PROGRESS_CHUNKS);
-    logBasedRestore.write(
-        table.schema(), BackupChunks.of(backup.partsInKeyOrder()).subList(done, end));
-    if (end == backup.chunks()) {
-      return finish(table, backup);
-    }
-    recordProgress(table, backup, end);
-    return false;
   }
 
   private void recordProgress(Table table, Backup backup, int done) {

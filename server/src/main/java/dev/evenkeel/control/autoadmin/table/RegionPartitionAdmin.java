@@ -87,12 +87,14 @@ public final class RegionPartitionAdmin implements PartitionAdmin {
 
   /// Starts preloading a table's groups with the items of a backup. Blocks.
   ///
-  /// @return see [PreloadedGroups#advance]; null if the groups start empty because an earlier
-  ///   version began the restore
-  public @Nullable Supplier<PlacementMessage.Preloaded> preload(Partitioning table)
+  /// @return see [PreloadedGroups#advance]
+  public Supplier<PlacementMessage.Preloaded> preload(Partitioning table)
       throws IOException {
     Placement placement = Placement.of(table, items, this::byZone, true);
-    return placement.isPreloaded() ? new PreloadedGroups(client, placement, table)::advance : null;
+    if (!placement.isPreloaded()) {
+throw new IOException("its partitions were created empty; delete the table and restore it again");
+}
+return new PreloadedGroups(client, placement, table)::advance;
   }
 
   /// The responses of a group's initial members to the request to open it.
