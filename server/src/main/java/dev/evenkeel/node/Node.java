@@ -168,28 +168,11 @@ final class Node implements Launcher.Running {
     // By now, a node with join addresses has the identity of any existing cluster.
     boolean isNewCluster =
         member != null && !member.joins().isEmpty() && opened.affiliation().identity().isEmpty();
-    AccessKeys accessKeys =
-        neighbours != null
-            ? neighbours.keys()
-            : settings.isRouterOnly()
-                ? AccessKeys.inMemory(RealEnvironment.CLOCK)
-                : AccessKeys.open(directory.resolve(DataDirectory.KEYS), RealEnvironment.CLOCK);
+AccessKeys accessKeys = openKeys(directory);
     keys = accessKeys;
     Iam.Options iam = AccessWiring.options(settings, directory, accessKeys, topology);
-    Database database =
-        lifecycle.add(
-            Database.over(
-                opened.environment(),
-                opened.nodes(),
-                topology.zones(),
-                options(archive, opened, iam)));
-    lifecycle.add(topology);
-    fleet = database.fleet();
-    globalTables = database.globalTables();
-    RealEnvironment environment = opened.environment();
-    if (member == null && !settings.keepsVersion()) {
-      finalizeUpgrade(database);
-    }
+Database database = openDatabase(topology, opened, options(archive, opened, iam));
+RealEnvironment environment = opened.environment();
 
     TaskRunner runner = lifecycle.add(new TaskRunner(environment, telemetry));
     if (member != null && !member.isMultiNode()) {
@@ -199,6 +182,57 @@ final class Node implements Launcher.Running {
     topology.shareKeys(accessKeys, environment.tasks(), runner);
     access.provideKeys(accessKeys, topology, environment.tasks(), isNewCluster);
     topology.ready();
+State state = startHealthMonitor(database, topology, environment, runner);
+    MallocTrimmer memory =
+        MallocTrimmer.ofProcess(() -> database.nodes().forEach(StorageNode::requestFlush));
+    runner.start(BackgroundTask.every("malloc-trimmer", MallocTrimmer.POLL_INTERVAL, memory::poll));
+    Backend started =
+        new Backend(
+            database.dispatcher(),
+            access.gate(accessKeys, database, environment.clock()),
+            telemetry,
+            state,
+            environment.clock(),
+            environment.tasks()::registerEventLoop,
+            new PeerGate(database.globalTables(), environment.clock(), neighbours));
+serve(started, early, bind);
+startKeyTasks(accessKeys, topology, database, archive, runner);
+MonitoringWiring monitoring = startMonitoring(database, environment, runner);
+    if (archive instanceof S3ObjectStore bucket) {
+      environment.tasks().fork("archive-check", () -> ArchiveWiring.probe(bucket, environment));
+    }
+    // Added last so that they run first on shutdown, while the node still serves requests.
+    AutoCloseable drainLeadership = database::drainLeadership;
+    lifecycle.add(drainLeadership);
+    lifecycle.add(monitoring.startCanary(database.monitoring(), accessKeys, runner));
+  }
+
+private AccessKeys openKeys(Path directory) throws IOException {
+    return
+        neighbours != null
+            ? neighbours.keys()
+            : settings.isRouterOnly()
+                ? AccessKeys.inMemory(RealEnvironment.CLOCK)
+                : AccessKeys.open(directory.resolve(DataDirectory.KEYS), RealEnvironment.CLOCK);
+}
+
+private Database openDatabase(Topology topology, Topology.Opened opened, Database.Options options) throws IOException {
+    Database database =
+        lifecycle.add(
+            Database.over(
+                opened.environment(),
+                opened.nodes(),
+                topology.zones(),
+                options));
+    lifecycle.add(topology);
+    fleet = database.fleet();
+    globalTables = database.globalTables();
+    if (settings.member() == null && !settings.keepsVersion()) {
+      finalizeUpgrade(database);
+    }
+return database;}
+
+private State startHealthMonitor(Database database, Topology topology, RealEnvironment environment, TaskRunner runner) {
     RegionStatus status = database.status(settings.region(), topology.zones());
     HealthMonitor monitor =
         new HealthMonitor(
@@ -216,24 +250,19 @@ final class Node implements Launcher.Running {
                   BackgroundTask.every(
                       "health-monitor", HealthMonitor.POLL_INTERVAL, monitor::runOnce));
             });
-    MallocTrimmer memory =
-        MallocTrimmer.ofProcess(() -> database.nodes().forEach(StorageNode::requestFlush));
-    runner.start(BackgroundTask.every("malloc-trimmer", MallocTrimmer.POLL_INTERVAL, memory::poll));
-    Backend started =
-        new Backend(
-            database.dispatcher(),
-            access.gate(accessKeys, database, environment.clock()),
-            telemetry,
-            new State(status, monitor, database),
-            environment.clock(),
-            environment.tasks()::registerEventLoop,
-            new PeerGate(database.globalTables(), environment.clock(), neighbours));
+return new State(status, monitor, database);}
+
+/// @param early the endpoint, if it was opened before the database
+private void serve(Backend started, @Nullable HttpEndpoint early, InetSocketAddress bind) throws IOException {
     backend = started;
     if (early != null) {
       early.serve(started);
     }
     // An early endpoint is added a second time, so that it closes before the database.
     endpoint = lifecycle.add(early == null ? HttpEndpoint.open(httpOptions(bind), started) : early);
+}
+
+private void startKeyTasks(AccessKeys accessKeys, Topology topology, Database database, @Nullable ObjectStore archive, TaskRunner runner) {
     KeyChanges keyChanges = new KeyChanges(accessKeys, database.iam().authorizer().audit());
     runner.start(BackgroundTask.every("access-key-auditor", KEY_RELOAD_INTERVAL, keyChanges::poll));
     runner.start(
@@ -246,6 +275,9 @@ final class Node implements Launcher.Running {
       runner.start(
           BackgroundTask.every("access-key-archiver", KEY_RELOAD_INTERVAL, archived::save));
     }
+}
+
+private MonitoringWiring startMonitoring(Database database, RealEnvironment environment, TaskRunner runner) throws IOException {
     @Nullable EndpointTls certificates = tls;
     MonitoringWiring monitoring =
         new MonitoringWiring(settings, environment, address(), certificates);
@@ -255,14 +287,7 @@ final class Node implements Launcher.Running {
           BackgroundTask.every(
               "certificate-reloader", EndpointTls.POLL_INTERVAL, certificates::poll));
     }
-    if (archive instanceof S3ObjectStore bucket) {
-      environment.tasks().fork("archive-check", () -> ArchiveWiring.probe(bucket, environment));
-    }
-    // Added last so that they run first on shutdown, while the node still serves requests.
-    AutoCloseable drainLeadership = database::drainLeadership;
-    lifecycle.add(drainLeadership);
-    lifecycle.add(monitoring.startCanary(database.monitoring(), accessKeys, runner));
-  }
+return monitoring;}
 
   /// A failure, such as a full disk, must not keep the data from being read.
   private static void finalizeUpgrade(Database database) {
