@@ -52,7 +52,7 @@ final class ApplyScheduler {
         replica.limiter().recordFollowerWrite(halves);
       }
       if (applier.takeRecorded()) {
-        node.requestTicks().onChangeRecords(replica);
+        node.host().onChangeRecords(replica);
       }
     } catch (StalledStoreException e) {
       node.probes().hit("replica.store-stalled");
@@ -96,7 +96,7 @@ final class ApplyScheduler {
 
   private void problem(@Nullable String reason) {
     if ((problem == null) != (reason == null)) {
-      node.requestTicks().setStalled(replica, reason != null);
+      node.host().setStalled(replica, reason != null);
     }
     problem = reason;
   }

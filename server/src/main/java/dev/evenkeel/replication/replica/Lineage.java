@@ -73,7 +73,7 @@ public final class Lineage {
 
   /// Called on the serial executor once the store has the children's states.
   void onSplit(List<ReplicaState> children) {
-    node.requestTicks().onSplit(children, inherits);
+    node.host().onSplit(children, inherits);
   }
 
   /// Whether this replica should deliver the partition's change records to their consumers.

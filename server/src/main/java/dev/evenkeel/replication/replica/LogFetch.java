@@ -34,7 +34,7 @@ final class LogFetch {
             // Otherwise the entries are not durable yet, and Paxos will request them again.
           } catch (CorruptLogException e) {
             LOGGER.log(System.Logger.Level.ERROR, e.getMessage());
-            node.requestTicks().onCorruption(e);
+            node.host().onCorruption(e);
           } catch (IOException e) {
             LOGGER.log(System.Logger.Level.ERROR, "cannot read the log: " + e.getMessage());
           }

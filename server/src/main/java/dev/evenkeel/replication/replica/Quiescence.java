@@ -27,7 +27,7 @@ final class Quiescence {
         replica.schema().generation() > 0 || replica.hasPendingTransactions() || state.isSplit();
     if (needsMaintenance != neededMaintenance) {
       neededMaintenance = needsMaintenance;
-      node.requestTicks().setNeedsMaintenance(replica, needsMaintenance);
+      node.host().setNeedsMaintenance(replica, needsMaintenance);
     }
     boolean isPaxosBusy = replica.participant().isBusy(now);
     if (isPaxosBusy && !replica.participant().leads() && mayLead()) {

@@ -31,7 +31,7 @@ public record ReplicaContext(
     SnapshotRateLimiter snapshotLimiter,
     boolean isArchived,
     NodeLimits limits,
-    ReplicaHost requestTicks) {
+    ReplicaHost host) {
 
   /// Callbacks from replicas to the node that hosts them.
   public interface ReplicaHost {
@@ -98,8 +98,8 @@ public record ReplicaContext(
     return new LivenessMessage.Heartbeat(
         support.heartbeat(clock.monotonicNanos()),
         clock.wallMicros(),
-        new PeerDisks.State(!log.hasSpace(), requestTicks.isStalled(), requestTicks.isSlow()),
-        requestTicks.report());
+        new PeerDisks.State(!log.hasSpace(), host.isStalled(), host.isSlow()),
+        host.report());
   }
 
   public long self() {
@@ -107,10 +107,10 @@ public record ReplicaContext(
   }
 
   void requestTicks(StorageReplica replica) {
-    requestTicks.onBusy(replica);
+    host.onBusy(replica);
   }
 
   void announce(StorageReplica replica) {
-    requestTicks.publishRoute(replica);
+    host.publishRoute(replica);
   }
 }

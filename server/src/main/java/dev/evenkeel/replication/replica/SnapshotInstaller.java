@@ -258,7 +258,7 @@ final class SnapshotInstaller {
               new ReplicaMessage.Fetch(replica.group(), cursor.next, CHUNK_BYTES),
               FETCH_TIMEOUT);
       if (chunk != null && chunk.problem().equals(SnapshotChunks.GROUP_SPLIT)) {
-        node.requestTicks().onMissedSplit(replica);
+        node.host().onMissedSplit(replica);
         return -1;
       }
       if (chunk != null && chunk.problem().isEmpty()) {

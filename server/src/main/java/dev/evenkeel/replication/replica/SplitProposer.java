@@ -168,7 +168,7 @@ final class SplitProposer {
   /// Proposes the split. This node may now inherit leadership of the children, so it sends nothing
   /// in their groups until they exist or it loses leadership.
   private boolean propose(Attempt current, long now) {
-    node.requestTicks().expectChildren(current.request.first(), true);
+    node.host().expectChildren(current.request.first(), true);
     long micros =
         Math.max(replica.clocks().wallMicros(), replica.state().order().clockMicros() + 1);
     SplitEntry splitEntry =
@@ -176,7 +176,7 @@ final class SplitProposer {
             current.request.first(), current.request.at(), micros, current.count.total());
     boolean isProposed = replica.participant().split(splitEntry.encode(), now) > 0;
     if (!isProposed) {
-      node.requestTicks().expectChildren(current.request.first(), false);
+      node.host().expectChildren(current.request.first(), false);
     }
     return isProposed;
   }
@@ -189,7 +189,7 @@ final class SplitProposer {
     Attempt current = attempt;
     if (current != null) {
       if (!inherits) {
-        node.requestTicks().expectChildren(current.request.first(), false);
+        node.host().expectChildren(current.request.first(), false);
       }
       abort(current, "the partition has another leader");
     }

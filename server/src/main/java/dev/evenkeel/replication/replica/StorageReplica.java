@@ -583,7 +583,7 @@ public final class StorageReplica implements LocalReplica, LogListener {
         node.announce(StorageReplica.this);
       }
       wasLeader = leads;
-      node.requestTicks().onChanged(StorageReplica.this);
+      node.host().onChanged(StorageReplica.this);
     }
   }
 }

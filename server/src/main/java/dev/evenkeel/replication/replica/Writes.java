@@ -69,7 +69,7 @@ final class Writes {
     this.environment = node.environment();
     this.speculative = speculative;
     this.records = records;
-    this.host = node.requestTicks();
+    this.host = node.host();
     this.commitDelay = node.limits().commitDelay();
     this.isMember = other -> replica.configuration().contains(other);
     this.evaluator =

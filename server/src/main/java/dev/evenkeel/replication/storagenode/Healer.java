@@ -346,7 +346,7 @@ public final class Healer implements AutoCloseable {
   private Optional<Long> successor(StorageReplica replica) {
     Configuration configuration = replica.configuration();
     Set<Long> eligible = new TreeSet<>(failureDetector.stable());
-    boolean lossy = node.requestTicks().isLossy();
+    boolean lossy = node.host().isLossy();
     if (lossy) {
       // Under heavy packet loss no peer ever counts as stable.
       eligible.addAll(node.messenger().connected());
@@ -361,7 +361,7 @@ public final class Healer implements AutoCloseable {
     }
     boolean shouldTransfer =
         zones.isLeaving(node.self())
-            || node.requestTicks().isSlow()
+            || node.host().isSlow()
             || lossy
             || (requestedMove != null && requestedMove.from() == node.self());
     return shouldTransfer

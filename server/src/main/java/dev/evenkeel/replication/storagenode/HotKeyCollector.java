@@ -35,7 +35,7 @@ public final class HotKeyCollector {
   /// Returns the table's hot keys in the whole region; see [KeyUsage#top]. Routers are not
   /// connected to each other, so they delegate the query to a MemDS server. Blocks.
   public List<KeyUsage> collect(long table) {
-    if (node.requestTicks().report().map() != NodeReport.MapRole.SERVER) {
+    if (node.host().report().map() != NodeReport.MapRole.SERVER) {
       for (long peer : peers()) {
         if (failureDetector.report(peer).map() == NodeReport.MapRole.SERVER) {
           return query(peer, new MonitoringMessage.GetHotKeys(table, true)).join();

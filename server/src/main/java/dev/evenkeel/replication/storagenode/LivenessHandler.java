@@ -43,7 +43,7 @@ final class LivenessHandler implements MessageHandler<LivenessMessage>, PeerList
                 from,
                 new LivenessMessage.Supports(
                     context.support().onHeartbeat(from, heartbeat, now())));
-        context.requestTicks().onPeerReport();
+        context.host().onPeerReport();
       }
       case LivenessMessage.Supports(var supported) -> {
         if (context.support().received(from, supported, now())) {

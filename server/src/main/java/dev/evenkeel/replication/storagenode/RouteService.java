@@ -142,7 +142,7 @@ public final class RouteService implements MessageHandler<RoutingMessage> {
     List<Long> reliable =
         mapServers.stream().filter(peer -> !failureDetector.report(peer).lossy()).toList();
     List<Long> all = reliable.isEmpty() ? mapServers : reliable;
-    String zone = node.requestTicks().report().zone();
+    String zone = node.host().report().zone();
     List<Long> near =
         all.stream().filter(peer -> failureDetector.report(peer).zone().equals(zone)).toList();
     return near.isEmpty() ? all : near;
@@ -197,7 +197,7 @@ public final class RouteService implements MessageHandler<RoutingMessage> {
     if (request instanceof RoutingMessage.GetRoutes(var queries)) {
       respond.accept(memds.lookUp(queries));
     } else {
-      node.environment().tasks().fork("whereabouts", () -> respond.accept(respond(request)));
+      node.environment().tasks().fork("route-lookup", () -> respond.accept(respond(request)));
     }
   }
 

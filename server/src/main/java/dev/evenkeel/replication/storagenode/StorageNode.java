@@ -121,89 +121,7 @@ public final class StorageNode implements AutoCloseable {
             new SnapshotRateLimiter(setup.environment, setup.storage.copiedPerSecond()),
             setup.storage.backlog().isEnabled(),
             new NodeLimits(setup.environment.clock()::monotonicNanos, this::pressure),
-            new ReplicaContext.ReplicaHost() {
-              @Override
-              public NodeReport report() {
-                return StorageNode.this.reporter.report();
-              }
-
-              @Override
-              public boolean isSlow() {
-                return StorageNode.this.reporter.isSlow();
-              }
-
-              @Override
-              public boolean isLossy() {
-                return StorageNode.this.reporter.avoidsLeadership();
-              }
-
-              @Override
-              public void onBusy(StorageReplica replica) {
-                StorageNode.this.ticker.watch(replica);
-              }
-
-              @Override
-              public void onPeerReport() {
-                StorageNode.this.ticker.onPeerReport();
-              }
-
-              @Override
-              public void onChanged(StorageReplica replica) {
-                changes.incrementAndGet();
-                StorageNode.this.healer.onChanged(replica);
-              }
-
-              @Override
-              public void publishRoute(StorageReplica replica) {
-                routeService.routePublisher().publish(replica);
-                onChangeRecords(replica);
-              }
-
-              @Override
-              public void onChangeRecords(StorageReplica replica) {
-                changeListeners.forEach(listener -> listener.accept(replica));
-              }
-
-              @Override
-              public void setNeedsMaintenance(StorageReplica replica, boolean needsMaintenance) {
-                conditions.setNeedsMaintenance(replica, needsMaintenance);
-              }
-
-              @Override
-              public void onSplit(List<ReplicaState> children, boolean inherits) {
-                StorageNode.this.splitChildOpener.open(children, inherits);
-              }
-
-              @Override
-              public void expectChildren(long first, boolean mayLead) {
-                StorageNode.this.splitChildOpener.expect(first, mayLead);
-              }
-
-              @Override
-              public void onMissedSplit(StorageReplica replica) {
-                StorageNode.this.replicaRemover.onMissedSplit(replica);
-              }
-
-              @Override
-              public void setStalled(StorageReplica replica, boolean isStalled) {
-                conditions.setStalled(replica, isStalled);
-              }
-
-              @Override
-              public void onCorruption(IOException cause) {
-                StorageNode.this.corruptionListener.accept(cause);
-              }
-
-              @Override
-              public boolean isStalled() {
-                return conditions.isAnyStalled();
-              }
-
-              @Override
-              public boolean waitsForArchive() {
-                return StorageNode.this.checkpointer.waitsForArchive();
-              }
-            });
+            new NodeReplicaHost(this, conditions, changes));
     setup.telemetry.gauge(
         "clock.ahead.seconds",
         "How far this node's wall clock is ahead of the median of all nodes.",
@@ -374,6 +292,8 @@ public final class StorageNode implements AutoCloseable {
     corruptionListener = listener;
   }
 
+void reportCorruption(IOException cause) { corruptionListener.accept(cause); }
+
   /// Prevents this node from bootstrapping a new region. It has belonged to a region before and
   /// must wait for that one.
   public void disableBootstrap() {
@@ -389,6 +309,8 @@ public final class StorageNode implements AutoCloseable {
   public void addChangeListener(Consumer<StorageReplica> listener) {
     changeListeners.add(listener);
   }
+
+void notifyChangeListeners(StorageReplica replica) { changeListeners.forEach(listener -> listener.accept(replica)); }
 
   public RouteMap routes() {
     return routes;
@@ -435,6 +357,12 @@ public final class StorageNode implements AutoCloseable {
   public boolean isReachable(long node) {
     return context.support().isGiven(node, context.environment().clock().monotonicNanos());
   }
+
+NodeReporter reporter() { return reporter; }
+
+Checkpointer checkpointer() { return checkpointer; }
+
+SplitChildOpener splitChildOpener() { return splitChildOpener; }
 
   Ticker ticker() {
     return ticker;
@@ -594,6 +522,6 @@ public final class StorageNode implements AutoCloseable {
     preloading.takeOverFrom(previous.preloading);
     replicas.all().stream()
         .filter(StorageReplica::serves)
-        .forEach(context.requestTicks()::onChangeRecords);
+        .forEach(this::notifyChangeListeners);
   }
 }
