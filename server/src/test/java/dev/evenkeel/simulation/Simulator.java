@@ -145,7 +145,7 @@ public final class Simulator {
     long deadline = nowNanos + limitNanos;
     while (!condition.getAsBoolean()) {
       if (nowNanos > deadline || !step()) {
-        throw new AssertionError("does not come to hold within " + limitNanos / 1_000_000 + " ms");
+        throw new AssertionError("condition not met within " + limitNanos / 1_000_000 + " ms");
       }
     }
   }

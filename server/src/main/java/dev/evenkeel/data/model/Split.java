@@ -37,9 +37,4 @@ public record Split(long parent, Bytes at, long first, long millis, State state)
   public List<Long> children() {
     return List.of(first, first + 1);
   }
-
-  /// Whether the group is one of the children.
-  public boolean isChild(long group) {
-    return group == first || group == first + 1;
-  }
 }

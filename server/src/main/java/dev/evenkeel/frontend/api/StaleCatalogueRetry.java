@@ -114,7 +114,7 @@ public final class StaleCatalogueRetry implements Operation {
 
   private boolean refreshAndRun(Members members, Reply reply) {
     tasks.fork(
-        "second-look",
+        "catalogue-retry",
         () -> {
           try {
             catalogue.catchUp();

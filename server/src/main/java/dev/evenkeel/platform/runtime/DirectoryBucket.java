@@ -2,7 +2,6 @@ package dev.evenkeel.platform.runtime;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.evenkeel.engine.paxos.Entry;
 import dev.evenkeel.platform.environment.Bucket;
 import java.io.IOException;
 import java.io.InputStream;

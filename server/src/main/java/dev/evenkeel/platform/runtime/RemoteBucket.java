@@ -1,6 +1,5 @@
 package dev.evenkeel.platform.runtime;
 
-import dev.evenkeel.engine.paxos.Entry;
 import dev.evenkeel.platform.environment.Bucket;
 import java.io.IOException;
 import java.io.InputStream;

@@ -20,7 +20,7 @@ public final class RealTime {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS_MAX);
     while (!condition.getAsBoolean()) {
       if (System.nanoTime() > deadline) {
-        throw new AssertionError("does not come to hold within " + SECONDS_MAX + " s");
+        throw new AssertionError("condition not met within " + SECONDS_MAX + " s");
       }
       if (changes.tryAcquire(10, TimeUnit.MILLISECONDS)) {
         changes.drainPermits();
