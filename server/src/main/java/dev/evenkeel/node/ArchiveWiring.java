@@ -7,17 +7,13 @@ import dev.evenkeel.cluster.catalogue.ScrubFinding;
 import dev.evenkeel.cluster.catalogue.ScrubStore;
 import dev.evenkeel.cluster.catalogue.TransferStore;
 import dev.evenkeel.cluster.message.ArchiveReport;
-import dev.evenkeel.cluster.message.PlacementMessage;
-import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.config.ArchiveLimits;
 import dev.evenkeel.config.ArchiveLocation;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.control.autoadmin.Autoadmin;
-import dev.evenkeel.control.autoadmin.table.RegionPartitionAdmin;
 import dev.evenkeel.control.fleet.RegionRestorer;
 import dev.evenkeel.control.membership.RegionView;
 import dev.evenkeel.control.status.ArchiveStatus;
-import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.engine.wal.LogOptions;
@@ -278,8 +274,7 @@ final class ArchiveWiring {
     archiver.start(runner);
     runner.start(new BackupWriter(context).task());
     lifecycle.add(new Preloader(context)).start();
-    runner.start(
-        new RestoreCoordinator(context, autoadmin.partitions()::preload).task());
+    runner.start(new RestoreCoordinator(context, autoadmin.partitions()::preload).task());
     runner.start(new ArchiveCleaner(context, this::referenceMicros).task());
     new TransferWorker(context, options.buckets, new TextFormats()).start(runner);
     references = new ReferenceReplicas(context, archiver);

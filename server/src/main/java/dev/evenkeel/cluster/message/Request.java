@@ -42,7 +42,8 @@ public sealed interface Request {
   ///
   /// @param isBulkLoad whether the writes load a table that is being restored. Such writes are
   ///   exempt from partition throughput limits. They are rejected after the partition's first
-  ///   [Configure], so that a delayed one cannot overwrite a client's write. This release accepts such writes but sends none.
+  ///   [Configure], so that a delayed one cannot overwrite a client's write. This release accepts
+  ///   such writes but sends none.
   record BatchWrite(long group, List<ItemWrite> writes, boolean isBulkLoad) implements Change {
     /// Creates a batch of client writes.
     public BatchWrite(long group, List<ItemWrite> writes) {

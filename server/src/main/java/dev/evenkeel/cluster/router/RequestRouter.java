@@ -29,13 +29,11 @@ import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.telemetry.Telemetry;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -93,8 +91,7 @@ public final class RequestRouter {
     for (List<Integer> indexes = splitIndexes(parts);
         !indexes.isEmpty();
         indexes = splitIndexes(parts)) {
-      List<WriteOutcome.Part> retried =
-          writeBatched(indexes.stream().map(writes::get).toList());
+      List<WriteOutcome.Part> retried = writeBatched(indexes.stream().map(writes::get).toList());
       for (int i = 0; i < indexes.size(); i++) {
         parts.set(indexes.get(i), retried.get(i));
       }
@@ -106,7 +103,8 @@ public final class RequestRouter {
     return IntStream.range(0, parts.size())
         .filter(index ->
             parts.get(index) instanceof WriteOutcome.Part.NotDone(var outcome)
-                && outcome instanceof NotLeader notLeader && notLeader.isSplit())
+                && outcome instanceof NotLeader notLeader
+                && notLeader.isSplit())
         .boxed()
         .toList();
   }

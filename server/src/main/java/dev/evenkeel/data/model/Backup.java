@@ -4,7 +4,6 @@ import dev.evenkeel.data.model.AttributeValue.Bytes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -5,7 +5,6 @@ import dev.evenkeel.cluster.admission.NodeLimits;
 import dev.evenkeel.cluster.message.LivenessMessage;
 import dev.evenkeel.cluster.message.MessageDispatcher;
 import dev.evenkeel.cluster.message.NodeMessage;
-import dev.evenkeel.cluster.message.NodeReport;
 import dev.evenkeel.cluster.message.PlacementMessage;
 import dev.evenkeel.cluster.message.PlacementMessage.Result;
 import dev.evenkeel.cluster.routing.RouteMap;
@@ -21,7 +20,6 @@ import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.replica.ClockOffsets;
 import dev.evenkeel.replication.replica.GroupRecovery;
 import dev.evenkeel.replication.replica.ReplicaContext;
-import dev.evenkeel.replication.replica.ReplicaState;
 import dev.evenkeel.replication.replica.SnapshotRateLimiter;
 import dev.evenkeel.replication.replica.StorageReplica;
 import java.io.IOException;
@@ -292,7 +290,9 @@ public final class StorageNode implements AutoCloseable {
     corruptionListener = listener;
   }
 
-void reportCorruption(IOException cause) { corruptionListener.accept(cause); }
+  void reportCorruption(IOException cause) {
+    corruptionListener.accept(cause);
+  }
 
   /// Prevents this node from bootstrapping a new region. It has belonged to a region before and
   /// must wait for that one.
@@ -310,7 +310,9 @@ void reportCorruption(IOException cause) { corruptionListener.accept(cause); }
     changeListeners.add(listener);
   }
 
-void notifyChangeListeners(StorageReplica replica) { changeListeners.forEach(listener -> listener.accept(replica)); }
+  void notifyChangeListeners(StorageReplica replica) {
+    changeListeners.forEach(listener -> listener.accept(replica));
+  }
 
   public RouteMap routes() {
     return routes;
@@ -358,11 +360,17 @@ void notifyChangeListeners(StorageReplica replica) { changeListeners.forEach(lis
     return context.support().isGiven(node, context.environment().clock().monotonicNanos());
   }
 
-NodeReporter reporter() { return reporter; }
+  NodeReporter reporter() {
+    return reporter;
+  }
 
-Checkpointer checkpointer() { return checkpointer; }
+  Checkpointer checkpointer() {
+    return checkpointer;
+  }
 
-SplitChildOpener splitChildOpener() { return splitChildOpener; }
+  SplitChildOpener splitChildOpener() {
+    return splitChildOpener;
+  }
 
   Ticker ticker() {
     return ticker;
@@ -520,8 +528,6 @@ SplitChildOpener splitChildOpener() { return splitChildOpener; }
     dispatcher.takeOverFrom(previous.dispatcher);
     limits().enableLike(previous.limits());
     preloading.takeOverFrom(previous.preloading);
-    replicas.all().stream()
-        .filter(StorageReplica::serves)
-        .forEach(this::notifyChangeListeners);
+    replicas.all().stream().filter(StorageReplica::serves).forEach(this::notifyChangeListeners);
   }
 }

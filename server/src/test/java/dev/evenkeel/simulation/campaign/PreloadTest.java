@@ -106,7 +106,7 @@ class PreloadTest {
   }
 
   @Test
-  void restoreStartedByAnEarlierVersionContinuesThroughTheLog() {
+  void restoreIntoPartitionsThatStartedEmptyReportsTheRemedy() {
     PreloadScenario scenario = withoutFaults();
     ZonedRegion region = scenario.calls.region();
     StorageReplica system =
@@ -125,8 +125,7 @@ class PreloadTest {
 
     scenario.restore();
 
-    scenario.calls.awaitActive("copy");
-    scenario.assertRestored();
+    scenario.calls.until("ListJobs", "{}", body -> body.contains("restore it again"));
   }
 
   /// Returns a write of the catalogue record that makes a table's groups start empty on the given

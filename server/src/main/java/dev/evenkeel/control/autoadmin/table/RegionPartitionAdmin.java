@@ -35,7 +35,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /// Manages partitions on the region's storage nodes. Each partition is a group with one storage
 /// replica in each of three zones.
@@ -88,13 +87,13 @@ public final class RegionPartitionAdmin implements PartitionAdmin {
   /// Starts preloading a table's groups with the items of a backup. Blocks.
   ///
   /// @return see [PreloadedGroups#advance]
-  public Supplier<PlacementMessage.Preloaded> preload(Partitioning table)
-      throws IOException {
+  public Supplier<PlacementMessage.Preloaded> preload(Partitioning table) throws IOException {
     Placement placement = Placement.of(table, items, this::byZone, true);
     if (!placement.isPreloaded()) {
-throw new IOException("its partitions were created empty; delete the table and restore it again");
-}
-return new PreloadedGroups(client, placement, table)::advance;
+      throw new IOException(
+          "its partitions were created empty; delete the table and restore it again");
+    }
+    return new PreloadedGroups(client, placement, table)::advance;
   }
 
   /// The responses of a group's initial members to the request to open it.
