@@ -1,6 +1,5 @@
 package dev.evenkeel.node;
 
-import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.MemberSettings;
 import dev.evenkeel.config.ServerTls;
@@ -15,7 +14,6 @@ import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.frontend.api.Origin;
 import dev.evenkeel.frontend.api.table.TableOperations;
 import dev.evenkeel.frontend.auth.AccessKeys;
-import dev.evenkeel.frontend.auth.ArchivedKeys;
 import dev.evenkeel.frontend.http.AllowedOrigins;
 import dev.evenkeel.frontend.http.Backend;
 import dev.evenkeel.frontend.http.Health;
@@ -36,7 +34,6 @@ import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.platform.telemetry.Telemetry;
-import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.service.globaltable.GlobalTables;
 import dev.evenkeel.service.globaltable.send.SendOptions;
@@ -62,7 +59,6 @@ import org.jspecify.annotations.Nullable;
 /// A running node. Opens its components from the bottom up.
 final class Node implements Launcher.Running {
   private static final System.Logger LOGGER = System.getLogger(Node.class.getName());
-  private static final Duration KEY_RELOAD_INTERVAL = Duration.ofSeconds(1);
 
   private static final String STOPPED_EARLY = "the node was stopped during startup";
 
@@ -168,11 +164,11 @@ final class Node implements Launcher.Running {
     // By now, a node with join addresses has the identity of any existing cluster.
     boolean isNewCluster =
         member != null && !member.joins().isEmpty() && opened.affiliation().identity().isEmpty();
-AccessKeys accessKeys = openKeys(directory);
+    AccessKeys accessKeys = openKeys(directory);
     keys = accessKeys;
     Iam.Options iam = AccessWiring.options(settings, directory, accessKeys, topology);
-Database database = openDatabase(topology, opened, options(archive, opened, iam));
-RealEnvironment environment = opened.environment();
+    Database database = openDatabase(topology, opened, options(archive, opened, iam));
+    RealEnvironment environment = opened.environment();
 
     TaskRunner runner = lifecycle.add(new TaskRunner(environment, telemetry));
     if (member != null && !member.isMultiNode()) {
@@ -182,7 +178,7 @@ RealEnvironment environment = opened.environment();
     topology.shareKeys(accessKeys, environment.tasks(), runner);
     access.provideKeys(accessKeys, topology, environment.tasks(), isNewCluster);
     topology.ready();
-State state = startHealthMonitor(database, topology, environment, runner);
+    State state = startHealthMonitor(database, topology, environment, runner);
     MallocTrimmer memory =
         MallocTrimmer.ofProcess(() -> database.nodes().forEach(StorageNode::requestFlush));
     runner.start(BackgroundTask.every("malloc-trimmer", MallocTrimmer.POLL_INTERVAL, memory::poll));
@@ -195,9 +191,9 @@ State state = startHealthMonitor(database, topology, environment, runner);
             environment.clock(),
             environment.tasks()::registerEventLoop,
             new PeerGate(database.globalTables(), environment.clock(), neighbours));
-serve(started, early, bind);
-startKeyTasks(accessKeys, topology, database, archive, runner);
-MonitoringWiring monitoring = startMonitoring(database, environment, runner);
+    serve(started, early, bind);
+    new KeyTasks(settings, accessKeys, topology, database).start(runner, archive);
+    MonitoringWiring monitoring = startMonitoring(database, environment, runner);
     if (archive instanceof S3ObjectStore bucket) {
       environment.tasks().fork("archive-check", () -> ArchiveWiring.probe(bucket, environment));
     }
@@ -207,32 +203,30 @@ MonitoringWiring monitoring = startMonitoring(database, environment, runner);
     lifecycle.add(monitoring.startCanary(database.monitoring(), accessKeys, runner));
   }
 
-private AccessKeys openKeys(Path directory) throws IOException {
-    return
-        neighbours != null
-            ? neighbours.keys()
-            : settings.isRouterOnly()
-                ? AccessKeys.inMemory(RealEnvironment.CLOCK)
-                : AccessKeys.open(directory.resolve(DataDirectory.KEYS), RealEnvironment.CLOCK);
-}
+  private AccessKeys openKeys(Path directory) throws IOException {
+    return neighbours != null
+        ? neighbours.keys()
+        : settings.isRouterOnly()
+            ? AccessKeys.inMemory(RealEnvironment.CLOCK)
+            : AccessKeys.open(directory.resolve(DataDirectory.KEYS), RealEnvironment.CLOCK);
+  }
 
-private Database openDatabase(Topology topology, Topology.Opened opened, Database.Options options) throws IOException {
+  private Database openDatabase(Topology topology, Topology.Opened opened, Database.Options options)
+      throws IOException {
     Database database =
         lifecycle.add(
-            Database.over(
-                opened.environment(),
-                opened.nodes(),
-                topology.zones(),
-                options));
+            Database.over(opened.environment(), opened.nodes(), topology.zones(), options));
     lifecycle.add(topology);
     fleet = database.fleet();
     globalTables = database.globalTables();
     if (settings.member() == null && !settings.keepsVersion()) {
       finalizeUpgrade(database);
     }
-return database;}
+    return database;
+  }
 
-private State startHealthMonitor(Database database, Topology topology, RealEnvironment environment, TaskRunner runner) {
+  private State startHealthMonitor(
+      Database database, Topology topology, RealEnvironment environment, TaskRunner runner) {
     RegionStatus status = database.status(settings.region(), topology.zones());
     HealthMonitor monitor =
         new HealthMonitor(
@@ -250,34 +244,22 @@ private State startHealthMonitor(Database database, Topology topology, RealEnvir
                   BackgroundTask.every(
                       "health-monitor", HealthMonitor.POLL_INTERVAL, monitor::runOnce));
             });
-return new State(status, monitor, database);}
+    return new State(status, monitor, database);
+  }
 
-/// @param early the endpoint, if it was opened before the database
-private void serve(Backend started, @Nullable HttpEndpoint early, InetSocketAddress bind) throws IOException {
+  /// @param early the endpoint, if it was opened before the database
+  private void serve(Backend started, @Nullable HttpEndpoint early, InetSocketAddress bind)
+      throws IOException {
     backend = started;
     if (early != null) {
       early.serve(started);
     }
     // An early endpoint is added a second time, so that it closes before the database.
     endpoint = lifecycle.add(early == null ? HttpEndpoint.open(httpOptions(bind), started) : early);
-}
+  }
 
-private void startKeyTasks(AccessKeys accessKeys, Topology topology, Database database, @Nullable ObjectStore archive, TaskRunner runner) {
-    KeyChanges keyChanges = new KeyChanges(accessKeys, database.iam().authorizer().audit());
-    runner.start(BackgroundTask.every("access-key-auditor", KEY_RELOAD_INTERVAL, keyChanges::poll));
-    runner.start(
-        BackgroundTask.every(
-            "access-key-reloader",
-            KEY_RELOAD_INTERVAL,
-            () -> reloadKeys(accessKeys, topology, database)));
-    if (archive != null && settings.isArchiveConfigured() && !settings.isRouterOnly()) {
-      ArchivedKeys archived = new ArchivedKeys(accessKeys, archive);
-      runner.start(
-          BackgroundTask.every("access-key-archiver", KEY_RELOAD_INTERVAL, archived::save));
-    }
-}
-
-private MonitoringWiring startMonitoring(Database database, RealEnvironment environment, TaskRunner runner) throws IOException {
+  private MonitoringWiring startMonitoring(
+      Database database, RealEnvironment environment, TaskRunner runner) throws IOException {
     @Nullable EndpointTls certificates = tls;
     MonitoringWiring monitoring =
         new MonitoringWiring(settings, environment, address(), certificates);
@@ -287,7 +269,8 @@ private MonitoringWiring startMonitoring(Database database, RealEnvironment envi
           BackgroundTask.every(
               "certificate-reloader", EndpointTls.POLL_INTERVAL, certificates::poll));
     }
-return monitoring;}
+    return monitoring;
+  }
 
   /// A failure, such as a full disk, must not keep the data from being read.
   private static void finalizeUpgrade(Database database) {
@@ -332,19 +315,6 @@ return monitoring;}
       opening.interrupt();
     }
     return opening != null;
-  }
-
-  private void reloadKeys(AccessKeys accessKeys, Topology topology, Database database)
-      throws IOException {
-    if (accessKeys.refresh()) {
-      LOGGER.log(
-          System.Logger.Level.INFO, "access keys reloaded; {0} active", accessKeys.list().size());
-      topology.keysChanged();
-    }
-    @Nullable StorageReplica system = database.storage().replica(SystemPartition.ID);
-    if (settings.member() != null && system != null && system.serves()) {
-      database.iam().prepareSecret();
-    }
   }
 
   private Database.Options options(
