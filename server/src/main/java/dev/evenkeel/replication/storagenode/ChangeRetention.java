@@ -41,7 +41,8 @@ public final class ChangeRetention {
     ///
     /// @param schema the partition's schema; records are trimmed only if it is still current at
     ///   that time
-    @Nullable ChangePosition consumedUpTo(StorageReplica partition, PartitionSchema schema);
+    @Nullable ChangePosition consumedUpTo(StorageReplica partition, PartitionSchema schema)
+        throws IOException;
   }
 
   /// @param localNodes the storage nodes of this process
@@ -65,13 +66,17 @@ public final class ChangeRetention {
     for (StorageNode node : localNodes) {
       for (StorageReplica replica : node.needingMaintenance()) {
         if (!task.isStopped() && replica.schema().generation() > 0 && replica.serves()) {
-          poll(replica);
+          try {
+            poll(replica);
+          } catch (IOException e) {
+            task.failed("cannot trim change records", e);
+          }
         }
       }
     }
   }
 
-  private void poll(StorageReplica replica) {
+  private void poll(StorageReplica replica) throws IOException {
     PartitionSchema schema = replica.schema();
     ChangePosition upTo = ChangePosition.endOf(replica.state().appliedSlot());
     ChangePosition from = trimmed.getOrDefault(replica.group(), ChangePosition.START);
@@ -96,17 +101,13 @@ public final class ChangeRetention {
     }
   }
 
-  private boolean hasOldRecords(StorageReplica replica, ChangePosition from, ChangePosition upTo) {
-    try {
-      List<ChangeRecord> oldest = replica.changes(from, 1, 1);
-      if (!oldest.isEmpty() && oldest.getFirst().position().compareTo(upTo) <= 0) {
-        return true;
-      }
-      trimmed.put(replica.group(), upTo);
-      return false;
-    } catch (IOException _) {
-      // Keep all records. The next poll retries.
-      return false;
+  private boolean hasOldRecords(StorageReplica replica, ChangePosition from, ChangePosition upTo)
+      throws IOException {
+    List<ChangeRecord> oldest = replica.changes(from, 1, 1);
+    if (!oldest.isEmpty() && oldest.getFirst().position().compareTo(upTo) <= 0) {
+      return true;
     }
+    trimmed.put(replica.group(), upTo);
+    return false;
   }
 }

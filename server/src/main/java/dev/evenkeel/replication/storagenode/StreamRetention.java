@@ -47,22 +47,19 @@ public final class StreamRetention implements ChangeRetention.ChangeConsumer {
   }
 
   @Override
-  public @Nullable ChangePosition consumedUpTo(StorageReplica partition, PartitionSchema schema) {
+  public @Nullable ChangePosition consumedUpTo(StorageReplica partition, PartitionSchema schema)
+      throws IOException {
     long since = clock.wallMicros() - retention.toNanos() / NANOS_PER_MICRO;
-    try {
-      List<StreamSpan> spans = StreamBounds.all(partition.group(), partition.store());
-      boolean hasStreams = schema.stream() != null || !spans.isEmpty();
-      if (hasStreams && partition.clocks().isAhead()) {
-        return null;
-      }
-      if (schema.stream() == null && spans.stream().noneMatch(span -> isReadable(span, since))) {
-        progress.remove(partition.group());
-        return ChangePosition.END;
-      }
-      return newestUntil(partition, since);
-    } catch (IOException _) {
+    List<StreamSpan> spans = StreamBounds.all(partition.group(), partition.store());
+    boolean hasStreams = schema.stream() != null || !spans.isEmpty();
+    if (hasStreams && partition.clocks().isAhead()) {
       return null;
     }
+    if (schema.stream() == null && spans.stream().noneMatch(span -> isReadable(span, since))) {
+      progress.remove(partition.group());
+      return ChangePosition.END;
+    }
+    return newestUntil(partition, since);
   }
 
   /// Whether all streams of a split partition have passed their retention period.

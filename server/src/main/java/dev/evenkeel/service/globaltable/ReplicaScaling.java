@@ -79,16 +79,10 @@ public final class ReplicaScaling {
         own.actions());
   }
 
-  /// Gives a new replica the settings of the oldest one. Returns false if that region cannot be
-  /// reached.
-  boolean copyFromPeer(Table table, GlobalTable global) throws InterruptedException {
-    try {
-      if (!table.settings().capacity().onDemand() && !global.peers().isEmpty()) {
-        changeLocally(table, change(table, global, global.peers().getFirst(), List.of()));
-      }
-      return true;
-    } catch (IOException _) {
-      return false;
+  /// Gives a new replica the settings of the oldest one.
+  void copyFromPeer(Table table, GlobalTable global) throws IOException, InterruptedException {
+    if (!table.settings().capacity().onDemand() && !global.peers().isEmpty()) {
+      changeLocally(table, change(table, global, global.peers().getFirst(), List.of()));
     }
   }
 }

@@ -7,6 +7,7 @@ import dev.evenkeel.data.model.Table;
 import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.TaskRunner;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -102,7 +103,7 @@ final class SyncLoop {
     try {
       isBusy = rounds.apply(table).run();
       schedule.failure = null;
-    } catch (ApiException e) {
+    } catch (IOException | ApiException e) {
       schedule.failure = e;
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

@@ -54,7 +54,7 @@ final class SyncRound {
   }
 
   /// @return whether a change or a verification is in progress
-  boolean run() throws InterruptedException {
+  boolean run() throws IOException, InterruptedException {
     boolean needsSettings =
         global.applied() < definition.generation() && global.phase() != GlobalTable.Phase.FILLING;
     if (needsSettings && global.isMember() && table.status() == Table.Status.ACTIVE) {
@@ -218,7 +218,7 @@ final class SyncRound {
 
   // Changes.
 
-  private void advance(RegionReport report) throws InterruptedException {
+  private void advance(RegionReport report) throws IOException, InterruptedException {
     PeerMessage.State own = exchanges.state(table, report);
     boolean isCurrent = report.membership() == definition.membership();
     @Nullable GlobalDefinition next = global.isCoordinator() ? nextDefinition() : null;
@@ -236,9 +236,8 @@ final class SyncRound {
     } else if (global.phase() == GlobalTable.Phase.INDEXING
         && own.isIdle()
         && table.derivedState().globalIndexes().stream().allMatch(TableIndex::serves)) {
-      if (scaling.copyFromPeer(table, global)) {
-        replace(global.with(GlobalTable.Phase.ACTIVE));
-      }
+      scaling.copyFromPeer(table, global);
+      replace(global.with(GlobalTable.Phase.ACTIVE));
     } else if (global.phase() == GlobalTable.Phase.ACTIVE
         && global.self().isLeaving()
         && isCurrent

@@ -69,6 +69,9 @@ final class IndexFollower {
   /// Whether activation of the index in the catalogue is in progress or done.
   private volatile boolean activated;
 
+  /// Why the last step failed, or null if it succeeded.
+  private volatile @Nullable IOException failure;
+
   // The fields below are accessed only by steps.
 
   private @Nullable Session session;
@@ -93,6 +96,10 @@ final class IndexFollower {
 
   StorageReplica base() {
     return base;
+  }
+
+  @Nullable IOException failure() {
+    return failure;
   }
 
   GlobalIndex index() {
@@ -183,7 +190,9 @@ final class IndexFollower {
     isSparse |= propagator.maySkipPartitions();
     try {
       work();
-    } catch (IOException _) {
+      failure = null;
+    } catch (IOException e) {
+      failure = e;
       idleUpTo = Long.MAX_VALUE;
       wakeAt(now() + options.retryAfter().toNanos());
     }

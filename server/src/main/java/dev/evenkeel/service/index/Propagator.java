@@ -23,6 +23,7 @@ import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.storagenode.ChangeRetention;
 import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.replication.storagenode.StorageNode;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -109,6 +110,9 @@ public final class Propagator implements ChangeRetention.ChangeConsumer {
   private final BackgroundTask sweeper;
 
   private volatile boolean isSweepDue = true;
+
+  /// The index and partition of the latest step that failed, or null if none has.
+  private volatile @Nullable Pair lastFailed;
 
   public Propagator(
       Environment environment,
@@ -244,6 +248,9 @@ public final class Propagator implements ChangeRetention.ChangeConsumer {
   /// Called after each step of a follower.
   void onStep(IndexFollower follower) {
     Pair pair = new Pair(follower.index().id(), follower.base().group());
+    if (follower.failure() != null) {
+      lastFailed = pair;
+    }
     progressListener.reached(pair, follower.caughtUpSlot());
     if (follower.shouldActivate()) {
       schedule(follower.base());
@@ -324,6 +331,17 @@ public final class Propagator implements ChangeRetention.ChangeConsumer {
   private void requestSweep() {
     isSweepDue = true;
     propagation.wake();
+    reportFailure();
+  }
+
+  /// Reports a follower that is still failing, unless its replica is no longer the leader.
+  private void reportFailure() {
+    Pair pair = lastFailed;
+    IndexFollower follower = pair == null ? null : follower(pair);
+    IOException failure = follower == null ? null : follower.failure();
+    if (follower != null && failure != null && delivers(follower.base())) {
+      sweeper.deferred("cannot update index " + follower.index().name(), failure);
+    }
   }
 
   private void propagate() {

@@ -200,7 +200,7 @@ final class StreamReaderTest {
   }
 
   @Test
-  void recordsAreKeptForADay() {
+  void recordsAreKeptForADay() throws IOException {
     assertThat(retention.consumedUpTo(partition.replica(), WITH_STREAM))
         .isEqualTo(ChangePosition.START);
     clockOffset = TableStreams.RETENTION.minusMinutes(1);
@@ -218,7 +218,7 @@ final class StreamReaderTest {
   }
 
   @Test
-  void doesNotTrimWhileClockIsAheadOfPeers() {
+  void doesNotTrimWhileClockIsAheadOfPeers() throws IOException {
     clockOffset = TableStreams.RETENTION.plusMinutes(1);
     long wall = partition.environment().clock().wallMicros();
     setPeerClocks(wall);
@@ -232,7 +232,7 @@ final class StreamReaderTest {
   }
 
   @Test
-  void retentionScanResumesWhereItStopped() {
+  void retentionScanResumesWhereItStopped() throws IOException {
     StreamRetention bounded = new StreamRetention(clock, TableStreams.RETENTION, 2);
     partition.put("d", "1");
     List<ChangePosition> positions = all().stream().map(ChangeRecord::position).toList();
@@ -250,7 +250,7 @@ final class StreamReaderTest {
   }
 
   @Test
-  void clockSetBackRetainsRecords() {
+  void clockSetBackRetainsRecords() throws IOException {
     clockOffset = TableStreams.RETENTION.plusMinutes(1);
     assertThat(retention.consumedUpTo(partition.replica(), WITH_STREAM))
         .isEqualTo(all().getLast().position());
@@ -263,7 +263,7 @@ final class StreamReaderTest {
   }
 
   @Test
-  void recordsOfAStreamThatEndedAreKeptForADayToo() {
+  void recordsOfAStreamThatEndedAreKeptForADayToo() throws IOException {
     PartitionSchema off = new PartitionSchema(2, List.of(), null, null);
     partition.change(new Request.Configure(GROUP, off));
     assertThat(retention.consumedUpTo(partition.replica(), off)).isEqualTo(ChangePosition.START);

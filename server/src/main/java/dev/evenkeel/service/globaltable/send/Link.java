@@ -29,8 +29,11 @@ final class Link implements Runnable {
   /// The point up to which the peer has every write; null until the stored state has been read.
   private RecordReader.@Nullable Point acknowledged;
 
-  private @Nullable Pass pass;
+  private volatile @Nullable Pass pass;
   private int failures;
+
+  /// Why the latest step failed in this region, or null if it succeeded.
+  private volatile @Nullable Exception failure;
 
   /// The longest time from a commit to its acknowledgement since the last save, or −1 if there was
   /// no write.
@@ -54,6 +57,13 @@ final class Link implements Runnable {
     return sender;
   }
 
+  /// Returns why the link or its pass is not advancing, or null. Thread-safe.
+  @Nullable Exception failure() {
+    @Nullable Exception own = failure;
+    @Nullable Pass latest = pass;
+    return own == null && latest != null ? latest.failure() : own;
+  }
+
   /// Thread-safe.
   void wake() {
     woken.complete(null);
@@ -71,18 +81,24 @@ final class Link implements Runnable {
       while (!isStopped) {
         woken = new CompletableFuture<>();
         try {
-          if (!isStopped && !step()) {
+          boolean isIdle = !isStopped && !step();
+          failure = null;
+          if (isIdle) {
             woken.join();
           }
-        } catch (IOException | ApiException _) {
-          // The region's report shows the lag, and the outbox logs the cause.
-          inFlight.clear();
-          context.tasks().pause(SendContext.BACKOFF.delay(failures++));
+        } catch (IOException | ApiException e) {
+          failure = e;
+          backOff();
         }
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  private void backOff() throws InterruptedException {
+    inFlight.clear();
+    context.tasks().pause(SendContext.BACKOFF.delay(failures++));
   }
 
   /// Returns false if there is nothing to do until the next wake-up.
@@ -104,7 +120,12 @@ final class Link implements Runnable {
       inFlight.clear();
       acknowledged = new RecordReader.Point(saved.sent(), saved.sentMicros());
     }
-    RecordReader.Point reached = retireBatches(acknowledged);
+    RecordReader.@Nullable Point reached = retireBatches(acknowledged);
+    if (reached == null) {
+      // The region's report shows the lag, and the outbox logs the cause.
+      backOff();
+      return true;
+    }
     saveIfDue(saved, reached);
     RecordReader.Point read = inFlight.isEmpty() ? reached : inFlight.getLast().end;
     // After a failure, one small batch probes the peer.
@@ -116,12 +137,13 @@ final class Link implements Runnable {
     return true;
   }
 
-  private RecordReader.Point retireBatches(RecordReader.Point from) throws IOException {
+  /// Returns the point that the peer has acknowledged, or null if a batch has failed.
+  private RecordReader.@Nullable Point retireBatches(RecordReader.Point from) {
     RecordReader.Point reached = from;
     while (!inFlight.isEmpty() && inFlight.getFirst().isAcknowledged.isDone()) {
       Batch batch = inFlight.removeFirst();
       if (!batch.isAcknowledged.join()) {
-        throw new IOException("the peer has not acknowledged a batch");
+        return null;
       }
       long now = sender.replica().clocks().wallMicros();
       for (long commit : batch.commits) {

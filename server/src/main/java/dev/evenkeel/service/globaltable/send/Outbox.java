@@ -85,6 +85,10 @@ final class Outbox {
     return link;
   }
 
+  String region() {
+    return peer.region();
+  }
+
   PeerLimits limits() {
     return limits;
   }

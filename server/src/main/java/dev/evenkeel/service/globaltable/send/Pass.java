@@ -12,8 +12,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -37,9 +38,12 @@ final class Pass implements Runnable {
 
   private int failures;
 
+  /// Why the latest attempt failed, or null if a page has been completed since.
+  private volatile @Nullable Exception failure;
+
   /// @param next the position after the page
-  /// @param damage empty if the comparison has failed
-  private record Page(Bytes next, CompletableFuture<Optional<List<Damage>>> damage) {}
+  /// @param damage completes exceptionally if the comparison has failed
+  private record Page(Bytes next, CompletableFuture<List<Damage>> damage) {}
 
   Pass(Sender sender, LinkState.Pass started, BooleanSupplier isStopped) {
     this.sender = sender;
@@ -51,6 +55,11 @@ final class Pass implements Runnable {
 
   boolean isOf(LinkState.Pass saved) {
     return saved.round() == started.round();
+  }
+
+  /// Returns why the pass is not advancing, or null. Thread-safe.
+  @Nullable Exception failure() {
+    return failure;
   }
 
   private boolean isCurrent() {
@@ -70,13 +79,15 @@ final class Pass implements Runnable {
         turn.acquire();
         try {
           walk();
-        } catch (IOException | ApiException _) {
+        } catch (IOException | ApiException e) {
+          failure = e;
           // Keeping the turn during the delay bounds the work for a peer that is unreachable.
           context.tasks().pause(SendContext.BACKOFF.delay(failures++));
         } finally {
           turn.release();
         }
       }
+      failure = null;
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
@@ -96,8 +107,7 @@ final class Pass implements Runnable {
         continue;
       }
       Page page = inFlight.removeFirst();
-      List<Damage> found =
-          page.damage.join().orElseThrow(() -> new IOException("cannot compare a page"));
+      List<Damage> found = await(page);
       damage.addAll(found);
       failures = 0;
       boolean isLast = page.next.length() == 0;
@@ -109,6 +119,7 @@ final class Pass implements Runnable {
         damage.clear();
         savedAt = context.now();
       }
+      failure = null;
       if (isLast) {
         return;
       }
@@ -126,16 +137,8 @@ final class Pass implements Runnable {
       pages.release();
       throw e;
     }
-    CompletableFuture<Optional<List<Damage>>> found = new CompletableFuture<>();
-    context
-        .tasks()
-        .fork(
-            "global-page",
-            () -> {
-              Optional<List<Damage>> result = compare(read);
-              pages.release();
-              found.complete(result);
-            });
+    CompletableFuture<List<Damage>> found = new CompletableFuture<>();
+    context.tasks().fork("global-page", () -> compare(read, found));
     if (!started.isOwed()) {
       long bytes = read.items().stream().mapToLong(VersionedItem::bytes).sum();
       context
@@ -145,14 +148,28 @@ final class Pass implements Runnable {
     return new Page(read.page().next(), found);
   }
 
-  private Optional<List<Damage>> compare(VersionScan.Result read) {
+  private void compare(VersionScan.Result read, CompletableFuture<List<Damage>> found) {
     try {
-      return Optional.of(new PageComparison(sender, read).run());
-    } catch (IOException | ApiException _) {
-      return Optional.empty();
-    } catch (InterruptedException _) {
+      found.complete(new PageComparison(sender, read).run());
+    } catch (IOException | ApiException e) {
+      found.completeExceptionally(e);
+    } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return Optional.empty();
+      found.completeExceptionally(e);
+    } finally {
+      sender.outbox().limits().pages().release();
+    }
+  }
+
+  private static List<Damage> await(Page page) throws IOException {
+    try {
+      return page.damage.join();
+    } catch (CompletionException e) {
+      Throwable cause = Objects.requireNonNull(e.getCause());
+      if (cause instanceof ApiException rejection) {
+        throw rejection;
+      }
+      throw new IOException("cannot compare a page: " + cause.getMessage(), cause);
     }
   }
 }

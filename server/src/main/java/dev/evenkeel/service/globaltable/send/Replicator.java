@@ -86,10 +86,26 @@ public final class Replicator implements AutoCloseable {
       running.forEach(Link::wake);
     }
     outboxes.keySet().retainAll(used);
+    reportFailure();
     if (task.isStopped()) {
       close();
     } else if (!tables.isEmpty()) {
       task.wakeAfter(POLL_INTERVAL);
+    }
+  }
+
+  /// Reports only the first failure, because one outage can affect thousands of links.
+  private void reportFailure() {
+    for (List<Link> running : links.values()) {
+      for (Link link : running) {
+        @Nullable Exception failure = link.failure();
+        if (failure != null) {
+          Outbox outbox = link.sender().outbox();
+          String table = outbox.table().name();
+          task.deferred("cannot replicate table " + table + " to " + outbox.region(), failure);
+          return;
+        }
+      }
     }
   }
 
