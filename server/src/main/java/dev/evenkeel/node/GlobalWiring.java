@@ -79,6 +79,7 @@ public final class GlobalWiring {
         new GlobalTables(
             new RegionContext(
                 service.environment(),
+                all.telemetry().bugs(),
                 time,
                 catalogue,
                 refresher,

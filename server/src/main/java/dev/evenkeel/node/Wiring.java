@@ -478,6 +478,7 @@ final class Wiring {
         new Monitoring(
             new Monitoring.Setup(
                 environment,
+                options.telemetry().bugs(),
                 options.monitoring(),
                 region,
                 replicas,

@@ -40,12 +40,12 @@ final class Blueprint {
     allowOnly("platform.environment");
     allowOnly("platform.telemetry");
     allowOnly("platform.text");
-    // The failure policy of background tasks needs ApiException.
-    allowOnly("platform.task", "platform.environment", "platform.telemetry", "data.model");
+    allowOnly("platform.task", "platform.environment", "platform.telemetry");
     allowOnly("platform.pem", "platform.text");
     allowOnly("platform.runtime", "platform.environment", "platform.pem");
 
-    allowOnly("data.model");
+    // ApiException is an ExpectedException.
+    allowOnly("data.model", "platform.telemetry");
     allowOnly("data.codec", "data.model");
     allowOnly("data.text", "data.model");
     allowOnly("data.expression", "data.codec", "data.model");

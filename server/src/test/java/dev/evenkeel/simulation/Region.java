@@ -81,6 +81,7 @@ public final class Region implements FaultTarget {
     this.random = simulator.stream("region");
     this.probes = telemetry.probes();
     ScrubFindsNothing.watch(simulator, telemetry.probes());
+    NoUnexpectedExceptions.watch(simulator, telemetry);
     this.node =
         new SimulatedNode<>(
             simulator,

@@ -158,6 +158,7 @@ public final class ZonedRegion implements FaultTarget {
     this.telemetry = telemetry;
     this.probes = telemetry.probes();
     this.scrubFindsNothing = ScrubFindsNothing.watch(simulator, probes);
+    NoUnexpectedExceptions.watch(simulator, telemetry);
     this.network = new SimulatedNetwork(simulator);
     network.duplicable(frame -> frame.get(frame.position() + 1) == ONE_WAY);
     Map<Integer, String> byNumber = new TreeMap<>();

@@ -21,6 +21,7 @@ import dev.evenkeel.data.monitoring.Series;
 import dev.evenkeel.data.monitoring.WindowSegment;
 import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.task.Parallel;
+import dev.evenkeel.platform.telemetry.Bugs;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param retention how long records are kept
 public record History(
-    InternalTables tables, RequestRouter router, Tasks tasks, Duration retention) {
+    InternalTables tables, RequestRouter router, Tasks tasks, Bugs bugs, Duration retention) {
   private static final String RECORD = "record";
   private static final int CONCURRENCY = 16;
 
@@ -91,7 +92,7 @@ public record History(
     List<Parallel.Job> jobs = new ArrayList<>();
     byTable.forEach((table, own) ->
         jobs.add(() -> update(stored.schema(), table, window, own, new TreeSet<>())));
-    Parallel.run(tasks, "availability-record", CONCURRENCY, jobs);
+    Parallel.run(tasks, bugs, "availability-record", CONCURRENCY, jobs);
     update(stored.schema(), Series.REGION, window, segments, expected);
   }
 

@@ -33,6 +33,7 @@ import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.TaskRunner;
+import dev.evenkeel.platform.telemetry.Bugs;
 import dev.evenkeel.platform.telemetry.Metric;
 import dev.evenkeel.platform.telemetry.RequestMeters;
 import dev.evenkeel.platform.telemetry.Telemetry;
@@ -72,6 +73,7 @@ public final class Monitoring implements AutoCloseable {
   /// @param meters the meters of the requests that this process serves
   public record Setup(
       Environment environment,
+      Bugs bugs,
       MonitoringOptions options,
       RegionView region,
       RegionReplicas replicas,
@@ -91,7 +93,8 @@ public final class Monitoring implements AutoCloseable {
     this.monitors = new Monitors(region.localNodes(), region.zones(), this::respondLocally);
     this.live = new LiveReports(time);
     this.history =
-        new History(tables, setup.router, setup.environment.tasks(), setup.options.retention());
+        new History(
+            tables, setup.router, setup.environment.tasks(), setup.bugs, setup.options.retention());
     this.keeper = new HistoryKeeper(region, setup.version, history, live, setup.isMultiProcess);
     this.book = new AlarmBook(setup.items);
     this.metrics = new TableMetrics(setup.options.tableLabelsMax());

@@ -1,5 +1,6 @@
 package dev.evenkeel.data.model;
 
+import dev.evenkeel.platform.telemetry.ExpectedException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Source: [Error
 /// handling](https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/Programming.Errors.html)
-public final class ApiException extends RuntimeException {
+public final class ApiException extends ExpectedException {
   private static final long serialVersionUID = 1L;
   private static final String SERVICE = "com.amazonaws.dynamodb.v20120810#";
   private static final String CORAL_SERVICE = "com.amazon.coral.service#";
@@ -113,7 +114,7 @@ public final class ApiException extends RuntimeException {
 
   private ApiException(
       Kind kind, @Nullable String message, Map<String, Object> members, boolean complete) {
-    super(message, null, false, false);
+    super(message);
     this.kind = kind;
     this.members = members;
     this.complete = complete;

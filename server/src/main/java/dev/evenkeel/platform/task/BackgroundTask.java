@@ -1,7 +1,8 @@
 package dev.evenkeel.platform.task;
 
-import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.platform.environment.Tasks;
+import dev.evenkeel.platform.telemetry.Bugs;
+import dev.evenkeel.platform.telemetry.ExpectedException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ public final class BackgroundTask {
   /// One run of a task. It has its own virtual thread, so it may block.
   @FunctionalInterface
   public interface Body {
-    /// @throws IOException if the run failed and should be retried; so does an `ApiException`
+    /// @throws IOException if the run failed and should be retried; so does an `ExpectedException`
     void runOnce() throws IOException, InterruptedException;
   }
 
@@ -55,6 +56,7 @@ public final class BackgroundTask {
   private volatile CompletableFuture<Void> woken = CompletableFuture.completedFuture(null);
 
   private volatile @Nullable Tasks timers;
+  private volatile @Nullable Bugs bugs;
   private volatile boolean isStopped;
 
   private BackgroundTask(
@@ -119,6 +121,13 @@ public final class BackgroundTask {
     failures.add(new Failure(what, cause, true));
   }
 
+  /// Passes a caught exception to [Bugs], unless the task has been stopped. Thread-safe.
+  public void reportIfUnexpected(String what, Exception cause) {
+    if (!isStopped) {
+      Objects.requireNonNull(bugs, "the task has not been started").reportIfUnexpected(what, cause);
+    }
+  }
+
   /// Whether the task has been stopped. A long run should check this and end early.
   public boolean isStopped() {
     return isStopped;
@@ -138,7 +147,8 @@ public final class BackgroundTask {
     return interval == null;
   }
 
-  void attach(Tasks tasks) {
+  void attach(Tasks tasks, Bugs reporter) {
+    bugs = reporter;
     timers = tasks;
   }
 
@@ -174,7 +184,7 @@ public final class BackgroundTask {
     failures.clear();
     try {
       body.runOnce();
-    } catch (IOException | ApiException e) {
+    } catch (IOException | ExpectedException e) {
       failed("task " + name + " failed", e);
     }
     return failures;

@@ -1,6 +1,7 @@
 package dev.evenkeel.platform.task;
 
 import dev.evenkeel.platform.environment.Tasks;
+import dev.evenkeel.platform.telemetry.Bugs;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +23,7 @@ public final class Parallel {
   ///
   /// @param name the thread name
   /// @throws IOException wrapping the last failure
-  public static void run(Tasks tasks, String name, int concurrency, List<Job> jobs)
+  public static void run(Tasks tasks, Bugs bugs, String name, int concurrency, List<Job> jobs)
       throws IOException {
     AtomicInteger next = new AtomicInteger();
     AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
@@ -38,6 +39,7 @@ public final class Parallel {
                 job = next.getAndIncrement()) {
               @Nullable Exception found = failure(jobs.get(job));
               if (found != null) {
+                bugs.reportIfUnexpected("job " + name + " failed", found);
                 failure.set(found);
               }
             }

@@ -1,9 +1,9 @@
 package dev.evenkeel.platform.task;
 
-import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.Tasks;
+import dev.evenkeel.platform.telemetry.ExpectedException;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import java.time.Duration;
 import java.util.List;
@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
 
 /// Runs [BackgroundTask]s, each on its own virtual thread, under one failure policy.
 ///
-/// - An `IOException` or [ApiException] fails one run. A periodic task is retried at its next
+/// - An `IOException` or [ExpectedException] fails one run. A periodic task is retried at its next
 ///   interval, and an on-demand task after [#RETRY_DELAY]. Any other exception is a bug and stops
 ///   the process.
-/// - Each distinct failure is logged once, and so is the recovery. An `ApiException` usually means
-///   that a group is electing a leader, so it is logged only after [#QUIET_PERIOD].
+/// - Each distinct failure is logged once, and so is the recovery. An `ExpectedException` usually
+///   means that a group is electing a leader, so it is logged only after [#QUIET_PERIOD].
 /// - Two gauges per task show when it last succeeded and how long it has been failing.
 
 public final class TaskRunner implements AutoCloseable {
@@ -64,7 +64,7 @@ public final class TaskRunner implements AutoCloseable {
     if (isClosed) {
       task.stop();
     }
-    task.attach(tasks);
+    task.attach(tasks, telemetry.bugs());
     tasks.fork(task.name(), new Loop(task));
   }
 
@@ -149,7 +149,7 @@ public final class TaskRunner implements AutoCloseable {
       failing.put(task.name(), failures.getFirst().message());
       boolean isLasting = failingNanos() >= QUIET_PERIOD.toNanos();
       for (BackgroundTask.Failure failure : failures) {
-        if (isLasting || !(failure.cause() instanceof ApiException)) {
+        if (isLasting || !(failure.cause() instanceof ExpectedException)) {
           log(failure);
         }
       }

@@ -17,6 +17,7 @@ public final class Telemetry {
   private static final String NODE = "node";
 
   private final Probes probes;
+  private final Bugs bugs;
   private final ConcurrentSkipListMap<String, OperationMeter> operations;
   private final ReentrantLock lock;
 
@@ -36,6 +37,7 @@ public final class Telemetry {
   /// Creates the root instance for a process.
   public Telemetry() {
     probes = new Probes();
+    bugs = new Bugs(probes);
     operations = new ConcurrentSkipListMap<>();
     lock = new ReentrantLock();
     counters = new LinkedHashMap<>();
@@ -47,6 +49,7 @@ public final class Telemetry {
 
   private Telemetry(Telemetry process, List<String> gaugeLabels) {
     probes = process.probes;
+    bugs = process.bugs;
     operations = process.operations;
     lock = process.lock;
     counters = process.counters;
@@ -67,6 +70,11 @@ public final class Telemetry {
   /// Returns the named event counters.
   public Probes probes() {
     return probes;
+  }
+
+  /// Returns the reporter of unexpected exceptions.
+  public Bugs bugs() {
+    return bugs;
   }
 
   /// Returns the meter of an API operation, creating it on first use. Callers should cache it.

@@ -72,6 +72,7 @@ public final class ArchiveCleaner {
         compactAbandonedJournals(archive);
       }
     } catch (IOException | RuntimeException e) {
+      task.reportIfUnexpected("cannot clean up the archive", e);
       task.failed("cannot clean up the archive", e);
     }
   }

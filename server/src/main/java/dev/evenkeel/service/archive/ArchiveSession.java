@@ -151,7 +151,8 @@ final class ArchiveSession {
     }
     hasBegun = true;
     try {
-      Parallel.run(context.environment().tasks(), "archive", CONCURRENCY, jobs);
+      Parallel.run(
+          context.environment().tasks(), context.telemetry().bugs(), "archive", CONCURRENCY, jobs);
     } finally {
       if (!jobs.isEmpty()) {
         forgetGoneGroups();

@@ -174,7 +174,8 @@ final class AuditRound {
       tables.forEach(id ->
           jobs.add(() -> auditTable(reader, Objects.requireNonNull(promises.get(id)), counted)));
       backups.forEach(id -> jobs.add(() -> auditBackup(id, counted)));
-      Parallel.run(context.environment().tasks(), "audit", CONCURRENCY, jobs);
+      Parallel.run(
+          context.environment().tasks(), context.telemetry().bugs(), "audit", CONCURRENCY, jobs);
     }
     tables.addAll(suspectTables);
     backups.addAll(suspectBackups);

@@ -12,6 +12,7 @@ import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.Parallel;
 import dev.evenkeel.platform.task.TaskRunner;
+import dev.evenkeel.platform.telemetry.Bugs;
 import dev.evenkeel.replication.replica.StorageReplica;
 import java.io.IOException;
 import java.time.Duration;
@@ -147,6 +148,7 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage> {
         hasFailed = false;
         problem = "";
       } catch (IOException | RuntimeException e) {
+        logs.reportIfUnexpected("cannot archive the log", e);
         // A single failure is not worth an operator's attention.
         problem = hasFailed ? "cannot archive the log: " + e.getMessage() : "";
         hasFailed = true;
@@ -298,15 +300,17 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage> {
   private void takeSnapshots() {
     try {
       Tasks tasks = context.environment().tasks();
+      Bugs bugs = context.telemetry().bugs();
       List<Parallel.Job> small = dueSnapshots(bytes -> bytes <= SMALL_SNAPSHOT_BYTES);
       List<Parallel.Job> large = dueSnapshots(bytes -> bytes > SMALL_SNAPSHOT_BYTES);
       Parallel.run(
           tasks,
+          bugs,
           "snapshots",
           2,
           List.<Parallel.Job>of(
-              () -> Parallel.run(tasks, "small-snapshot", SMALL_SNAPSHOT_CONCURRENCY, small),
-              () -> Parallel.run(tasks, "snapshot", SNAPSHOT_CONCURRENCY, large)));
+              () -> Parallel.run(tasks, bugs, "small-snapshot", SMALL_SNAPSHOT_CONCURRENCY, small),
+              () -> Parallel.run(tasks, bugs, "snapshot", SNAPSHOT_CONCURRENCY, large)));
     } catch (IOException e) {
       snapshots.failed("cannot archive a snapshot", e);
     }

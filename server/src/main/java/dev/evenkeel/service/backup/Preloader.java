@@ -200,6 +200,7 @@ public final class Preloader implements AutoCloseable {
         if (!preload.isActive() || closed) {
           return true;
         }
+        context.telemetry().bugs().reportIfUnexpected("cannot preload a replica", e);
         preload.reportBlocked(Objects.requireNonNullElse(e.getMessage(), e.toString()));
         return false;
       } finally {

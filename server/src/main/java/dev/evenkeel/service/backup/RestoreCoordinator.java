@@ -177,6 +177,7 @@ public final class RestoreCoordinator {
         return load(table);
       }
     } catch (IOException | RuntimeException e) {
+      task.reportIfUnexpected("cannot restore table " + table.name(), e);
       cooldown.failed(table.id(), startedAt, e);
     }
     cooldown.failure(table.id()).ifPresent(cause -> reportStall(table, cause));

@@ -57,6 +57,7 @@ final class PartitionSurvey {
   RegionReport run(Partitioning partitioning) throws IOException {
     Parallel.run(
         region.environment().tasks(),
+        region.bugs(),
         "global-survey",
         CONCURRENCY,
         partitioning.all().stream()

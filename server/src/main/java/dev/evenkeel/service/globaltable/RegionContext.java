@@ -10,6 +10,7 @@ import dev.evenkeel.data.model.TableCapacity;
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.telemetry.Bugs;
 import dev.evenkeel.service.globaltable.peer.Pairing;
 import dev.evenkeel.service.globaltable.peer.PeerClient;
 import java.util.Objects;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// @param random must be thread-safe
 public record RegionContext(
     Environment environment,
+    Bugs bugs,
     Clock time,
     Catalogue catalogue,
     CatalogueRefresher refresher,

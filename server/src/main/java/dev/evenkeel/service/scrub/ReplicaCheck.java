@@ -142,6 +142,7 @@ record ReplicaCheck(ScrubContext context, ScrubClient client, Findings findings)
                       node, job.partition().group(), request, Digest.class, own::isAbandoned))));
       Parallel.run(
           context.environment().tasks(),
+          context.telemetry().bugs(),
           "scrub-digest",
           all.size(),
           all.stream().map(each -> recording(each, failure)).toList());

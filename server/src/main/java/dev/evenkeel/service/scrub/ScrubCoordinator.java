@@ -252,7 +252,12 @@ final class ScrubCoordinator {
     List<ScrubFinding> earlier = context.store().findings().read();
     List<Parallel.Job> jobs = new ArrayList<>();
     checks.forEach(check -> jobs.add(() -> reports.put(check, run(check, now, earlier))));
-    Parallel.run(context.environment().tasks(), "scrub-check", concurrency(), jobs);
+    Parallel.run(
+        context.environment().tasks(),
+        context.telemetry().bugs(),
+        "scrub-check",
+        concurrency(),
+        jobs);
   }
 
   /// @param earlier the findings stored before the check began, which it may resolve. Their times

@@ -65,6 +65,7 @@ record ShareRunner(ArchiveContext archive, Bucket.Resolver buckets, ItemFormats 
       fail(transfer, e.code(), String.valueOf(e.getMessage()));
     } catch (IOException | RuntimeException e) {
       if (!isCancelled.getAsBoolean()) {
+        archive.telemetry().bugs().reportIfUnexpected("cannot run transfer " + transfer.id(), e);
         retryLater(transfer, number, Objects.requireNonNullElse(e.getMessage(), e.toString()));
       }
     }

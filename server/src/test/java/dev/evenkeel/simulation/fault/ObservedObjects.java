@@ -18,12 +18,17 @@ public final class ObservedObjects implements ObjectStore {
   /// Puts fail if their name contains this.
   public @Nullable String rejected;
 
+  /// Requests throw an unchecked exception on the threads whose name matches this pattern.
+  public @Nullable String buggyThreads;
+
   public long puts;
   public long gets;
   public long lists;
 
   private MemoryObjectStore request() throws IOException {
-
+    if (buggyThreads != null && Thread.currentThread().getName().matches(buggyThreads)) {
+      throw new IllegalStateException("injected bug");
+    }
     if (isUnreachable) {
       throw new IOException("the object store does not answer");
     }

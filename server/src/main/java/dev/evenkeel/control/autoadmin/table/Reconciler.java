@@ -116,6 +116,7 @@ public final class Reconciler {
     try {
       step.run(table);
     } catch (IOException | RuntimeException e) {
+      task.reportIfUnexpected("cannot reconcile table " + table.name(), e);
       failure = e;
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

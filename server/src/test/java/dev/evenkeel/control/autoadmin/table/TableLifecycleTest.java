@@ -17,6 +17,7 @@ import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.data.model.TableStreams;
 import dev.evenkeel.platform.environment.ManualEnvironment;
 import dev.evenkeel.platform.task.TaskRunner;
+import dev.evenkeel.platform.telemetry.Bugs;
 import dev.evenkeel.platform.telemetry.CapturedWarnings;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import java.io.IOException;
@@ -44,6 +45,7 @@ final class TableLifecycleTest {
   private final ManualEnvironment environment = new ManualEnvironment();
   private final List<String> calls = new CopyOnWriteArrayList<>();
   private final CapturedWarnings warnings = CapturedWarnings.ofPackage(TaskRunner.class);
+  private final Telemetry telemetry = new Telemetry();
   private volatile boolean failing;
   private volatile boolean retireFails;
 
@@ -104,7 +106,7 @@ final class TableLifecycleTest {
   private volatile boolean isLeader = true;
 
   private TaskRunner start() {
-    TaskRunner runner = new TaskRunner(environment, new Telemetry(), () -> isLeader);
+    TaskRunner runner = new TaskRunner(environment, telemetry, () -> isLeader);
     new TableLifecycle(
             environment.clock(), catalogue, new DeletedTables(items), partitions, _ -> false)
         .start(environment, runner);
@@ -137,6 +139,21 @@ final class TableLifecycleTest {
     assertThat(calls).containsExactly("create 2", "create 77", "configure 2 [77]");
     assertThat(catalogue.named("abc").derivedState().isConfigured()).isTrue();
     assertThat(index("abc").status()).isEqualTo(TableIndex.Status.ACTIVE);
+    runner.close();
+  }
+
+  @Test
+  void stepWithABugIsReportedAndRetried() throws Exception {
+    duringStep =
+        () -> {
+          throw new IllegalStateException("injected bug");
+        };
+    TaskRunner runner = start();
+    catalogue.create(Tables.rich(2, "abc", Table.Status.CREATING));
+    await(() -> !runner.failing().isEmpty());
+    assertThat(telemetry.probes().count(Bugs.PROBE)).isOne();
+    environment.wallMillis = 1_700_000_001_000L;
+    awaitRetries(() -> is("abc", Table.Status.ACTIVE));
     runner.close();
   }
 
