@@ -84,8 +84,7 @@ final class Predictability {
       load.run(SLICE, RATE);
     }
     double ratio = Median.ofRatios(during, steady);
-    chart.add(
-        name, ratio, Text.of("%.1f ms, steady %.1f ms", Median.of(during), Median.of(steady)));
+    chart.add(name, during, steady);
     Figure figure =
         new Figure(
             name + ": p99 against the steady state",

@@ -28,8 +28,13 @@ final class RatioChart {
     this.target = target;
   }
 
-  void add(String name, double ratio, String detail) {
-    bars.add(new Bar(name, ratio, detail));
+  /// Adds a bar for the pair of latencies with the median ratio. The label shows that same pair,
+  /// because the medians of the two sides can come from different rounds.
+  void add(String name, double[] duringMillis, double[] steadyMillis) {
+    int pair = Median.pair(duringMillis, steadyMillis);
+    double during = duringMillis[pair];
+    double steady = steadyMillis[pair];
+    bars.add(new Bar(name, during / steady, Text.of("%.1f ms, steady %.1f ms", during, steady)));
   }
 
   void write(Path file) throws IOException {
