@@ -1,4 +1,5 @@
 // Measures the console against a running server on Linux: node measure.js ENDPOINT PID [TABLE]
+// The targets are a first paint within 500 ms, and at most 1% of a server core per open page.
 
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';

@@ -20,6 +20,8 @@ import java.util.SplittableRandom;
 /// Benchmarks the partition map with 1,000 to 1,000,000 partitions. Measures the memory per
 /// partition and the random-key lookups per second on one thread. `MapSize DIRECTORY` prints the
 /// results and writes a chart to that directory.
+///
+/// The targets are at most 100 bytes per partition and at least a million lookups per second.
 final class MapSize {
   private static final List<Integer> PARTITIONS = List.of(1_000, 10_000, 100_000, 1_000_000);
   private static final int NODES = 1_000;

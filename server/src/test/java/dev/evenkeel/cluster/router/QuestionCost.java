@@ -18,6 +18,8 @@ import java.util.Locale;
 /// Measures the per-request cost of routing: finding the key's partition and route, and enqueuing
 /// the lookup for an in-process MemDS. Prints the CPU time and allocations of the calling thread
 /// and of the whole process, which includes serving the lookups.
+///
+/// The target is at most 0.5 µs per request.
 final class QuestionCost {
   private static final int PARTITIONS = 100;
   private static final int KEYS = 1_000;

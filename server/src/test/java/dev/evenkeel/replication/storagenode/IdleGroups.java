@@ -9,6 +9,8 @@ import java.util.Locale;
 /// Measures the cost of idle groups. `IdleGroups <directory> [groups]` opens three storage nodes in
 /// this process with that many groups and waits until each has a leader. It prints the idle CPU
 /// usage, the heap per replica and the restart time.
+///
+/// The target is at most 8 KB of heap per replica.
 final class IdleGroups {
   private static final int NODES = 3;
 

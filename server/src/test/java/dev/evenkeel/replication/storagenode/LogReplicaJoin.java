@@ -22,6 +22,8 @@ import java.util.concurrent.TimeUnit;
 /// writes that much data to a group on three of them, with log truncation disabled. It then stops a
 /// follower and prints how long the fourth node takes to become a member, to acknowledge a write
 /// and to become a storage replica.
+///
+/// The target is to add the log replica within 2 s, with a log of 200 MB.
 final class LogReplicaJoin {
   private static final int ITEM_BYTES = 10_000;
   private static final int IN_FLIGHT_MAX = 256;

@@ -18,6 +18,8 @@ import java.util.logging.LogManager;
 /// `ArchiveAtScale TABLES [DIRECTORY]` counts the archive requests of three simulated nodes whose
 /// tables each get a write every ten seconds. It optionally saves the archive in a directory, from
 /// which a real server can restore it.
+///
+/// The targets for 1,000 tables are $40 per month for writes and listings, and a restore in 600 s.
 final class ArchiveAtScale {
   private static final int PARTITIONS = 4;
   private static final long WRITE_INTERVAL = 10 * SECOND;

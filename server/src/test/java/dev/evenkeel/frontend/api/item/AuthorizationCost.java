@@ -39,6 +39,8 @@ import java.util.stream.IntStream;
 
 /// Measures the CPU time that authorization adds to a GetItem, with few and with many users:
 /// finding the key's principal, and evaluating its policies.
+///
+/// The target is at most 1 µs per request.
 public final class AuthorizationCost {
   private static final int REQUESTS = 1_000_000;
   private static final int ROUNDS = 9;
