@@ -2,20 +2,23 @@ package dev.evenkeel.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.frontend.api.admin.AdminOperations;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Tests that the links and test names in the documentation refer to things that exist.
+/// Tests that the links, test names and routes in the documentation refer to things that exist.
 class DocumentsTest {
   private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
   private static final List<String> MODULES =
@@ -23,6 +26,7 @@ class DocumentsTest {
   private static final Pattern TEST = Pattern.compile("\\b([A-Z]\\w*Test)\\b");
   private static final Pattern LINK = Pattern.compile("]\\(([^)#:]*)(?:#([^)]*))?\\)");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
+  private static final Pattern ROUTE = Pattern.compile("(?m)^\\| `(/admin/[^`]+)` \\| `(\\w+)`");
 
   static Stream<Path> pages() throws IOException {
     try (Stream<Path> documents = Files.walk(PROJECT.resolve("docs"))) {
@@ -78,6 +82,19 @@ class DocumentsTest {
             assertThat(anchors(other)).contains(link.group(2));
           }
         });
+  }
+
+  @Test
+  void documentedAdminRoutesEqualTheServedRoutes() throws IOException {
+    String page = Files.readString(PROJECT.resolve("docs/reference/admin-api.md"));
+    List<Map.Entry<String, String>> documented =
+        ROUTE
+            .matcher(page)
+            .results()
+            .map(row -> Map.entry(row.group(1), AdminOperations.SERVICE + "." + row.group(2)))
+            .toList();
+
+    assertThat(documented).containsExactlyInAnyOrderElementsOf(AdminOperations.PATHS.entrySet());
   }
 
   /// Returns the anchors that GitHub generates for a page's headings.
