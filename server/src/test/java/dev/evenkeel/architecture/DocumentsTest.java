@@ -34,7 +34,9 @@ class DocumentsTest {
           documents.filter(file -> file.toString().endsWith(".md")),
           Stream.of(
                   "README.md",
+                  "CHANGELOG.md",
                   "CONTRIBUTING.md",
+                  "SECURITY.md",
                   "console/README.md",
                   "bench/README.md",
                   "spec/README.md")
