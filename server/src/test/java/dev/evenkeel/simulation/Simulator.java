@@ -2,7 +2,6 @@ package dev.evenkeel.simulation;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.PriorityQueue;
@@ -20,7 +19,7 @@ public final class Simulator {
   private final long seed;
   private final PriorityQueue<Event> events =
       new PriorityQueue<>(
-          Comparator.comparingLong((Event event) -> event.at).thenComparingLong(e -> e.sequence));
+          (a, b) -> a.at != b.at ? Long.compare(a.at, b.at) : Long.compare(a.sequence, b.sequence));
   private final List<Runnable> afterEachStep = new ArrayList<>();
   private final Deque<Traced> tail = new ArrayDeque<>(TAIL_EVENTS);
   private String actor = "world";

@@ -100,12 +100,7 @@ final class MemoryFile implements Disk.File {
   }
 
   private static boolean isZero(ByteBuffer data) {
-    for (int i = data.position(); i < data.limit(); i++) {
-      if (data.get(i) != 0) {
-        return false;
-      }
-    }
-    return true;
+    return data.equals(ByteBuffer.wrap(ZEROS, 0, data.remaining()));
   }
 
   /// Releases the memory of a deleted file. Handles that are still open see an empty file.

@@ -56,8 +56,10 @@ final class PacketLoss {
         // A new connection counts from zero.
         samples.clear();
       }
-      samples.removeIf(sample -> now - sample.at > WINDOW_NANOS);
       samples.addLast(new Sample(now, counts));
+      while (now - samples.getFirst().at > WINDOW_NANOS) {
+        samples.removeFirst();
+      }
       PacketCounts first = samples.getFirst().counts;
       long retransmitted = counts.retransmitted() - first.retransmitted();
       double share = (double) retransmitted / Math.max(1, counts.sent() - first.sent());

@@ -38,6 +38,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /// A single in-memory storage node for tests. It starts with one partition, whose table has the
@@ -86,7 +87,7 @@ public final class OnePartition implements AutoCloseable {
     }
     StorageReplica replica = replica(partition.group());
     while (!replica.serves()) {
-      Thread.onSpinWait();
+      LockSupport.parkNanos(100_000);
     }
     return replica;
   }

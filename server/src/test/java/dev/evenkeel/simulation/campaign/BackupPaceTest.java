@@ -4,11 +4,13 @@ import static dev.evenkeel.simulation.campaign.RegionCalls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Tests the rate limit of backups and archive snapshots, which is 1 MB per second in simulations.
 /// One of the table's two partitions has at least 5 MB, which is more than one object.
+@Tag("extended")
 @ExtendWith(Silence.class)
 class BackupPaceTest {
   private static final int ITEMS = 104;
