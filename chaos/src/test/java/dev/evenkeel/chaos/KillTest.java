@@ -24,7 +24,6 @@ class KillTest {
   }
 
   @Test
-  @Tag("slow")
   void acknowledgedWritesSurviveFiftyKills() throws Exception {
     kill(50);
   }

@@ -36,7 +36,7 @@ public record SettingKey<T>(
     return "--" + name;
   }
 
-  String variable() {
+  public String variable() {
     return "EVENKEEL_" + name.replace('-', '_').toUpperCase(Locale.ROOT);
   }
 }

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -23,8 +24,12 @@ record SourceRules(Path directory) {
 
   /// Returns the files that contain markers for unfinished work.
   List<String> unfinished() {
-    return violations((file, lines) ->
-        lines.stream().anyMatch(line -> UNFINISHED.matcher(line).find()) ? file : "");
+    return matching(UNFINISHED.asPredicate());
+  }
+
+  /// Returns the files whose text satisfies the predicate.
+  List<String> matching(Predicate<String> predicate) {
+    return violations((file, lines) -> predicate.test(String.join("\n", lines)) ? file : "");
   }
 
   private List<String> violations(Rule rule) {

@@ -110,6 +110,7 @@ class ReopeningUnderLoadTest {
 
   @Test
   @Tag("slow")
+  @Tag("long")
   void acknowledgedWritesSurviveReopening() throws Exception {
     call(
         "CreateTable",

@@ -74,6 +74,7 @@ class LogRandomTest {
 
   @Test
   @Tag("slow")
+  @Tag("long")
   void acknowledgedRecordsSurviveManyMoreCrashes() {
     campaign(1_000, 4_000);
   }

@@ -90,7 +90,7 @@ class TransactionCrashTest {
   @ParameterizedTest
   @EnumSource
   @Tag("slow")
-  @Tag("simulation")
+  @Tag("long")
   void transactionSurvivesAPowerLossAfterAnyMessage(Victim victim) {
     crashAfterEachMessage(victim, true);
   }

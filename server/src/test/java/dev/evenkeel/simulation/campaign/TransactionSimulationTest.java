@@ -38,6 +38,7 @@ class TransactionSimulationTest {
 
   @Test
   @Tag("slow")
+  @Tag("long")
   void moneyIsConservedOverManySeeds() {
     run(FIXED_SEEDS, MANY_SEEDS);
   }

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -49,7 +48,7 @@ public final class SettingOptions {
   public boolean hasConfiguration(CommandContext context) {
     return options.values().stream().anyMatch(option -> !option.originalStringValues().isEmpty())
         || Stream.concat(SettingKeys.all().stream(), Stream.of(SettingKeys.CONFIG))
-            .map(key -> "EVENKEEL_" + key.name().toUpperCase(Locale.ROOT).replace('-', '_'))
+            .map(SettingKey::variable)
             .anyMatch(context.variables()::containsKey)
         || Files.exists(Path.of(SettingKeys.CONFIG.defaultValue()));
   }
