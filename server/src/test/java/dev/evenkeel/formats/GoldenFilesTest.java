@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -76,7 +77,7 @@ class GoldenFilesTest {
   void everyClusterVersionHasSamples() {
     assertThat(entries.stream().map(Golden::version).distinct())
         .containsExactlyElementsOf(
-            Stream.of(Feature.values()).map(Feature::version).distinct().toList());
+            IntStream.rangeClosed(Feature.OLDEST, Feature.NEWEST).boxed().toList());
   }
 
   private static void checkOutputs(Golden entry) throws IOException {

@@ -8,6 +8,7 @@ import static dev.evenkeel.conformance.released.WrittenData.projected;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.evenkeel.data.model.Feature;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -98,7 +99,7 @@ final class ReleasedDataTest {
 
     try (ReleasedRegion region = ReleasedRegion.start(archive.form(), directory);
         DynamoDbClient ddb = client(region.endpoint(), "any", "any-secret")) {
-      assertThat(marker).hasContent("evenkeel data directory, format 3");
+      assertThat(marker).hasContent("evenkeel data directory, format " + Feature.NEWEST);
       assertItems(ddb);
     }
   }

@@ -29,8 +29,8 @@ public enum Feature {
   /// supports.
   public static final int OLDEST = 2;
 
-  /// The highest version that this release supports.
-  public static final int NEWEST = 3;
+  /// The highest version that this release supports. New formats belong to this version.
+  public static final int NEWEST = 4;
 
   private final int version;
   private final String description;

@@ -7,7 +7,6 @@ import dev.evenkeel.cluster.catalogue.ClusterVersion.State;
 import dev.evenkeel.cluster.router.InMemorySystemTable;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Feature;
-import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
 class ClusterVersionTest {
@@ -37,8 +36,20 @@ class ClusterVersionTest {
   }
 
   @Test
-  void theNewestVersionIsThatOfTheLatestFeature() {
-    assertThat(Arrays.stream(Feature.values()).mapToInt(Feature::version).max())
-        .hasValue(Feature.NEWEST);
+  void skippingAVersionKeepsTheIdsOfEarlierStreamRecords() {
+    State raised = version.raise(version.raise(new State(2, 4)).completed(1_000));
+    assertThat(raised).isEqualTo(new State(4, 4, 601_000));
+  }
+
+  @Test
+  void aLaterFinalizationDoesNotChangeEventIds() {
+    version.raise(new State(2, 3).completed(1_000));
+    State raised = version.raise(version.raise(new State(3, 4)).completed(9_000_000));
+    assertThat(raised).isEqualTo(new State(4, 4, 601_000));
+  }
+
+  @Test
+  void everyFeatureBelongsToASupportedVersion() {
+    assertThat(Feature.values()).allMatch(feature -> feature.isIn(Feature.NEWEST));
   }
 }

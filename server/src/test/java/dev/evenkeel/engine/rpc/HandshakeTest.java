@@ -2,6 +2,7 @@ package dev.evenkeel.engine.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.paxos.Options;
 import dev.evenkeel.engine.rpc.HandshakeRejection.Reason;
 import dev.evenkeel.platform.environment.Environment;
@@ -35,7 +36,11 @@ class HandshakeTest {
     TestNode one = start(1, Hellos.ofRelease(ONE, 1, 1, 1, 1));
     TestNode two = start(2, hello("here", TWO, 1, 2));
     assertBothReport(
-        one, two, Reason.UNKNOWN_VERSION, "cluster version 1", "cluster versions 2 to 3");
+        one,
+        two,
+        Reason.UNKNOWN_VERSION,
+        "cluster version 1",
+        "cluster versions 2 to " + Feature.NEWEST);
   }
 
   @Test

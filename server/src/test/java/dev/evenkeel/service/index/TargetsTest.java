@@ -22,7 +22,7 @@ public class TargetsTest {
   }
 
   @Test
-  void indexConvergesOnThePreviousClusterVersion() {
+  void indexConvergesOnTheOldestClusterVersion() {
     runAll(STEPS);
   }
 

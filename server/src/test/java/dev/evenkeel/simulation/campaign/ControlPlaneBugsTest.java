@@ -22,7 +22,7 @@ class ControlPlaneBugsTest {
   private static final String WRONG_TABLE = "no order of the requests";
   private static final String NOT_HEALTHY = "the region was reported healthy";
 
-  /// The first seed that starts at the previous cluster version.
+  /// The first seed that starts at the oldest cluster version.
   private static final long UPGRADE_SEED = 1;
 
   private static final InjectedBug FATAL_MESSAGE =
@@ -185,7 +185,7 @@ class ControlPlaneBugsTest {
             "directory(\"progress-v2\")"));
   }
 
-  /// Returns a fault that uses a format of the newest cluster version without a gate.
+  /// Returns a fault that uses a format of a later cluster version without a gate.
   private static Fault ungated(String term, String name, String file, String right, String wrong) {
     return new Fault(UPGRADE_SEED, term, new InjectedBug(name, file, right, wrong));
   }

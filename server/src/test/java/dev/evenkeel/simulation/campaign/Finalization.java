@@ -4,8 +4,7 @@ import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.simulation.ZonedRegion;
 import java.util.random.RandomGenerator;
 
-/// Runs a region on the previous cluster version, and possibly finalizes the upgrade amid the
-/// faults.
+/// Runs a region on the oldest cluster version, and possibly finalizes the upgrade amid the faults.
 final class Finalization {
   private static final long FINALIZES_WITHIN_NANOS = 4_000_000_000L;
   private static final long RETRY_NANOS = 200_000_000;
@@ -16,7 +15,7 @@ final class Finalization {
   /// Must be called before the region starts.
   Finalization(ZonedRegion region) {
     this.region = region;
-    region.nodes().forEach(node -> node.runVersion(Feature.NEWEST - 1));
+    region.nodes().forEach(node -> node.runVersion(Feature.OLDEST));
   }
 
   /// Restarts all nodes with the current release.
@@ -32,7 +31,7 @@ final class Finalization {
     }
   }
 
-  /// Whether the region may have left the previous cluster version.
+  /// Whether the region may have left the oldest cluster version.
   boolean isRequested() {
     return isRequested;
   }

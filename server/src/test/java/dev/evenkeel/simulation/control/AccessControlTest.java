@@ -108,7 +108,7 @@ class AccessControlTest {
 
   @Test
   void aPolicyFromBeforeTheUpgradeHasNoEffectUntilItIsPutAgain() {
-    region.nodes().forEach(node -> node.runVersion(Upgrade.PREVIOUS));
+    region.nodes().forEach(node -> node.runVersion(Feature.OLDEST));
     region.start();
     calls.await("all processes serve", region::serves);
     calls.create(Tenant.TABLE, "");

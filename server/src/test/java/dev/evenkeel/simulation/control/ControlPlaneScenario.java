@@ -85,9 +85,17 @@ public final class ControlPlaneScenario {
     return seed % 2 == 0;
   }
 
-  /// Whether the region starts at the previous cluster version.
+  /// Whether the region starts at an earlier cluster version.
   private boolean isUpgraded() {
     return seed % 4 == 1 && !hasLargeCatalogue();
+  }
+
+  /// Upgrades start alternately at the oldest cluster version and at the previous one.
+  private int initialVersion() {
+    if (!isUpgraded()) {
+      return Feature.NEWEST;
+    }
+    return seed % 8 == 1 ? Feature.OLDEST : Feature.NEWEST - 1;
   }
 
   private boolean hasLargeCatalogue() {
@@ -96,7 +104,7 @@ public final class ControlPlaneScenario {
 
   private void run() {
     ZonedRegion region = calls.region;
-    int version = isUpgraded() ? Upgrade.PREVIOUS : Feature.NEWEST;
+    int version = initialVersion();
     region.nodes().forEach(node -> node.runVersion(version));
     FormatsAreGated formats = isUpgraded() ? new FormatsAreGated(region, version) : null;
     if (formats == null && seed % 3 == 0) {
@@ -123,7 +131,7 @@ public final class ControlPlaneScenario {
     Operator operator = new Operator(calls, witness);
     @Nullable OftenSplitTable oftenSplit =
         seed % OFTEN_SPLIT_ONE_IN == 1 ? new OftenSplitTable(calls) : null;
-    Upgrade upgrade = new Upgrade(calls, operator);
+    Upgrade upgrade = new Upgrade(calls, operator, version);
     ContestedTables tables = new ContestedTables(calls);
     region.injectRepeatedly("router lags", Calls.SECOND, this::delayRouter);
     for (int round = 0; round < ROUNDS; round++) {

@@ -18,20 +18,20 @@ import java.util.Collections;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// Upgrades a region of the previous version as the manual describes, with a rollback on the way.
+/// Upgrades a region of an earlier version as the manual describes, with a rollback on the way.
 final class Upgrade {
-  static final int PREVIOUS = Feature.NEWEST - 1;
-
   private final Calls calls;
   private final ZonedRegion region;
   private final Operator operator;
   private final RandomGenerator random;
+  private final int oldVersion;
 
-  Upgrade(Calls calls, Operator operator) {
+  Upgrade(Calls calls, Operator operator, int oldVersion) {
     this.calls = calls;
     this.region = calls.region;
     this.operator = operator;
     this.random = calls.simulator.stream("rollout");
+    this.oldVersion = oldVersion;
   }
 
   /// Runs `evenkeel rollout` through a router. Its process crashes at random, and the operator may
@@ -42,7 +42,7 @@ final class Upgrade {
         new SimulatedRollout(calls) {
           @Override
           void replace(ZonedNode node, String version) throws IOException {
-            node.runVersion(version.equals(NEW) ? Feature.NEWEST : PREVIOUS);
+            node.runVersion(version.equals(NEW) ? Feature.NEWEST : oldVersion);
             super.replace(node, version);
             if (random.nextInt(4) == 0) {
               throw new Crash();
@@ -65,7 +65,7 @@ final class Upgrade {
         .isIn("complete ", "rolled back aborted");
     assertThat(region.nodes())
         .filteredOn(node -> !node.zone().isEmpty())
-        .allMatch(node -> node.version() == (end.reason().isEmpty() ? Feature.NEWEST : PREVIOUS));
+        .allMatch(node -> node.version() == (end.reason().isEmpty() ? Feature.NEWEST : oldVersion));
   }
 
   /// Upgrades all processes, rolls some of them back, and checks that this blocks finalization.
@@ -76,7 +76,7 @@ final class Upgrade {
     ZonedNode upgraded = processes.removeLast();
     processes
         .subList(0, 1 + random.nextInt(processes.size()))
-        .forEach(each -> restart(each, PREVIOUS));
+        .forEach(each -> restart(each, oldVersion));
     operator.awaitHealthy();
     ClientResponse rejection =
         calls.until(
@@ -90,7 +90,7 @@ final class Upgrade {
   /// Upgrades the remaining processes and finalizes, while a process may crash at any step.
   void upgradeAndFinalize(FormatsAreGated formats) {
     shuffled().stream()
-        .filter(process -> process.version() == PREVIOUS)
+        .filter(process -> process.version() == oldVersion)
         .forEach(process -> restart(process, Feature.NEWEST));
     ZonedNode victim = calls.anyProcess();
     calls.simulator.after(
