@@ -13,7 +13,7 @@ final class Memory {
   private static final long ITEMS = 100_000;
   private static final double MEGABYTES_MAX = 400;
 
-  /// The default of release 08f59b2.
+  /// The default of release 0.2.0.
   private static final String LARGE = "EVENKEEL_HEAP=1g";
 
   private Memory() {}

@@ -6,7 +6,7 @@
 ///
 /// An archive's name identifies its contents ([Form]): a single-process cluster that was shut down
 /// gracefully or killed, a single-zone cluster, a three-process cluster, or access keys only. All
-/// clusters hold the same data, [WrittenData]. Releases from `08f59b2` on also hold the split table
+/// clusters hold the same data, [WrittenData]. Releases from 0.2.0 on also hold the split table
 /// that [ReleasedPartitionsTest] checks. To cover another release, add a directory of its archives;
 /// no code changes are needed.
 @NullMarked

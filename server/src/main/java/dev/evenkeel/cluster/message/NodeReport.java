@@ -29,7 +29,7 @@ public record NodeReport(
     @Nullable ArchiveReport archiveReport,
     int version,
     boolean lossy) {
-  /// The message version that release `08f59b2` expects from its peers. Later messages are
+  /// The message version that release 0.2.0 expects from its peers. Later messages are
   /// negotiated in the handshake instead; see [dev.evenkeel.data.model.Feature].
   public static final int VERSION = 3;
 

@@ -6,7 +6,7 @@ package dev.evenkeel.data.model;
 /// has reached the version of its feature, so the previous release can still take over. A message
 /// that leaves nothing on disk may instead be sent to any peer that supports it.
 public enum Feature {
-  /// Everything that release `08f59b2` stores and sends.
+  /// Everything that release 0.2.0 stores and sends.
   BASELINE(2, "partitions, splits and the archive"),
 
   RELAYS(3, "relaying around partial network failures"),

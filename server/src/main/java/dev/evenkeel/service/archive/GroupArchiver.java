@@ -244,7 +244,7 @@ final class GroupArchiver {
   /// Writes a snapshot of the leader's data to the archive. Log archiving continues concurrently.
   void snapshot(StorageReplica leader, ArchiveRequirement requirement) throws IOException {
     long micros = Math.max(context.time().wallMicros(), snapshotsRequested());
-    // Release 08f59b2 reads only 32 bits.
+    // Release 0.2.0 reads only 32 bits.
     long id = session.writer().isChained() ? micros : Integer.toUnsignedLong((int) micros);
     @Nullable Begun begun = beginSnapshot(leader, requirement);
     if (begun == null) {

@@ -19,7 +19,7 @@
 ///   pairs/<group>/<the same name>/000000 …, manifest        key, value …; a copy of the manifest
 ///   gaps/<group>-<slot>-<from>-<to>                         time range missing from the log; empty
 ///   unneeded/<group>-<time>                                 when archiving of the group ended; empty
-///   rehearsals/<node>                                       written by release 08f59b2; not read
+///   rehearsals/<node>                                       written by release 0.2.0; not read
 ///
 /// records    = (record length (4) ‖ record)*                about 4 MB
 /// seal       = crc32c of the object's name

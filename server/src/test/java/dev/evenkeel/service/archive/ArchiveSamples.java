@@ -72,7 +72,7 @@ public final class ArchiveSamples {
         yield new Decoded(numbers)
             .writesText(name, () -> layout.unneeded() + ArchiveLayout.joined(numbers));
       }
-      // Release 08f59b2 kept the result of its last verification here. Nothing reads it any more.
+      // Release 0.2.0 kept the result of its last verification here. Nothing reads it any more.
       case "regions/#/rehearsals/#" -> new Decoded(new String(content, StandardCharsets.UTF_8));
       default -> throw Sample.unknown("the object " + pattern);
     };
