@@ -32,14 +32,14 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.compiler.release>25</maven.compiler.release>
 
-    <netty.version>4.2.18.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <rocksdb.version>11.8.1</rocksdb.version>
     <jackson.version>3.2.4</jackson.version>
     <micrometer.version>1.17.2</micrometer.version>
     <picocli.version>4.7.7</picocli.version>
     <caffeine.version>3.3.1</caffeine.version>
     <nimbus.version>10.10</nimbus.version>
-    <ion.version>1.11.11</ion.version>
+    <ion.version>1.12.1</ion.version>
     <zstd.version>1.6.0-1</zstd.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jspecify.version>1.0.1</jspecify.version>
