@@ -38,9 +38,14 @@ record Archive(Path file) {
     return Form.valueOf(name.replace(SUFFIX, "").toUpperCase(Locale.ROOT));
   }
 
+  /// Whether the directory holds [WrittenData].
+  boolean hasWrittenData() {
+    return form() != Form.KEYS && form() != Form.REGIONS;
+  }
+
   /// Whether the release supported splits, backups and auto scaling, which the first one did not.
   boolean isPartitioned() {
-    return form() != Form.KEYS && !toString().startsWith("fece347");
+    return hasWrittenData() && !toString().startsWith("0.1.0");
   }
 
   /// @return the data directory under `target`, or the parent directory if there are several

@@ -11,6 +11,8 @@ enum Form {
   SINGLE,
   /// Three processes, each with its own directory.
   NODES,
+  /// Two regions in one process, with a global table and an IAM role instead of the usual tables.
+  REGIONS,
   /// Never started; contains only access keys.
   KEYS
 }

@@ -11,11 +11,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.evenkeel.data.model.Feature;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Timeout;
@@ -34,6 +37,7 @@ import software.amazon.awssdk.services.dynamodb.model.OperationType;
 import software.amazon.awssdk.services.dynamodb.model.QueryRequest;
 import software.amazon.awssdk.services.dynamodb.model.Record;
 import software.amazon.awssdk.services.dynamodb.model.ScanRequest;
+import software.amazon.awssdk.services.dynamodb.model.Shard;
 import software.amazon.awssdk.services.dynamodb.model.ShardIteratorType;
 import software.amazon.awssdk.services.dynamodb.model.StreamDescription;
 import software.amazon.awssdk.services.dynamodb.model.StreamStatus;
@@ -46,20 +50,17 @@ import software.amazon.awssdk.services.dynamodb.model.TransactWriteItem;
 import software.amazon.awssdk.services.dynamodb.streams.DynamoDbStreamsClient;
 
 /// Checks that data written by released versions is intact and remains usable.
-@Timeout(60)
+@Timeout(120)
 @org.junit.jupiter.api.Tag("extended")
 final class ReleasedDataTest {
   private static final String KINDS = "kinds";
   private static final String ORDERS = "orders";
+  private static final String MARKER = "evenkeel.format";
 
   @TempDir Path home;
 
-  static Stream<Archive> regions() throws IOException {
-    return Archive.all().stream().filter(archive -> archive.form() != Form.KEYS);
-  }
-
-  static Stream<Archive> singleProcesses() throws IOException {
-    return Archive.all().stream().filter(archive -> archive.form() == Form.REGION);
+  static Stream<Archive> clusters() throws IOException {
+    return Archive.all().stream().filter(Archive::hasWrittenData);
   }
 
   static Stream<Archive> keys() throws IOException {
@@ -67,9 +68,12 @@ final class ReleasedDataTest {
   }
 
   @ParameterizedTest
-  @MethodSource("regions")
+  @MethodSource("clusters")
   void clusterDataIsIntactAndUsable(Archive archive) throws Exception {
     Path directory = archive.unpack(home);
+    if (archive.form() == Form.REGION) {
+      assertVersionCanBeKept(directory);
+    }
     try (ReleasedRegion region = ReleasedRegion.start(archive.form(), directory);
         DynamoDbClient ddb = client(region.endpoint(), "any", "any-secret");
         DynamoDbStreamsClient streams = streams(region.endpoint())) {
@@ -83,25 +87,24 @@ final class ReleasedDataTest {
       assertSettings(ddb);
       assertTokensRetained(ddb);
       assertChangesPropagate(ddb, streams);
+      if (archive.isPartitioned()) {
+        ReleasedPartitionsTest.assertSplitTableIsIntactAndRestorable(region, ddb);
+      }
+      if (archive.form() != Form.NODES) {
+        assertThat(directory.resolve(MARKER))
+            .as("a single process finalizes the upgrade")
+            .hasContent("evenkeel data directory, format " + Feature.NEWEST);
+      }
     }
   }
 
-  @ParameterizedTest
-  @MethodSource("singleProcesses")
-  void singleProcessRaisesTheFormatUnlessItKeepsTheVersion(Archive archive) throws Exception {
-    Path directory = archive.unpack(home);
-    Path marker = directory.resolve("evenkeel.format");
+  private static void assertVersionCanBeKept(Path directory) throws Exception {
+    String released = Files.readString(directory.resolve(MARKER));
     try (ReleasedRegion region = ReleasedRegion.startKeepingVersion(directory);
         DynamoDbClient ddb = client(region.endpoint(), "any", "any-secret")) {
       assertItems(ddb);
     }
-    assertThat(marker).hasContent("evenkeel data directory, format 1");
-
-    try (ReleasedRegion region = ReleasedRegion.start(archive.form(), directory);
-        DynamoDbClient ddb = client(region.endpoint(), "any", "any-secret")) {
-      assertThat(marker).hasContent("evenkeel data directory, format " + Feature.NEWEST);
-      assertItems(ddb);
-    }
+    assertThat(directory.resolve(MARKER)).hasContent(released);
   }
 
   private static void assertItems(DynamoDbClient ddb) {
@@ -181,12 +184,16 @@ final class ReleasedDataTest {
     String arn = String.valueOf(table(ddb).latestStreamArn());
     StreamDescription stream = streams.describeStream(r -> r.streamArn(arn)).streamDescription();
     assertThat(stream.streamStatus()).isEqualTo(StreamStatus.ENABLED);
-    String shard = stream.shards().getLast().shardId();
-    String latest =
-        streams
-            .getShardIterator(
-                r -> r.streamArn(arn).shardId(shard).shardIteratorType(ShardIteratorType.LATEST))
-            .shardIterator();
+    List<String> latest = new ArrayList<>();
+    for (Shard shard : stream.shards()) {
+      latest.add(
+          streams
+              .getShardIterator(r ->
+                  r.streamArn(arn)
+                      .shardId(shard.shardId())
+                      .shardIteratorType(ShardIteratorType.LATEST))
+              .shardIterator());
+    }
 
     long past = Instant.now().getEpochSecond() - 100;
     Map<String, AttributeValue> key = item("customer", "c4", "order", 99);
@@ -245,15 +252,18 @@ final class ReleasedDataTest {
     return ddb.queryPaginator(r -> request.accept(r.tableName(ORDERS))).items().stream().toList();
   }
 
-  /// Polls the stream until `count` records have arrived.
-  private static List<Record> read(DynamoDbStreamsClient streams, String iterator, int count) {
+  /// Polls the shards in turn until `count` records have arrived.
+  private static List<Record> read(
+      DynamoDbStreamsClient streams, List<String> iterators, int count) {
     List<Record> records = new ArrayList<>();
-    String next = iterator;
+    Queue<String> next = new ArrayDeque<>(iterators);
     while (records.size() < count) {
-      String from = next;
+      String from = next.remove();
       GetRecordsResponse page = streams.getRecords(r -> r.shardIterator(from));
       records.addAll(page.records());
-      next = page.nextShardIterator();
+      if (page.nextShardIterator() != null) {
+        next.add(page.nextShardIterator());
+      }
     }
     return records;
   }

@@ -50,7 +50,7 @@ final class ReleasedPartitionsTest {
 
   @TempDir Path home;
 
-  static Stream<Archive> partitioned() throws IOException {
+  private static Stream<Archive> partitioned() throws IOException {
     return Archive.all().stream().filter(Archive::isPartitioned);
   }
 
@@ -59,25 +59,21 @@ final class ReleasedPartitionsTest {
     return partitioned().filter(archive -> archive.form() == Form.NODES);
   }
 
-  @ParameterizedTest
-  @MethodSource("partitioned")
-  void splitTableIsIntactAndRestorable(Archive archive) throws Exception {
-    try (ReleasedRegion region = ReleasedRegion.start(archive.form(), archive.unpack(home));
-        DynamoDbClient ddb = Clients.sync(region.endpoint())) {
-      assertParcels(ddb, PARCELS, DELIVERED);
-      assertRecoveryEnabled(ddb);
-      assertAutoScaling(region.endpoint());
+  /// [ReleasedDataTest] calls this on the clusters that it starts, which saves a second start.
+  static void assertSplitTableIsIntactAndRestorable(ReleasedRegion region, DynamoDbClient ddb) {
+    assertParcels(ddb, PARCELS, DELIVERED);
+    assertRecoveryEnabled(ddb);
+    assertAutoScaling(region.endpoint());
 
-      String backup = backup(ddb).backupArn();
-      ddb.restoreTableFromBackup(r -> r.backupArn(backup).targetTableName("from-backup"));
-      assertParcels(ddb, "from-backup", 0);
+    String backup = backup(ddb).backupArn();
+    ddb.restoreTableFromBackup(r -> r.backupArn(backup).targetTableName("from-backup"));
+    assertParcels(ddb, "from-backup", 0);
 
-      // This restore combines the release's snapshots and log with the current version's log.
-      ddb.putItem(r -> r.tableName(PARCELS).item(parcel(DELIVERED, "delivered")));
-      ddb.restoreTableToPointInTime(
-          r -> r.sourceTableName(PARCELS).targetTableName("latest").useLatestRestorableTime(true));
-      assertParcels(ddb, "latest", DELIVERED + 1);
-    }
+    // This restore combines the release's snapshots and log with the current version's log.
+    ddb.putItem(r -> r.tableName(PARCELS).item(parcel(DELIVERED, "delivered")));
+    ddb.restoreTableToPointInTime(
+        r -> r.sourceTableName(PARCELS).targetTableName("latest").useLatestRestorableTime(true));
+    assertParcels(ddb, "latest", DELIVERED + 1);
   }
 
   @Test
