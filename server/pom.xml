@@ -16,6 +16,8 @@
   <properties>
     <!-- The launcher overrides this, so that a failed build does not replace the previous one. -->
     <app.directory>${project.build.directory}/app</app.directory>
+    <!-- The launcher sets this in a Git checkout. -->
+    <app.commit>unknown</app.commit>
   </properties>
 
   <dependencies>
@@ -136,6 +138,9 @@
               <classpathPrefix>lib/</classpathPrefix>
               <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
             </manifest>
+            <manifestEntries>
+              <Implementation-Version>${project.version}+${app.commit}</Implementation-Version>
+            </manifestEntries>
           </archive>
         </configuration>
         <executions>

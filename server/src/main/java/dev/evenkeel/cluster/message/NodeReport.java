@@ -29,8 +29,8 @@ public record NodeReport(
     @Nullable ArchiveReport archiveReport,
     int version,
     boolean lossy) {
-  /// The message version that release 0.2.0 expects from its peers. Later messages are
-  /// negotiated in the handshake instead; see [dev.evenkeel.data.model.Feature].
+  /// The message version that release 0.2.0 expects from its peers. Later messages are negotiated
+  /// in the handshake instead; see [dev.evenkeel.data.model.Feature].
   public static final int VERSION = 3;
 
   /// The value in `shed` that represents 100 %.

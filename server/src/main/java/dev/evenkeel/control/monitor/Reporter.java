@@ -15,13 +15,13 @@ import dev.evenkeel.data.monitoring.Source;
 import dev.evenkeel.data.monitoring.Symptom;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.telemetry.Release;
 import dev.evenkeel.platform.telemetry.RequestMeter;
 import dev.evenkeel.platform.telemetry.RequestMeters;
 import dev.evenkeel.platform.telemetry.Tally;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -31,10 +31,6 @@ import org.jspecify.annotations.Nullable;
 final class Reporter {
   /// Short, because a process has only seconds to shut down.
   private static final Duration LAST_TIMEOUT = Duration.ofMillis(200);
-
-  private static final String RELEASE =
-      Objects.requireNonNullElse(
-          Reporter.class.getPackage().getImplementationVersion(), "development");
 
   private final RegionView region;
   private final ActivitySampler sampler;
@@ -130,7 +126,7 @@ final class Reporter {
             paths.canaries(),
             symptoms,
             name(),
-            RELEASE,
+            Release.CURRENT.number(),
             sampler.sample());
     for (AvailabilityMessage response :
         monitors.callAll(new AvailabilityMessage.ReportCounts(report))) {
@@ -152,7 +148,7 @@ final class Reporter {
             paths.canaries(),
             List.of(),
             name(),
-            RELEASE,
+            Release.CURRENT.number(),
             List.of());
     monitors.call(monitors.current(), new AvailabilityMessage.ReportCounts(report), LAST_TIMEOUT);
   }

@@ -1,17 +1,28 @@
 package dev.evenkeel.tools.cli.shell;
 
+import dev.evenkeel.data.model.Feature;
+import dev.evenkeel.platform.telemetry.Release;
+import java.util.Locale;
 import picocli.CommandLine.IVersionProvider;
 
-/// The release version from the jar's manifest.
+/// The output of `--version`. It is one line, and scripts take its second word as the release
+/// number.
 public final class Version implements IVersionProvider {
-  /// Returns the version number, or `development` when not running from a jar.
   public static String number() {
-    String version = Version.class.getPackage().getImplementationVersion();
-    return version == null ? "development" : version;
+    return Release.CURRENT.number();
   }
 
   @Override
   public String[] getVersion() {
-    return new String[] {"evenkeel " + number() + " (Java " + Runtime.version() + ")"};
+    return new String[] {
+      String.format(
+          Locale.ROOT,
+          "evenkeel %s (Java %s), commit %s, cluster versions %d to %d",
+          number(),
+          Runtime.version(),
+          Release.CURRENT.commit(),
+          Feature.OLDEST,
+          Feature.NEWEST)
+    };
   }
 }
