@@ -48,11 +48,19 @@ class ContainersTest {
     Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("rwxrwxrwx"));
     String command;
     try (var unpacked = Files.list(home)) {
-      command = "/a place/" + unpacked.toList().getFirst().getFileName() + "/evenkeel";
+      Path installation = unpacked.toList().getFirst();
+      Dist.assertHasNoticesAndMonitoring(installation);
+      command = "/a place/" + installation.getFileName() + "/evenkeel";
     }
     Sandbox sandbox = new Sandbox(root, data, "/data", "1000:1000");
     List<String> start = List.of(command, "start", "--data-dir", "/data");
     putStopAndGet(sandbox.command(STRICT, start), sandbox.command(STRICT, start));
+  }
+
+  @Test
+  void imageHasNoticesAndMonitoring() throws Exception {
+    Path root = image.root(directory.resolve("root"), image.layers().size(), tool());
+    Dist.assertHasNoticesAndMonitoring(root.resolve("opt/evenkeel"));
   }
 
   @Test

@@ -6,6 +6,7 @@ import dev.evenkeel.conformance.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -66,6 +67,16 @@ class DebianPackageTest {
     assertThat(limits).containsPattern("Max open files +[2-9]\\d{4}");
     String owner = machine.run("stat", "-c", "%U %a", "/var/lib/evenkeel").orFail().output();
     assertThat(owner).isEqualTo("evenkeel 750\n");
+  }
+
+  @Test
+  void packageHasNoticesAndMonitoring() throws Exception {
+    String file = Dist.packageEndingWith("_amd64.deb").toString();
+    Path root = directory.resolve("extracted");
+    Tool.in(directory)
+        .run(Dist.TIMEOUT, List.of("dpkg-deb", "--extract", file, root.toString()))
+        .orFail();
+    Dist.assertHasNoticesAndMonitoring(root.resolve("usr/lib/evenkeel"));
   }
 
   @Test

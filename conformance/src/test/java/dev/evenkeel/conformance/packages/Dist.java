@@ -1,5 +1,6 @@
 package dev.evenkeel.conformance.packages;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.evenkeel.conformance.Tool;
@@ -27,6 +28,19 @@ final class Dist {
       List<Path> found = files.filter(file -> file.toString().endsWith(suffix)).toList();
       assumeTrue(found.size() == 1, "skipped, because dist/ has not one *" + suffix + ": " + found);
       return found.getFirst();
+    }
+  }
+
+  /// Checks the files that every package must have in its installation directory.
+  static void assertHasNoticesAndMonitoring(Path installation) throws IOException {
+    String shipped = Files.readString(installation.resolve("THIRD-PARTY.txt"));
+    try (Stream<Path> notices = Files.list(Path.of("../packaging/notices"))) {
+      assertThat(notices)
+          .isNotEmpty()
+          .allSatisfy(notice -> assertThat(shipped).contains(Files.readString(notice)));
+    }
+    for (String file : List.of("monitoring/alerts.yml", "monitoring/dashboard.json")) {
+      assertThat(installation.resolve(file)).hasSameBinaryContentAs(Path.of("..", file));
     }
   }
 
