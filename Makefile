@@ -12,6 +12,7 @@ SCENARIOS := dev/evenkeel/simulation/campaign/*Test,!*SimulationTest,!*CampaignT
 FAULTS ?=
 ARGS  ?=
 # Model checking: LONG=1 uses the large bounds, and JOBS=n runs n model checkers in parallel.
+# IF_CHANGED=1 omits the run if the specifications are unchanged since they last passed.
 LONG  ?=
 JOBS  ?= 1
 # The output of the tests that inject bugs.
@@ -20,13 +21,18 @@ CAUGHT := server/target/surefire-reports/*BugsTest-output.txt
 SIMULATED := server/target/surefire-reports/*CampaignTest-output.txt
 # The output of the upgrade test, including the logs of all its processes.
 UPGRADED := chaos/target/surefire-reports/*.UpgradeTest-output.txt
-# In a short run, the optimizing JIT compiler uses more CPU time than it saves.
-SHORT_RUN := -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xms512m
+# With its defaults, the optimizing JIT compiler takes over a third of the CPU time of a run of a few minutes. These
+# options make it compile fewer methods and inline less. Only Linux has transparent huge pages.
+SHORT_RUN := -XX:Tier4InvocationThreshold=30000 -XX:Tier4CompileThreshold=60000 -XX:FreqInlineSize=50 \
+  -XX:MaxInlineLevel=5 -XX:InlineSmallCode=500 -XX:LoopOptsCount=5 -XX:-DoEscapeAnalysis \
+  -XX:+UseSerialGC -Xms1g $(if $(filter Linux,$(shell uname)),-XX:+UseTransparentHugePages)
+# The build's own shell scripts.
+SCRIPTS := .ci/run spec/run evenkeel packaging/third-party $(filter-out %.txt,$(wildcard scripts/*))
 # Reports the missing clients whose tests will be skipped.
 SKIPPED := ./scripts/missing-clients | sed 's/^/not installed, so tests that need it are skipped: /'
 
 .DEFAULT_GOAL := help
-.PHONY: help build test test-extended format check simulate simulate-campaigns simulate-scenarios model mutants fuzz chaos upgrade-test conformance clients bench scale growth package dist dist-test deploy-test clean
+.PHONY: help build test test-extended test-long release-check format check check-scripts simulate simulate-campaigns simulate-scenarios model mutants fuzz chaos upgrade-test conformance clients bench scale growth package dist dist-test deploy-test clean
 
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -38,9 +44,17 @@ test: ## run the unit, architecture, API and Java SDK tests, and two seeds of ea
 	$(MAVEN) test -Dtests.included='!extended' -Dtest.jvm.tuning='$(SHORT_RUN)' \
 	  -Djunit.jupiter.execution.timeout.default=5m
 
-test-extended: ## run the longer tests: all fixed seeds, cluster scenarios, other SDKs, the console, a short upgrade test
+test-extended: ## run the longer tests: more fixed seeds, cluster scenarios, other SDKs, the console, a short upgrade test
 	@$(SKIPPED)
-	$(MAVEN) test -Dtests.included=extended -Djunit.jupiter.execution.timeout.default=15m
+	$(MAVEN) test -Dtests.included=extended -Dtest.jvm.tuning='$(SHORT_RUN)' \
+	  -Djunit.jupiter.execution.timeout.default=15m
+
+test-long: ## run the fixed seeds and scenarios that take too long for CI
+	$(MAVEN) test -Dtests.included=long -Dtests.excluded=none
+
+release-check: ## run every tier, or resume at the same commit; requires root; see docs/internals/releasing.md
+	@./scripts/release-check check check-scripts test test-extended test-long model simulate mutants fuzz \
+	  chaos upgrade-test clients dist dist-test deploy-test
 
 format: ## format all Java sources
 	$(MAVEN) --quiet spotless:apply
@@ -49,6 +63,10 @@ format: ## format all Java sources
 check: ## check formatting (Spotless), bug patterns (Error Prone) and null safety (NullAway)
 	@rm -rf */target/maven-status clients/java/target/maven-status
 	$(MAVEN) test-compile -Pcheck
+
+check-scripts: ## check the build's shell scripts with shfmt and ShellCheck
+	shfmt --indent 2 --case-indent --diff $(SCRIPTS)
+	shellcheck $(SCRIPTS)
 
 simulate: ## simulate every scenario with fresh seeds; SEEDS=n sets the number of seeds, HOURS=n the duration; SEED=n, REGION_SEED=n, TRANSACTION_SEED=n, ARCHIVE_SEED=n, CONTROL_SEED=n, GLOBAL_SEED=n, PROTOCOL_SEED=n [FAULTS=A,B] [UNTIL=milliseconds] or TEST_SEED=n reproduces a failure
 	@end=$$(( $$(date +%s) + $(or $(HOURS),0) * 3600 )); \
@@ -71,12 +89,12 @@ simulate-campaigns:
 
 # The scripted scenarios and the randomized unit tests, with TEST_SEED added to their fixed seeds.
 simulate-scenarios:
-	$(MAVEN) test -pl server -Dseed=$(TEST_SEED) -Dtest='$(SCENARIOS)' && \
+	$(MAVEN) test -pl server -Dseed=$(TEST_SEED) -Dtest='$(SCENARIOS)' -Dtests.excluded=none && \
 	  $(MAVEN) test -pl server -Dseed=$(TEST_SEED) -Dtests.included=seeded || \
 	  { echo 'reproduce with: make simulate TEST_SEED=$(TEST_SEED)'; exit 1; }
 
 model: ## model-check the TLA+ specification and its mutants; see spec/README.md
-	./spec/run --jobs $(JOBS) $(if $(LONG),--long)
+	./spec/run --jobs $(JOBS) $(if $(LONG),--long) $(if $(IF_CHANGED),--if-changed)
 
 mutants: ## inject known bugs one at a time; each must be caught, and the report shows by which check
 	@rm -f $(CAUGHT)

@@ -38,7 +38,7 @@ jobs:
       - name: Install the programs that tests use
         run: |
           sudo apt-get update
-          ./scripts/missing-clients | xargs sudo apt-get install --yes --no-install-recommends
+          ./scripts/missing-clients | xargs sudo apt-get install --yes --no-install-recommends shellcheck shfmt
       - run: .ci/run
       - uses: actions/upload-artifact@v4
         if: failure()

@@ -183,6 +183,8 @@ class AlarmsTest {
 
   /// Run with `-Dalarms.hours=168` for a week.
   @Test
+  @Tag("slow")
+  @Tag("long")
   void normalOperationPagesNobody() {
     observed.calls.call(
         "TagResource",

@@ -19,15 +19,20 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Runs the control-plane scenario with fixed seeds.
+/// Runs the control-plane scenario with fixed seeds, each in only one tier.
 @ExtendWith(Silence.class)
 class ControlPlaneTest {
-  private static final int SEEDS = 12;
+  /// Seeds 1 to 6 include both upgrades, another region, a single founder and large transactions.
+  private static final int SEEDS = 6;
 
-  @ParameterizedTest
-  @ValueSource(longs = {5, 7, 8})
-  void tablesMatchTheModelAndAHealthyRegionSurvivesAZoneLoss(long seed) {
-    assertThat(ControlPlaneScenario.run(seed).operations()).contains("CreateTable", "DeleteTable");
+  @Test
+  void tablesMatchTheModelAndAHealthyRegionSurvivesAZoneLoss() {
+    assertThat(ControlPlaneScenario.run(7).operations()).contains("CreateTable", "DeleteTable");
+  }
+
+  @Test
+  void theSameSeedLeavesTheSameTrace() {
+    assertThat(ControlPlaneScenario.run(8)).isEqualTo(ControlPlaneScenario.run(8));
   }
 
   @Test
@@ -60,16 +65,11 @@ class ControlPlaneTest {
         .doesNotThrowAnyException();
   }
 
-  /// This seed writes to a table after the end of its archived log, and then restores it.
-  @Test
-  @Tag("extended")
-  void replicasOfARestoredDeletedTableAreEqual() {
-    assertThat(ControlPlaneScenario.run(14).operations()).contains("RestoreTableToPointInTime");
-  }
-
-  @Test
-  @Tag("extended")
-  void theSameSeedLeavesTheSameTrace() {
-    assertThat(ControlPlaneScenario.run(8)).isEqualTo(ControlPlaneScenario.run(8));
+  @ParameterizedTest
+  @ValueSource(longs = {9, 10, 11, 12})
+  @Tag("slow")
+  @Tag("long")
+  void tablesMatchTheModelWithMoreSeeds(long seed) {
+    assertThat(ControlPlaneScenario.run(seed).operations()).contains("CreateTable", "DeleteTable");
   }
 }

@@ -9,16 +9,13 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs the scenario of three regions with fixed seeds.
 @ExtendWith(Silence.class)
 class GlobalTableTest {
-  @ParameterizedTest
-  @ValueSource(longs = {1, 3})
-  void regionsConvergeWithoutFalseAlarms(long seed) {
-    assertThat(GlobalScenario.run(seed).events()).contains("global.tombstones-collected");
+  @Test
+  void regionsConvergeWithoutFalseAlarms() {
+    assertThat(GlobalScenario.run(1).events()).contains("global.tombstones-collected");
   }
 
   @Test
@@ -31,8 +28,9 @@ class GlobalTableTest {
   }
 
   @Test
-  @Tag("extended")
   void theSameSeedLeavesTheSameTrace() {
-    assertThat(GlobalScenario.run(1)).isEqualTo(GlobalScenario.run(1));
+    var first = GlobalScenario.run(3);
+    assertThat(first.events()).contains("global.tombstones-collected");
+    assertThat(GlobalScenario.run(3)).isEqualTo(first);
   }
 }

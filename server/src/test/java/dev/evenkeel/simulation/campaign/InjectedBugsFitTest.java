@@ -3,8 +3,6 @@ package dev.evenkeel.simulation.campaign;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,9 +35,8 @@ class InjectedBugsFitTest {
 
   @ParameterizedTest
   @MethodSource("bugs")
-  void bugApplies(InjectedBug bug) throws IOException {
+  void bugApplies(InjectedBug bug) {
     assertThat(bug.wrong()).isNotEqualToIgnoringWhitespace(bug.right());
-    String source = Files.readString(MutantLoader.SOURCES.resolve(bug.file()));
-    assertThatCode(() -> bug.inject(source)).doesNotThrowAnyException();
+    assertThatCode(() -> MutantLoader.sourceWith(bug)).doesNotThrowAnyException();
   }
 }

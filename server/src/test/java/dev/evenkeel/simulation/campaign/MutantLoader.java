@@ -42,10 +42,14 @@ public final class MutantLoader extends ClassLoader {
   static MutantLoader inject(List<InjectedBug> bugs) throws IOException {
     Map<String, byte[]> changed = new TreeMap<>();
     for (InjectedBug bug : bugs) {
-      String source = bug.inject(Files.readString(SOURCES.resolve(bug.file())));
-      changed.putAll(compile(bug.className(), source));
+      changed.putAll(compile(bug.className(), sourceWith(bug)));
     }
     return new MutantLoader(changed);
+  }
+
+  /// Returns the current source of the bug's file, with the bug injected.
+  public static String sourceWith(InjectedBug bug) throws IOException {
+    return bug.inject(Files.readString(SOURCES.resolve(bug.file())));
   }
 
   @Override

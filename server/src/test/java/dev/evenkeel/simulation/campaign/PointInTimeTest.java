@@ -16,7 +16,8 @@ class PointInTimeTest {
   }
 
   @Test
-  @Tag("extended")
+  @Tag("slow")
+  @Tag("long")
   void aTransactionIsAtomicWithAThirdSeed() {
     RecoveryScenario.run(41);
   }

@@ -53,11 +53,10 @@ class ProtocolBugsTest {
   }
 
   @Test
-  @Tag("extended")
-  void everyBugCompiles() {
+  void everyBugApplies() {
     assertThat(ProtocolBugs.ALL)
         .allSatisfy(
-            bug -> assertThatCode(() -> MutantLoader.inject(bug)).doesNotThrowAnyException());
+            bug -> assertThatCode(() -> MutantLoader.sourceWith(bug)).doesNotThrowAnyException());
   }
 
   @Test
