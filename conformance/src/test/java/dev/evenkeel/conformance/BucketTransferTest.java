@@ -341,6 +341,19 @@ class BucketTransferTest {
   }
 
   @Test
+  void damagedHeaderOfALaterGzipMemberFailsTheImport() throws Exception {
+    String line = "{\"Item\":{\"p\":{\"S\":\"k\"}}}\n";
+    byte[] object = gzip(line, line, line);
+    object[gzip(line).length] ^= 1;
+    put("damaged/1", object);
+
+    ImportTableDescription loaded =
+        load("from-damaged", "local", "damaged/", "DYNAMODB_JSON", "GZIP");
+    assertThat(loaded.importStatusAsString()).isEqualTo("FAILED");
+    assertThat(loaded.failureMessage()).contains("gzip member 2 has an invalid header");
+  }
+
+  @Test
   void unusableBucketsAndKeysFail() {
     assertThatThrownBy(() -> export("unlisted", _ -> {}))
         .hasMessageContaining("--buckets unlisted");

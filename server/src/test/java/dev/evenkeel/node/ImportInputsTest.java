@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -136,6 +138,18 @@ class ImportInputsTest extends NodeCommands {
     assertThat(items()).hasSize(2);
     assertFails("[\n{'id':'1'}\n{'id':'2'}]", "line 3: missing comma");
     assertFails("[\n{'id':'1'}", "line 2: the file ends before the closing ]");
+  }
+
+  @Test
+  void damagedHeaderOfALaterGzipMemberFailsTheImport() throws IOException {
+    ByteArrayOutputStream member = new ByteArrayOutputStream();
+    try (GZIPOutputStream gzip = new GZIPOutputStream(member)) {
+      gzip.write("{\"id\":\"1\"}\n".getBytes(ISO_8859_1));
+    }
+    byte[] file = member.toString(ISO_8859_1).repeat(3).getBytes(ISO_8859_1);
+    file[member.size()] ^= 1;
+    assertThat(importFile(Files.write(directory.resolve("items.gz"), file))).isOne();
+    assertThat(messages).contains("truncated or corrupt gzip file");
   }
 
   private void assertFails(String text, String message) throws IOException {

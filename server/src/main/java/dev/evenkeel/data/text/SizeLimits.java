@@ -12,8 +12,8 @@ public final class SizeLimits {
   /// Leaves room for the largest item with escapes, type descriptors and indentation.
   public static final int RECORD_CHARS_MAX = 8 << 20;
 
-  /// Each comma or opening bracket accounts for at least one byte of an item. The extra 10 % is for
-  /// the type descriptors of small values.
+  /// One byte of an item takes at most one comma and one of each opening bracket, as in the list
+  /// element `{"SS":[""]},`. The extra 10 % is for the rest of the record.
   private static final int SEPARATORS_MAX = Limits.ITEM_BYTES_MAX * 11 / 10;
 
   private SizeLimits() {}
@@ -22,7 +22,10 @@ public final class SizeLimits {
   public static boolean isTooLarge(CharSequence text) {
     return text.length() > RECORD_CHARS_MAX
         || (text.length() > SEPARATORS_MAX
-            && text.chars().filter(c -> c == ',' || c == '[' || c == '{').count() > SEPARATORS_MAX);
+            && ",[{"
+                .chars()
+                .anyMatch(separator ->
+                    text.chars().filter(c -> c == separator).count() > SEPARATORS_MAX));
   }
 
   /// Returns a lower bound on a value's size by DynamoDB's rules. The server performs the exact

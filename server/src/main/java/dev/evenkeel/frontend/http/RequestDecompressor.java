@@ -1,6 +1,7 @@
 package dev.evenkeel.frontend.http;
 
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.text.GzipMembers;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -78,7 +79,7 @@ final class RequestDecompressor {
   private byte[] decodeOne(byte[] body, String coding) {
     return switch (coding) {
       case "", "identity" -> body;
-      case "gzip", "x-gzip" -> inflate(GzipMembers::new, body);
+      case "gzip", "x-gzip" -> inflate(GzipMembers::ofRequest, body);
       case "deflate" -> inflate(RequestDecompressor::deflated, body);
       default -> throw ApiException.internal("Unknown content coding");
     };

@@ -3,20 +3,18 @@ package dev.evenkeel.service.transfer;
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import dev.evenkeel.cluster.catalogue.Transfer;
 import dev.evenkeel.data.text.BulkInputStream;
+import dev.evenkeel.data.text.GzipMembers;
 import dev.evenkeel.platform.environment.Bucket;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
 import java.util.Arrays;
 import java.util.Objects;
-import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
 /// The uncompressed content of an object. It distinguishes damaged content, which is a
 /// [ItemFormats.MalformedException], from a failure of the bucket, which is worth a retry.
 final class Decompressed extends BulkInputStream {
-  private static final int BUFFER_BYTES = 64 << 10;
-
   /// Gzip cannot exceed half of this ratio, and real data in Zstandard stays far below it.
   private static final long RATIO_MAX = 2_000;
 
@@ -33,13 +31,11 @@ final class Decompressed extends BulkInputStream {
   /// Remembers a failure, because a decompressor may wrap or ignore it.
   private static final class Source extends BulkInputStream {
     private final InputStream in;
-    private final long size;
     private long bytes;
     private @Nullable IOException failure;
 
-    Source(InputStream in, long size) {
+    Source(InputStream in) {
       this.in = in;
-      this.size = size;
     }
 
     @Override
@@ -54,12 +50,6 @@ final class Decompressed extends BulkInputStream {
       }
     }
 
-    /// `GZIPInputStream` may look for a further member only if this is positive.
-    @Override
-    public int available() {
-      return bytes < size ? 1 : 0;
-    }
-
     @Override
     public void close() throws IOException {
       in.close();
@@ -69,7 +59,7 @@ final class Decompressed extends BulkInputStream {
   Decompressed(Share share, Bucket.Entry object, Transfer.Compression compression)
       throws IOException {
     this.share = share;
-    this.source = new Source(share.bucket().open(object.key()), object.bytes());
+    this.source = new Source(share.bucket().open(object.key()));
     this.compression = compression;
   }
 
@@ -134,7 +124,7 @@ final class Decompressed extends BulkInputStream {
     }
     return switch (start.length == 0 ? found : compression) {
       case NONE -> in;
-      case GZIP -> new GZIPInputStream(in, BUFFER_BYTES);
+      case GZIP -> GzipMembers.ofFile(in);
       case ZSTD -> new ZstdInputStreamNoFinalizer(in);
     };
   }

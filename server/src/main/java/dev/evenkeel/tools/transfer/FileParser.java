@@ -3,6 +3,7 @@ package dev.evenkeel.tools.transfer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.text.GzipMembers;
 import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.tools.client.DynamoJson;
 import dev.evenkeel.tools.client.JsonText;
@@ -19,7 +20,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.zip.GZIPInputStream;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.exc.StreamConstraintsException;
 
@@ -92,7 +92,7 @@ public final class FileParser {
 
   private static byte[] decompressed(ItemFile.Content content) throws IOException, SyntaxException {
     try (InputStream in =
-        ItemFile.isCompressed(content) ? new GZIPInputStream(content.open()) : content.open()) {
+        ItemFile.isCompressed(content) ? GzipMembers.ofFile(content.open()) : content.open()) {
       byte[] file = in.readNBytes(FILE_BYTES_MAX + 1);
       if (file.length > FILE_BYTES_MAX) {
         throw new SyntaxException("the file has more than 15 MB of text" + USE_THE_CLI);

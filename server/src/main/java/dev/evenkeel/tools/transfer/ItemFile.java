@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.text.BinaryFormats;
+import dev.evenkeel.data.text.GzipMembers;
 import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.platform.text.Decoding;
 import dev.evenkeel.platform.text.FileEncoding;
@@ -19,7 +20,6 @@ import java.nio.charset.Charset;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
-import java.util.zip.GZIPInputStream;
 
 /// A file of items in any supported format and encoding, optionally compressed with gzip.
 final class ItemFile {
@@ -111,9 +111,7 @@ final class ItemFile {
   }
 
   private InputStream decompressed(InputStream file) throws IOException {
-    return isCompressed
-        ? new GZIPInputStream(file, BUFFER_BYTES)
-        : new BufferedInputStream(file, BUFFER_BYTES);
+    return isCompressed ? GzipMembers.ofFile(file) : new BufferedInputStream(file, BUFFER_BYTES);
   }
 
   /// Opens a reader at the start of the text.

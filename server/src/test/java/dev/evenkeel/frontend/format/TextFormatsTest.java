@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.cluster.catalogue.Transfer.Format;
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.Limits;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -42,6 +44,20 @@ class TextFormatsTest {
     assertThat(everyType().count()).isEqualTo(14);
     assertThat(Parsed.of(format, line)).isEqualTo(new Parsed(List.of(everyType()), List.of()));
     assertThat(new String(line, UTF_8)).hasLineCount(1).endsWith("\n");
+  }
+
+  @Test
+  void theLongestListsSurviveAnExportAndAnImport() {
+    Format format = Format.DYNAMODB_JSON;
+    for (AttributeValue element :
+        List.of(new AttributeValue.S(""), new AttributeValue.SS(List.of("")))) {
+      BinaryItem item =
+          BinaryItem.of(Map.of("l", new AttributeValue.L(Collections.nCopies(409_000, element))));
+      assertThat(item.size()).isLessThan(Limits.ITEM_BYTES_MAX);
+      Parsed parsed = Parsed.of(format, new TextFormats().line(format, item));
+      assertThat(parsed.errors()).isEmpty();
+      assertThat(parsed.items().equals(List.of(item))).as("the item is unchanged").isTrue();
+    }
   }
 
   @Test

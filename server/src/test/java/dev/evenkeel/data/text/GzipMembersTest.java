@@ -1,15 +1,19 @@
-package dev.evenkeel.frontend.http;
+package dev.evenkeel.data.text;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Random;
 import java.util.zip.CRC32;
 import java.util.zip.GZIPOutputStream;
+import java.util.zip.ZipException;
 import org.junit.jupiter.api.Test;
 
 class GzipMembersTest {
@@ -39,6 +43,48 @@ class GzipMembersTest {
     assertThatThrownBy(() -> inflated(file.toByteArray()))
         .isInstanceOf(IOException.class)
         .hasMessage("more than 1000 members");
+  }
+
+  @Test
+  void aFileMayHaveManyMembersAndPadding() throws IOException {
+    byte[] content = new byte[300_000];
+    new Random(1).nextBytes(content);
+    ByteArrayOutputStream file = new ByteArrayOutputStream();
+    for (int from = 0; from < content.length; from += 100) {
+      file.writeBytes(member(Arrays.copyOfRange(content, from, from + 100)));
+    }
+    file.writeBytes(new byte[100_000]);
+    assertThat(inflatedFile(file.toByteArray())).isEqualTo(content);
+  }
+
+  @Test
+  void noFlippedBitSilentlyChangesAFile() throws IOException {
+    ByteArrayOutputStream file = new ByteArrayOutputStream();
+    for (String part : List.of("one ", "two ", "three")) {
+      file.writeBytes(member(part.getBytes(US_ASCII)));
+    }
+    int rejected = 0;
+    for (int bit = 0; bit < 8 * file.size(); bit++) {
+      byte[] damaged = file.toByteArray();
+      damaged[bit / 8] ^= (byte) (1 << (bit % 8));
+      try {
+        assertThat(inflatedFile(damaged))
+            .as("bit %d", bit)
+            .asString(US_ASCII)
+            .isEqualTo("one two three");
+      } catch (ZipException | EOFException _) {
+        rejected++;
+      }
+    }
+    assertThat(rejected)
+        .as("only fields such as the time are unchecked")
+        .isGreaterThan(5 * file.size());
+  }
+
+  private static byte[] inflatedFile(byte[] file) throws IOException {
+    try (GzipMembers members = GzipMembers.ofFile(new ByteArrayInputStream(file))) {
+      return members.readAllBytes();
+    }
   }
 
   /// Uses every optional header field.
@@ -85,7 +131,7 @@ class GzipMembersTest {
   }
 
   private static byte[] inflated(byte[] file) throws IOException {
-    try (GzipMembers members = new GzipMembers(file)) {
+    try (GzipMembers members = GzipMembers.ofRequest(file)) {
       return members.readAllBytes();
     }
   }
