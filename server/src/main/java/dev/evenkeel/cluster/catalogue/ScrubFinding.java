@@ -62,8 +62,8 @@ public record ScrubFinding(
     return kind == other.kind && group == other.group && node == other.node;
   }
 
-  ScrubFinding resolved() {
-    return new ScrubFinding(kind, State.RESOLVED, table, group, node, millis, message, keys);
+  public ScrubFinding with(State next) {
+    return new ScrubFinding(kind, next, table, group, node, millis, message, keys);
   }
 
   AttributeValue encode() {

@@ -261,8 +261,10 @@ public final class ScrubStore {
 
   /// Marks the matching findings as resolved. Blocks.
   public void resolve(Predicate<ScrubFinding> filter) {
-    findings.update(
-        before -> before.stream().map(each -> filter.test(each) ? each.resolved() : each).toList());
+    findings.update(before ->
+        before.stream()
+            .map(each -> filter.test(each) ? each.with(ScrubFinding.State.RESOLVED) : each)
+            .toList());
   }
 
   /// Returns a node's cached progress, or null if it has stored none.

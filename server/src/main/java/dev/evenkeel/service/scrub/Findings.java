@@ -7,6 +7,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /// Logs, counts and stores what scrub finds. Thread-safe.
 final class Findings {
@@ -59,6 +60,24 @@ final class Findings {
   /// Reports damage to a node's files. Blocks.
   void reportFiles(ScrubFinding.State state, int node, String message, List<String> keys) {
     store(ScrubFinding.Kind.FILE, state, 0, 0, node, message, keys);
+  }
+
+  /// Whether the partition has a finding of this kind that awaits the operator. Blocks.
+  boolean isOpen(ScrubFinding.Kind kind, Partition partition) {
+    return open(kind, partition).isPresent();
+  }
+
+  /// Records that an open finding has been repaired, so that a later check may resolve it. Blocks.
+  void markRepairing(ScrubFinding.Kind kind, Partition partition) {
+    open(kind, partition)
+        .ifPresent(finding -> context.store().add(finding.with(ScrubFinding.State.REPAIRING)));
+  }
+
+  private Optional<ScrubFinding> open(ScrubFinding.Kind kind, Partition partition) {
+    return context.store().findings().read().stream()
+        .filter(each -> each.state() == ScrubFinding.State.OPEN)
+        .filter(each -> each.kind() == kind && each.group() == partition.group())
+        .findFirst();
   }
 
   private void store(

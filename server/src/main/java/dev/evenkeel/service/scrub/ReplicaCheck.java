@@ -37,6 +37,10 @@ import org.jspecify.annotations.Nullable;
 /// rebuilds those that are wrong. The leader only collects the digests: its own counts like any
 /// other. Methods block.
 record ReplicaCheck(ScrubContext context, ScrubClient client, Findings findings) {
+  static final String ARCHIVED_COPY_GONE =
+      "the archive no longer has a separate copy; keep a replica with '--from NODE', or restore an"
+          + " earlier point in time";
+
   /// Each round narrows a difference to about a hundredth of the range.
   private static final int NARROWING_ROUNDS_MAX = 5;
 
@@ -103,6 +107,11 @@ record ReplicaCheck(ScrubContext context, ScrubClient client, Findings findings)
     @Nullable ArchiveCheck archive = request.withArchive() ? ArchiveCheck.of(context, job) : null;
     if (archive != null && !Digests.areEqual(archive.digest(round.state), round.of(majority))) {
       return repairArchiveDifference(archive, round, request.source());
+    }
+    if (request.source() == CheckReplicas.ARCHIVE
+        && (archive == null || findings.isOpen(ScrubFinding.Kind.ARCHIVE, job.partition()))) {
+      // The difference is gone without a repair, as after a gap in the archived log.
+      return Report.notCompared(ARCHIVED_COPY_GONE);
     }
     Outcome outcome =
         archive == null && round.digests.size() == 1 ? Outcome.SINGLE_COPY : Outcome.EQUAL;
@@ -261,6 +270,11 @@ record ReplicaCheck(ScrubContext context, ScrubClient client, Findings findings)
     if (reference == null) {
       throw new IOException("it cannot be rebuilt from the archive");
     }
+    @Nullable Long majority = round.majority();
+    if (majority != null && Digests.areEqual(reference, round.of(majority))) {
+      // Such a majority needs no operator, so the archive has changed since the finding.
+      throw new IOException(ARCHIVED_COPY_GONE);
+    }
     return members
         .filter(node -> Digests.areEqual(reference, round.of(node)))
         .findFirst()
@@ -317,6 +331,7 @@ record ReplicaCheck(ScrubContext context, ScrubClient client, Findings findings)
       throws IOException {
     if (source == CheckReplicas.ARCHIVE) {
       archive.repair(client.newId());
+      findings.markRepairing(ScrubFinding.Kind.ARCHIVE, archive.job().partition());
       return Report.notCompared("it has just been repaired from the archive");
     }
     if (source != CheckReplicas.MAJORITY) {

@@ -6,6 +6,7 @@ import dev.evenkeel.cluster.catalogue.ScrubRun.Check;
 import dev.evenkeel.cluster.catalogue.ScrubStore;
 import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.cluster.message.ScrubMessage;
+import dev.evenkeel.cluster.message.ScrubMessage.CheckReplicas;
 import dev.evenkeel.cluster.message.ScrubMessage.Outcome;
 import dev.evenkeel.cluster.message.ScrubMessage.Report;
 import dev.evenkeel.data.model.Partition;
@@ -263,21 +264,9 @@ final class ScrubCoordinator {
   /// @param earlier the findings stored before the check began, which it may resolve. Their times
   ///   cannot show this, because they come from other nodes' clocks.
   private Report run(Check check, ScrubRun now, List<ScrubFinding> earlier) {
-    ScrubMessage.Task request =
-        check.ofIndexes() ? new ScrubMessage.CheckIndexes() : now.scope().task();
     @Nullable Report all = null;
     for (Partition partition : plan.partitions(check)) {
-      Report report;
-      try {
-        report =
-            client.onLeader(
-                partition.group(),
-                request,
-                Report.class,
-                () -> isAbandoned() || now.number() != record.cached().number());
-      } catch (IOException e) {
-        report = Report.notCompared(String.valueOf(e.getMessage()));
-      }
+      Report report = runOn(check, partition, now, earlier);
       report =
           new Report(
               report.outcome(),
@@ -296,15 +285,47 @@ final class ScrubCoordinator {
                 ? "scrub.not-compared"
                 : check.ofIndexes() ? "scrub.indexes-compared" : "scrub.replicas-compared");
     if (result.outcome().compareTo(Outcome.SINGLE_COPY) <= 0) {
+      boolean settlesArchive =
+          result.withArchive() || now.scope().task().source() != CheckReplicas.MAJORITY;
       List<ScrubFinding> gone =
           earlier.stream()
-              .filter(each -> !each.isResolved() && covers(check, result.withArchive(), each))
+              .filter(each -> !each.isResolved() && covers(check, settlesArchive, each))
               .toList();
       if (!gone.isEmpty()) {
         context.store().resolve(gone::contains);
       }
     }
     return result;
+  }
+
+  /// Checks one partition, unless an open finding awaits the operator's choice. Only that choice
+  /// ends the finding: the right copy may have become unreachable, or have been replaced by a
+  /// snapshot of a wrong one, so a later comparison proves nothing.
+  private Report runOn(Check check, Partition partition, ScrubRun now, List<ScrubFinding> earlier) {
+    List<Long> open =
+        earlier.stream()
+            .filter(
+                each -> each.state() == ScrubFinding.State.OPEN && plan.concerns(each, partition))
+            .map(ScrubFinding::group)
+            .toList();
+    CheckReplicas replicas = now.scope().task();
+    if (replicas.source() == CheckReplicas.MAJORITY && !open.isEmpty()) {
+      return new Report(Outcome.DIFFERENT, "", false);
+    }
+    if (replicas.source() == CheckReplicas.ARCHIVE
+        && open.stream().anyMatch(group -> group != partition.group())) {
+      // The archive of a split's children starts from their live data.
+      return Report.notCompared(ReplicaCheck.ARCHIVED_COPY_GONE);
+    }
+    try {
+      return client.onLeader(
+          partition.group(),
+          check.ofIndexes() ? new ScrubMessage.CheckIndexes() : replicas,
+          Report.class,
+          () -> isAbandoned() || now.number() != record.cached().number());
+    } catch (IOException e) {
+      return Report.notCompared(String.valueOf(e.getMessage()));
+    }
   }
 
   /// Whether a successful check shows that a fault of the finding's kind is gone. An index is

@@ -2,6 +2,7 @@ package dev.evenkeel.service.scrub;
 
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.ReservedGroups;
+import dev.evenkeel.cluster.catalogue.ScrubFinding;
 import dev.evenkeel.cluster.catalogue.ScrubRun;
 import dev.evenkeel.cluster.catalogue.ScrubRun.Check;
 import dev.evenkeel.cluster.catalogue.SystemPartition;
@@ -75,6 +76,12 @@ record ScrubPlan(Catalogue catalogue) {
     return partitionings(check.table()).stream()
         .flatMap(part -> descendants(part, check.group()))
         .toList();
+  }
+
+  /// Whether the finding was made in the partition, or in a partition that it was split from.
+  boolean concerns(ScrubFinding finding, Partition partition) {
+    return partitions(new Check(finding.table(), false, finding.group())).stream()
+        .anyMatch(each -> each.group() == partition.group());
   }
 
   private static Stream<Partition> descendants(Partitioning partitioning, long group) {

@@ -24,6 +24,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Leaves in the stores what plausible bugs would, and checks what scrub reports and repairs.
 @ExtendWith(Silence.class)
@@ -208,6 +210,67 @@ class ScrubTest {
     region.repair(table, "archive");
     assertThat(get(nodes.get(0), item)).isEqualTo(right);
     region.assertAllEqual();
+  }
+
+  @Test
+  void wrongMajorityDoesNotWinDuringAnArchiveOutage() throws IOException {
+    List<ZonedNode> nodes = region.storageNodes();
+    byte[] right = get(nodes.get(2), item);
+    set(nodes.get(0), item, null);
+    set(nodes.get(1), item, null);
+    region.scrub();
+
+    region.archive.isUnreachable = true;
+    String status = region.run("StartScrub", "{'TableName':'tab'}");
+    assertThat(get(nodes.get(2), item)).isEqualTo(right);
+    assertThat(findings(status)).containsExactly("replica open 0");
+
+    region.archive.isUnreachable = false;
+    region.repair(table, "3");
+    assertThat(get(nodes.get(0), item)).isEqualTo(right);
+  }
+
+  /// The archive of a split's children starts from a snapshot of the wrong data.
+  @ParameterizedTest
+  @CsvSource({"2, replica", "3, archive"})
+  void findingStaysOpenAfterASplit(int wrongReplicas, String kind) throws IOException {
+    for (ZonedNode node : region.storageNodes().subList(0, wrongReplicas)) {
+      set(node, item, null);
+    }
+    byte[] third = get(region.storageNodes().get(2), item);
+    region.scrub();
+    region.call("SplitPartition", "{'TableName':'tab'}");
+    calls.sleep(5 * SECOND);
+
+    assertThat(findings(region.scrub())).containsExactly(kind + " open 0");
+    String status = region.repair(table, "archive");
+    assertThat(findings(status)).containsExactly(kind + " open 0");
+    assertThat(request(status)).contains("the archive no longer has");
+
+    assertThat(findings(region.repair(table, "3"))).contains(kind + " resolved 0");
+    assertThat(get(region.storageNodes().get(0), item)).isEqualTo(third);
+    region.assertAllEqual();
+  }
+
+  @Test
+  void findingStaysOpenIfTheDifferenceVanishesWithoutARepair() throws IOException {
+    byte[] right = get(region.leader(table), item);
+    region.setEverywhere(item, null);
+    region.scrub();
+    region.setEverywhere(item, right);
+
+    assertThat(findings(region.scrub())).containsExactly("archive open 0");
+    assertThat(request(region.repair(table, "archive"))).contains("the archive no longer has");
+    assertThat(findings(region.repair(table, "1"))).contains("archive resolved 0");
+  }
+
+  @Test
+  void findingOfADeletedTableIsResolved() throws IOException {
+    region.setEverywhere(item, null);
+    region.scrub();
+    calls.deleteTable("tab");
+    calls.sleep(3 * SECOND);
+    assertThat(findings(region.scrub())).containsExactly("archive resolved 0");
   }
 
   @Test
