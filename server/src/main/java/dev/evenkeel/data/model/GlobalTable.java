@@ -72,7 +72,9 @@ public record GlobalTable(
         : replica.added() > Math.max(settled, self.added())) {
       return Table.Status.CREATING;
     }
+    // A replica that was declared lost before it had drained is kept, because it has unsent writes.
     return replica.departure() == GlobalDefinition.Departure.DELETE
+            && (isMember() || phase == Phase.DRAINED)
         ? Table.Status.DELETING
         : isSettled() || !isMember() ? Table.Status.ACTIVE : Table.Status.UPDATING;
   }

@@ -182,9 +182,11 @@ public final class Definitions {
     }
   }
 
-  /// Removes the replicas of regions that will not return. Every other region must be reachable. If
-  /// only this replica remains and it has not been filled, it is deleted.
-  public void removeLost(Table table, List<String> lost) {
+  /// Removes the replicas of regions that will not return. Every other region must be reachable.
+  ///
+  /// @return false if no complete replica remains. This replica is then removed instead, which
+  ///   keeps its items readable without presenting them as the whole table.
+  public boolean removeLost(Table table, List<String> lost) {
     @Nullable GlobalTable seen = table.global();
     if (seen == null || !seen.isMember()) {
       throw ApiException.validation(
@@ -208,11 +210,17 @@ public final class Definitions {
       }
     }
     if (!isComplete) {
-      region.catalogue().replace(table, table.with(Table.Status.DELETING));
-      return;
+      GlobalTable removed =
+          seen.with(latest.withoutLost(List.of(seen.self().region())))
+              .with(GlobalTable.Phase.ACTIVE);
+      if (!region.catalogue().replace(table, table.withGlobal(removed))) {
+        throw inUse(table);
+      }
+      return false;
     }
     boolean isRemoved = latest.replicas().stream().noneMatch(each -> lost.contains(each.region()));
     install(table, seen.with(isRemoved ? latest : latest.withoutLost(lost)));
+    return true;
   }
 
   /// Sends a definition to its replicas in order, and adopts it last. Of two concurrent removals,

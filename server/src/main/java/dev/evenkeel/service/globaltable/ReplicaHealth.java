@@ -83,7 +83,8 @@ public record ReplicaHealth(Table table, GlobalTable global, ReplicaStatus statu
                   AlarmKind.REPLICATION_STALLED,
                   subject,
                   subject + " has been removed from its global table, and rejects writes",
-                  "the region was declared lost; salvage its data, and delete the table"));
+                  "the region was declared lost, or lost its sources while the replica was being filled;"
+                      + " salvage its data, and delete the table"));
     }
     List<Symptom> symptoms = new ArrayList<>();
     long damaged = findings().stream().map(each -> each.damage.key()).distinct().count();

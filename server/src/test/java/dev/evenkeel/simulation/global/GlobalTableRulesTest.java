@@ -314,6 +314,67 @@ public class GlobalTableRulesTest {
   }
 
   @Test
+  void aRegionLostDuringItsPlannedRemovalReturnsWithItsUnsentWrites() {
+    world.drop(GlobalTableRulesTest::isReplicate);
+    west.put("k", "unsent");
+    west.calls.ok("DeleteTable", Site.NAMED);
+    sleep(5);
+    world.isolate(west);
+    east.removeLost(west);
+    world.heal();
+    sleep(10);
+
+    assertThat(Calls.member(west.describe(), "TableStatus")).isEqualTo("ACTIVE");
+    assertThat(west.items()).containsOnlyKeys("old", "k");
+    assertThat(west.once("PutItem", "{" + Site.item("k", "late", "") + "}").body())
+        .contains("has been removed");
+    west.calls.delete(Site.TABLE);
+    assertThat(east.items()).containsOnlyKeys("old");
+  }
+
+  @Test
+  void anUnfilledReplicaThatIsTheLastCopyKeepsItsItems() {
+    loseAllOthersDuringAFill();
+    assertThat(north.items()).containsOnlyKeys("k");
+    assertThat(north.once("PutItem", "{" + Site.item("k", "late", "") + "}").body())
+        .contains("has been removed");
+
+    north.calls.ok("UpdateTable", "{'TableName':'global','DisassociationProtectionEnabled':false}");
+    north.calls.ok(
+        "UpdateTable",
+        "{'TableName':'global','ReplicaUpdates':[{'Disassociate':{'RegionName':'north','DisassociationMode':'WAIT_FOR_REPLICATION'}}]}");
+    north.put("new", "regional");
+    assertThat(north.items()).containsOnlyKeys("k", "new");
+  }
+
+  @Test
+  void completeReplicasThatReturnContinueWithoutTheUnfilledOne() {
+    loseAllOthersDuringAFill();
+    world.heal();
+    east.awaitReplicas(north, false);
+    east.put("new", "v");
+    west.awaitValue("new", "v");
+    sleep(10);
+    assertThat(west.items()).containsOnlyKeys("old", "k", "new");
+    assertThat(north.items()).containsOnlyKeys("k");
+  }
+
+  /// Leaves the north with the item `k`, but without the item `old`.
+  private void loseAllOthersDuringAFill() {
+    world.drop(request -> request.operation().equals("Compare"));
+    east.startAdding(north);
+    sleep(5);
+    east.put("k", "v");
+    sleep(2);
+    world.isolate(north);
+    String request = "{'TableName':'global','Regions':['east','west']}";
+    String response = north.calls.ok("RemoveLostReplicas", request).body();
+    sleep(5);
+    assertThat(north.calls.ok("ListTables", "{}").body()).contains(Site.TABLE);
+    assertThat(response).contains("\"incomplete\":true");
+  }
+
+  @Test
   void aDisassociatedReplicaKeepsItsItemsAndStopsReplicating() {
     String request =
         "{'TableName':'global','ReplicaUpdates':[{'Disassociate':{'RegionName':'east','DisassociationMode':'WAIT_FOR_REPLICATION'}}]}";

@@ -118,7 +118,8 @@ public record ReplicaOperations(GlobalTables tables) {
   }
 
   private JsonOut removeLost(Members request) {
-    tables.definitions().removeLost(table(request.need(REDUCED)), request.need(LOST));
-    return JsonOut.start();
+    boolean isComplete =
+        tables.definitions().removeLost(table(request.need(REDUCED)), request.need(LOST));
+    return JsonOut.start().bool("incomplete", !isComplete);
   }
 }

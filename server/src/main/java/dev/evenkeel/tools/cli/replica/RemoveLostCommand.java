@@ -6,6 +6,7 @@ import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
+import dev.evenkeel.tools.client.Responses;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -67,8 +68,17 @@ final class RemoveLostCommand extends ReplicaCommand {
     for (ReplicaLines each : affected) {
       List<String> regions = lostOf(each).stream().map(replica -> text(replica, "region")).toList();
       try {
-        call(client, "RemoveLostReplicas", "TableName", each.name(), "Regions", regions);
-        print(each.name() + ": removed " + String.join(", ", regions));
+        Map<String, AttributeValue> result =
+            call(client, "RemoveLostReplicas", "TableName", each.name(), "Regions", regions);
+        if (Responses.isTrue(result.get("incomplete"))) {
+          print(
+              each.name()
+                  + ": incomplete: no filled replica remains; the items that this region has"
+                  + " received are kept read-only");
+          status = ExitCodes.FAILURE;
+        } else {
+          print(each.name() + ": removed " + String.join(", ", regions));
+        }
       } catch (ClientException e) {
         print(each.name() + ": not changed: " + e.reason());
         status = ExitCodes.FAILURE;
