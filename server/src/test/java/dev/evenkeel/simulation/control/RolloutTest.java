@@ -438,7 +438,8 @@ class RolloutTest {
               Endpoint endpoint, String operation, AttributeValue.M request)
               throws ClientException {
             return operation.endsWith("DescribeUpgrade")
-                ? JsonText.object("clusterVersion", restarts.isEmpty() ? 2 : 3).values()
+                ? JsonText.object("clusterId", "id", "clusterVersion", restarts.isEmpty() ? 2 : 3)
+                    .values()
                 : super.call(endpoint, operation, request);
           }
 
