@@ -127,6 +127,7 @@ class DamagedBlockTest {
   }
 
   @Test
+  @Tag("chaos")
   void singleReplicaNamesTheKeysAndTheRestoreCommand() throws Exception {
     fill(1);
     damage(data, 0.5);

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs `evenkeel gameday` on its own local cluster. `-Dchaos.long=true` runs 30 power-offs.
+@Tag("chaos")
 class GameDayTest {
   private static final String POWER_OFFS =
       "power-off:" + (Boolean.getBoolean("chaos.long") ? 30 : 5);
@@ -27,7 +28,6 @@ class GameDayTest {
   }
 
   @Test
-  @Tag("extended")
   void aShortGameDayPassesAndLeavesOnlyItsReport() throws Exception {
     assertThat(run(0, "power-off", "freeze", "--hold", "1s", "--rate", "60"))
         .contains("power off nodes", "The game day passed");
@@ -39,7 +39,6 @@ class GameDayTest {
   }
 
   @Test
-  @Tag("chaos")
   void everyFaultTakesEffectAndLosesNothing() throws Exception {
     assertThat(run(0, "--hold", "12s"))
         .contains("all 7 faults", "the cluster reported that the archive has a problem")
@@ -57,20 +56,17 @@ class GameDayTest {
   }
 
   @Test
-  @Tag("chaos")
   void losingARegionLosesOnlyItsUnsentWrites() throws Exception {
     assertThat(run(0, "lose-region", "--hold", "3s", "--rate", "60"))
         .contains("The game day passed");
   }
 
   @Test
-  @Tag("chaos")
   void powerOffsLoseNothing() throws Exception {
     assertThat(run(0, POWER_OFFS, "--hold", "2s")).containsPattern("unsynced: [1-9]");
   }
 
   @Test
-  @Tag("chaos")
   void theSamePowerOffsFailABuildThatSkipsFsync() throws Exception {
     String command =
         BadBuild.SKIPS_FSYNC.compile(directory).command(directory).stream()

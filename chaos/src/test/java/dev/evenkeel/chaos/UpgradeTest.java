@@ -17,17 +17,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Upgrades three nodes and a router from the previous release under load, rolls them back,
-/// upgrades them again and finalizes the upgrade. In each pass, one node is killed instead of shut
-/// down.
+/// Upgrades three nodes and a router from the previous release under load, and finalizes the
+/// upgrade. In each pass, one node is killed instead of shut down.
 ///
-/// With `-Dchaos.long=true`, the load is heavier, every mix of versions runs for a while, and a
-/// random process is also killed in every mix.
+/// With `-Dchaos.long=true`, the cluster is first upgraded and rolled back. The load is heavier,
+/// every mix of versions runs for a while, and a random process is also killed in every mix.
 @Tag("extended")
 class UpgradeTest {
   private static final boolean LONG = Boolean.getBoolean("chaos.long");
   private static final Duration CLIENT_PAUSE = Duration.ofMillis(LONG ? 50 : 400);
-  private static final Duration SPLIT_PAUSE = Duration.ofSeconds(10);
+  private static final Duration SPLIT_PAUSE = Duration.ofSeconds(LONG ? 10 : 20);
   private static final Duration SOAK = Duration.ofSeconds(10);
   private static final int ROUTER = RegionProcesses.NODES;
   private static final List<String> SPLIT =
@@ -46,7 +45,8 @@ class UpgradeTest {
     Path bucket = Files.createDirectory(directory.resolve("bucket"));
     String buckets = "--buckets=" + Transfers.BUCKET + "=file:" + bucket;
     RegionSetup setup =
-        RegionSetup.plain().withEach(List.of(archive, buckets, "--partitions", "2"));
+        RegionSetup.plain()
+            .withEach(List.of(archive, buckets, "--scrub-interval=2m", "--partitions", "2"));
     RegionProcesses region = new RegionProcesses(directory, setup, 1);
     for (int process = 0; process < region.processes(); process++) {
       region.install(process, previous);
@@ -91,12 +91,14 @@ class UpgradeTest {
         Backup byPrevious = backUp(client);
 
         int killed = random.nextInt(RegionProcesses.NODES);
-        replace(List.of(ROUTER, 0, 1, 2), current, killed);
-        assertRestores(client, byPrevious);
-        Backup byCurrent = backUp(client);
+        if (LONG) {
+          replace(List.of(ROUTER, 0, 1, 2), current, killed);
+          assertRestores(client, byPrevious);
+          Backup byCurrent = backUp(client);
 
-        replace(List.of(2, 1, 0, ROUTER), previous, (killed + 1) % RegionProcesses.NODES);
-        assertRestores(client, byCurrent);
+          replace(List.of(2, 1, 0, ROUTER), previous, (killed + 1) % RegionProcesses.NODES);
+          assertRestores(client, byCurrent);
+        }
         Map<String, String> exported = Map.copyOf(items);
         long exportTime = Instant.now().getEpochSecond() + 1;
         Await.sleep(Duration.ofSeconds(1));

@@ -49,6 +49,8 @@ class LedgerBacklogTest {
   private long added;
 
   @Test
+  @Tag("slow")
+  @Tag("long")
   void theLedgerHoldsAtMostElevenMinutesOfEntries() {
     calls.sleep(5 * SECOND);
     addBatch();

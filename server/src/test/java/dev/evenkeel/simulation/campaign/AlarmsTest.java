@@ -54,6 +54,8 @@ class AlarmsTest {
   }
 
   @Test
+  @Tag("slow")
+  @Tag("long")
   void onePercentOfErrorsPagesWithinTenMinutesAndOnlyOnce() {
     for (int minute = 0; minute < 30; minute++) {
       observed.reportCalls("good-" + minute, 60_000, 0);

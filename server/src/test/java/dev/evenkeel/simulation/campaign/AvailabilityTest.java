@@ -93,6 +93,8 @@ class AvailabilityTest {
   }
 
   @Test
+  @Tag("slow")
+  @Tag("long")
   void aCrashMakesItsWindowIncomplete() {
     ObservedRegion observed = new ObservedRegion(2, 3);
     observed.load(SECOND / 4, List.of(observed.nodes.getFirst(), observed.nodes.getLast()));

@@ -11,7 +11,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// Acknowledged writes must survive, the index must converge to the table, and the stream must
 /// contain every change once and in order.
 @ExtendWith(Silence.class)
-@Tag("extended")
+@Tag("slow")
+@Tag("long")
 class ManySplitsTest {
   private static final int SPLITS = 100;
 

@@ -13,7 +13,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// acknowledged writes must be present, every group must be fully replicated, and the index and
 /// stream must match the table.
 @ExtendWith(Silence.class)
-@Tag("extended")
+@Tag("slow")
+@Tag("long")
 class PowerCutsAmidMovesTest {
   private static final int SEEDS = 12;
   private static final int SPLITS = 6;

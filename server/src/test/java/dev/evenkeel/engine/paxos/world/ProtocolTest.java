@@ -57,7 +57,8 @@ class ProtocolTest {
   /// Uses a check that fails once two fault kinds have been injected. The report must name only
   /// those kinds and the shortest sufficient time.
   @Test
-  @Tag("extended")
+  @Tag("slow")
+  @Tag("long")
   void failureIsShrunkToMinimalFaults() {
     Set<FaultKind> needed = EnumSet.of(FaultKind.CRASHES, FaultKind.PAUSES);
     long seed = 1;
