@@ -21,11 +21,16 @@ class ReleaseCheckTest {
 
   private static final String REPORT =
       """
-      <testsuite version="3.0.2" name="dev.evenkeel.Some" time="12.5" tests="3">
+      <testsuite version="3.0.2" name="dev.evenkeel.Some" time="12.5" tests="4">
         <testcase name="runs" classname="dev.evenkeel.Some" time="12.0"/>
         <testcase name="aborted(Path)[1]" classname="dev.evenkeel.Some" time="0.0">
           <skipped type="org.opentest4j.TestAbortedException"><![CDATA[org.opentest4j.TestAbortedException: Assumption failed: no gcc
       ]]></skipped>
+        </testcase>
+        <testcase name="aborted(Path)[2]" classname="dev.evenkeel.Some" time="0.0">
+          <skipped type="org.opentest4j.TestAbortedException"><![CDATA[org.opentest4j.TestAbortedException:\s
+      Assumption failed: no gcc
+      on this machine]]></skipped>
         </testcase>
         <testcase name="disabled" classname="dev.evenkeel.Some" time="0.0">
           <skipped message="only on Linux"/>
@@ -65,7 +70,7 @@ class ReleaseCheckTest {
     assertThat(result.status()).isOne();
     assertThat(result.output())
         .contains("make skipping skipped tests", "12 s  Some", "Some.disabled: only on Linux")
-        .contains("Tests run: 3, Failures: 0, Errors: 0, Skipped: 2");
+        .contains("Tests run: 4, Failures: 0, Errors: 0, Skipped: 3");
 
     commit("echo Some.disabled: only on Linux >>scripts/allowed-skips.txt");
     assertThat(check("skipping").orFail()).contains("Some.aborted: no gcc");
