@@ -106,6 +106,7 @@ class DamagedBlockTest {
   }
 
   @Test
+  @Tag("chaos")
   void damagedLogIsHealedWhileTheServerRuns() throws Exception {
     Map<String, String> contents = fill(3);
     try (ServerProcess server = start(3);

@@ -62,6 +62,8 @@ class ApplicationTest {
   }
 
   @Test
+  @Tag("slow")
+  @Tag("long")
   void awsCli() throws Exception {
     Tool tool = tool();
     tool.require("there is no AWS CLI", CHECK_TIMEOUT, List.of("aws", "--version"));

@@ -93,6 +93,8 @@ class BucketArchiveTest {
   }
 
   @Test
+  @Tag("slow")
+  @Tag("long")
   void restoresLostClusterFromDirectory() throws Exception {
     assertRestoresFrom(List.of("--archive=file:" + directory.resolve("archive")));
   }

@@ -130,6 +130,8 @@ class GeneratedClusterTest {
   }
 
   @Test
+  @Tag("slow")
+  @Tag("long")
   void everyCanaryReachesEveryEndpoint() throws Exception {
     String allOk = "https://\\S+( +ok, \\S+ m?s){3}";
     String matrix =
