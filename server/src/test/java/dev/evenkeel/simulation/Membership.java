@@ -30,6 +30,13 @@ final class Membership {
     this.configured = new Roster(0, places);
   }
 
+  Membership(Membership original) {
+    this.number = original.number;
+    this.zone = original.zone;
+    this.configured = original.configured;
+    this.saved = original.saved;
+  }
+
   String zone() {
     return zone;
   }

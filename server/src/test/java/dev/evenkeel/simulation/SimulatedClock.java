@@ -1,12 +1,14 @@
 package dev.evenkeel.simulation;
 
 import dev.evenkeel.platform.environment.Clock;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /// A machine's clocks. The monotonic clock has an arbitrary origin and drifts slightly, and the
 /// wall clock can jump to any time.
 public final class SimulatedClock implements Clock {
-  private static final long WALL_MICROS_AT_START = 1_767_225_600_000_000L;
+  public static final long WALL_MICROS_AT_START = 1_767_225_600_000_000L;
 
   /// The maximum drift in either direction, in parts per million. Safety assumes a bound of 5%.
   private static final int DRIFT_PPM_MAX = 50_000;
@@ -15,6 +17,7 @@ public final class SimulatedClock implements Clock {
   private final long originNanos;
   private final long driftPpm;
   private long wallOffsetMicros;
+  private @Nullable LongSupplier errorMicros;
 
   /// The total time for which the clocks have been frozen, including the current freeze.
   private long lostNanos;
@@ -34,7 +37,14 @@ public final class SimulatedClock implements Clock {
 
   @Override
   public long wallMicros() {
-    return WALL_MICROS_AT_START + local(simulator.nowNanos()) / 1_000 + wallOffsetMicros;
+    long now = simulator.nowNanos();
+    long elapsed = errorMicros == null ? local(now) / 1_000 : now / 1_000 + errorMicros.getAsLong();
+    return WALL_MICROS_AT_START + elapsed + wallOffsetMicros;
+  }
+
+  /// Makes the wall clock follow a time server instead of drifting.
+  void follow(LongSupplier serverErrorMicros) {
+    errorMicros = serverErrorMicros;
   }
 
   /// Moves the wall clock, forwards or backwards.

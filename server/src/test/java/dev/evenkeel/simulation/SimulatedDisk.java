@@ -100,6 +100,12 @@ public final class SimulatedDisk implements Disk {
     return copy;
   }
 
+  /// Replaces all files with those of a copy.
+  void putBack(SimulatedDisk copy) {
+    incarnation++;
+    names = copy.names.durableCopy();
+  }
+
   /// Silently flips a stored bit.
   ///
   /// @param bit 0 to 7

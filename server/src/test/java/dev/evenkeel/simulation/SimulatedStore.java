@@ -8,6 +8,11 @@ import dev.evenkeel.engine.storage.Lookup;
 import dev.evenkeel.engine.storage.MemoryItemStore;
 import dev.evenkeel.engine.storage.StoreGauges;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -75,6 +80,35 @@ public final class SimulatedStore implements ItemStore {
   /// Erases all data.
   void wipe() {
     store = MemoryItemStore.forSimulation();
+  }
+
+  /// Returns all keys and values.
+  List<Map.Entry<byte[], byte[]>> copy() {
+    byte[] end = new byte[2 * Long.BYTES];
+    Arrays.fill(end, (byte) -1);
+    List<Map.Entry<byte[], byte[]>> pairs = new ArrayList<>();
+    try (Cursor cursor = store.scan(new byte[0], end, false)) {
+      while (cursor.next()) {
+        pairs.add(Map.entry(cursor.key(), cursor.value()));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return pairs;
+  }
+
+  /// Replaces all data with a [#copy].
+  void putBack(List<Map.Entry<byte[], byte[]>> pairs) {
+    wipe();
+    try (Batch batch = store.batch()) {
+      for (Map.Entry<byte[], byte[]> pair : pairs) {
+        batch.put(pair.getKey(), pair.getValue());
+      }
+      store.write(batch);
+      store.flush();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /// Loses some or all unflushed batches. A real store flushes automatically when its memory fills,

@@ -3,7 +3,9 @@ package dev.evenkeel.simulation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
@@ -22,6 +24,7 @@ public final class Simulator {
           (a, b) -> a.at != b.at ? Long.compare(a.at, b.at) : Long.compare(a.sequence, b.sequence));
   private final List<Runnable> afterEachStep = new ArrayList<>();
   private final Deque<Traced> tail = new ArrayDeque<>(TAIL_EVENTS);
+  private final Map<String, Integer> names = new HashMap<>();
   private String actor = "world";
   private long nowNanos;
   private long sequence;
@@ -85,6 +88,13 @@ public final class Simulator {
   /// Returns a random stream that depends only on the seed and the name.
   public RandomGenerator stream(String name) {
     return new SplittableRandom(mix(mix(0x9e3779b97f4a7c15L, seed), text(name)));
+  }
+
+  /// Returns the name at its first use, and a variant of it afterwards. Machines need distinct
+  /// names, or they would draw the same random numbers.
+  String distinct(String name) {
+    int uses = names.merge(name, 1, Integer::sum);
+    return uses == 1 ? name : name + "#" + uses;
   }
 
   /// Schedules a task after a delay. It is dropped if its incarnation ends first.

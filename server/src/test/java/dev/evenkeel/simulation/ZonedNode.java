@@ -137,7 +137,12 @@ public final class ZonedNode {
             region.simulator(),
             network,
             number,
-            (region.name().equals(ZonedRegion.NAME) ? "" : region.name() + "-") + "node-" + number,
+            region
+                .simulator()
+                .distinct(
+                    (region.name().equals(ZonedRegion.NAME) ? "" : region.name() + "-")
+                        + "node-"
+                        + number),
             this::open);
     machine.disk().observe(bytes -> region.markers().synced(number, bytes));
     machine.whenStartFails(this::startFailed);
@@ -205,6 +210,7 @@ public final class ZonedNode {
   }
 
   private Database open(Environment environment, ItemStore store) throws IOException {
+    region.setClock((SimulatedClock) environment.clock());
     NodeFile file = NodeFile.open(environment, region.name(), number, false);
     Hello.Sender hello =
         new Hello.Sender(
@@ -399,6 +405,38 @@ public final class ZonedNode {
     stopped = true;
     if (machine.isUp()) {
       machine.crash();
+    }
+  }
+
+  /// Begins a graceful shutdown. The node then stays down until [#resume] is called.
+  public void stopGracefully() {
+    if (machine.service() == null) {
+      stop();
+    }
+    stopped = true;
+    restartGracefully();
+  }
+
+  RegionCopy.Directory copyDirectory() {
+    requireStopped();
+    return new RegionCopy.Directory(
+        machine.disk().durableCopy(),
+        machine.store().copy(),
+        cluster,
+        membership == null ? null : new Membership(membership));
+  }
+
+  void putBack(RegionCopy.Directory copy) {
+    requireStopped();
+    machine.disk().putBack(copy.disk());
+    machine.store().putBack(copy.store());
+    cluster = copy.cluster();
+    membership = copy.membership() == null ? null : new Membership(copy.membership());
+  }
+
+  private void requireStopped() {
+    if (machine.isUp()) {
+      throw new IllegalStateException("node " + number + " is running");
     }
   }
 

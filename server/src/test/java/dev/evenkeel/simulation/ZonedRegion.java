@@ -29,6 +29,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -47,6 +48,8 @@ public final class ZonedRegion implements FaultTarget {
   public static final LogOptions LOG =
       new LogOptions(
           "log", 1 << 20, 512 << 10, 256 << 10, 1 << 20, 1 << 20, 2, Duration.ofMillis(100));
+
+  public static final long CLOCK_SKEW_MICROS = 100_000;
 
   static final String NAME = "local";
 
@@ -126,6 +129,7 @@ public final class ZonedRegion implements FaultTarget {
   private ScrubOptions scrub = SCRUB;
   private MonitoringOptions monitoring = DatabaseBuilder.monitoring(Duration.ZERO, null);
   private final List<OpenListener> openListeners = new ArrayList<>();
+  private OptionalLong clockErrorMicros = OptionalLong.empty();
   private int joined;
   private int mapServers = Integer.MAX_VALUE;
   private long partitionBytesMax;
@@ -174,7 +178,12 @@ public final class ZonedRegion implements FaultTarget {
   /// Creates a cluster that nodes can join and leave. As in production, each process learns the
   /// node list from its peers, so [#zones] contains only the initial nodes.
   public static ZonedRegion growing(Simulator simulator, int initialNodes, LogOptions log) {
-    ZonedRegion region = new ZonedRegion(simulator, initialNodes, log, new Telemetry());
+    return growing(NAME, simulator, initialNodes, log);
+  }
+
+  public static ZonedRegion growing(
+      String name, Simulator simulator, int initialNodes, LogOptions log) {
+    ZonedRegion region = new ZonedRegion(name, simulator, initialNodes, log, new Telemetry());
     region.nodes.values().forEach(node -> node.enableDiscovery(region.zones.zones(), node.zone()));
     return region;
   }
@@ -196,6 +205,43 @@ public final class ZonedRegion implements FaultTarget {
     node.runVersion(version);
     node.start();
     return node;
+  }
+
+  /// Returns empty machines for a region with the same name and options, on their own network and
+  /// with their own archive.
+  public ZonedRegion namesake() {
+    ZonedRegion other =
+        new ZonedRegion(name, simulator, zones.zones().size(), log, new Telemetry());
+    other.joined = joined;
+    other.partitions = partitions;
+    other.storage = storage;
+    other.archived = archived;
+    other.scrub = scrub;
+    other.clockErrorMicros = clockErrorMicros;
+    return other;
+  }
+
+  /// Returns the node with the given number, which is added if the region does not have it.
+  ZonedNode machineFor(int number) {
+    return nodes.computeIfAbsent(
+        number,
+        _ -> {
+          network.place(number, "a");
+          return new ZonedNode(this, network, number);
+        });
+  }
+
+  /// Sets the error of the region's time server. The wall clocks of processes that start after the
+  /// first call follow that server within [#CLOCK_SKEW_MICROS], and no longer drift.
+  public void clockError(long micros) {
+    clockErrorMicros = OptionalLong.of(micros);
+  }
+
+  void setClock(SimulatedClock clock) {
+    if (clockErrorMicros.isPresent()) {
+      long skew = random.nextLong(-CLOCK_SKEW_MICROS, CLOCK_SKEW_MICROS);
+      clock.follow(() -> clockErrorMicros.orElseThrow() + skew);
+    }
   }
 
   /// Stops a process permanently.

@@ -3,6 +3,7 @@ package dev.evenkeel.simulation.control;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.simulation.ClientResponse;
+import dev.evenkeel.simulation.SimulatedNode;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
@@ -180,6 +181,17 @@ public final class Calls {
     assertThat(scan(copy)).as("the restored items").isEqualTo(keys);
     delete(copy);
     okOr("BackupNotFoundException", "DeleteBackup", backup);
+  }
+
+  /// Shuts down all processes gracefully, and waits until they have exited.
+  public void stopRegion() {
+    region.nodes().forEach(ZonedNode::stopGracefully);
+    await("all processes exit", () -> region.machines().stream().noneMatch(SimulatedNode::isUp));
+  }
+
+  public void startRegion() {
+    region.nodes().forEach(node -> node.resume(false));
+    await("all processes serve", region::serves);
   }
 
   public void await(String what, BooleanSupplier condition) {

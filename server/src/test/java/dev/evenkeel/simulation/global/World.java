@@ -82,6 +82,13 @@ public final class World {
 
   /// Connects a region that has not started yet.
   public Site connect(ZonedRegion region, Calls calls) {
+    Site site = connectOutbound(region, calls);
+    sites.put(region.name(), site);
+    return site;
+  }
+
+  /// Like [#connect], for a clone: it reaches the others, but its URL leads to the original.
+  public Site connectOutbound(ZonedRegion region, Calls calls) {
     region.global(environment ->
         new GlobalWiring.Options(
             (to, operation, body) ->
@@ -89,9 +96,7 @@ public final class World {
             TIMING,
             SENDING,
             null));
-    Site site = new Site(calls);
-    sites.put(region.name(), site);
-    return site;
+    return new Site(calls);
   }
 
   Collection<Site> sites() {

@@ -1,0 +1,35 @@
+package dev.evenkeel.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.simulation.campaign.Silence;
+import dev.evenkeel.simulation.control.Calls;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/// Tests the simulator's copies of data directories.
+@ExtendWith(Silence.class)
+class RegionCopyTest {
+
+  @Test
+  void aCloneAndARegionThatIsPutBackHaveTheItemsOfTheCopy() {
+    Calls original = new Calls(ZonedRegion.growing(new Simulator(1), 3, ZonedRegion.LOG));
+    original.region.clockError(0);
+    original.startRegion();
+    original.create("tab", "");
+    original.ok("PutItem", "{'TableName':'tab','Item':{'p':{'S':'before'}}}");
+    original.stopRegion();
+    RegionCopy copy = new RegionCopy(original.region);
+    original.startRegion();
+    original.ok("PutItem", "{'TableName':'tab','Item':{'p':{'S':'after'}}}");
+
+    Calls clone = new Calls(original.region.namesake());
+    copy.startIn(clone.region);
+    assertThat(clone.scan("tab")).containsExactly("before");
+    assertThat(original.scan("tab")).containsExactly("after", "before");
+
+    original.stopRegion();
+    copy.startIn(original.region);
+    assertThat(original.scan("tab")).containsExactly("before");
+  }
+}
