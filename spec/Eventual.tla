@@ -9,7 +9,7 @@ CONSTANTS Founders,     \* regions that have the table at the start
           Joiners,      \* regions that may be added
           Losable,      \* regions that may be removed without warning
           Writers,      \* regions whose clients write
-          MaxTime, MaxWrites, MaxOverflows,
+          MaxTime, MaxWrites, MaxOverflows, MaxExpiries,
           Mut           \* the names of the injected bugs
 
 Regions == Founders \cup Joiners
@@ -25,10 +25,12 @@ VARIABLES members,    \* members[g]: the regions of generation g of the definiti
           wire,       \* every message that was sent; it may arrive late, twice or never
           report,     \* a region's newest report
           highest,    \* history: the highest version that a region has ever stored
+          checked,    \* <<r, p, v>>: r has found that p no longer needs the expiry v
+          expired,    \* history: each item that TTL has deleted, with its tombstone
           writes, overflows
 
 vars == <<members, installed, stored, clock, floor, unsent, pass, page, wire, report,
-          highest, writes, overflows>>
+          highest, checked, expired, writes, overflows>>
 
 Max(S) == CHOOSE x \in S : \A y \in S : y <= x
 Min(S) == CHOOSE x \in S : \A y \in S : x <= y
@@ -39,6 +41,9 @@ Original == [time |-> 0, origin |-> 0, live |-> TRUE]   \* older than the global
 Newer(a, b) == a.time > b.time \/ (a.time = b.time /\ a.origin > b.origin)
 Later(a, b) == IF Newer(a, b) THEN a ELSE b
 Visible(a)  == IF a.live THEN a ELSE Nothing
+
+TTL == Max(Regions) + 1   \* the origin of an expiry's tombstone
+IsExpiry(v) == v.origin = TTL
 
 Generation == Max(DOMAIN members)
 Current    == members[Generation]
@@ -57,10 +62,17 @@ Init == /\ members = <<Founders>>
         /\ page = Each(Each(Nothing))
         /\ wire = {}
         /\ report = [r \in Regions |-> [generation |-> installed[r], time |-> 0, floor |-> 0]]
+        /\ checked = {} /\ expired = {}
         /\ writes = 0 /\ overflows = 0
 
 Store(r, v) == /\ stored' = [stored EXCEPT ![r] = v]
                /\ highest' = [highest EXCEPT ![r] = Later(v, @)]
+
+Publish(r, v) ==
+  /\ Store(r, v)
+  /\ unsent' = [unsent EXCEPT ![r] =
+                  [p \in Regions |-> IF p \in Peers(r) THEN @[p] \cup {v} ELSE @[p]]]
+  /\ wire' = wire \cup {[from |-> r, to |-> p, v |-> v] : p \in Peers(r)}
 
 (* A client puts or deletes the item. *)
 Write(r, live) ==
@@ -71,12 +83,21 @@ Write(r, live) ==
                            IF "ignoresFloor" \in Mut THEN 0 ELSE floor[r] + 1})
            v == [time |-> time, origin |-> r, live |-> live]
        IN /\ clock' = [clock EXCEPT ![r] = t]
-          /\ Store(r, v)
-          /\ unsent' = [unsent EXCEPT ![r] =
-                          [p \in Regions |-> IF p \in Peers(r) THEN @[p] \cup {v} ELSE @[p]]]
-          /\ wire' = wire \cup {[from |-> r, to |-> p, v |-> v] : p \in Peers(r)}
+          /\ Publish(r, v)
   /\ writes' = writes + 1
   /\ UNCHANGED <<members, installed, floor, pass, page, report, overflows>>
+
+(* The coordinator deletes the item, whose expiry time is arbitrary. The tombstone keeps the *)
+(* item's time. That time is at or below the floor, so every unseen write has a later one.   *)
+Expire(r) ==
+  /\ Cardinality(expired) < MaxExpiries
+  /\ floor[r] >= 0 /\ r = Min(Known(r)) /\ stored[r].live
+  /\ stored[r].time <= floor[r] \/ "expiresAboveFloor" \in Mut
+  /\ LET v == IF "expiryIsAWrite" \in Mut
+                THEN [time |-> Max({MaxTime, floor[r]}) + 1, origin |-> r, live |-> FALSE]
+                ELSE [time |-> stored[r].time, origin |-> TTL, live |-> FALSE]
+     IN Publish(r, v) /\ expired' = expired \cup {[item |-> stored[r], tombstone |-> v]}
+  /\ UNCHANGED <<members, installed, clock, floor, pass, page, report, checked, writes, overflows>>
 
 Wins(r, v) == /\ Newer(v, stored[r])
               /\ stored[r] # Nothing \/ v.time > floor[r] \/ "acceptsBelowFloor" \in Mut
@@ -109,6 +130,7 @@ Pass(r, p) ==
   /\ IF \/ stored[r] = Nothing
         \/ stored[r] = stored[p]   \* the digests are equal
         \/ "passSkipsTombstones" \in Mut /\ ~stored[r].live
+        \/ "passSkipsExpiries" \in Mut /\ IsExpiry(stored[r])
         \/ "passSkipsOthers" \in Mut /\ stored[r].origin \notin {0, r}
        THEN /\ pass' = [pass EXCEPT ![r][p] = "done"]
             /\ UNCHANGED <<page, wire>>
@@ -119,12 +141,13 @@ Pass(r, p) ==
                  overflows>>
 
 (* "Every member has all my versions up to this time, and I will make no more of them." *)
+(* This excludes expiries, so the floor does not show who has received one.            *)
 Report(r) ==
   /\ installed[r] > 0
   /\ \A p \in Peers(r) : pass[r][p] = "done"
   /\ \E t \in clock[r] .. MaxTime :
        /\ t > report[r].time \/ installed[r] > report[r].generation
-       /\ \A p \in Peers(r) : \A v \in unsent[r][p] : v.time > t
+       /\ \A p \in Peers(r) : \A v \in unsent[r][p] : v.time > t \/ IsExpiry(v)
        /\ report' = [report EXCEPT ![r] =
                        [generation |-> installed[r], time |-> t, floor |-> floor[r]]]
        /\ clock' = IF "reportsWallClock" \in Mut THEN clock ELSE [clock EXCEPT ![r] = t]
@@ -143,9 +166,20 @@ RaiseFloor(r) ==
   /\ UNCHANGED <<members, installed, stored, clock, unsent, pass, page, wire, report, highest,
                  writes, overflows>>
 
+(* A verification sends an expiry to a peer, or finds that the peer does not need it. *)
+Check(r, p) ==
+  /\ p \in Peers(r) /\ installed[p] > 0 /\ IsExpiry(stored[r])
+  /\ IF Wins(p, stored[r]) /\ ~("trustsAbsence" \in Mut /\ stored[p] = Nothing)
+       THEN wire' = wire \cup {[from |-> r, to |-> p, v |-> stored[r]]} /\ UNCHANGED checked
+       ELSE checked' = checked \cup {<<r, p, stored[r]>>} /\ UNCHANGED wire
+  /\ UNCHANGED <<members, installed, stored, clock, floor, unsent, pass, page, report, highest,
+                 expired, writes, overflows>>
+
 Collect(r) ==
   /\ stored[r] # Nothing /\ ~stored[r].live
   /\ stored[r].time <= IF "collectsByAge" \in Mut THEN clock[r] - 1 ELSE floor[r]
+  /\ \/ ~IsExpiry(stored[r]) \/ "collectsUnchecked" \in Mut
+     \/ \A p \in Peers(r) : <<r, p, stored[r]>> \in checked
   /\ stored' = [stored EXCEPT ![r] = Nothing]
   /\ UNCHANGED <<members, installed, clock, floor, unsent, pass, page, wire, report, highest,
                  writes, overflows>>
@@ -175,11 +209,15 @@ Install(r) ==
   /\ UNCHANGED <<members, stored, clock, floor, wire, report, highest, writes, overflows>>
 
 (* Only the messages of a removed region matter. *)
-Next == \/ \E m \in wire : m.to \in Current /\ Receive(m)
+Step == \/ \E m \in wire : m.to \in Current /\ Receive(m)
         \/ \E r \in Regions : Write(r, TRUE) \/ Write(r, FALSE) \/ Add(r) \/ Remove(r)
         \/ \E r \in Current :
              \/ Report(r) \/ RaiseFloor(r) \/ Collect(r) \/ Install(r)
              \/ \E p \in Regions : Overflow(r, p) \/ Pass(r, p)
+
+Next == \/ Step /\ UNCHANGED <<checked, expired>>
+        \/ \E r \in Regions : Expire(r)
+        \/ \E r \in Current, p \in Regions : Check(r, p)
 
 Spec == Init /\ [][Next]_vars
 
@@ -194,6 +232,10 @@ Converges == Quiet => \A r \in Current : Visible(stored[r]) = Visible(Winner)
 
 (* No region goes back to an older version, so a deleted item stays deleted. *)
 NeverBack == \A r \in Current : Visible(stored[r]) = Visible(highest[r])
+
+(* A write that beats an item also beats that item's expiry. *)
+ExpiryLosesToWrites ==
+  \A e \in expired, r \in Current : Newer(highest[r], e.item) => ~Newer(e.tombstone, highest[r])
 
 (* What verification calls damage never occurs without damage. *)
 NoFalseAlarm == \A r, p \in Current :

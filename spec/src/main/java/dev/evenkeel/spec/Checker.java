@@ -36,7 +36,7 @@ final class Checker {
               "AnsweredIsVisible",
               "ReadIsWhole"),
           "Eventual",
-          List.of("Converges", "NeverBack", "NoFalseAlarm"),
+          List.of("Converges", "NeverBack", "ExpiryLosesToWrites", "NoFalseAlarm"),
           "Split",
           List.of(
               "Agreement",
