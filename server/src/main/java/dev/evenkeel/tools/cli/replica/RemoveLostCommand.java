@@ -60,8 +60,7 @@ final class RemoveLostCommand extends ReplicaCommand {
               + "; see 'evenkeel replicas'");
     }
     if (!isConfirmed) {
-      affected.forEach(
-          each -> lostOf(each).forEach(replica -> print(each.name() + ": " + risk(replica))));
+      affected.forEach(this::preview);
       throw CommandException.usage("this cannot be undone; pass --yes to confirm");
     }
     int status = ExitCodes.OK;
@@ -85,6 +84,16 @@ final class RemoveLostCommand extends ReplicaCommand {
       }
     }
     return status;
+  }
+
+  private void preview(ReplicaLines each) {
+    lostOf(each).forEach(replica -> print(each.name() + ": " + risk(replica)));
+    if (each.status().equals("CREATING") && lostOf(each).size() == each.replicas().size()) {
+      print(
+          each.name()
+              + ": warning: the only surviving replica is still being filled;"
+              + " items of any age may be lost, and the table may become read-only");
+    }
   }
 
   private List<Map<String, AttributeValue>> lostOf(ReplicaLines each) {

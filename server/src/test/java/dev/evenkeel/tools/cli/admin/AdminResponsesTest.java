@@ -88,6 +88,17 @@ class AdminResponsesTest {
     assertThat(output.toString(UTF_8)).contains(error);
   }
 
+  @ParameterizedTest
+  @CsvSource({"CREATING, east west, true", "CREATING, east, false", "ACTIVE, east west, false"})
+  void removalPreviewWarnsIfTheOnlySurvivorIsBeingFilled(String status, String lost, boolean warns)
+      throws IOException {
+    String response =
+        "{'tables':[{'table':'t','status':'%s','replicas':[{'region':'east'},{'region':'west'}]}]}"
+            .formatted(status);
+    assertThat(run("replicas remove-lost " + lost, response)).isEqualTo(2);
+    assertThat(output.toString(UTF_8).contains("still being filled")).isEqualTo(warns);
+  }
+
   @Test
   void incompleteHealthIsUnknown() throws InterruptedException {
     ClusterClient cluster =
