@@ -92,11 +92,7 @@ public final class CommandBuilder {
       return obstacle;
     }
     boolean renewed =
-        write.change() instanceof ItemWrite.Change.Expire(long now)
-            && !ItemExpiry.isDue(
-                before,
-                state.schema.expiryAttribute(),
-                versioning == null ? now : ItemExpiry.clock(state.schema, versioning.floor(), now));
+        write.change() instanceof ItemWrite.Change.Expire(long now) && !isExpired(state, now);
     if (renewed || !write.mayChange(before)) {
       return new WriteOutcome.ConditionFailed(before);
     }
@@ -123,6 +119,13 @@ public final class CommandBuilder {
       return new WriteOutcome.Applied(null, null, Map.of(), collection);
     }
     return addMutations(write, state, after, collection);
+  }
+
+  private static boolean isExpired(ItemState state, long now) {
+    @Nullable Versioning versioning = state.versioning;
+    long clock = versioning == null ? now : ItemExpiry.clock(state.schema, versioning.floor(), now);
+    return (versioning == null || versioning.mayExpire())
+        && ItemExpiry.isDue(state.item, state.schema.expiryAttribute(), clock);
   }
 
   /// Whether the limits of indexes apply. They never reject a write that another region has

@@ -43,12 +43,25 @@ public record Versioning(
         ApiException.internal("the partition does not replicate with the sender"));
   }
 
+  /// Whether TTL may delete the stored version. Above the floor, a write with the same time may
+  /// still arrive, and the expiry would beat it.
+  boolean mayExpire() {
+    return current().micros() <= floor;
+  }
+
+  private ItemVersion current() {
+    return stored == null ? ItemVersion.ZERO : stored;
+  }
+
   /// Returns the version that a write stores.
   ItemVersion next(ItemWrite.Change change) {
     if (change instanceof ItemWrite.Change.Replicate(_, _, var item)) {
       return item.version();
     }
-    long replaced = stored == null ? 0 : stored.micros();
+    if (change instanceof ItemWrite.Change.Expire) {
+      return current().expired();
+    }
+    long replaced = current().micros();
     return new ItemVersion(Math.max(micros, Math.max(replaced, floor) + 1), replication.self());
   }
 }

@@ -1,6 +1,10 @@
 package dev.evenkeel.simulation.campaign;
 
+import dev.evenkeel.simulation.global.GlobalExpiryTest;
 import dev.evenkeel.simulation.global.GlobalTableRulesTest;
+import dev.evenkeel.simulation.global.ReplicaRemovalTest;
+import java.lang.reflect.Method;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -9,8 +13,19 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Injects bugs into global tables, one at a time, and checks that the test of the broken rule
 /// catches each.
 class GlobalTableBugsTest {
-  /// @param test a method of [GlobalTableRulesTest]
+  private static final List<Class<?>> HISTORIES =
+      List.of(GlobalTableRulesTest.class, ReplicaRemovalTest.class, GlobalExpiryTest.class);
+
+  /// @param test a method of one of the [#HISTORIES]
   record Mutant(InjectedBug bug, String test) {
+    Class<?> testClass() {
+      return HISTORIES.stream()
+          .filter(each ->
+              Stream.of(each.getDeclaredMethods()).map(Method::getName).anyMatch(test::equals))
+          .findFirst()
+          .orElseThrow();
+    }
+
     @Override
     public String toString() {
       return bug.toString();
@@ -40,6 +55,41 @@ class GlobalTableBugsTest {
                 "Math.min(now, TimeUnit.MICROSECONDS.toSeconds(floor))",
                 "now"),
             "aRenewalThatIsStillInFlightKeepsAnItemFromExpiring"),
+        new Mutant(
+            new InjectedBug(
+                "gives an expiry the version of a new write",
+                "replication/partition/Versioning.java",
+                "change instanceof ItemWrite.Change.Expire",
+                "false"),
+            "aWriteAfterTheExpiryTimeSurvivesTheExpiry"),
+        new Mutant(
+            new InjectedBug(
+                "expires a version above the floor",
+                "replication/partition/Versioning.java",
+                "current().micros() <= floor",
+                "true"),
+            "aWriteWithTheSameTimeAsTheExpiredVersionSurvives"),
+        new Mutant(
+            new InjectedBug(
+                "collects an expiry that a third region needs",
+                "replication/partition/ReplicationChanges.java",
+                "checked.containsAll(schema.replication().peers())",
+                "true"),
+            "aLostCoordinatorsExpiryReachesAllSurvivors"),
+        new Mutant(
+            new InjectedBug(
+                "omits expiries from a pass",
+                "service/globaltable/send/PageComparison.java",
+                "entry.version().isExpiry() || ",
+                ""),
+            "anExpiryOutlastsASplitADroppedBacklogAndLateRequests"),
+        new Mutant(
+            new InjectedBug(
+                "reports an expiry in flight as damage",
+                "service/globaltable/send/PageComparison.java",
+                " && !own.version().isExpiry()",
+                ""),
+            "anExpiredItemDoesNotReturnThroughAFill"),
         new Mutant(
             new InjectedBug(
                 "applies a replicated write under a lock",
@@ -152,6 +202,6 @@ class GlobalTableBugsTest {
   @Tag("slow")
   @Tag("mutants")
   void isCaughtByTheTestOfItsRule(Mutant mutant) throws Exception {
-    BugHunt.requireCaughtByTests(mutant.bug(), GlobalTableRulesTest.class, mutant.test()::equals);
+    BugHunt.requireCaughtByTests(mutant.bug(), mutant.testClass(), mutant.test()::equals);
   }
 }

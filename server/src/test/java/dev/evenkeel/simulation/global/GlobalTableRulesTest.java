@@ -8,7 +8,6 @@ import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.service.globaltable.peer.PeerCodec;
 import dev.evenkeel.service.globaltable.peer.PeerMessage;
-import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.campaign.Silence;
 import dev.evenkeel.simulation.control.Calls;
 import java.io.IOException;
@@ -20,7 +19,6 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -28,42 +26,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// Tests each rule of global tables with a history that would break it.
 @Tag("extended")
 @ExtendWith(Silence.class)
-public class GlobalTableRulesTest {
-  private static final long SECOND_MICROS = 1_000_000;
-
-  private final World world = new World(new Simulator(1));
-  private final Site east = world.start("east", 1, 1, false);
-  private final Site west = world.start("west", 1, 2, false);
-  private final Site north = world.start("north", 1, 1, false);
-
-  public GlobalTableRulesTest() {
-    world.pairAll();
-    east.calls.create(Site.TABLE, "");
-    east.put("old", "original");
-    east.addReplica(west);
-  }
-
-  private void sleep(int seconds) {
-    east.calls.sleep(seconds * Calls.SECOND);
-  }
-
-  private static boolean isReplicate(World.Delivery request) {
-    return request.operation().equals("Replicate");
-  }
-
-  private void awaitCollected(Site... sites) {
-    for (int seconds = 0; Stream.of(sites).anyMatch(Site::hasTombstones); seconds++) {
-      assertThat(seconds).as("seconds until the tombstones are collected").isLessThan(60);
-      sleep(1);
-    }
-  }
-
-  private void redeliver(List<World.Delivery> requests) {
-    assertThat(requests).isNotEmpty();
-    requests.forEach(request -> world.deliver(request, _ -> {}));
-    sleep(1);
-  }
-
+public class GlobalTableRulesTest extends ThreeRegions {
   @Test
   void theLastWriterWinsEvenIfItsWriteChangesNothing() {
     world.cut(east, west);
@@ -154,7 +117,7 @@ public class GlobalTableRulesTest {
 
   @Test
   void aLateRequestDoesNotReviveAnItemWhoseTombstoneIsGone() {
-    List<World.Delivery> sent = world.record(GlobalTableRulesTest::isReplicate);
+    List<World.Delivery> sent = world.record(ThreeRegions::isReplicate);
     east.put("k", "v");
     west.awaitValue("k", "v");
     List<World.Delivery> late = List.copyOf(sent);
@@ -162,23 +125,6 @@ public class GlobalTableRulesTest {
     awaitCollected(east, west);
     redeliver(late);
     assertThat(west.get("k")).isNull();
-  }
-
-  @Test
-  void aLateRequestForAFormerReplicaDoesNotReachItsSuccessor() {
-    List<World.Delivery> sent = world.record(GlobalTableRulesTest::isReplicate);
-    east.put("k", "v");
-    west.awaitValue("k", "v");
-    List<World.Delivery> late = List.copyOf(sent);
-    east.removeReplica(west);
-    east.delete("k");
-    world.drop(request -> request.operation().equals("Compare"));
-    east.startAdding(west);
-    sleep(3);
-    redeliver(late);
-    world.heal();
-    west.calls.awaitActive(Site.TABLE);
-    assertThat(west.items()).containsOnlyKeys("old");
   }
 
   @Test
@@ -199,7 +145,7 @@ public class GlobalTableRulesTest {
 
   @Test
   void aSplitParentsWritesAreSentAndHoldBackTheFloor() {
-    world.drop(GlobalTableRulesTest::isReplicate);
+    world.drop(ThreeRegions::isReplicate);
     IntStream.range(0, 12).forEach(key -> east.put("k" + key, "v"));
     east.calls.ok("SplitPartition", "{'TableName':'global','At':'80'}");
     east.calls.ok("SplitPartition", "{'TableName':'global','At':'40'}");
@@ -268,148 +214,6 @@ public class GlobalTableRulesTest {
   }
 
   @Test
-  void survivorsAgreeOnALostRegionsLastWritesAndFenceIt() {
-    east.addReplica(north);
-    // No regular verification may bring the item to the other survivor.
-    world.drop(request -> request.operation().equals("Compare"));
-    world.cut(east, north);
-    east.put("k", "reached one survivor");
-    west.awaitValue("k", "reached one survivor");
-    world.isolate(east);
-    List<World.Delivery> late =
-        world.record(request -> isReplicate(request) && request.from().equals("east"));
-    east.put("unsent", "v");
-    sleep(5);
-    west.removeLost(east);
-    sleep(10);
-    world.drop(_ -> false);
-    north.awaitValue("k", "reached one survivor");
-    redeliver(List.copyOf(late));
-    world.heal();
-    east.calls.until(
-        "PutItem",
-        "{" + Site.item("k", "late", "") + "}",
-        response -> response.body().contains("has been removed"));
-    assertThat(east.get("unsent")).isEqualTo("v");
-    assertThat(west.items()).isEqualTo(north.items()).containsOnlyKeys("old", "k");
-    assertThat(west.hits("global.damage-found") + north.hits("global.damage-found")).isZero();
-    east.calls.delete(Site.TABLE);
-    west.addReplica(east);
-    assertThat(east.items()).isEqualTo(west.items());
-  }
-
-  @Test
-  void aPlannedRemovalWaitsForTheLastWrites() {
-    world.drop(GlobalTableRulesTest::isReplicate);
-    west.put("k", "last");
-    west.calls.ok("DeleteTable", Site.NAMED);
-    sleep(10);
-    assertThat(Calls.member(west.describe(), "TableStatus")).isEqualTo("DELETING");
-    world.heal();
-    west.awaitGone();
-    east.awaitReplicas(west, false);
-    assertThat(east.get("k")).isEqualTo("last");
-    assertThat(east.describe().body()).doesNotContain("GlobalTableVersion");
-    assertThat(east.versionRecords()).isEmpty();
-  }
-
-  @Test
-  void aRegionLostDuringItsPlannedRemovalReturnsWithItsUnsentWrites() {
-    world.drop(GlobalTableRulesTest::isReplicate);
-    west.put("k", "unsent");
-    west.calls.ok("DeleteTable", Site.NAMED);
-    sleep(5);
-    world.isolate(west);
-    east.removeLost(west);
-    world.heal();
-    sleep(10);
-
-    assertThat(Calls.member(west.describe(), "TableStatus")).isEqualTo("ACTIVE");
-    assertThat(west.items()).containsOnlyKeys("old", "k");
-    assertThat(west.once("PutItem", "{" + Site.item("k", "late", "") + "}").body())
-        .contains("has been removed");
-    west.calls.delete(Site.TABLE);
-    assertThat(east.items()).containsOnlyKeys("old");
-  }
-
-  @Test
-  void anUnfilledReplicaThatIsTheLastCopyKeepsItsItems() {
-    loseAllOthersDuringAFill();
-    assertThat(north.items()).containsOnlyKeys("k");
-    assertThat(north.once("PutItem", "{" + Site.item("k", "late", "") + "}").body())
-        .contains("has been removed");
-
-    north.calls.ok("UpdateTable", "{'TableName':'global','DisassociationProtectionEnabled':false}");
-    north.calls.ok(
-        "UpdateTable",
-        "{'TableName':'global','ReplicaUpdates':[{'Disassociate':{'RegionName':'north','DisassociationMode':'WAIT_FOR_REPLICATION'}}]}");
-    north.put("new", "regional");
-    assertThat(north.items()).containsOnlyKeys("k", "new");
-  }
-
-  @Test
-  void completeReplicasThatReturnContinueWithoutTheUnfilledOne() {
-    loseAllOthersDuringAFill();
-    world.heal();
-    east.awaitReplicas(north, false);
-    east.put("new", "v");
-    west.awaitValue("new", "v");
-    sleep(10);
-    assertThat(west.items()).containsOnlyKeys("old", "k", "new");
-    assertThat(north.items()).containsOnlyKeys("k");
-  }
-
-  /// Leaves the north with the item `k`, but without the item `old`.
-  private void loseAllOthersDuringAFill() {
-    world.drop(request -> request.operation().equals("Compare"));
-    east.startAdding(north);
-    sleep(5);
-    east.put("k", "v");
-    sleep(2);
-    world.isolate(north);
-    String request = "{'TableName':'global','Regions':['east','west']}";
-    String response = north.calls.ok("RemoveLostReplicas", request).body();
-    sleep(5);
-    assertThat(north.calls.ok("ListTables", "{}").body()).contains(Site.TABLE);
-    assertThat(response).contains("\"incomplete\":true");
-  }
-
-  @Test
-  void aDisassociatedReplicaKeepsItsItemsAndStopsReplicating() {
-    String request =
-        "{'TableName':'global','ReplicaUpdates':[{'Disassociate':{'RegionName':'east','DisassociationMode':'WAIT_FOR_REPLICATION'}}]}";
-    assertThat(east.once("UpdateTable", request).body()).contains("currently protected");
-    east.calls.ok("UpdateTable", "{'TableName':'global','DisassociationProtectionEnabled':false}");
-    east.calls.ok("UpdateTable", request);
-    east.awaitReplicas(west, false);
-    west.awaitReplicas(east, false);
-    east.put("k", "regional");
-    sleep(2);
-    assertThat(east.items()).containsOnlyKeys("old", "k");
-    assertThat(west.items()).containsOnlyKeys("old");
-    assertThat(east.once("UpdateTable", Site.replicaUpdate("Create", west)).body())
-        .contains("already existed as tables");
-  }
-
-  @Test
-  void aRenewalThatIsStillInFlightKeepsAnItemFromExpiring() {
-    west.enableExpiry();
-    long now = Math.max(east.seconds(), west.seconds());
-    east.calls.ok(
-        "PutItem", "{" + Site.item("k", "short", ",'ttl':{'N':'" + (now + 4) + "'}") + "}");
-    east.calls.ok(
-        "PutItem", "{" + Site.item("other", "short", ",'ttl':{'N':'" + (now + 4) + "'}") + "}");
-    west.awaitValue("k", "short");
-    world.cut(east, west);
-    west.put("k", "renewed");
-    sleep(10);
-    world.heal();
-    west.awaitValue("other", null);
-    assertThat(List.of(east, west)).allSatisfy(site -> site.awaitValue("k", "renewed"));
-    assertThat(west.hits("expiry.item-deleted")).isZero();
-  }
-
-  @Test
   void verificationNamesAlteredRemovedAndRevivedItemsAndARepairFixesThem() {
     List.of("altered", "removed").forEach(key -> east.put(key, "right"));
     west.awaitValue("removed", "right");
@@ -461,20 +265,7 @@ public class GlobalTableRulesTest {
     east.put("k", "one");
     east.delete("absent");
     east.put("k", "two");
-    String arn = Calls.member(east.describe(), "LatestStreamArn");
-    String shard =
-        Calls.member(east.calls.ok("DescribeStream", "{'StreamArn':'" + arn + "'}"), "ShardId");
-    String iterator =
-        Calls.member(
-            east.calls.ok(
-                "GetShardIterator",
-                "{'StreamArn':'%s','ShardId':'%s','ShardIteratorType':'TRIM_HORIZON'}"
-                    .formatted(arn, shard)),
-            "ShardIterator");
-    assertThat(
-            Calls.members(
-                east.calls.ok("GetRecords", "{'ShardIterator':'" + iterator + "'}"), "eventName"))
-        .containsExactly("INSERT", "MODIFY");
+    assertThat(Calls.members(records(east), "eventName")).containsExactly("INSERT", "MODIFY");
     for (Site site : List.of(east, west)) {
       site.calls.until(
           "Scan",

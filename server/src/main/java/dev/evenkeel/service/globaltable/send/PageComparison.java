@@ -2,6 +2,7 @@ package dev.evenkeel.service.globaltable.send;
 
 import dev.evenkeel.cluster.message.Damage;
 import dev.evenkeel.cluster.message.LinkState;
+import dev.evenkeel.cluster.message.ReplicationState;
 import dev.evenkeel.cluster.message.VersionPage;
 import dev.evenkeel.cluster.message.VersionedItem;
 import dev.evenkeel.data.codec.StoredKeys;
@@ -13,45 +14,57 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Compares one page of a pass with the peer, and sends the versions that the peer is missing.
 ///
 /// Items that only the peer has are left to the peer's own pass. A difference above the peer's
-/// floor may be a write in flight. Only one at or below the floor is damage.
+/// floor may be a write in flight. Only one at or below the floor is damage, unless it is an
+/// expiry.
 final class PageComparison {
   private final Sender sender;
+
+  /// The digests omit the tombstones up to this time.
   private final long floor;
+
   private final List<VersionPage.Entry> entries = new ArrayList<>();
 
   /// The item of each entry.
   private final List<VersionedItem> items = new ArrayList<>();
 
-  /// The keys of the tombstones that every region has seen.
-  private final List<byte[]> collectable = new ArrayList<>();
-
   private final List<VersionedItem> newer = new ArrayList<>();
   private final List<Damage> damage = new ArrayList<>();
 
-  PageComparison(Sender sender, VersionScan.Result read) {
+  private PageComparison(
+      Sender sender, VersionScan.Result read, Predicate<VersionPage.Entry> isCompared) {
     this.sender = sender;
-    this.floor = read.page().floor();
     for (int i = 0; i < read.items().size(); i++) {
       VersionPage.Entry entry = read.page().entries().get(i);
-      if (entry.isCollectable(floor)) {
-        collectable.add(
-            StoredKeys.at(
-                sender.outbox().table().id(), StoredKeys.Kind.ITEM_VERSION, entry.place()));
-      } else {
+      if (isCompared.test(entry)) {
         entries.add(entry);
         items.add(read.items().get(i));
       }
     }
+    // A peer that is being filled needs an expiry even if the item has not arrived there yet.
+    boolean hasExpiries = entries.stream().anyMatch(entry -> entry.version().isExpiry());
+    this.floor = hasExpiries ? ReplicationState.NO_FLOOR : read.page().floor();
+  }
+
+  /// Compares everything except the tombstones that every region is known to have received.
+  static PageComparison of(Sender sender, VersionScan.Result read) {
+    return new PageComparison(
+        sender,
+        read,
+        entry -> entry.version().isExpiry() || !entry.isCollectable(read.page().floor()));
+  }
+
+  static PageComparison ofExpiries(Sender sender, VersionScan.Result read) {
+    return new PageComparison(sender, read, entry -> entry.version().isExpiry());
   }
 
   /// Returns the damage that was found. Blocks.
   List<Damage> run() throws IOException, InterruptedException {
-    collectTombstones();
     int compared = 0;
     while (compared < entries.size()) {
       compared = compareFrom(compared);
@@ -60,17 +73,6 @@ final class PageComparison {
       throw new IOException("the peer has not acknowledged a page");
     }
     return damage;
-  }
-
-  private void collectTombstones() throws IOException {
-    // Loading the records here keeps the leader from waiting for the disk.
-    for (byte[] key : collectable) {
-      sender.replica().store().get(key);
-    }
-    if (!collectable.isEmpty()
-        && sender.replica().scrub().propose(sender.changes().collecting(collectable))) {
-      sender.context().hit("global.tombstones-collected");
-    }
   }
 
   /// Compares entries for as far as one response reaches, and returns the index of the next one.
@@ -117,7 +119,7 @@ final class PageComparison {
       }
     } else if (own.version().isAbove(theirs.version())) {
       newer.add(items.get(index));
-      if (isSettled) {
+      if (isSettled && !own.version().isExpiry()) {
         report(Damage.Kind.OUTDATED, index);
       }
     } else if (own.version().equals(theirs.version()) && !own.equals(theirs)) {

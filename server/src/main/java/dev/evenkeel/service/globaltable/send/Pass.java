@@ -27,6 +27,7 @@ final class Pass implements Runnable {
 
   private final Sender sender;
   private final SendContext context;
+  private final TombstoneCollector collector;
   private final LinkState.Pass started;
   private final BooleanSupplier isStopped;
 
@@ -48,6 +49,7 @@ final class Pass implements Runnable {
   Pass(Sender sender, LinkState.Pass started, BooleanSupplier isStopped) {
     this.sender = sender;
     this.context = sender.context();
+    this.collector = new TombstoneCollector(sender, started.isOwed());
     this.started = started;
     this.isStopped = isStopped;
     this.compared = started.from();
@@ -150,7 +152,9 @@ final class Pass implements Runnable {
 
   private void compare(VersionScan.Result read, CompletableFuture<List<Damage>> found) {
     try {
-      found.complete(new PageComparison(sender, read).run());
+      List<Damage> damaged = PageComparison.of(sender, read).run();
+      collector.collect(read);
+      found.complete(damaged);
     } catch (IOException | ApiException e) {
       found.completeExceptionally(e);
     } catch (InterruptedException e) {

@@ -126,7 +126,7 @@ public final class Replicator implements AutoCloseable {
                         global,
                         peer,
                         limits.computeIfAbsent(peer.region(), _ -> new PeerLimits())));
-        Sender sender = new Sender(context, replica, outbox);
+        Sender sender = new Sender(context, replica, outbox, () -> sendersOf(replica));
         wanted.add(
             links.getOrDefault(replica.group(), List.of()).stream()
                 .filter(
@@ -136,6 +136,10 @@ public final class Replicator implements AutoCloseable {
       }
     }
     return wanted;
+  }
+
+  private List<Sender> sendersOf(StorageReplica replica) {
+    return links.getOrDefault(replica.group(), List.of()).stream().map(Link::sender).toList();
   }
 
   private Link startLink(Sender sender) {
