@@ -10,11 +10,13 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// Three nodes and a router with TLS and access keys, set up by `evenkeel init` and operated
 /// through the CLI.
@@ -48,6 +50,12 @@ final class SecureCluster implements AutoCloseable {
     }
   }
 
+  private SecureCluster(Path directory, SecureCluster original) {
+    this.directory = directory;
+    this.region = original.region;
+    environment.putAll(original.environment);
+  }
+
   void launch() throws IOException {
     for (int node = 0; node <= ROUTER; node++) {
       processes.add(launch(node));
@@ -67,6 +75,38 @@ final class SecureCluster implements AutoCloseable {
                 "count",
                 "--partitions",
                 "3"));
+  }
+
+  /// Copies the directories of the stopped cluster. The clone has other client ports, and can run
+  /// only while the original is stopped.
+  SecureCluster cloneTo(Path target) throws Exception {
+    copy(directory, target);
+    SecureCluster clone = new SecureCluster(target, this);
+    for (int node = 0; node <= ROUTER; node++) {
+      clone.ports[node] = ServerProcess.freePort();
+      String from = Integer.toString(ports[node]);
+      String to = Integer.toString(clone.ports[node]);
+      Path settings = clone.home(node).resolve("evenkeel.properties");
+      Files.writeString(settings, Files.readString(settings).replaceAll("\\b" + from + "\\b", to));
+      clone.environment.replaceAll((_, value) -> value.replace(":" + from, ":" + to));
+    }
+    return clone;
+  }
+
+  /// Replaces the data directories of the stopped cluster with those of an unused clone.
+  void putBack(SecureCluster copy) throws IOException {
+    for (int node = 0; node < NODES; node++) {
+      Files.move(home(node).resolve("data"), home(node).resolve("abandoned"));
+      Files.move(copy.home(node).resolve("data"), home(node).resolve("data"));
+    }
+  }
+
+  private static void copy(Path from, Path to) throws IOException {
+    try (Stream<Path> paths = Files.walk(from)) {
+      for (Path path : paths.toList()) {
+        Files.copy(path, to.resolve(from.relativize(path)), StandardCopyOption.COPY_ATTRIBUTES);
+      }
+    }
   }
 
   void killAndRestart(int node) throws IOException {

@@ -28,8 +28,10 @@ import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.service.globaltable.GlobalTables;
 import dev.evenkeel.service.globaltable.RegionContext;
+import dev.evenkeel.service.globaltable.peer.Fences;
 import dev.evenkeel.service.globaltable.peer.Pairing;
 import dev.evenkeel.service.globaltable.peer.PeerClient;
+import dev.evenkeel.service.globaltable.peer.PeerHistories;
 import dev.evenkeel.service.globaltable.peer.PeerSecrets;
 import dev.evenkeel.service.globaltable.peer.PeerStore;
 import dev.evenkeel.service.globaltable.send.Replicator;
@@ -71,10 +73,21 @@ public final class GlobalWiring {
             new Pairing.Self(all.region(), state.regionId()),
             time,
             service.ids()::next);
-    PeerClient client = new PeerClient(options.transport, pairing, all.telemetry());
+    PeerClient client =
+        new PeerClient(
+            options.transport,
+            pairing,
+            new PeerHistories(system, catalogue, state.history(), state.version()),
+            all.telemetry());
     this.sending =
         new SendContext(
-            service.environment(), all.telemetry(), options.sending, catalogue, router, client);
+            service.environment(),
+            all.telemetry(),
+            options.sending,
+            catalogue,
+            router,
+            client,
+            new Fences(system));
     this.tables =
         new GlobalTables(
             new RegionContext(

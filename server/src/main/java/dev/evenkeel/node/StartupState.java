@@ -2,6 +2,7 @@ package dev.evenkeel.node;
 
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
+import dev.evenkeel.cluster.catalogue.RegionHistory;
 import dev.evenkeel.cluster.catalogue.RegionId;
 import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.cluster.catalogue.Tombstones;
@@ -32,6 +33,7 @@ record StartupState(
     Catalogue catalogue,
     Tombstones tombstones,
     boolean enforces,
+    RegionHistory history,
     ArchiveRecords archiveRecords) {
   private static final System.Logger LOGGER = System.getLogger(Database.class.getName());
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
@@ -60,10 +62,18 @@ record StartupState(
     tombstones.initialize();
     boolean enforces = CapacityDecision.isEnforced(system, options.capacity(), isMultiProcess);
     LedgerBootstrap.decide(system, options.partitions());
-    ArchiveRecords archiveRecords = new ArchiveRecords(system, region, time);
-    archiveRecords.refresh();
+    Catalogue catalogue = Catalogue.open(system);
+    RegionHistory history =
+        new RegionHistory(
+            system, catalogue, region, new RegionHistory.Run(random.nextLong(), time.wallMicros()));
     return new StartupState(
-        region, version, Catalogue.open(system), tombstones, enforces, archiveRecords);
+        region,
+        version,
+        catalogue,
+        tombstones,
+        enforces,
+        history,
+        new ArchiveRecords(system, history, time));
   }
 
   /// Waits until the system partition exists and has a leader, then reads the startup state.

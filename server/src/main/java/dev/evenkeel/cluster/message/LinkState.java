@@ -26,7 +26,7 @@ public record LinkState(
     Pass pass,
     List<Damage> found,
     List<Damage> known) {
-  /// The most keys that one pass names. The next pass after a repair names further ones.
+  /// The most keys that one pass names.
   public static final int DAMAGE_MAX = 20;
 
   /// Encoded by list index, so only append new values.

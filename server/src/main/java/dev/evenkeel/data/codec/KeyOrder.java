@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.evenkeel.data.model.AttributeValue;
 import java.io.ByteArrayOutputStream;
 import java.math.BigDecimal;
+import java.nio.ByteBuffer;
 
 /// Encodes key values so that unsigned byte order matches the API's sort order and no encoding is a
 /// prefix of another. The package documentation describes the format.
@@ -30,6 +31,38 @@ final class KeyOrder {
       case AttributeValue.N(var number) -> number(number, out);
       default -> throw new IllegalArgumentException("not a key type: " + value.type());
     }
+  }
+
+  /// Reads a value that [#write] has written.
+  static AttributeValue read(AttributeValue.Type type, ByteBuffer in) {
+    return switch (type) {
+      case S -> new AttributeValue.S(new String(readBytes(in), UTF_8));
+      case B -> AttributeValue.B.of(readBytes(in));
+      case N -> new AttributeValue.N(readNumber(in));
+      default -> throw new IllegalArgumentException("not a key type: " + type);
+    };
+  }
+
+  private static byte[] readBytes(ByteBuffer in) {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    for (byte next = in.get(); next != 0 || in.get() != END_OF_BYTES; next = in.get()) {
+      out.write(next);
+    }
+    return out.toByteArray();
+  }
+
+  private static BigDecimal readNumber(ByteBuffer in) {
+    int sign = in.get();
+    if (sign == ZERO) {
+      return BigDecimal.ZERO;
+    }
+    int invert = sign == NEGATIVE ? -1 : 0;
+    int exponent = (in.getShort() ^ invert) - EXPONENT_BIAS;
+    StringBuilder digits = new StringBuilder(sign == NEGATIVE ? "-0." : "0.");
+    for (int pair = in.get() ^ invert; pair != 0; pair = in.get() ^ invert) {
+      digits.append((pair - 1) / 10).append((pair - 1) % 10);
+    }
+    return new BigDecimal(digits.toString()).scaleByPowerOfTen(exponent + 1);
   }
 
   /// Writes the encoded prefix shared by all strings or binaries that begin with `value`.

@@ -2,13 +2,18 @@ package dev.evenkeel.data.codec;
 
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.AttributeValue.Bytes;
+import dev.evenkeel.data.model.KeySchema;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Builds the stored keys of a table's items and local index entries, and the ranges that Query and
@@ -76,6 +81,20 @@ public final class StoredKeys {
       KeyOrder.write(sort, out);
     }
     return out.toByteArray();
+  }
+
+  /// Returns the key attributes of the item at a position; see [PartitionKeys#place].
+  ///
+  /// @throws IOException if the position is not that of an item
+  public static BinaryItem keyAt(KeySchema keys, Bytes place) throws IOException {
+    try {
+      ByteBuffer in = ByteBuffer.wrap(place.array()).position(HASH_BYTES);
+      Map<String, AttributeValue> values = new LinkedHashMap<>();
+      keys.attributes().forEach(key -> values.put(key.name(), KeyOrder.read(key.type(), in)));
+      return BinaryItem.of(values);
+    } catch (BufferUnderflowException | IllegalArgumentException e) {
+      throw new IOException("invalid stored key", e);
+    }
   }
 
   /// Returns the partition key in the key of an item, if that is a string without NUL characters

@@ -23,7 +23,8 @@ public enum Feature {
   GLOBAL_TABLES(3, "global tables"),
   TRANSFERS(3, "exports and imports"),
   UNIQUE_EVENT_IDS(3, "globally unique IDs of stream records"),
-  STREAM_METADATA(3, "tags and policies on streams");
+  STREAM_METADATA(3, "tags and policies on streams"),
+  REGION_HISTORY(4, "detecting clones and refilling a region that was put back");
 
   /// The version of a cluster that has never been finalized, and the oldest that this release
   /// supports.

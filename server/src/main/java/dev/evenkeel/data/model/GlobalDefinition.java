@@ -128,6 +128,11 @@ public record GlobalDefinition(
     return withMembers(replicas.stream().filter(each -> each.number != replica.number).toList());
   }
 
+  /// Makes every link owe a pass, and cancels planned removals.
+  public GlobalDefinition refilling() {
+    return withMembers(replicas.stream().map(each -> each.with(Departure.NONE)).toList());
+  }
+
   /// Removes the replicas of lost regions, and cancels planned removals.
   public GlobalDefinition withoutLost(Collection<String> regions) {
     long next = generation + SKIPPED_AFTER_LOSS;

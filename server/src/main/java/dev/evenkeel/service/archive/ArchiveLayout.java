@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 
 /// The object names of a region's logs and snapshots in the archive.
 ///
-/// @param region the ID of the [Timeline]
+/// @param region the ID of the timeline
 record ArchiveLayout(String region) {
   /// The parent directory of all regions.
   static final String REGIONS = "regions/";

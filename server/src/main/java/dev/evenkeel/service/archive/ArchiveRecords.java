@@ -1,29 +1,21 @@
 package dev.evenkeel.service.archive;
 
 import dev.evenkeel.cluster.catalogue.ItemFields;
+import dev.evenkeel.cluster.catalogue.RegionHistory;
 import dev.evenkeel.cluster.catalogue.SystemRecord;
 import dev.evenkeel.cluster.catalogue.SystemRecord.Codec;
 import dev.evenkeel.cluster.catalogue.SystemTable;
+import dev.evenkeel.cluster.catalogue.Timeline;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.platform.environment.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.UnaryOperator;
 
-/// The archive's state in the system table: the items `archive-timeline`, `archive-alarm`,
+/// The archive's state in the system table: the [Timeline] and the items `archive-alarm`,
 /// `archive-audit` and `archive-snapshots`. They exist from cluster version 3 on. Thread-safe. All
 /// methods block except [#cached].
 public final class ArchiveRecords {
-  private static final Codec<Timeline> TIMELINE =
-      new Codec<>(
-          it ->
-              new ItemFields()
-                  .put("id", it.id())
-                  .put("since", it.sinceMicros())
-                  .putList("writers", it.writers(), AttributeValue.S::new),
-          item ->
-              new Timeline(
-                  item.text("id"), item.number("since"), item.list("writers", ItemFields::asText)));
+
   private static final Codec<Alarm> ALARM =
       new Codec<>(
           it -> new ItemFields().put("message", it.message).put("raised", it.millis),
@@ -49,11 +41,10 @@ public final class ArchiveRecords {
   /// Every heartbeat carries the alarm.
   private static final int ALARM_CHARS_MAX = 600;
 
-  private final SystemRecord<Timeline> timeline;
+  private final RegionHistory history;
   private final SystemRecord<Alarm> alarm;
   private final SystemRecord<Audit> audit;
   private final SystemRecord<Long> snapshots;
-  private final Timeline first;
   private final Clock time;
   private volatile State cached;
 
@@ -75,15 +66,16 @@ public final class ArchiveRecords {
   ///   time, in µs since the epoch
   public record State(Timeline timeline, Alarm alarm, long snapshotsRequested) {}
 
+  /// Reads the state.
+  ///
   /// @param time the region clock
-  public ArchiveRecords(SystemTable items, String clusterId, Clock time) {
-    this.timeline = new SystemRecord<>(items, "archive-timeline", TIMELINE);
+  public ArchiveRecords(SystemTable items, RegionHistory history, Clock time) {
+    this.history = history;
     this.alarm = new SystemRecord<>(items, "archive-alarm", ALARM);
     this.audit = new SystemRecord<>(items, "archive-audit", AUDIT);
     this.snapshots = new SystemRecord<>(items, "archive-snapshots", SNAPSHOTS);
-    this.first = new Timeline(clusterId, 0, List.of());
     this.time = time;
-    this.cached = new State(first, Alarm.NONE, 0);
+    this.cached = read();
   }
 
   /// Returns the state as of the last [#refresh].
@@ -97,17 +89,21 @@ public final class ArchiveRecords {
   }
 
   public State refresh() {
-    State state = new State(timeline(), alarm.getOrElse(Alarm.NONE), snapshots.getOrElse(0L));
+    State state = read();
     cached = state;
     return state;
   }
 
-  public Timeline timeline() {
-    return timeline.getOrElse(first);
+  private State read() {
+    return new State(timeline(), alarm.getOrElse(Alarm.NONE), snapshots.getOrElse(0L));
   }
 
-  Timeline changeTimeline(UnaryOperator<Timeline> change) {
-    return timeline.update(first, change);
+  RegionHistory history() {
+    return history;
+  }
+
+  public Timeline timeline() {
+    return history.timeline();
   }
 
   /// Returns the message of the cached alarm, or an empty string if there is none or it has

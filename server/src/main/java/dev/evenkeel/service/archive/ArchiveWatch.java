@@ -1,5 +1,6 @@
 package dev.evenkeel.service.archive;
 
+import dev.evenkeel.cluster.catalogue.Timeline;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.platform.task.BackgroundTask;

@@ -50,7 +50,6 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage> {
   private final ArchiveContext context;
   private final Clock clock;
   private final RandomGenerator random;
-  private final long nonce;
   private final ArchiveFaults faults;
   private final ArchivedTables tables;
   private final BackgroundTask logs = BackgroundTask.onDemand("log-archiver", this::runOnce);
@@ -93,7 +92,6 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage> {
     this.faults = new ArchiveFaults(context);
     this.tables = new ArchivedTables(context);
     this.random = context.environment().entropy().stream("archive");
-    this.nonce = random.nextLong();
     this.caughtUpAt = clock.monotonicNanos();
     this.followedAt = caughtUpAt;
     this.archivedAt = caughtUpAt;
@@ -231,7 +229,7 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage> {
     if (isChained
         && (claim == null || !claim.archive().equals(context.archive()) || !claim.exists())) {
       claim = null;
-      WriterClaim acquired = WriterClaim.acquire(context, faults, nonce, random);
+      WriterClaim acquired = WriterClaim.acquire(context, faults, random);
       context.records().refresh();
       claim = acquired;
     }

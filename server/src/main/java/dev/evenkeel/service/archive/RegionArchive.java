@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /// One timeline's part of the archive.
 ///
-/// @param region the ID of the [Timeline]
+/// @param region the ID of the timeline
 public record RegionArchive(ObjectStore objects, String region) {
   /// Returns the directory of a backup. Backups belong to no timeline.
   public static String backupDirectory(Backup backup) {

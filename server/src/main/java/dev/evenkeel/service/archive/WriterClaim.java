@@ -1,6 +1,8 @@
 package dev.evenkeel.service.archive;
 
+import dev.evenkeel.cluster.catalogue.RegionHistory;
 import dev.evenkeel.cluster.catalogue.RegionId;
+import dev.evenkeel.cluster.catalogue.Timeline;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,26 +10,24 @@ import java.util.random.RandomGenerator;
 
 /// The empty object with which a process marks a [Timeline] before it writes to it. Methods block.
 ///
-/// The cluster records each claim in its system table before the object is written. A claim that
-/// the cluster has not recorded therefore comes from another history: from a clone, or from a run
-/// that was undone by putting back a copy of the data directory. A process lists the claims after
-/// it has written its own, so of two histories that start together, at least one notices the other.
+/// A claim makes the archive a witness of the process's run; see [RegionHistory]. The cluster
+/// records each claim before the object is written. A process lists the claims after it has written
+/// its own, so of two histories that start together, at least one notices the other.
 ///
-/// @param name the node's number and a random number
+/// @param name the node's number and the ID of its run
 record WriterClaim(RegionArchive archive, String name) {
   /// A delayed request may write a deleted claim again, so this many stay recorded per node.
   private static final int DELETED_RECORDED = 2;
 
   /// Claims the current timeline, first starting a new one if it holds another history.
-  ///
-  /// @param nonce the same for all attempts of a process
-  static WriterClaim acquire(
-      ArchiveContext context, ArchiveFaults faults, long nonce, RandomGenerator random)
+  static WriterClaim acquire(ArchiveContext context, ArchiveFaults faults, RandomGenerator random)
       throws IOException {
+    RegionHistory history = context.records().history();
     while (true) {
       RegionArchive archive =
           new RegionArchive(context.objects(), context.records().timeline().id());
-      WriterClaim claim = new WriterClaim(archive, ArchiveLayout.joined(context.node(), nonce));
+      WriterClaim claim =
+          new WriterClaim(archive, ArchiveLayout.joined(context.node(), history.run().id()));
       List<String> listed = list(archive);
       if (!hasForeignClaim(archive, listed, context.records()) && claim.write(context, listed)) {
         return claim;
@@ -66,6 +66,7 @@ record WriterClaim(RegionArchive archive, String name) {
     }
     context
         .records()
+        .history()
         .changeTimeline(
             it -> it.id().equals(archive.region()) ? it.withWriters(plus(it.writers(), own)) : it);
     archive.objects().put(path(name), new byte[0]);
@@ -94,7 +95,11 @@ record WriterClaim(RegionArchive archive, String name) {
   static void startTimeline(
       ArchiveContext context, ArchiveFaults faults, String previous, RandomGenerator random) {
     Timeline next = new Timeline(RegionId.random(random), context.time().wallMicros(), List.of());
-    if (context.records().changeTimeline(it -> it.id().equals(previous) ? next : it).equals(next)) {
+    if (context
+        .records()
+        .history()
+        .changeTimeline(it -> it.id().equals(previous) ? next : it)
+        .equals(next)) {
       faults.alarm(
           ArchiveFaults.Kind.TIMELINE,
           "timeline "

@@ -44,7 +44,7 @@
 /// replica takes over without coordination ([GroupArchiver]).
 ///
 /// **Timelines.** A copy of a cluster chooses other entries for the same slots. A process therefore
-/// claims its [Timeline] before it writes, and compares the archived log with its own when it
+/// claims its timeline before it writes, and compares the archived log with its own when it
 /// resumes. If either shows another history, the cluster starts a new timeline. As a last defense,
 /// every reader follows the hash chain ([ChainCheck]).
 ///

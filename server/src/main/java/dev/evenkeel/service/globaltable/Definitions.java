@@ -22,9 +22,11 @@ public final class Definitions {
   private final RegionContext region;
   private final Exchanges exchanges;
 
+  private final Fencing fencing;
   private final ReplicaScaling scaling;
 
-  Definitions(RegionContext region, Exchanges exchanges, ReplicaScaling scaling) {
+  Definitions(RegionContext region, Exchanges exchanges, Fencing fencing, ReplicaScaling scaling) {
+    this.fencing = fencing;
     this.scaling = scaling;
     this.region = region;
     this.exchanges = exchanges;
@@ -71,6 +73,7 @@ public final class Definitions {
       propose(table, global, global.definition().plus(name, peer.regionId(), overrides));
       return;
     }
+    fencing.clear(table);
     GlobalTable alone = alone(table);
     GlobalTable next =
         alone.with(alone.definition().plus(name, peer.regionId(), overrides)).withSettingsApplied();
@@ -132,6 +135,16 @@ public final class Definitions {
     if (!global.isSettled()) {
       throw inUse(table);
     }
+    submit(table, global, next);
+  }
+
+  /// Starts the refill of this fenced replica. It does not wait for the previous change, which
+  /// cannot settle without the replica.
+  void refill(Table table, GlobalTable global) {
+    submit(table, global, global.definition().refilling());
+  }
+
+  private void submit(Table table, GlobalTable global, GlobalDefinition next) {
     if (global.isCoordinator()) {
       commit(table, next);
     } else {
@@ -146,18 +159,22 @@ public final class Definitions {
   }
 
   /// Issues a generation as the coordinator. The proposer has seen that the previous one is
-  /// settled.
+  /// settled, unless it starts a refill.
   void commit(Table table, GlobalDefinition next) {
     GlobalTable global = Objects.requireNonNull(table.derivedState().global());
     if (global.definition().equals(next)) {
       return;
     }
     checkNotProtected(global.self(), table.settings().deletionProtected(), next);
-    for (Exchanges.Result result : exchanges.withAll(table, global)) {
+    List<Exchanges.Result> results = exchanges.withAll(table, global);
+    for (Exchanges.Result result : results) {
       if (!(result.response() instanceof PeerMessage.State state)) {
         throw unreachable(result);
       }
       checkNotProtected(result.peer(), state.isDeletionProtected(), next);
+    }
+    if (!next.equals(global.definition().refilling())) {
+      requireUpToDate(table, global, results);
     }
     region.change(
         table,
@@ -169,6 +186,35 @@ public final class Definitions {
           }
           return own.with(next);
         });
+  }
+
+  /// @throws ApiException unless every region responds and has no refill ahead or in progress
+  void requireComplete(Table table, GlobalTable global) {
+    List<Exchanges.Result> results = exchanges.withAll(table, global);
+    results.forEach(Definitions::require);
+    requireUpToDate(table, global, results);
+    if (!global.isSettled()
+        || results.stream()
+            .anyMatch(result -> !require(result).definition().equals(global.definition()))) {
+      throw inUse(table);
+    }
+  }
+
+  private void requireUpToDate(Table table, GlobalTable global, List<Exchanges.Result> results) {
+    if (fencing.check(table, global, results) != null) {
+      throw fenced(global.self());
+    }
+    for (Exchanges.Result result : results) {
+      if (result.isFenced()) {
+        throw fenced(result.peer());
+      }
+    }
+  }
+
+  private static ApiException fenced(GlobalDefinition.Replica replica) {
+    return ApiException.of(
+        ApiException.Kind.RESOURCE_IN_USE,
+        "The global table cannot be changed: " + Fencing.problem(replica.region()));
   }
 
   private static void checkNotProtected(

@@ -22,12 +22,12 @@ import org.jspecify.annotations.Nullable;
 /// generation, but only from a region that they count as a replica. Methods block.
 final class Exchanges {
   private final RegionContext region;
-  private final StatusStore statuses;
+  private final Fencing fencing;
 
   /// The result of an exchange with one peer.
   ///
   /// @param response `State` or `Absent`; null if the exchange has failed
-  /// @param problem why there is no state; otherwise empty
+  /// @param problem why there is no state, or that the peer is fenced; otherwise empty
   /// @param clockAheadMicros the least by which the peer's clock is ahead; negative if it is behind
   record Result(
       GlobalDefinition.Replica peer,
@@ -38,14 +38,18 @@ final class Exchanges {
       return response instanceof PeerMessage.State state ? state : null;
     }
 
+    boolean isFenced() {
+      return response instanceof PeerMessage.State state && state.report().isFenced();
+    }
+
     boolean isAbsent() {
       return response instanceof PeerMessage.Absent;
     }
   }
 
-  Exchanges(RegionContext region, StatusStore statuses) {
+  Exchanges(RegionContext region, Fencing fencing) {
     this.region = region;
-    this.statuses = statuses;
+    this.fencing = fencing;
   }
 
   /// Exchanges with all peers at once, and adopts what they return.
@@ -83,7 +87,8 @@ final class Exchanges {
           && (!peer.isCreated() || peer.table() == state.global().self().table())) {
         long nearest =
             Math.clamp(state.wallMicros(), before, Math.max(before, region.time().wallMicros()));
-        return new Result(peer, state, "", state.wallMicros() - nearest);
+        String problem = state.report().isFenced() ? Fencing.problem(peer.region()) : "";
+        return new Result(peer, state, problem, state.wallMicros() - nearest);
       }
       return new Result(
           peer,
@@ -145,7 +150,7 @@ final class Exchanges {
         listed != null && listed.regionId().equals(sender.regionId())
             ? adopt(table, link.sender(), request.sender())
             : table;
-    return state(adopted, statuses.read(adopted).report());
+    return state(adopted, fencing.report(adopted));
   }
 
   PeerMessage.State state(Table table, RegionReport report) {

@@ -3,16 +3,14 @@ package dev.evenkeel.service.globaltable;
 import dev.evenkeel.cluster.catalogue.ScalingStore;
 import dev.evenkeel.cluster.catalogue.SystemTable;
 import dev.evenkeel.cluster.catalogue.TableSelection;
-import dev.evenkeel.cluster.message.Damage;
 import dev.evenkeel.cluster.message.WriteOutcome;
-import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.model.AttributeValue.Bytes;
 import dev.evenkeel.data.model.GlobalDefinition;
 import dev.evenkeel.data.model.GlobalTable;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.TaskRunner;
-import dev.evenkeel.service.globaltable.peer.PeerClient;
-import dev.evenkeel.service.globaltable.peer.PeerMessage;
+import dev.evenkeel.service.globaltable.peer.Fences;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -26,6 +24,7 @@ public final class GlobalTables {
   private final TableSelection tables;
   private final StatusStore statuses;
   private final ReplicaScaling scaling;
+  private final Fencing fencing;
   private final Exchanges exchanges;
   private final Definitions definitions;
   private final ItemReceiver items;
@@ -55,10 +54,13 @@ public final class GlobalTables {
             .select(table -> table.global() != null && table.status() != Table.Status.DELETING);
     this.statuses = new StatusStore(system);
     this.scaling = new ReplicaScaling(region, scalingStore);
-    this.exchanges = new Exchanges(region, statuses);
-    this.definitions = new Definitions(region, exchanges, scaling);
+    this.fencing = new Fencing(region, new Fences(system), statuses);
+    this.exchanges = new Exchanges(region, fencing);
+    this.definitions = new Definitions(region, exchanges, fencing, scaling);
     this.items = new ItemReceiver(region, charge);
-    this.server = new PeerServer(region, exchanges, definitions, items, scaling);
+    this.server =
+        new PeerServer(
+            region, new HistoryGate(region, fencing), exchanges, definitions, items, scaling);
   }
 
   public void start(TaskRunner runner) {
@@ -66,7 +68,8 @@ public final class GlobalTables {
             region,
             timing.reportInterval,
             table ->
-                new SyncRound(region, exchanges, statuses, scaling, timing.verifyInterval, table))
+                new SyncRound(
+                    region, exchanges, definitions, fencing, scaling, timing.verifyInterval, table))
         .start(runner);
     runner.start(
         BackgroundTask.every(
@@ -128,28 +131,13 @@ public final class GlobalTables {
         .verification();
   }
 
-  /// Rewrites the items that any region has reported as damaged, from one region's copy. Blocks.
+  /// Rewrites the damaged items from one region's copy. Blocks for a limited time.
   ///
-  /// @return the keys of those items
-  public List<BinaryItem> repair(Table table, GlobalTable global, GlobalDefinition.Replica source)
+  /// @param from the position that the previous call returned; empty at first
+  public ReplicaRepair.Result repair(
+      Table table, GlobalTable global, GlobalDefinition.Replica source, Bytes from)
       throws IOException, InterruptedException {
-    List<BinaryItem> keys =
-        ReplicaHealth.of(table, statuses.read(table)).findings().stream()
-            .filter(each -> each.damage().kind() != Damage.Kind.OUTDATED)
-            .map(each -> each.damage().key())
-            .distinct()
-            .limit(PeerMessage.KEYS_MAX)
-            .toList();
-    if (source.number() == global.self().number()) {
-      items.rewrite(table, keys);
-    } else {
-      region
-          .client()
-          .call(
-              source,
-              new PeerMessage.Rewrite(PeerClient.link(table.name(), global, source), keys),
-              PeerMessage.Done.class);
-    }
-    return keys;
+    definitions.requireComplete(table, global);
+    return new ReplicaRepair(region, items, table, global).run(source, from);
   }
 }

@@ -186,6 +186,8 @@ record ItemReceiver(RegionContext region, BiConsumer<Table, WriteOutcome.Effect>
             table.schema().partitioning().all().stream().filter(range::overlaps).toList());
     List<VersionPage.Entry> entries = new ArrayList<>();
     long floor = Long.MAX_VALUE;
+    // The start of the first partition that has another floor.
+    @Nullable Bytes step = null;
     Bytes next = new Bytes(new byte[0]);
     while (next.length() == 0 && !partitions.isEmpty()) {
       Partition partition = partitions.removeFirst();
@@ -199,7 +201,8 @@ record ItemReceiver(RegionContext region, BiConsumer<Table, WriteOutcome.Effect>
       switch (region.router().versions(read)) {
         case VersionsOutcome.Read(var page) -> {
           entries.addAll(page.entries());
-          floor = Math.min(floor, page.floor());
+          floor = floor == Long.MAX_VALUE ? page.floor() : floor;
+          step = step == null && page.floor() != floor ? partition.from() : step;
           next = page.next();
         }
         case NotLeader(_, var children) when !children.isEmpty() ->
@@ -212,9 +215,16 @@ record ItemReceiver(RegionContext region, BiConsumer<Table, WriteOutcome.Effect>
     boolean isEqual =
         next.length() == 0
             && PeerMessage.Compare.digest(entries, request.floor()).equals(request.digest());
-    return isEqual
-        ? new PeerMessage.Done()
-        : new PeerMessage.Different(new VersionPage(floor, entries, next));
+    if (isEqual) {
+      return new PeerMessage.Done();
+    }
+    if (step != null) {
+      // The page's floor must account for every tombstone that has been deleted from it.
+      Bytes end = step;
+      entries.removeIf(entry -> entry.place().compareTo(end) >= 0);
+      next = end;
+    }
+    return new PeerMessage.Different(new VersionPage(floor, entries, next));
   }
 
   private static boolean isFull(List<VersionPage.Entry> entries) {

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class PeerServer {
   private final RegionContext region;
   private final Pairing pairing;
+  private final HistoryGate gate;
   private final Exchanges exchanges;
   private final Definitions definitions;
   private final ItemReceiver items;
@@ -23,12 +24,14 @@ public final class PeerServer {
 
   PeerServer(
       RegionContext region,
+      HistoryGate gate,
       Exchanges exchanges,
       Definitions definitions,
       ItemReceiver items,
       ReplicaScaling scaling) {
     this.region = region;
     this.pairing = region.client().pairing();
+    this.gate = gate;
     this.exchanges = exchanges;
     this.definitions = definitions;
     this.items = items;
@@ -52,7 +55,7 @@ public final class PeerServer {
       response =
           request.message() instanceof PeerMessage.Pair(var offer)
               ? pairing.accept(keyId, offer)
-              : serve(sender(keyId), request.message());
+              : admit(sender(keyId), request.message());
     } catch (IOException e) {
       response =
           new PeerMessage.Failure(ApiException.serialization(String.valueOf(e.getMessage())));
@@ -69,6 +72,20 @@ public final class PeerServer {
           ApiException.Kind.ACCESS_DENIED, "the key does not belong to a paired region");
     }
     return peer;
+  }
+
+  private PeerMessage admit(PairedRegion sender, PeerMessage message) throws InterruptedException {
+    return switch (message) {
+      case PeerMessage.Identify(var witnessed) -> gate.identify(witnessed);
+      case PeerMessage.Stamped stamped ->
+          gate.admits(sender, stamped)
+              ? serve(sender, stamped.request())
+              : new PeerMessage.Unidentified();
+      default -> {
+        gate.checkUnstamped(sender);
+        yield serve(sender, message);
+      }
+    };
   }
 
   private PeerMessage serve(PairedRegion sender, PeerMessage message) throws InterruptedException {

@@ -3,6 +3,7 @@ package dev.evenkeel.service.globaltable;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.CatalogueRefresher;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
+import dev.evenkeel.cluster.catalogue.RegionHistory;
 import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.data.model.GlobalTable;
 import dev.evenkeel.data.model.Table;
@@ -41,6 +42,10 @@ public record RegionContext(
     int partitions(TableCapacity capacity);
 
     Table.Identity identity(TableSchema schema);
+  }
+
+  RegionHistory history() {
+    return client.histories().own();
   }
 
   Pairing.Self self() {

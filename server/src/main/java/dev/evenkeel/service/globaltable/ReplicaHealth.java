@@ -58,7 +58,10 @@ public record ReplicaHealth(Table table, GlobalTable global, ReplicaStatus statu
   /// Returns the lag of this region's writes to a peer, or null if it has not been measured.
   public @Nullable Duration lag(GlobalDefinition.Replica peer) {
     RegionReport.@Nullable Link link = status.report().link(peer.number());
-    if (link == null || !global.isMember() || !status.problem().isEmpty()) {
+    if (link == null
+        || !global.isMember()
+        || !status.problem().isEmpty()
+        || report(peer).isFenced()) {
       return null;
     }
     // A link notices an outage only after two rounds.
@@ -102,7 +105,8 @@ public record ReplicaHealth(Table table, GlobalTable global, ReplicaStatus statu
     }
     if (status.updatedMillis() != 0
         && (nowMillis - status.updatedMillis() > LAG_MAX.toMillis()
-            || (global.isSettled() && !status.problem().isEmpty()))) {
+            || ((global.isSettled() || status.report().isFenced())
+                && !status.problem().isEmpty()))) {
       symptoms.add(
           new Symptom(
               AlarmKind.REPLICATION_STALLED,
@@ -125,7 +129,11 @@ public record ReplicaHealth(Table table, GlobalTable global, ReplicaStatus statu
           new Symptom(
               AlarmKind.REPLICATION_STALLED,
               subject,
-              "the replica of table " + table.name() + " in " + peer.region() + " is unreachable",
+              "the replica of table "
+                  + table.name()
+                  + " in "
+                  + peer.region()
+                  + (contact.report().isFenced() ? " is fenced" : " is unreachable"),
               contact.problem()));
     } else if (lag != null && lag.compareTo(LAG_MAX) > 0) {
       symptoms.add(

@@ -6,6 +6,7 @@ import dev.evenkeel.data.model.GlobalDefinition;
 import dev.evenkeel.data.model.GlobalTable;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableIndex;
+import dev.evenkeel.service.globaltable.peer.Fences;
 import dev.evenkeel.service.globaltable.peer.PeerMessage;
 import dev.evenkeel.service.globaltable.peer.RegionReport;
 import java.io.IOException;
@@ -23,6 +24,8 @@ final class SyncRound {
 
   private final RegionContext region;
   private final Exchanges exchanges;
+  private final Definitions definitions;
+  private final Fencing fencing;
   private final StatusStore statuses;
   private final Duration verifyInterval;
   private final ReplicaScaling scaling;
@@ -36,16 +39,22 @@ final class SyncRound {
 
   private List<Exchanges.Result> results = List.of();
 
+  /// Null unless the replica is fenced or being refilled.
+  private Fences.@Nullable Fence fence;
+
   SyncRound(
       RegionContext region,
       Exchanges exchanges,
-      StatusStore statuses,
+      Definitions definitions,
+      Fencing fencing,
       ReplicaScaling scaling,
       Duration verifyInterval,
       Table table) {
     this.region = region;
     this.exchanges = exchanges;
-    this.statuses = statuses;
+    this.definitions = definitions;
+    this.fencing = fencing;
+    this.statuses = fencing.statuses();
     this.scaling = scaling;
     this.verifyInterval = verifyInterval;
     this.table = table;
@@ -69,9 +78,15 @@ final class SyncRound {
     if (!global.isMember() || table.status() == Table.Status.CREATING) {
       return global.phase() != GlobalTable.Phase.ACTIVE;
     }
+    fence = global.isRegional() ? null : fencing.check(table, global, results);
+    if (fence != null && !fence.isRefilledBy(definition.membership())) {
+      return requestRefill(fence);
+    }
     ReplicaStatus status = global.isRegional() ? statuses.read(table) : survey();
-    advance(status.report());
-    return !global.isSettled() || !status.hasVerified(status.verification());
+    if (results.stream().noneMatch(Exchanges.Result::isFenced)) {
+      advance(status.report());
+    }
+    return fence != null || !global.isSettled() || !status.hasVerified(status.verification());
   }
 
   /// Whether the replica has no data of its own, and no other region needs it any more.
@@ -90,6 +105,12 @@ final class SyncRound {
   }
 
   private void leave() {
+    if (results.stream().anyMatch(Exchanges.Result::isFenced)
+        && results.stream().allMatch(result -> result.isFenced() || result.isAbsent())) {
+      // The regions that had this replica's items have lost them, so it stays as a removed replica.
+      replace(global.with(GlobalTable.Phase.ACTIVE));
+      return;
+    }
     boolean isKept =
         global.phase() == GlobalTable.Phase.DRAINED
             && global.self().departure() == GlobalDefinition.Departure.DISASSOCIATE;
@@ -100,6 +121,40 @@ final class SyncRound {
     }
   }
 
+  /// Takes the next step towards a membership that is newer than the abandoned history.
+  ///
+  /// @return false if the replica must wait
+  private boolean requestRefill(Fences.Fence current) {
+    ReplicaStatus before = statuses.read(table);
+    String need =
+        fencing.canRefill()
+            ? "; the refill needs a response from every region"
+            : "; the refill needs cluster version 4, see 'evenkeel upgrade finalize --help'";
+    store(
+        before,
+        before.report().fenced(),
+        Fencing.problem(region.self().region()) + need,
+        before.verification());
+    boolean isLatest =
+        results.stream()
+            .allMatch(result ->
+                result.response() instanceof PeerMessage.State state
+                    && state.global().definition().generation() <= definition.generation());
+    if (!isLatest || !fencing.canRefill()) {
+      return false;
+    }
+    if (current.generation() == Fences.Fence.UNKNOWN) {
+      // The confirmed time bounds the copy's versions even if the clock has gone back.
+      long since = Math.max(current.sinceMicros(), before.report().confirmedMicros() + 1);
+      fencing
+          .fences()
+          .replace(current, new Fences.Fence(table.id(), definition.generation(), since));
+    } else {
+      definitions.refill(table, global);
+    }
+    return true;
+  }
+
   // Reports and the floor.
 
   private ReplicaStatus survey() {
@@ -107,7 +162,9 @@ final class SyncRound {
     List<RegionReport> reports = new ArrayList<>(List.of(before.report()));
     results.forEach(result -> reports.add(contact(before, result, before.report()).report()));
     long verification = nextVerification(before, reports);
-    long floor = floor(reports);
+    // A region that has not responded may be the only witness that this one was put back.
+    boolean isWitnessed = results.stream().allMatch(result -> result.problem().isEmpty());
+    long floor = isWitnessed ? floor(reports) : ReplicationState.NO_FLOOR;
     boolean mayPass = mayPass(reports);
     RegionReport report = before.report();
     String problem = "";
@@ -128,7 +185,24 @@ final class SyncRound {
     } catch (IOException e) {
       problem = shortened(String.valueOf(e.getMessage()));
     }
-    return store(report, problem, verification);
+    if (!isWitnessed) {
+      RegionReport last = before.report();
+      report =
+          report.confirmingAtMost(
+              last.membership() == report.membership()
+                  ? last.confirmedMicros()
+                  : ReplicationState.NO_FLOOR);
+    }
+    // A floor shows that the passes of all regions have ended.
+    if (fence != null && problem.isEmpty() && floor == ReplicationState.NO_FLOOR) {
+      problem = Fencing.problem(region.self().region());
+    }
+    ReplicaStatus status = store(before, report, problem, verification);
+    if (fence != null && problem.isEmpty() && status.report().equals(report)) {
+      fencing.fences().removeIf(fence::equals);
+      fence = null;
+    }
+    return status;
   }
 
   /// Returns the floor that the reports of all regions allow. A new replica must not start below
@@ -164,11 +238,16 @@ final class SyncRound {
     return isDue ? latest + 1 : latest;
   }
 
-  private ReplicaStatus store(RegionReport report, String problem, long verification) {
+  /// Stores nothing if a concurrent round has stored a report, so that reports never go back.
+  private ReplicaStatus store(
+      ReplicaStatus seen, RegionReport report, String problem, long verification) {
     long now = region.time().wallMillis();
     return statuses.update(
         table,
         stored -> {
+          if (!stored.report().equals(seen.report())) {
+            return stored;
+          }
           ReplicaStatus before = stored.verifying(verification, now);
           long started =
               before.report().membership() == report.membership() ? before.startedMillis() : now;
@@ -198,9 +277,12 @@ final class SyncRound {
     return result.response() instanceof PeerMessage.State state
         ? new ReplicaStatus.Contact(
             peer,
-            state.report(),
+            // A peer confirms what it has sent to the abandoned history.
+            fence == null || fence.isRefilledBy(state.report().membership())
+                ? state.report()
+                : state.report().confirmingAtMost(own.lowestFloor()),
             region.time().wallMillis(),
-            "",
+            result.problem(),
             TimeUnit.MICROSECONDS.toMillis(result.clockAheadMicros()),
             verified)
         : new ReplicaStatus.Contact(
@@ -244,6 +326,7 @@ final class SyncRound {
         && report.isDrained()) {
       replace(global.with(GlobalTable.Phase.DRAINED));
     } else if (!global.isSettled()
+        && fence == null
         && hasSettled(own)
         && results.stream().allMatch(result -> hasSettled(result.state()))) {
       replace(global.withSettled(definition.generation()));

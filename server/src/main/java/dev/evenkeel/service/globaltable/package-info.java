@@ -5,7 +5,7 @@
 /// API ─▶ Definitions: the next generation, at the coordinator
 /// system leader ─▶ SyncLoop ─▶ SyncRound, per table: Exchanges with the peers, then
 ///                              ReplicaSettings, PartitionSurvey, the floor and the next phase
-/// other regions ─▶ PeerServer ─▶ Exchanges · ItemReceiver · ReplicaScaling
+/// other regions ─▶ PeerServer ─▶ HistoryGate ─▶ Exchanges · ItemReceiver · ReplicaScaling
 /// ```
 ///
 /// A replica's definition and phase are part of its table's catalogue entry. Its latest reports are

@@ -3,9 +3,12 @@ package dev.evenkeel.data.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.KeySchema;
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -22,6 +25,26 @@ class StoredKeysTest {
       AttributeValue.Bytes x = RandomItems.blob(random);
       AttributeValue.Bytes y = RandomItems.blob(random);
       check(seed, new AttributeValue.B(x), new AttributeValue.B(y), x.compareTo(y));
+    }
+  }
+
+  @Test
+  void keyAttributesAreReadBackFromAPosition() throws IOException {
+    for (long seed = 0; seed < 2_000; seed++) {
+      Random random = new Random(seed);
+      List<AttributeValue> values =
+          List.of(
+              new AttributeValue.N(RandomItems.number(random)),
+              new AttributeValue.B(RandomItems.blob(random)),
+              new AttributeValue.S("\0é" + seed));
+      AttributeValue partition = values.get(random.nextInt(3));
+      AttributeValue sort = values.get(random.nextInt(3));
+      KeySchema keys =
+          new KeySchema(
+              new KeySchema.KeyAttribute("p", partition.type()),
+              new KeySchema.KeyAttribute("s", sort.type()));
+      assertThat(StoredKeys.keyAt(keys, PartitionKeys.place(StoredKeys.item(7, partition, sort))))
+          .isEqualTo(BinaryItem.of(Map.of("p", partition, "s", sort)));
     }
   }
 

@@ -2,6 +2,7 @@ package dev.evenkeel.simulation.campaign;
 
 import dev.evenkeel.simulation.global.GlobalExpiryTest;
 import dev.evenkeel.simulation.global.GlobalTableRulesTest;
+import dev.evenkeel.simulation.global.RegionHistoryTest;
 import dev.evenkeel.simulation.global.ReplicaRemovalTest;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -14,7 +15,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// catches each.
 class GlobalTableBugsTest {
   private static final List<Class<?>> HISTORIES =
-      List.of(GlobalTableRulesTest.class, ReplicaRemovalTest.class, GlobalExpiryTest.class);
+      List.of(
+          GlobalTableRulesTest.class,
+          ReplicaRemovalTest.class,
+          GlobalExpiryTest.class,
+          RegionHistoryTest.class);
 
   /// @param test a method of one of the [#HISTORIES]
   record Mutant(InjectedBug bug, String test) {
@@ -194,7 +199,49 @@ class GlobalTableBugsTest {
                 "service/globaltable/send/PageComparison.java",
                 "&& !own.equals(theirs)",
                 "&& own.isDeleted() != theirs.isDeleted()"),
-            "verificationNamesAlteredRemovedAndRevivedItemsAndARepairFixesThem"));
+            "verificationNamesAlteredRemovedAndRevivedItemsAndARepairFixesThem"),
+        new Mutant(
+            new InjectedBug(
+                "admits a clone",
+                "service/globaltable/HistoryGate.java",
+                "!callBack(sender).contains(request.run())",
+                "callBack(sender).isEmpty()"),
+            "aCloneChangesNothingAndCanBecomeRegional"),
+        new Mutant(
+            new InjectedBug(
+                "admits a copy from cluster version 3",
+                "service/globaltable/PeerServer.java",
+                "gate.checkUnstamped(sender);",
+                ""),
+            "aCopyFromVersion3IsRejectedOnceTheRegionsHaveBeenUpgraded"),
+        new Mutant(
+            new InjectedBug(
+                "never fences a replica",
+                "service/globaltable/Fencing.java",
+                "fences.add(tables,",
+                "fences.add(List.of(),"),
+            "aRegionThatIsPutBackIsRefilledAndKeepsItsNewWrites"),
+        new Mutant(
+            new InjectedBug(
+                "ignores the runs that a peer has witnessed",
+                "service/globaltable/HistoryGate.java",
+                "fencing::fenceAll",
+                "_ -> {}"),
+            "aCopyThatIsOnlyOneWriteOldIsRefilled"),
+        new Mutant(
+            new InjectedBug(
+                "keeps the deleted items of a copy",
+                "service/globaltable/send/PageComparison.java",
+                "new StaleItems(sender).discard(deletedThere);",
+                ""),
+            "regionsThatAreBothPutBackEndWithTheLaterCopy"),
+        new Mutant(
+            new InjectedBug(
+                "deletes a new write that is below the floor of a peer",
+                "service/globaltable/send/StaleItems.java",
+                ".filter(isStale)",
+                ""),
+            "aWriteWithASlowClockIsReportedInsteadOfDeleted"));
   }
 
   @ParameterizedTest

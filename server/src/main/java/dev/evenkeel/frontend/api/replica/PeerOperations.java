@@ -109,7 +109,8 @@ public record PeerOperations(GlobalTables tables, @Nullable LinkFaults faults) {
 
   private JsonOut remove(Members request) {
     String region = request.need(REMOVED);
-    if (client().pairing().find(region) == null) {
+    @Nullable PairedRegion peer = client().pairing().find(region);
+    if (peer == null) {
       throw ApiException.validation("no peer has the name '" + region + "'; see 'evenkeel peers'");
     }
     List<String> names = tablesWith(region);
@@ -121,6 +122,7 @@ public record PeerOperations(GlobalTables tables, @Nullable LinkFaults faults) {
               + region
               + "; remove its replicas first, see 'evenkeel replicas'");
     }
+    client().histories().of(peer.regionId()).update(_ -> List.of());
     client().pairing().remove(region);
     return JsonOut.start();
   }

@@ -1,6 +1,7 @@
 package dev.evenkeel.frontend.api.replica;
 
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.AttributeValue.Bytes;
 import dev.evenkeel.data.model.GlobalDefinition;
 import dev.evenkeel.data.model.GlobalTable;
 import dev.evenkeel.data.model.Table;
@@ -12,7 +13,9 @@ import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
 import dev.evenkeel.service.globaltable.GlobalTables;
 import dev.evenkeel.service.globaltable.ReplicaHealth;
+import dev.evenkeel.service.globaltable.ReplicaRepair;
 import dev.evenkeel.service.globaltable.peer.PeerClient;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -34,6 +37,8 @@ public record ReplicaOperations(GlobalTables tables) {
   private static final Structure.Builder REPAIR = Structure.of("RepairReplicasInput");
   private static final Member<String> REPAIRED = REPAIR.required("TableName", NAME);
   private static final Member<String> FROM = REPAIR.required("From", NAME);
+  private static final Member<String> NEXT_TOKEN =
+      REPAIR.optional("NextToken", Shape.string(0, 16_384));
   private static final Structure REPAIR_INPUT = REPAIR.build();
 
   private static final Structure.Builder REMOVE = Structure.of("RemoveLostReplicasInput");
@@ -111,10 +116,21 @@ public record ReplicaOperations(GlobalTables tables) {
       throw ApiException.validation(
           "Table " + table.name() + " has no replica in " + request.need(FROM));
     }
+    Bytes from = position(request.get(NEXT_TOKEN, ""));
+    ReplicaRepair.Result result =
+        PeerClient.orFail("of a replica", () -> tables.repair(table, global, source, from));
     return JsonOut.start()
-        .number(
-            "rewritten",
-            PeerClient.orFail(source.region(), () -> tables.repair(table, global, source)).size());
+        .number("rewritten", result.rewritten())
+        .string("nextToken", HexFormat.of().formatHex(result.next().array()));
+  }
+
+  private static Bytes position(String token) {
+    try {
+      return new Bytes(HexFormat.of().parseHex(token));
+    } catch (IllegalArgumentException _) {
+      throw ApiException.validation(
+          "invalid NextToken; pass the nextToken of the previous response");
+    }
   }
 
   private JsonOut removeLost(Members request) {

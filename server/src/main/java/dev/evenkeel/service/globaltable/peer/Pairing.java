@@ -102,7 +102,7 @@ public final class Pairing {
     String keyId = PEER + invitation.keyId().substring(INVITATION.length()) + "A";
     String issuer = secrets.current();
     PeerMessage.Paired paired =
-        client.call(
+        client.send(
             invitation,
             new PeerMessage.Pair(offer(url, authority, keyId, issuer)),
             PeerMessage.Paired.class);

@@ -1,17 +1,48 @@
 package dev.evenkeel.service.globaltable.peer;
 
+import dev.evenkeel.cluster.catalogue.CachedRecord;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.GlobalDefinition;
 import dev.evenkeel.data.model.GlobalTable;
 import dev.evenkeel.platform.environment.PeerTransport;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// Sends requests to paired regions. Thread-safe. Methods block.
 ///
 /// A failure that the other region reports is thrown as an [ApiException], and any other as an
 /// [IOException].
-public record PeerClient(PeerTransport transport, Pairing pairing, Telemetry telemetry) {
+public final class PeerClient {
+  /// Each process of a peer may require one identification after it has started.
+  private static final int IDENTIFICATIONS_MAX = 10;
+
+  private final PeerTransport transport;
+  private final Pairing pairing;
+  private final PeerHistories histories;
+  private final Telemetry telemetry;
+
+  /// The IDs of the clusters that could not read a stamped request. Each exchange tries again.
+  private final Set<String> unstamped = ConcurrentHashMap.newKeySet();
+
+  public PeerClient(
+      PeerTransport transport, Pairing pairing, PeerHistories histories, Telemetry telemetry) {
+    this.transport = transport;
+    this.pairing = pairing;
+    this.histories = histories;
+    this.telemetry = telemetry;
+  }
+
+  public Pairing pairing() {
+    return pairing;
+  }
+
+  public PeerHistories histories() {
+    return histories;
+  }
+
   /// One or more requests to a region.
   @FunctionalInterface
   public interface Calls<T> {
@@ -50,9 +81,75 @@ public record PeerClient(PeerTransport transport, Pairing pairing, Telemetry tel
     return call(pairing.address(to.region(), to.regionId()), request, response);
   }
 
-  <R extends PeerMessage> R call(PeerTransport.Address to, PeerMessage request, Class<R> expected)
+  private <R extends PeerMessage> R call(
+      PeerTransport.Address to, PeerMessage request, Class<R> expected)
       throws IOException, InterruptedException {
-    String operation = request.getClass().getSimpleName();
+    CachedRecord<List<Long>> witnessed = histories.of(to.regionId());
+    boolean isOlder = unstamped.contains(to.regionId()) && witnessed.cached().isEmpty();
+    if (histories.isEnabled() && (!isOlder || request instanceof PeerMessage.Exchange)) {
+      try {
+        return expect(to, sendStamped(to, request), expected);
+      } catch (ApiException e) {
+        if (e.kind() != ApiException.Kind.SERIALIZATION) {
+          throw e;
+        }
+        if (!witnessed.read().isEmpty()) {
+          throw new IOException(olderCopy(to.region()), e);
+        }
+        unstamped.add(to.regionId());
+      }
+    }
+    return send(to, request, expected);
+  }
+
+  /// Explains why a region that has had a history no longer names it.
+  public static String olderCopy(String region) {
+    return "a copy of "
+        + region
+        + " from before cluster version 4 cannot replicate; if the region was put back, upgrade it and run 'evenkeel upgrade finalize' there";
+  }
+
+  private PeerMessage sendStamped(PeerTransport.Address to, PeerMessage request)
+      throws IOException, InterruptedException {
+    List<Long> runs = histories.of(to.regionId()).cached();
+    for (int attempt = 0; attempt < IDENTIFICATIONS_MAX; attempt++) {
+      PeerMessage stamped =
+          new PeerMessage.Stamped(
+              histories.own().recordedRun(), runs.isEmpty() ? 0 : runs.getLast(), request);
+      PeerMessage response = send(to, stamped, PeerMessage.class);
+      if (!(response instanceof PeerMessage.Unidentified)) {
+        return response;
+      }
+      runs = identify(to);
+    }
+    throw new IOException("the history of " + to + " keeps changing");
+  }
+
+  /// Stores and returns the runs of the cluster behind a peer's URL. No other source is trusted,
+  /// because a clone has all the keys of its original.
+  public List<Long> identify(PairedRegion peer) throws IOException, InterruptedException {
+    return identify(pairing.address(peer.region(), peer.regionId()));
+  }
+
+  private List<Long> identify(PeerTransport.Address to) throws IOException, InterruptedException {
+    CachedRecord<List<Long>> witnessed = histories.of(to.regionId());
+    while (true) {
+      List<Long> seen = witnessed.read();
+      List<Long> runs =
+          send(to, new PeerMessage.Identify(seen), PeerMessage.Identified.class).runs();
+      // Only runs that the peer has compared with its own may be replaced.
+      if (witnessed.update(stored -> stored.equals(seen) ? runs : stored).equals(runs)) {
+        return runs;
+      }
+    }
+  }
+
+  <R extends PeerMessage> R send(PeerTransport.Address to, PeerMessage request, Class<R> expected)
+      throws IOException, InterruptedException {
+    String operation =
+        (request instanceof PeerMessage.Stamped stamped ? stamped.request() : request)
+            .getClass()
+            .getSimpleName();
     byte[] body = PeerCodec.encode(new PeerCodec.Request(to.regionId(), request));
     byte[] received = transport.call(to, operation, body);
     telemetry
@@ -66,8 +163,14 @@ public record PeerClient(PeerTransport transport, Pairing pairing, Telemetry tel
     if (response instanceof PeerMessage.Failure(var error)) {
       throw error;
     }
+    return expect(to, response, expected);
+  }
+
+  private static <R extends PeerMessage> R expect(
+      PeerTransport.Address to, PeerMessage response, Class<R> expected) throws IOException {
     if (!expected.isInstance(response)) {
-      throw new IOException("unexpected response from " + to + " to " + operation);
+      throw new IOException(
+          "unexpected response " + response.getClass().getSimpleName() + " from " + to);
     }
     return expected.cast(response);
   }

@@ -2,6 +2,7 @@ package dev.evenkeel.service.globaltable.peer;
 
 import com.github.luben.zstd.Zstd;
 import com.github.luben.zstd.ZstdException;
+import dev.evenkeel.cluster.catalogue.RegionHistory;
 import dev.evenkeel.cluster.message.ErrorCodec;
 import dev.evenkeel.cluster.message.VersionPage;
 import dev.evenkeel.cluster.message.VersionedItem;
@@ -28,6 +29,8 @@ public final class PeerCodec {
   private static final int REWRITE = 0x07;
   private static final int SCALE = 0x08;
   private static final int CALL_BACK = 0x09;
+  private static final int STAMPED = 0x0a;
+  private static final int IDENTIFY = 0x0b;
   private static final int DONE = 0x40;
   private static final int FAILURE = 0x41;
   private static final int PAIRED = 0x42;
@@ -36,6 +39,8 @@ public final class PeerCodec {
   private static final int REPLICATED = 0x45;
   private static final int DIFFERENT = 0x46;
   private static final int SCALED = 0x47;
+  private static final int UNIDENTIFIED = 0x48;
+  private static final int IDENTIFIED = 0x49;
 
   private static final int BYTES_TYPICAL = 512;
   private static final int COMPRESSION_LEVEL = 1;
@@ -63,13 +68,19 @@ public final class PeerCodec {
   public static Request decodeRequest(byte[] bytes) throws IOException {
     WireReader in = new WireReader(bytes);
     in.version(VERSION);
-    return new Request(in.text(), read(in));
+    String regionId = in.text();
+    int kind = in.int8();
+    return new Request(
+        regionId,
+        kind == STAMPED
+            ? new PeerMessage.Stamped(in.int64(), in.int64(), read(in.int8(), in))
+            : read(kind, in));
   }
 
   public static PeerMessage decode(byte[] response) throws IOException {
     WireReader in = new WireReader(response);
     in.version(VERSION);
-    return read(in);
+    return read(in.int8(), in);
   }
 
   private static WireWriter write(PeerMessage message, WireWriter out) {
@@ -113,6 +124,11 @@ public final class PeerCodec {
           start(SCALE, link, out).list(changes, each -> each.write(out));
       case PeerMessage.Scaled(var settings) ->
           out.int8(SCALED).list(settings, each -> each.write(out));
+      case PeerMessage.Stamped(long run, long witnessed, var request) ->
+          write(request, out.int8(STAMPED).int64(run).int64(witnessed));
+      case PeerMessage.Unidentified _ -> out.int8(UNIDENTIFIED);
+      case PeerMessage.Identify(var runs) -> out.int8(IDENTIFY).list(runs, out::int64);
+      case PeerMessage.Identified(var runs) -> out.int8(IDENTIFIED).list(runs, out::int64);
       case PeerMessage.CallBack _ -> out.int8(CALL_BACK);
       case PeerMessage.Done _ -> out.int8(DONE);
       case PeerMessage.Failure(var error) -> ErrorCodec.write(error, out.int8(FAILURE));
@@ -120,8 +136,7 @@ public final class PeerCodec {
     return out;
   }
 
-  private static PeerMessage read(WireReader in) throws IOException {
-    int kind = in.int8();
+  private static PeerMessage read(int kind, WireReader in) throws IOException {
     PeerMessage message =
         switch (kind) {
           case PAIR ->
@@ -159,6 +174,9 @@ public final class PeerCodec {
               new PeerMessage.Scale(link(in), in.list(SETTINGS_MAX, () -> ScalingSetting.read(in)));
           case SCALED ->
               new PeerMessage.Scaled(in.list(SETTINGS_MAX, () -> ScalingSetting.read(in)));
+          case UNIDENTIFIED -> new PeerMessage.Unidentified();
+          case IDENTIFY -> new PeerMessage.Identify(in.list(RegionHistory.RUNS_MAX, in::int64));
+          case IDENTIFIED -> new PeerMessage.Identified(in.list(RegionHistory.RUNS_MAX, in::int64));
           case CALL_BACK -> new PeerMessage.CallBack();
           case DONE -> new PeerMessage.Done();
           case FAILURE -> new PeerMessage.Failure(ErrorCodec.read(in));

@@ -32,6 +32,23 @@ public sealed interface PeerMessage {
   /// The key with which the new peer must sign its requests.
   record Paired(String keyId, String secret) implements PeerMessage {}
 
+  /// Wraps every request but [Pair] and [Identify] once both regions have cluster version 4. The
+  /// response is that of the request, or [Unidentified].
+  ///
+  /// @param run the run of the sending process
+  /// @param witnessed the last run of the receiver that the sender has stored, or 0
+  record Stamped(long run, long witnessed, PeerMessage request) implements PeerMessage {}
+
+  /// The request was not served, because the sender has not witnessed the receiving process's run.
+  record Unidentified() implements PeerMessage {}
+
+  /// Requests the receiver's history. If the sender has witnessed another one, the receiver first
+  /// fences its replicas. The response is [Identified].
+  record Identify(List<Long> witnessed) implements PeerMessage {}
+
+  /// The runs of a region's history, oldest first.
+  record Identified(List<Long> runs) implements PeerMessage {}
+
   /// Checks that the receiver could hold a new replica. The response is [Done].
   ///
   /// @param table empty to check only the connection

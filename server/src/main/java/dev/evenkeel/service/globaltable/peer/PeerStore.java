@@ -1,16 +1,14 @@
 package dev.evenkeel.service.globaltable.peer;
 
+import dev.evenkeel.cluster.catalogue.CachedRecord;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.CatalogueRefresher;
 import dev.evenkeel.cluster.catalogue.ItemFields;
-import dev.evenkeel.cluster.catalogue.SystemRecord;
 import dev.evenkeel.cluster.catalogue.SystemRecord.Codec;
 import dev.evenkeel.cluster.catalogue.SystemTable;
-import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -76,48 +74,31 @@ public final class PeerStore {
     }
   }
 
-  private final SystemRecord<State> record;
+  private final CachedRecord<State> record;
   private final CatalogueRefresher refresher;
 
-  /// Orders reads and writes, so that the cached state never goes back.
-  private final ReentrantLock lock = new ReentrantLock();
-
-  private volatile State cached = State.NONE;
-  private volatile boolean isStale = true;
-
   public PeerStore(SystemTable items, Catalogue catalogue, CatalogueRefresher refresher) {
-    this.record = new SystemRecord<>(items, KEY, CODEC);
+    this.record = new CachedRecord<>(items, catalogue, KEY, CODEC, State.NONE);
     this.refresher = refresher;
-    catalogue.onItemChange(KEY::equals, () -> isStale = true);
   }
 
   /// Returns the result of a lookup. It uses the cache, and reads the latest state before it
   /// returns null.
   <T> @Nullable T find(Function<State, @Nullable T> lookup) {
-    @Nullable T found = lookup.apply(isStale ? read() : cached);
+    @Nullable T found = lookup.apply(record.cached());
     if (found == null) {
       // The refresher limits the rate, which matters because the caller may not be authenticated.
       refresher.catchUp();
-      found = lookup.apply(isStale ? read() : cached);
+      found = lookup.apply(record.cached());
     }
     return found;
   }
 
   State read() {
-    return update(UnaryOperator.identity());
+    return record.read();
   }
 
   State update(UnaryOperator<State> change) {
-    lock.lock();
-    try {
-      isStale = false;
-      cached = record.update(State.NONE, change);
-      return cached;
-    } catch (ApiException e) {
-      isStale = true;
-      throw e;
-    } finally {
-      lock.unlock();
-    }
+    return record.update(change);
   }
 }

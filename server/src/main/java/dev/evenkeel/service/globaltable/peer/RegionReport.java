@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The state of all of a region's partitions of one global table. Times are epoch microseconds.
 ///
-/// @param membership the membership that every partition has installed
+/// @param membership the membership that every partition has installed; but see [#fenced]
 /// @param confirmedMicros every peer has the region's writes up to this time, and the region will
 ///   issue no more versions up to it; negative while a pass is owed
 /// @param lowestFloor the lowest floor of any partition
@@ -30,6 +30,8 @@ public record RegionReport(
   /// The value of `passed` once all passes have ended.
   public static final int COMPLETE = 1_000;
 
+  private static final long FENCED = -2;
+
   /// The links of all partitions to one peer.
   ///
   /// @param lagMicros how long the slowest recent write took, or has taken so far, to reach the
@@ -42,6 +44,35 @@ public record RegionReport(
   /// Whether the report counts towards the floor of a membership.
   public boolean confirms(long current) {
     return membership == current && confirmedMicros >= 0;
+  }
+
+  /// Marks the last report of a replica that was put back. It then counts for no membership, also
+  /// in a region that runs release 0.3.0.
+  public RegionReport fenced() {
+    return new RegionReport(
+        FENCED, confirmedMicros, lowestFloor, highestFloor, false, verification, links);
+  }
+
+  public boolean isFenced() {
+    return membership == FENCED;
+  }
+
+  /// Whether a peer's floor rests on a later report of this region than this one.
+  public boolean isOvertakenBy(RegionReport peer) {
+    return confirmedMicros >= 0
+        && lowestFloor >= 0
+        && peer.highestFloor > Math.max(confirmedMicros, highestFloor);
+  }
+
+  public RegionReport confirmingAtMost(long micros) {
+    return new RegionReport(
+        membership,
+        Math.min(confirmedMicros, micros),
+        lowestFloor,
+        highestFloor,
+        isDrained,
+        verification,
+        links);
   }
 
   public boolean hasVerified(long number) {

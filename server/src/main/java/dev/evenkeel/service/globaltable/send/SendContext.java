@@ -6,6 +6,7 @@ import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.task.Backoff;
 import dev.evenkeel.platform.telemetry.Telemetry;
+import dev.evenkeel.service.globaltable.peer.Fences;
 import dev.evenkeel.service.globaltable.peer.PeerClient;
 
 /// What all senders of a process share.
@@ -15,7 +16,8 @@ public record SendContext(
     SendOptions options,
     Catalogue catalogue,
     RequestRouter router,
-    PeerClient client) {
+    PeerClient client,
+    Fences fences) {
   static final Backoff BACKOFF = Backoff.ofMillis(20, 2_000);
 
   long now() {

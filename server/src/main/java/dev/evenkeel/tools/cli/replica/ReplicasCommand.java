@@ -236,7 +236,7 @@ public final class ReplicasCommand extends ReplicaCommand {
         throws ClientException, CommandException, InterruptedException {
       if (!update(client, "Delete", peer).isEmpty()) {
         throw CommandException.failure(
-            "the removal was cancelled, because another region was lost; retry");
+            "the removal was cancelled, because another region was lost or put back; retry");
       }
       print(table() + " no longer has a replica in " + peer);
       return ExitCodes.OK;
@@ -286,9 +286,14 @@ public final class ReplicasCommand extends ReplicaCommand {
     @Override
     protected int run(DynamoClient client)
         throws ClientException, CommandException, InterruptedException {
-      long count =
-          Responses.number(
-              call(client, "RepairReplicas", "TableName", table(), "From", from).get("rewritten"));
+      long count = 0;
+      String token = "";
+      do {
+        Map<String, AttributeValue> response =
+            call(client, "RepairReplicas", "TableName", table(), "From", from, "NextToken", token);
+        count += Responses.number(response.get("rewritten"));
+        token = text(response, "nextToken");
+      } while (!token.isEmpty());
       print("rewrote " + count + (count == 1 ? " item" : " items") + " from " + from);
       return report(verify(client));
     }

@@ -1,4 +1,4 @@
-package dev.evenkeel.service.archive;
+package dev.evenkeel.cluster.catalogue;
 
 import java.util.List;
 
@@ -7,9 +7,9 @@ import java.util.List;
 ///
 /// @param id names the timeline's directory
 /// @param sinceMicros when it began, in µs since the epoch; 0 for the first timeline
-/// @param writers the names of the cluster's recent [WriterClaim]s, oldest first
+/// @param writers the names of the cluster's recent writer claims, oldest first
 public record Timeline(String id, long sinceMicros, List<String> writers) {
-  Timeline withWriters(List<String> next) {
+  public Timeline withWriters(List<String> next) {
     return new Timeline(id, sinceMicros, next);
   }
 }

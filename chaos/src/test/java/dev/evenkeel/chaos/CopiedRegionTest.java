@@ -1,0 +1,113 @@
+package dev.evenkeel.chaos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.tools.client.DynamoClient;
+import dev.evenkeel.tools.client.Responses;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Starts a copy of a region with a global table, first as a clone and then in the region's place.
+@Tag("chaos")
+class CopiedRegionTest {
+  private static final Duration LIMIT = Duration.ofMinutes(2);
+
+  @Test
+  void aCloneChangesNothingAndACopyThatIsPutBackIsRefilled(@TempDir Path directory)
+      throws Exception {
+    try (SecureCluster east = new SecureCluster(directory, "east");
+        SecureCluster west = new SecureCluster(directory, "west")) {
+      west.launch();
+      start(east);
+      west.run("status", "--wait");
+      String token =
+          east.run("peers", "invite", "--url", "https://localhost:" + east.port(0))
+              .lines()
+              .max(Comparator.comparingInt(String::length))
+              .orElseThrow();
+      west.run("peers", "add", token, "--url", "https://localhost:" + west.port(0));
+      east.run("create", "orders", "id:S");
+      put(east.client(0), "kept");
+      put(east.client(0), "deleted");
+      east.run("replicas", "add", "orders", "west");
+      east.stop();
+      SecureCluster copy = east.cloneTo(directory.resolve("copy"));
+
+      try (SecureCluster clone = east.cloneTo(directory.resolve("clone"))) {
+        start(clone);
+        call(clone.client(0), "DeleteItem", "'Key':{'id':{'S':'kept'}}");
+        assertThat(clone.attempt("replicas", "remove", "orders", "west").output())
+            .contains("is not a clone");
+        clone.run("replicas", "remove-lost", "west", "--yes");
+      }
+      assertThat(keys(west)).containsOnly("kept", "deleted");
+
+      start(east);
+      call(west.client(0), "DeleteItem", "'Key':{'id':{'S':'deleted'}}");
+      Set<String> expected = new HashSet<>(Set.of("kept"));
+      List<DynamoClient> clients = List.of(east.client(1), west.client(1));
+      for (int i = 0; i < 200; i++) {
+        put(clients.get(i % 2), "k" + i);
+        expected.add("k" + i);
+      }
+      awaitKeys(east, west, expected);
+      east.stop();
+      east.putBack(copy);
+      start(east);
+      put(east.client(0), "after");
+      expected.add("after");
+
+      awaitKeys(east, west, expected);
+      Await.until(
+          LIMIT,
+          "the end of the refill",
+          () -> east.attempt("replicas", "verify", "orders").status() == 0);
+      assertThat(east.run("replicas", "repair", "orders", "--from", "west"))
+          .contains("rewrote 0 items");
+    }
+  }
+
+  private static void start(SecureCluster cluster) throws Exception {
+    cluster.launch();
+    cluster.run("status", "--wait");
+  }
+
+  private static void awaitKeys(SecureCluster east, SecureCluster west, Set<String> expected)
+      throws Exception {
+    Await.until(
+        LIMIT,
+        "all items in both regions",
+        () -> keys(east).equals(expected) && keys(west).equals(expected));
+  }
+
+  private static Set<String> keys(SecureCluster cluster) throws Exception {
+    return Responses.objects(call(cluster.client(1), "Scan", "'ConsistentRead':true").get("Items"))
+        .stream()
+        .map(item -> Responses.text(Responses.members(item.get("id")).get("S")))
+        .collect(Collectors.toSet());
+  }
+
+  private static void put(DynamoClient client, String key) throws Exception {
+    call(client, "PutItem", "'Item':{'id':{'S':'%s'}}".formatted(key));
+  }
+
+  private static Map<String, AttributeValue> call(
+      DynamoClient client, String operation, String members) throws Exception {
+    return client.call(
+        operation,
+        ("{'TableName':'orders'," + members + "}")
+            .replace('\'', '"')
+            .getBytes(StandardCharsets.UTF_8));
+  }
+}

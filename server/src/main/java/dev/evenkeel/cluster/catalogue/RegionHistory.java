@@ -1,0 +1,150 @@
+package dev.evenkeel.cluster.catalogue;
+
+import dev.evenkeel.cluster.catalogue.SystemRecord.Codec;
+import dev.evenkeel.data.model.AttributeValue;
+import java.util.List;
+import java.util.function.LongConsumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/// Distinguishes a region from the copies of its data directories, which have the same [RegionId].
+/// Thread-safe. Methods may block.
+///
+/// A history is identified by its *runs*: each start of a process has a random ID. The region
+/// records a run here before a *witness* outside its directories stores it. A run that a witness
+/// has and the region has not recorded belongs to another history: to a clone, or to a time that
+/// was undone by putting back a copy.
+///
+/// The archive is one witness, and its runs are the writers of the [Timeline]. Each paired region
+/// is another, and has the [#runs]. A region that drops both lists and restarts its processes
+/// therefore begins a new history for all witnesses.
+public final class RegionHistory {
+  /// A peer that has missed more runs than this is treated like a witness of another history.
+  public static final int RUNS_MAX = 1_000;
+
+  private static final int ABANDONED_MAX = 100;
+  private static final String KEY = "history";
+
+  private static final Codec<State> CODEC =
+      new Codec<>(
+          it ->
+              new ItemFields()
+                  .putList("runs", it.runs, Run::encode)
+                  .putList("abandoned", it.abandoned, AttributeValue.N::of),
+          item ->
+              new State(
+                  item.list("runs", Run::decode), item.list("abandoned", ItemFields::asNumber)));
+
+  private static final Codec<Timeline> TIMELINE =
+      new Codec<>(
+          it ->
+              new ItemFields()
+                  .put("id", it.id())
+                  .put("since", it.sinceMicros())
+                  .putList("writers", it.writers(), AttributeValue.S::new),
+          item ->
+              new Timeline(
+                  item.text("id"), item.number("since"), item.list("writers", ItemFields::asText)));
+
+  /// One start of a process.
+  ///
+  /// @param micros when it began to serve, in µs since the epoch
+  public record Run(long id, long micros) {
+    private AttributeValue encode() {
+      return new ItemFields().put("id", id).put("at", micros).toValue();
+    }
+
+    private static Run decode(AttributeValue value) {
+      ItemFields item = ItemFields.of(value);
+      return new Run(item.number("id"), item.number("at"));
+    }
+  }
+
+  /// @param abandoned the last runs of other histories that the region has already reacted to
+  private record State(List<Run> runs, List<Long> abandoned) {
+    static final State NONE = new State(List.of(), List.of());
+
+    List<Long> ids() {
+      return runs.stream().map(Run::id).toList();
+    }
+  }
+
+  private final CachedRecord<State> record;
+  private final SystemRecord<Timeline> timeline;
+  private final Timeline first;
+  private final Run own;
+
+  public RegionHistory(SystemTable items, Catalogue catalogue, String regionId, Run own) {
+    this.record = new CachedRecord<>(items, catalogue, KEY, CODEC, State.NONE);
+    this.timeline = new SystemRecord<>(items, "archive-timeline", TIMELINE);
+    this.first = new Timeline(regionId, 0, List.of());
+    this.own = own;
+  }
+
+  /// Returns the run of this process, which may not have been recorded yet. Does not block.
+  public Run run() {
+    return own;
+  }
+
+  public Timeline timeline() {
+    return timeline.getOrElse(first);
+  }
+
+  public Timeline changeTimeline(UnaryOperator<Timeline> change) {
+    return timeline.update(first, change);
+  }
+
+  /// Returns the ID of this process's run, once it is among the [#runs]. This method and those
+  /// below need `Feature.REGION_HISTORY`.
+  public long recordedRun() {
+    if (!record.cached().runs.contains(own)) {
+      latest();
+    }
+    return own.id;
+  }
+
+  /// Returns the IDs of the latest runs that have had contact with a peer, oldest first.
+  public List<Long> runs() {
+    return latest().ids();
+  }
+
+  /// Whether a witness with this last run has this history, including the run of this process.
+  public boolean isWitnessedBy(long last) {
+    return reaches(record.cached().ids(), last) || reaches(runs(), last);
+  }
+
+  private boolean reaches(List<Long> ids, long last) {
+    int index = ids.lastIndexOf(own.id);
+    return index >= 0 && ids.lastIndexOf(last) >= index;
+  }
+
+  /// Compares a witness's runs with this history.
+  ///
+  /// @param onFork called at least once for each other history, with the earliest start of a run
+  ///   that only this history has
+  public void compare(List<Long> witnessed, LongConsumer onFork) {
+    if (witnessed.isEmpty()) {
+      return;
+    }
+    State state = latest();
+    long last = witnessed.getLast();
+    if (!state.ids().contains(last) && !state.abandoned.contains(last)) {
+      onFork.accept(
+          state.runs.reversed().stream()
+              .takeWhile(run -> !witnessed.contains(run.id))
+              .mapToLong(Run::micros)
+              .reduce(own.micros, Math::min));
+      record.update(it -> new State(it.runs, plus(it.abandoned, last, ABANDONED_MAX)));
+    }
+  }
+
+  private State latest() {
+    return record.update(it -> new State(plus(it.runs, own, RUNS_MAX), it.abandoned));
+  }
+
+  private static <T> List<T> plus(List<T> list, T element, int max) {
+    return list.contains(element)
+        ? list
+        : Stream.concat(list.stream().skip(list.size() < max ? 0 : 1), Stream.of(element)).toList();
+  }
+}
