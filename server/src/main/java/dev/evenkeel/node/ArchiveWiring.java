@@ -1,5 +1,7 @@
 package dev.evenkeel.node;
 
+import dev.evenkeel.service.backup.BackupPositioner;
+import dev.evenkeel.service.backup.HeldSnapshots;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.IamStore;
 import dev.evenkeel.cluster.catalogue.RegionId;
@@ -272,12 +274,14 @@ final class ArchiveWiring {
             region.catalogue().select(Table::isLoading));
     LogArchiver archiver = new LogArchiver(context);
     archiver.start(runner);
-    runner.start(new BackupWriter(context).task());
+    references = new ReferenceReplicas(context, archiver);
+    HeldSnapshots held = lifecycle.add(new HeldSnapshots());
+    runner.start(new BackupPositioner(context, held).task());
+    runner.start(new BackupWriter(context, held, references).task());
     lifecycle.add(new Preloader(context)).start();
     runner.start(new RestoreCoordinator(context, autoadmin.partitions()::preload).task());
     runner.start(new ArchiveCleaner(context, this::referenceMicros).task());
     new TransferWorker(context, options.buckets, new TextFormats()).start(runner);
-    references = new ReferenceReplicas(context, archiver);
     ArchiveWatch watch = new ArchiveWatch(context);
     runner.start(watch.task());
     ArchiveAuditor auditor = new ArchiveAuditor(context, archiver);

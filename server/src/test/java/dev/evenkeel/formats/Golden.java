@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 ///
 /// The key and the bytes are hexadecimal or quoted text. Lines that start with `#` are comments.
 ///
-/// @param isIgnorable whether the previous version reads the sample and safely skips what is new in
+/// @param isIgnorable whether all earlier versions read the sample and safely skip what is new in
 ///   it
 public record Golden(int version, int line, boolean isIgnorable, Sample sample, String value) {
   private static final int FIRST_VERSION = 2;

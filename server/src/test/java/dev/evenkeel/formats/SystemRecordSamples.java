@@ -25,6 +25,7 @@ final class SystemRecordSamples {
           Map.entry("page/*/*", "cluster.catalogue.PagedRecords#PAGE"),
           Map.entry("last-page-id", "cluster.catalogue.PagedRecords#LAST_ID"),
           Map.entry("backup/*", "cluster.catalogue.BackupItem#CODEC"),
+          Map.entry("backup-positions/*", "cluster.catalogue.BackupPositionsItem#CODEC"),
           Map.entry("recovery/*", "cluster.catalogue.BackupItem#CODEC"),
           Map.entry("last-backup/*", "cluster.catalogue.BackupStore#FINAL_BACKUP_TIME"),
           Map.entry("scaling/*", "cluster.catalogue.ScalingStore#CODEC"),

@@ -30,7 +30,7 @@ public final class Terms {
   public static Terms upTo(int version) {
     Terms terms = new Terms(false);
     for (Golden golden : Golden.all()) {
-      if (golden.version() - (golden.isIgnorable() ? 1 : 0) <= version) {
+      if (golden.isIgnorable() || golden.version() <= version) {
         terms.add(golden.sample());
       }
     }

@@ -45,7 +45,10 @@ final class BackupItem implements PagedCodec<Backup> {
   @Override
   public List<Prefix<?>> prefixes(Backup backup) {
     List<Prefix<?>> all = new ArrayList<>(TableItem.CODEC.prefixes(backup.table()));
-    all.add(new Prefix<>(PARTS, backup.parts(), BackupItem::part));
+    // A failed backup drops its parts, and their pages with them.
+ if (!backup.parts().isEmpty()) {
+ all.add(new Prefix<>(PARTS, backup.parts(), BackupItem::part));
+}
     return all;
   }
 

@@ -1,5 +1,6 @@
 package dev.evenkeel.cluster.catalogue;
 
+import java.util.stream.Stream;
 import dev.evenkeel.cluster.catalogue.SystemRecord.Codec;
 import dev.evenkeel.cluster.catalogue.SystemRecord.Stored;
 import dev.evenkeel.data.model.Backup;
@@ -29,6 +30,7 @@ public final class BackupStore implements JobSource {
   private final SystemTable items;
   private final PagedRecords<Backup> records;
   private final PrefixCache<Backup> cache;
+  private final BackupPositionStore positions;
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
   public BackupStore(SystemTable items) {
@@ -37,6 +39,11 @@ public final class BackupStore implements JobSource {
     this.cache =
         new PrefixCache<>(
             items, List.of(PREFIX, RECOVERY_PREFIX), records::decode, records::forget);
+    this.positions = new BackupPositionStore(items, () -> listeners.forEach(Runnable::run));
+  }
+
+  public BackupPositionStore positions() {
+    return positions;
   }
 
   /// Registers a listener that is called after a backup may have changed, in this process or in
@@ -44,7 +51,7 @@ public final class BackupStore implements JobSource {
   public void onChange(Catalogue catalogue, Runnable listener) {
     listeners.add(listener);
     catalogue.onItemChange(
-        key -> key.startsWith(PREFIX) || key.startsWith(RECOVERY_PREFIX), listener);
+        key -> Stream.of(PREFIX, RECOVERY_PREFIX, BackupPositionStore.PREFIX).anyMatch(key::startsWith), listener);
   }
 
   /// @throws ApiException if a backup of the table needs a later cluster version
@@ -105,7 +112,7 @@ public final class BackupStore implements JobSource {
     return cache.all().stream()
         .map(Stored::value)
         .filter(filter)
-        .sorted(Comparator.comparingLong(Backup::createdMillis).thenComparing(Backup::id))
+        .sorted(Comparator.comparing(Backup::id))
         .toList();
   }
 
@@ -115,10 +122,10 @@ public final class BackupStore implements JobSource {
     return List.of();
   }
 
-  /// Returns the backups in progress, except those that a point-in-time restore builds for itself.
+  /// Returns the backups that are in progress or have failed, except those that a point-in-time restore builds for itself.
   @Override
   public List<JobStatus> jobs() {
-    return inState(Backup.State.CREATING).stream()
+    return matching(backup -> backup.state() == Backup.State.CREATING || backup.hasFailed()).stream()
         .filter(backup -> backup.moment() == null)
         .map(BackupStore::status)
         .toList();
@@ -127,6 +134,9 @@ public final class BackupStore implements JobSource {
   private static JobStatus status(Backup backup) {
     Table table = backup.table();
     Job.Subject subject = Job.Subject.table(table.name());
+    if (backup.hasFailed()) {
+      return new JobStatus(table.id(), "backup", subject, Job.State.FAILED, 0, 0, backup.createdMillis(), backup.name() + ": " + backup.problem());
+    }
     return JobStatus.running(table.id(), "backup", subject, backup.createdMillis(), backup.name())
         .withProgress(backup.parts().size(), table.schema().partitioning().count())
         .withProblem(backup.problem());

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 /// @param createdMillis the creation time in epoch milliseconds
 /// @param moment the point in time to back up, or null to back up the current items
 /// @param parts the parts saved so far, in the order in which they were added
-/// @param problem why the backup is stalled or, once it is available, how it is damaged; otherwise
-///   empty
+/// @param problem why the backup is stalled or has failed or, once it is available, how it is
+///   damaged; otherwise empty
 public record Backup(
     String id,
     String name,
@@ -109,7 +109,7 @@ public record Backup(
     return type == Type.SYSTEM && moment == null;
   }
 
-  /// Returns the expiry time in epoch milliseconds. Meaningful only if [#isFinal].
+  /// Returns the expiry time in epoch milliseconds. Meaningful only if [#isFinal] or [#hasFailed].
   public long expiresMillis() {
     return createdMillis + DELETED_TABLE_RETENTION.toMillis();
   }
@@ -144,51 +144,51 @@ public record Backup(
   /// Returns a test of whether a partition's items have been saved, either directly or as part of
   /// an ancestor.
   public Predicate<Partition> covered() {
-    NavigableMap<Bytes, Partition> saved = savedByStart();
-    return partition -> {
-      Map.@Nullable Entry<Bytes, Partition> floor = saved.floorEntry(partition.from());
-      @Nullable Bytes to = floor == null ? null : floor.getValue().to();
-      return to != null
-          && (to.length() == 0
-              || (partition.to().length() > 0 && to.compareTo(partition.to()) >= 0));
-    };
+    return saved()::covers;
   }
 
-  private NavigableMap<Bytes, Partition> savedByStart() {
-    NavigableMap<Bytes, Partition> saved = new TreeMap<>();
-    parts.forEach(part -> saved.put(part.partition.from(), part.partition));
+  public PartitionSet saved() {
+    PartitionSet saved = new PartitionSet();
+    parts.forEach(part -> saved.add(part.partition));
     return saved;
   }
 
   /// Adds the parts of whose range nothing has been saved yet. The backup becomes available once
   /// the last part is added.
   public Backup plus(List<Part> added) {
-    NavigableMap<Bytes, Partition> saved = savedByStart();
+    PartitionSet saved = saved();
     List<Part> next = new ArrayList<>(parts);
     for (Part part : added) {
-      Bytes from = part.partition.from();
-      if (Stream.of(saved.floorEntry(from), saved.ceilingEntry(from))
-          .noneMatch(near -> near != null && near.getValue().overlaps(part.partition))) {
-        saved.put(from, part.partition);
+if (saved.add(part.partition)) {
         next.add(part);
       }
     }
     if (state != State.CREATING || next.size() == parts.size()) {
       return this;
     }
-    return with(isComplete(saved.values()) ? State.AVAILABLE : State.CREATING, next);
+    return with(saved.isComplete() ? State.AVAILABLE : State.CREATING, next);
   }
 
-  /// Partitions are split but never merged, so no partition is ever partially saved.
-  private static boolean isComplete(Collection<Partition> inKeyOrder) {
-    Bytes reached = new Bytes(new byte[0]);
-    for (Partition partition : inKeyOrder) {
-      if (!partition.from().equals(reached)) {
-        return false;
-      }
-      reached = partition.to();
-    }
-    return reached.length() == 0;
+  /// Moves the creation time forward, provided the backup is still in progress.
+  public Backup createdAt(long millis) {
+    return state == State.CREATING && millis > createdMillis
+        ? new Backup(id, name, table, millis, type, moment, state, parts, problem)
+        : this;
+  }
+
+  /// Ends a backup that is still in progress. It counts as deleted, but its record keeps the reason.
+  public Backup failed(String reason) {
+    return state == State.CREATING
+        ? new Backup(id, name, table, createdMillis, type, moment, State.DELETED, parts, reason)
+        : this;
+  }
+
+  public boolean hasFailed() {
+    return state == State.DELETED && !problem.isEmpty();
+  }
+
+  public Backup withoutParts() {
+    return new Backup(id, name, table, createdMillis, type, moment, state, List.of(), problem);
   }
 
   public Backup with(State next) {

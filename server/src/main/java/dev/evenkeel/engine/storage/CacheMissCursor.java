@@ -9,6 +9,9 @@ public final class CacheMissCursor implements Cursor {
   }
 
   @Override
+  public void rewind() {}
+
+  @Override
   public byte[] key() {
     throw new IllegalStateException("the cursor is not positioned at an item");
   }

@@ -21,6 +21,9 @@ public interface Cursor extends AutoCloseable {
   /// after [#next] returned false.
   boolean isCutShort();
 
+  /// Moves back before the first item of the same snapshot.
+  void rewind();
+
   @Override
   void close();
 }

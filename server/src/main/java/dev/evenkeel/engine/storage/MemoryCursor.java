@@ -6,15 +6,17 @@ import org.jspecify.annotations.Nullable;
 
 /// A cursor over the versions in a [MemoryItemStore] that were visible at a given sequence number.
 final class MemoryCursor implements Cursor {
-  private final Iterator<Map.Entry<byte[], Version>> entries;
+  private final Iterable<Map.Entry<byte[], Version>> range;
   private final long sequence;
   private final Runnable whenClosed;
+  private Iterator<Map.Entry<byte[], Version>> entries;
   private byte @Nullable [] key;
   private byte @Nullable [] value;
   private boolean closed;
 
-  MemoryCursor(Iterator<Map.Entry<byte[], Version>> entries, long sequence, Runnable whenClosed) {
-    this.entries = entries;
+  MemoryCursor(Iterable<Map.Entry<byte[], Version>> range, long sequence, Runnable whenClosed) {
+    this.range = range;
+this.entries = range.iterator();
     this.sequence = sequence;
     this.whenClosed = whenClosed;
   }
@@ -36,6 +38,11 @@ final class MemoryCursor implements Cursor {
     value = null;
     return false;
   }
+
+  @Override
+  public void rewind() {
+ entries = range.iterator();
+}
 
   @Override
   public byte[] key() {

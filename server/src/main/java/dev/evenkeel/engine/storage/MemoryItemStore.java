@@ -208,7 +208,7 @@ public final class MemoryItemStore implements ItemStore {
       snapshots.open(sequence);
       NavigableMap<byte[], Version> range = between(from, to);
       return new MemoryCursor(
-          (descending ? range.descendingMap() : range).entrySet().iterator(),
+          (descending ? range.descendingMap() : range).entrySet(),
           sequence,
           () -> closed(sequence));
     } finally {

@@ -84,6 +84,12 @@ final class RocksCursor implements Cursor {
   }
 
   @Override
+  public void rewind() {
+ started = false;
+ cutShort = false;
+}
+
+  @Override
   public byte[] key() {
     return items.key();
   }

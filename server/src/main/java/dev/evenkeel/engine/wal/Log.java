@@ -256,7 +256,7 @@ public final class Log implements AutoCloseable {
     end().join();
   }
 
-  boolean hasSpareSpace() throws IOException {
+  public boolean hasSpareSpace() throws IOException {
     return hasSpace() && allocator.hasSpareSpace();
   }
 }

@@ -1,5 +1,7 @@
 package dev.evenkeel.replication.replica;
 
+import dev.evenkeel.replication.partition.Command;
+import java.util.List;
 import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.data.model.PartitionSchema;
@@ -14,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /// Scrub's view of a replica: its snapshots at digest entries, and the means to repair it.
-/// Thread-safe. Methods block.
+/// Backups use the same snapshots. Thread-safe. Methods block.
 public final class ScrubAccess {
   /// A snapshot that nobody takes is closed after this time, because it pins old files.
   private static final Duration UNCLAIMED_TIMEOUT = Duration.ofSeconds(30);
@@ -25,6 +27,8 @@ public final class ScrubAccess {
   /// The snapshots that have not been taken yet, by the ID of their entry. Accessed only on the
   /// serial executor.
   private final Map<Long, Snapshot> snapshots = new TreeMap<>();
+
+  private volatile boolean isClosed;
 
   /// A replica's data and schema at the slot of a digest entry.
   public record Snapshot(ArchivedLog.Snapshot contents, PartitionSchema schema)
@@ -46,6 +50,9 @@ public final class ScrubAccess {
 
   /// Called on the serial executor when a digest entry has been applied.
   void onDigest(long id) {
+ if (isClosed) {
+return;
+}
     try {
       snapshots.put(
           id, new Snapshot(replica.progress().archived().openSnapshot(), replica.schema()));
@@ -62,6 +69,13 @@ public final class ScrubAccess {
     snapshots.clear();
   }
 
+  /// Closes the snapshots that have not been taken, which would delay the closing of the store. Does
+  /// not block.
+  public void close() {
+    isClosed = true;
+    replica.serial().execute(this::closeSnapshots);
+  }
+
   /// Closes a snapshot unless it has been taken. Does not block.
   private void release(long id) {
     replica
@@ -74,6 +88,11 @@ public final class ScrubAccess {
   public @Nullable Snapshot take(long id) {
     return SerialWork.await(replica.serial(), () -> Optional.ofNullable(snapshots.remove(id)))
         .orElse(null);
+  }
+
+  /// Appends a digest entry to the group's log, and waits until this replica has applied it.
+  public void proposeDigest(long id) throws IOException {
+    propose((_, _) -> Correction.Effect.of(List.of(new Command.Mutation.Digest(id))));
   }
 
   /// Proposes a correction and waits for its outcome.

@@ -503,6 +503,7 @@ public final class StorageNode implements AutoCloseable {
     checkpointer.close();
     runner.close();
     context.messenger().close();
+    replicas().forEach(replica -> replica.scrub().close());
     // The messenger is closed, so clearing the replicas cannot make peers think that they are
     // missing.
     replicas.clear();

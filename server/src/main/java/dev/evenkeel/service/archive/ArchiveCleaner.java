@@ -106,13 +106,13 @@ public final class ArchiveCleaner {
     }
   }
 
-  /// Whether the backup is the expired final backup of a deleted table, or a temporary backup that
+  /// Whether the backup is a final or failed backup that has expired, or a temporary backup that
   /// no restore or transfer uses.
   private boolean isObsolete(Backup backup) {
     long now = context.time().wallMillis();
     boolean hasExpired =
         backup.moment() == null
-            ? backup.isFinal() && now > backup.expiresMillis()
+            ? (backup.isFinal() || backup.hasFailed()) && now > backup.expiresMillis()
             : now - backup.createdMillis() > TARGET_TABLE_GRACE.toMillis();
     return hasExpired
         && context.catalogue().tables().stream()

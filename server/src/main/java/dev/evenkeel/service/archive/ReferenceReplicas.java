@@ -1,5 +1,8 @@
 package dev.evenkeel.service.archive;
 
+import dev.evenkeel.data.model.BackupPositions;
+import java.util.Comparator;
+import dev.evenkeel.platform.environment.DamagedObjectException;
 import dev.evenkeel.cluster.catalogue.ReservedGroups;
 import dev.evenkeel.cluster.message.ArchiveMessage;
 import dev.evenkeel.cluster.message.MessageHandler;
@@ -74,13 +77,9 @@ public final class ReferenceReplicas {
       long group = live.partition().group();
       ArchivedHistory history = reader.history(group);
       for (Optional<PartitionSnapshot> base : bases(reader, live, verifiedMicros)) {
-        long from = base.map(PartitionSnapshot::slot).orElse(0L);
-        List<LogBatch> plan =
-            from == live.appliedSlot()
-                ? List.of()
-                : history.plan(from, batch -> batch.last() >= live.appliedSlot());
-        if ((plan.isEmpty() ? from : plan.getLast().last()) >= live.appliedSlot()) {
-          return rebuild(new Source(history, base.orElse(null), plan), live, progress, visitor);
+        @Nullable Source source = source(history, base.orElse(null), live.appliedSlot());
+        if (source != null) {
+          return rebuild(source, live.partition(), live.items().bytes(), progress, visitor);
         }
       }
       throw new IOException(
@@ -88,6 +87,36 @@ public final class ReferenceReplicas {
     } finally {
       rebuilding.unlock();
     }
+  }
+
+  /// Rebuilds a partition at a backup's position, from the latest snapshot before it.
+  ///
+  /// @return empty if the archive has no intact snapshot and log that lead to the position
+  public <T> Optional<T> rebuildAt(BackupPositions.Position position, Progress progress, Visitor<T> visitor) throws IOException {
+    long requestedAt = context.environment().clock().monotonicNanos();
+    long group = position.partition().group();
+    rebuilding.lock();
+    try (ArchiveReader reader = context.readers().open(context.archive().region(), requestedAt)) {
+      Optional<PartitionSnapshot> base =
+          reader.archive().group(group).snapshots().stream()
+              .filter(snapshot -> snapshot.slot() <= position.slot())
+              .max(Comparator.comparingLong(PartitionSnapshot::slot));
+      @Nullable Source source = source(reader.history(group), base.orElse(null), position.slot());
+      return source == null
+          ? Optional.empty()
+          : Optional.of(rebuild(source, position.partition(), position.bytes(), progress, visitor));
+    } catch (DamagedObjectException _) {
+      return Optional.empty();
+    } finally {
+      rebuilding.unlock();
+    }
+  }
+
+  /// Returns null if the log from the base to the slot is incomplete.
+  private static @Nullable Source source(ArchivedHistory history, @Nullable PartitionSnapshot base, long slot) throws IOException {
+    long from = base == null ? 0 : base.slot();
+    List<LogBatch> plan = from == slot ? List.of() : history.plan(from, batch -> batch.last() >= slot);
+    return (plan.isEmpty() ? from : plan.getLast().last()) >= slot ? new Source(history, base, plan, slot) : null;
   }
 
   /// Returns the possible starting points, oldest first. Empty stands for the start of the log.
@@ -112,9 +141,9 @@ public final class ReferenceReplicas {
 
   /// @param snapshot null if the log is replayed from its start
   private record Source(
-      ArchivedHistory history, @Nullable PartitionSnapshot snapshot, List<LogBatch> log) {}
+      ArchivedHistory history, @Nullable PartitionSnapshot snapshot, List<LogBatch> log, long slot) {}
 
-  private <T> T rebuild(Source source, ReplicaState live, Progress progress, Visitor<T> visitor)
+  private <T> T rebuild(Source source, Partition partition, long itemBytes, Progress progress, Visitor<T> visitor)
       throws IOException {
     ArchivedHistory history = source.history;
     @Nullable PartitionSnapshot snapshot = source.snapshot;
@@ -123,12 +152,12 @@ public final class ReferenceReplicas {
     long logBytes = source.log.stream().mapToLong(LogBatch::bytes).sum();
     boolean isSmall =
         (manifest == null || manifest.objects() <= 1)
-            && logBytes + live.items().bytes() < PartitionRebuilder.SMALL_BYTES;
+            && logBytes + itemBytes < PartitionRebuilder.SMALL_BYTES;
     try (ScratchStore scratch = isSmall ? ScratchStore.inMemory() : context.stores().open()) {
       ItemStore store = scratch.store();
       Replay replay =
           snapshot == null || manifest == null
-              ? Replay.ofNew(store, live.partition())
+              ? Replay.ofNew(store, partition)
               : history.load(snapshot, manifest, store, progress);
       ChainCheck chain =
           new ChainCheck(
@@ -139,7 +168,7 @@ public final class ReferenceReplicas {
           progress,
           entries ->
               replay.apply(
-                  entries.stream().filter(entry -> entry.slot() <= live.appliedSlot()).toList(),
+                  entries.stream().filter(entry -> entry.slot() <= source.slot).toList(),
                   Long.MAX_VALUE));
       context.telemetry().probes().hit("archive.rehearsed");
       return visitor.visit(store, replay.state());

@@ -1,5 +1,20 @@
 package dev.evenkeel.service.backup;
 
+import dev.evenkeel.data.model.AttributeValue.Bytes;
+import dev.evenkeel.replication.replica.ArchivedLog;
+import dev.evenkeel.data.model.BackupPositions;
+import dev.evenkeel.data.model.Feature;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import dev.evenkeel.data.model.PartitionSet;
+import dev.evenkeel.service.archive.ReferenceReplicas;
+import dev.evenkeel.replication.replica.ReplicaState;
+import java.util.Set;
+import dev.evenkeel.data.model.BackupPositions.Position;
+import dev.evenkeel.data.model.BackupPositions.Loss;
 import dev.evenkeel.cluster.catalogue.BackupStore;
 import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.codec.StoredKeys;
@@ -23,20 +38,31 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
-/// Writes locally led partitions to the backups that are being created.
+/// Writes this process's share of the backups that are being created, one backup at a time.
 public final class BackupWriter {
 
   /// Poll interval while a backup is in progress, because leadership of a missing partition may
   /// move.
   private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
+  /// How long a backup waits for unreachable nodes that may hold the only snapshot of a partition.
+  private static final Duration HOLDER_TIMEOUT = Duration.ofSeconds(30);
+
+  private static final System.Logger LOGGER = System.getLogger(BackupWriter.class.getName());
+
   private final ArchiveContext context;
   private final BackupStore backups;
+  private final HeldSnapshots held;
+  private final ReferenceReplicas references;
   private final RandomGenerator random;
   private final BackgroundTask task;
 
   /// Retry cooldowns by backup ID. Accessed only by the background task.
   private final RetryCooldown<String> cooldown;
+
+  /// Since when each backup has waited for unreachable holders, on the monotonic clock. Accessed
+  /// only by the background task.
+  private final Map<String, Long> waitingSince = new HashMap<>();
 
   private final AtomicBoolean hasChanged = new AtomicBoolean(true);
 
@@ -44,13 +70,12 @@ public final class BackupWriter {
   /// task.
   private boolean hasSeveral;
 
-  /// A point-in-time view of a partition's items.
-  private record Snapshot(StorageReplica replica, Cursor cursor) {}
-
-  public BackupWriter(ArchiveContext context) {
+  public BackupWriter(ArchiveContext context, HeldSnapshots held, ReferenceReplicas references) {
     Environment environment = context.environment();
     this.context = context;
     this.backups = context.backups();
+    this.held = held;
+ this.references = references;
     this.cooldown = new RetryCooldown<>(context.time());
     this.random = environment.entropy().stream("backups");
     this.task = BackgroundTask.onDemand("backup-writer", this::runOnce);
@@ -79,7 +104,9 @@ public final class BackupWriter {
       }
     }
 
-    if (!isDone) {
+    if (isDone) {
+ waitingSince.clear();
+} else {
       task.wakeAfter(RETRY_DELAY);
     }
   }
@@ -107,8 +134,10 @@ public final class BackupWriter {
   private void attempt(Backup backup) {
     long startedAt = context.time().monotonicNanos();
     try {
-      if (cooldown.isOver(backup.id())) {
-        save(backup);
+      // Other nodes may have added parts while this backup waited for its turn.
+      @Nullable Backup latest = cooldown.isOver(backup.id()) ? backups.find(backup.id()) : null;
+      if (latest != null && latest.state() == Backup.State.CREATING) {
+        save(latest);
       }
     } catch (ApiException e) {
       cooldown.failed(backup.id(), startedAt, e);
@@ -126,35 +155,113 @@ public final class BackupWriter {
             e -> task.deferred("backup of table " + backup.table().name() + " is stalled", e));
   }
 
-  /// Takes all snapshots before writing any, so that they are as close together in time as
-  /// possible.
   private void save(Backup backup) throws IOException {
-    Deque<Snapshot> snapshots = new ArrayDeque<>();
-    Predicate<Partition> covered = backup.covered();
+    BackupParts parts = new BackupParts(context, backup, random.nextInt(), task::isStopped, this::pace);
     try {
-      for (StorageNode node : context.localNodes()) {
-        for (StorageReplica replica : node.replicas()) {
-          if (replica.partition().table() == backup.table().id()
-              && replica.state().hasItems()
-              && !covered.test(replica.partition())) {
-            takeSnapshot(node, replica, snapshots);
-          }
-        }
+      if (backup.isFinal()) {
+        saveCurrent(backup, parts);
+      } else {
+        savePositions(backup, parts);
       }
-      BackupParts parts =
-          new BackupParts(context, backup, random.nextInt(), task::isStopped, this::pace);
-      while (!snapshots.isEmpty()) {
-        try (Cursor cursor = snapshots.getFirst().cursor) {
-          parts.write(snapshots.removeFirst().replica.partition(), cursor);
-        }
-      }
-      parts.flush();
     } finally {
-      snapshots.forEach(snapshot -> snapshot.cursor.close());
+      parts.flush();
     }
   }
 
-  /// Does not pause while another backup may be waiting, because that would delay its snapshots.
+  /// A table that is being deleted accepts no writes, so its final backup needs no positions.
+  private void saveCurrent(Backup backup, BackupParts parts) throws IOException {
+    PartitionSet saved = backup.saved();
+    for (StorageReplica leader : leaders(context, backup)) {
+      ArchivedLog.@Nullable Snapshot snapshot = saved.covers(leader.partition()) ? null : HeldSnapshots.current(leader);
+      if (snapshot != null) {
+        try (Cursor items = HeldSnapshots.items(snapshot)) {
+          parts.write(leader.partition(), items);
+        }
+      }
+    }
+  }
+
+  /// The first holder that is up and has not lost its snapshot writes a partition. If there is none,
+  /// the current leader of the partition, or of its first descendant, recovers the items.
+  private void savePositions(Backup backup, BackupParts parts) throws IOException {
+    BackupPositions positions = backups.positions().of(backup.id());
+    Set<Loss> losses = new HashSet<>(positions.losses());
+    PartitionSet saved = backup.saved();
+    Map<Bytes, StorageReplica> leaders = new HashMap<>();
+    leaders(context, backup).forEach(each -> leaders.put(each.partition().from(), each));
+    for (Position position : positions.unsaved(backup)) {
+      long group = position.partition().group();
+      List<Long> holders = position.holders().stream().filter(node -> !losses.contains(position.lostBy(node))).toList();
+      Optional<Long> writer = holders.stream().filter(node -> isLocal(node) || isUp(node)).findFirst();
+      @Nullable StorageReplica leader = leaders.get(position.partition().from());
+      if (saved.overlaps(position.partition())) {
+        fail(context, backup, "a node of an earlier release saved a later state of partition " + group);
+        return;
+      }
+      if (writer.isPresent() && isLocal(writer.get())) {
+        held.write(backup.id(), position, parts);
+      } else if (writer.isEmpty() && leader != null && !recover(position, leader, parts)) {
+        long now = context.time().monotonicNanos();
+        if (!holders.isEmpty() && now - waitingSince.computeIfAbsent(backup.id(), _ -> now) < HOLDER_TIMEOUT.toNanos()) {
+          throw new IOException("the nodes with the snapshot of partition " + group + " are unreachable");
+        }
+        fail(context, backup, "the state of partition " + group + " at the time of the backup is no longer on any node or in the archive");
+        return;
+      }
+    }
+    waitingSince.remove(backup.id());
+  }
+
+  private boolean isLocal(long node) {
+    return context.localNodes().stream().anyMatch(each -> each.self() == node);
+  }
+
+  private boolean isUp(long node) {
+    return context.localNodes().first().isReachable(node)
+        && context.localNodes().messenger().supports(node, Feature.BACKUP_POSITIONS);
+  }
+
+  /// Writes a partition from its leader if it has not changed since the position, and otherwise
+  /// from the archived log.
+  ///
+  /// @return false if neither has the items of the position
+  private boolean recover(Position position, StorageReplica leader, BackupParts parts) throws IOException {
+    Partition partition = position.partition();
+    ArchivedLog log = leader.progress().archived();
+    ArchivedLog.Snapshot live = log.snapshot();
+    try (Cursor items = HeldSnapshots.items(live)) {
+      if (isAt(position, live.state())) {
+        parts.write(partition, items);
+        return true;
+      }
+    }
+    if (!references.covers(partition)) {
+      return false;
+    }
+    if (log.released() < position.slot()) {
+      throw new IOException("the log of partition " + partition.group() + " is not archived yet");
+    }
+    StoredKeys.Range range = PartitionKeys.items(partition);
+    return references
+        .rebuildAt(position, this::pace, (store, state) -> {
+          if (!isAt(position, state)) {
+            return false;
+          }
+          try (Cursor items = store.scanOnce(range.from(), range.to())) {
+            parts.write(partition, items);
+            return true;
+          }
+        })
+        .orElse(false);
+  }
+
+  private static boolean isAt(Position position, ReplicaState state) {
+    return state.partition().equals(position.partition())
+        && state.newestCommit() == position.commitMicros()
+        && state.items().bytes() == position.bytes();
+  }
+
+  /// Limits the rate unless another backup is waiting, whose snapshots pin memory and files.
   private void pace(long bytes) throws IOException {
     if (hasChanged.getAndSet(false)) {
       try {
@@ -169,20 +276,19 @@ public final class BackupWriter {
     }
   }
 
-  /// Takes a snapshot. Holding the lease both before and after guarantees that it contains every
-  /// acknowledged write.
-  private static void takeSnapshot(
-      StorageNode node, StorageReplica replica, Deque<Snapshot> snapshots) throws IOException {
-    if (!replica.serves()) {
-      return;
-    }
-    StoredKeys.Range items = PartitionKeys.items(replica.partition());
-    Cursor cursor = node.store().scanOnce(items.from(), items.to());
-    // The partition of a deleted table keeps its stream, but no longer has the items.
-    if (replica.serves() && !replica.schema().isRetired()) {
-      snapshots.add(new Snapshot(replica, cursor));
-    } else {
-      cursor.close();
+  /// Returns the local replicas that lead a partition of the backup's table.
+  static List<StorageReplica> leaders(ArchiveContext context, Backup backup) {
+    return context.localNodes().stream()
+        .flatMap(node -> node.replicas().stream())
+        .filter(replica -> replica.partition().table() == backup.table().id())
+        .filter(replica -> replica.state().hasItems() && replica.serves())
+        .toList();
+  }
+
+  static void fail(ArchiveContext context, Backup backup, String reason) {
+    @Nullable Backup after = context.backups().change(backup.id(), now -> now.failed(reason));
+    if (after != null && after.hasFailed()) {
+      LOGGER.log(System.Logger.Level.WARNING, "backup " + backup.arn() + " failed: " + after.problem());
     }
   }
 }

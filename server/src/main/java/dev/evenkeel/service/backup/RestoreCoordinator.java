@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 /// Drives the loading of backups into tables that are being restored, and deletes the objects of
 /// deleted backups. Runs on the system leader.
 public final class RestoreCoordinator {
+  private static final System.Logger LOGGER = System.getLogger(RestoreCoordinator.class.getName());
+
   private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
   /// A restore time this recent may not be archived yet, so failures are not reported.
@@ -146,11 +148,14 @@ public final class RestoreCoordinator {
     return Duration.ofNanos(Math.max(minElapsed / POLL_DIVISOR, POLL_INTERVAL_MIN.toNanos()));
   }
 
-  /// Removes the objects and records of deleted backups, and returns whether none remain.
+  /// Removes the objects and records of deleted backups, and returns whether none remain. A failed backup keeps its record until it expires.
   private boolean purgeDeletedBackups() {
     boolean isDone = true;
     try {
       for (Backup backup : context.backups().inState(Backup.State.DELETED)) {
+        if (backup.hasFailed() && backup.parts().isEmpty()) {
+          continue;
+        }
         if (!context.isSystemLeader().getAsBoolean()) {
           return false;
         }
@@ -159,6 +164,8 @@ public final class RestoreCoordinator {
         // backup.
         if (backup.isFinal() && context.catalogue().owner(backup.table().id()) != null) {
           isDone = false;
+        } else if (backup.hasFailed()) {
+          context.backups().change(backup.id(), Backup::withoutParts);
         } else {
           context.backups().remove(backup.id());
         }
@@ -209,6 +216,9 @@ public final class RestoreCoordinator {
   private boolean load(Table table) throws IOException {
     RestoreState restore = Objects.requireNonNull(table.restoreState());
     @Nullable Backup backup = context.backups().find(restore.backup());
+    if (!restore.isImport() && (backup == null || backup.state() == Backup.State.DELETED)) {
+      return abandon(table);
+    }
     if (backup == null) {
       throw new IOException("its backup no longer exists");
     }
@@ -227,6 +237,15 @@ public final class RestoreCoordinator {
       }
     }
     return advance(table, backup, preloading(table));
+  }
+
+  /// Deletes a table that can never be loaded, and returns whether it did.
+  private boolean abandon(Table table) {
+    boolean isAbandoned = context.catalogue().replace(table, table.withRestoreAbandoned());
+    if (isAbandoned) {
+      LOGGER.log(System.Logger.Level.WARNING, "restore of table " + table.name() + " failed: its backup has failed or was deleted");
+    }
+    return isAbandoned;
   }
 
   private Coverage coverage() throws IOException {

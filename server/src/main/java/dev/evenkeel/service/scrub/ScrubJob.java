@@ -175,9 +175,7 @@ final class ScrubJob {
 
   /// Appends a digest entry to the group's log.
   void proposeDigest(long entry) throws IOException {
-    replica
-        .scrub()
-        .propose((_, _) -> Correction.Effect.of(List.of(new Command.Mutation.Digest(entry))));
+    replica.scrub().proposeDigest(entry);
   }
 
   private static IOException interrupted(InterruptedException cause) {

@@ -42,13 +42,17 @@ record BackupRules(BackupOperations.@Nullable Archive archive, Arns arns) {
     return archive == null ? List.of() : archive.backups().all();
   }
 
-  /// @throws ApiException a BackupNotFoundException if the backup does not exist
+  /// @throws ApiException a BackupNotFoundException if the backup does not exist or has failed
   Backup byArn(String arn) {
     Matcher matcher = BACKUP_ARN.matcher(arn);
     if (!matcher.matches()) {
       throw ApiException.validation("Invalid Backup ARN");
     }
     @Nullable Backup backup = archive == null ? null : archive.backups().find(matcher.group(1));
+    if (backup != null && backup.hasFailed() && backup.arn().equals(arn)) {
+      // The API has no status for this. An error ends every loop that waits for the backup.
+      throw ApiException.of(ApiException.Kind.BACKUP_NOT_FOUND, "Backup failed: " + arn + ": " + backup.problem());
+    }
     if (backup == null
         || backup.moment() != null
         || backup.state() == Backup.State.DELETED

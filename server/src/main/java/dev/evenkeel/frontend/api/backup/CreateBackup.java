@@ -1,5 +1,8 @@
 package dev.evenkeel.frontend.api.backup;
 
+import dev.evenkeel.data.model.BackupPositions;
+import dev.evenkeel.data.model.PartitionSet;
+import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.cluster.catalogue.BackupStore;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Backup;
@@ -19,8 +22,8 @@ import java.time.Duration;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// Starts a table backup. Responds when the backup is complete, as it soon is for a small table, or
-/// after one second.
+/// Starts a table backup. Responds when the log position of every partition is fixed. It also waits
+/// up to one second for the backup to complete, as it soon does for a small table.
 final class CreateBackup implements Operation.Blocking {
   private static final Structure.Builder INPUT = Structure.of("CreateBackupInput");
   private static final Member<String> TABLE = INPUT.required("TableName", Shape.tableName());
@@ -29,6 +32,10 @@ final class CreateBackup implements Operation.Blocking {
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(1);
+
+  /// With more partitions than a new table can have, the response is sent after this time at the
+  /// latest, before SDKs time out. The backup's creation time then continues to advance.
+  private static final Duration LARGE_TABLE_TIMEOUT = Duration.ofSeconds(20);
 
   private final Environment environment;
   private final TableResolver tables;
@@ -68,10 +75,10 @@ final class CreateBackup implements Operation.Blocking {
           "Table is being " + table.status().name().toLowerCase(Locale.ROOT) + ": " + table.name());
     }
     backups.checkSize(table);
-    long deadline = environment.clock().monotonicNanos() + RESPONSE_TIMEOUT.toNanos();
-    long now = environment.clock().wallMillis();
+    long now = rules.requireArchive().time().wallMillis();
     String id = ids.backup(now);
     Backup backup = Backup.started(id, request.need(NAME), table, now, Backup.Type.USER);
+    backups.positions().change(id, _ -> BackupPositions.AWAITED);
     backups.add(backup);
     // A deletion marks the table and then waits for its backups. Checking in the opposite order
     // ensures that one of the two notices the other.
@@ -81,25 +88,56 @@ final class CreateBackup implements Operation.Blocking {
       backups.change(id, added -> added.with(Backup.State.DELETED));
       throw PointInTimeRecovery.notFound(table.name());
     }
-    await(backups, id, deadline);
+    long createdMillis = await(backups, backup).createdMillis();
     JsonOut out = JsonOut.start();
     // Report the initial state, as AWS does, even if the backup is already available.
-    BackupJson.details(backup, out);
+    BackupJson.details(backup.createdAt(createdMillis), out);
     return Response.ok(out);
   }
 
-  private void await(BackupStore backups, String id, long deadline) {
-    try {
-      while (environment.clock().monotonicNanos() < deadline) {
-        @Nullable Backup now = backups.find(id);
-        if (now == null || now.state() != Backup.State.CREATING) {
-          return;
-        }
-        environment.tasks().pause(POLL_INTERVAL);
+  /// Returns the backup's state once the response is due.
+  private Backup await(BackupStore backups, Backup started) {
+    long startedAt = environment.clock().monotonicNanos();
+    long progressAt = startedAt;
+    int count = 0;
+    while (true) {
+      long now = environment.clock().monotonicNanos();
+      // The positions are read first, because they are removed when the backup is complete.
+      BackupPositions positions = backups.positions().of(started.id());
+      @Nullable Backup backup = backups.find(started.id());
+      if (backup == null || backup.state() == Backup.State.DELETED) {
+        throw ApiException.internal(
+            "the backup failed: " + (backup != null && backup.hasFailed() ? backup.problem() : "it was deleted"));
       }
+      PartitionSet fixed = positions.fixed(backup);
+      if (isDue(backup, fixed, now - startedAt)) {
+        return backup;
+      }
+      if (fixed.size() > count) {
+        count = fixed.size();
+        progressAt = now;
+      } else if (now - progressAt > BackupPositions.TIMEOUT.toNanos()) {
+        backups.change(started.id(), late -> late.with(Backup.State.DELETED));
+throw ApiException.internal("the backup failed: a partition of the table is unavailable");
+      }
+      pause();
+    }
+  }
+
+  private static boolean isDue(Backup backup, PartitionSet fixed, long waitedNanos) {
+    if (fixed.isComplete()) {
+      return backup.state() == Backup.State.AVAILABLE || waitedNanos >= RESPONSE_TIMEOUT.toNanos();
+    }
+    return backup.table().schema().partitioning().count() > Partitioning.COUNT_MAX
+        && waitedNanos >= LARGE_TABLE_TIMEOUT.toNanos();
+  }
+
+  private void pause() {
+    try {
+      environment.tasks().pause(POLL_INTERVAL);
     } catch (InterruptedException _) {
-      // The node is shutting down. The response is still correct.
       Thread.currentThread().interrupt();
+      throw ApiException.internal("the node is shutting down");
     }
   }
 }

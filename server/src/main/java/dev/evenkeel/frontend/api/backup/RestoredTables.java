@@ -149,18 +149,15 @@ public final class RestoredTables {
     return json.respond("TableDescription", added);
   }
 
-  /// Deletes an added table unless it has already loaded its items, and returns whether it did.
+  /// Deletes an added table unless it has already loaded its items, and returns whether it is deleted.
   boolean abandon(Table added) {
-    Table now =
-        tables
-            .catalogue()
-            .change(
-                added.name(),
-                table ->
-                    table.id() == added.id() && table.isLoading()
-                        ? table.withRestoreAbandoned()
-                        : table);
-    return now.id() == added.id() && now.status() == Table.Status.DELETING;
+    while (true) {
+      @Nullable Table now = tables.catalogue().owner(added.id());
+      if (now == null || !now.isLoading()) {
+        return now == null || now.status() == Table.Status.DELETING;
+      }
+      tables.catalogue().replace(now, now.withRestoreAbandoned());
+    }
   }
 
   /// Returns at least as many partitions as the source had, so that the new ones start no larger

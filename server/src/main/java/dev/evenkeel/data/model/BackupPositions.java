@@ -1,0 +1,65 @@
+package dev.evenkeel.data.model;
+
+import java.util.ArrayList;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+/// The log positions whose items a backup in progress must contain. Both lists only grow.
+///
+/// @param isAwaited whether CreateBackup waits for the positions, which it does not in releases
+///   before 0.4.0
+public record BackupPositions(boolean isAwaited, List<Position> positions, List<Loss> losses) {
+  public static final BackupPositions AWAITED = new BackupPositions(true, List.of(), List.of());
+  public static final BackupPositions NONE = new BackupPositions(false, List.of(), List.of());
+
+  /// CreateBackup fails if no further position is fixed for this long.
+  public static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  /// A partition's state at one slot.
+  ///
+  /// @param commitMicros identifies the last command, because commit times rise with every command
+  /// @param bytes the size of the items
+  /// @param entry the ID of the digest entry in the slot, if there is one
+  /// @param holders the nodes that take a snapshot at the slot, in the order in which they write it
+  public record Position(
+      Partition partition, long slot, long commitMicros, long bytes, long entry, List<Long> holders) {
+    public Loss lostBy(long node) {
+      return new Loss(partition.group(), node);
+    }
+  }
+
+  /// A holder's report that it does not have its snapshot.
+  public record Loss(long group, long node) {}
+
+  /// Returns the partitions whose items in the backup can no longer change. Nodes of earlier
+  /// releases save a partition without a position.
+  public PartitionSet fixed(Backup backup) {
+    PartitionSet fixed = backup.saved();
+    positions.forEach(each -> fixed.add(each.partition));
+    return fixed;
+  }
+
+  /// Returns the positions whose items the backup does not have yet.
+  public List<Position> unsaved(Backup backup) {
+    PartitionSet saved = backup.saved();
+    return positions.stream().filter(each -> !saved.covers(each.partition)).toList();
+  }
+
+  /// Adds positions. The first position of a key range is final.
+  public BackupPositions plus(List<Position> added) {
+    PartitionSet fixed = new PartitionSet();
+    List<Position> all = new ArrayList<>(positions);
+    positions.forEach(each -> fixed.add(each.partition));
+    for (Position each : added) {
+      if (fixed.add(each.partition)) {
+        all.add(each);
+      }
+    }
+    return new BackupPositions(isAwaited, List.copyOf(all), losses);
+  }
+
+  public BackupPositions withLosses(List<Loss> added) {
+    return new BackupPositions(
+        isAwaited, positions, Stream.concat(losses.stream(), added.stream()).distinct().toList());
+  }
+}

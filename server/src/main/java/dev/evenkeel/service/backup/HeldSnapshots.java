@@ -1,0 +1,140 @@
+package dev.evenkeel.service.backup;
+
+import dev.evenkeel.replication.replica.ArchivedLog;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.function.BiPredicate;
+import dev.evenkeel.engine.storage.Cursor;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import dev.evenkeel.data.model.Partition;
+import dev.evenkeel.data.codec.PartitionKeys;
+import java.util.concurrent.locks.ReentrantLock;
+import dev.evenkeel.replication.replica.StorageReplica;
+import java.util.function.Supplier;
+import dev.evenkeel.data.model.BackupPositions.Position;
+import dev.evenkeel.data.model.BackupPositions.Loss;
+
+/// The snapshots that this process keeps for backups in progress. They outlive a replica's
+/// leadership, split and removal, but not the process. Thread-safe.
+public final class HeldSnapshots implements AutoCloseable {
+  private record Key(String backup, Position position) {}
+
+  private final ReentrantLock lock = new ReentrantLock();
+
+  /// Cursors over the items. This field and those below are guarded by `lock`.
+  private final Map<Key, Cursor> cursors = new LinkedHashMap<>();
+
+  /// The snapshot that is being written. If it is released meanwhile, the writer closes it.
+  private @Nullable Cursor inUse;
+
+  private boolean isClosed;
+
+  /// Returns the cursor over a snapshot's items, and closes its other cursors.
+  static Cursor items(ArchivedLog.Snapshot snapshot) {
+    Partition partition = snapshot.state().partition();
+    byte[] from = PartitionKeys.items(partition).from();
+    long index =
+        PartitionKeys.everything(partition).stream()
+            .takeWhile(range -> !Arrays.equals(range.from(), from))
+            .count();
+    List<Cursor> parts = new ArrayList<>(snapshot.parts());
+    Cursor items = parts.remove((int) index);
+    parts.forEach(Cursor::close);
+    return items;
+  }
+
+  /// Takes a snapshot on a leader. Holding the lease both before and after guarantees that it
+  /// contains every acknowledged write.
+  ///
+  /// @return null if the replica does not serve the items
+  static ArchivedLog.@Nullable Snapshot current(StorageReplica replica) throws IOException {
+    if (!replica.serves()) {
+      return null;
+    }
+    ArchivedLog.Snapshot snapshot = replica.progress().archived().snapshot();
+    // The partition of a deleted table keeps its stream, but no longer has the items.
+    if (replica.serves() && !replica.schema().isRetired()) {
+      return snapshot;
+    }
+    snapshot.close();
+    return null;
+  }
+
+  /// Takes ownership of the snapshot.
+  void add(String backup, Position position, ArchivedLog.Snapshot snapshot) {
+    Cursor items = items(snapshot);
+    if (locked(() -> isClosed || cursors.putIfAbsent(new Key(backup, position), items) != null)) {
+      items.close();
+    }
+  }
+
+  boolean has(String backup, Position position) {
+    return locked(() -> cursors.containsKey(new Key(backup, position)));
+  }
+
+  /// Writes a snapshot, if it is held, and keeps it for a retry. Only one thread may call this.
+  void write(String backup, Position position, BackupParts parts) throws IOException {
+    Key key = new Key(backup, position);
+    Optional<Cursor> items =
+        locked(() -> {
+          inUse = cursors.get(key);
+          return Optional.ofNullable(inUse);
+        });
+    if (items.isEmpty()) {
+      return;
+    }
+    try {
+      items.get().rewind();
+      parts.write(position.partition(), items.get());
+    } finally {
+      boolean isReleased =
+          locked(() -> {
+            inUse = null;
+            return !items.get().equals(cursors.get(key));
+          });
+      if (isReleased) {
+        items.get().close();
+      }
+    }
+  }
+
+  /// Releases the snapshots whose backup ID and position match.
+  void release(BiPredicate<String, Position> filter) {
+    lock.lock();
+    try {
+      for (Key key : List.copyOf(cursors.keySet())) {
+        @Nullable Cursor released = filter.test(key.backup, key.position) ? cursors.remove(key) : null;
+        if (released != null && !released.equals(inUse)) {
+          released.close();
+        }
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  @Override
+  public void close() {
+    lock.lock();
+    try {
+      isClosed = true;
+      release((_, _) -> true);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private <T> T locked(Supplier<T> work) {
+    lock.lock();
+    try {
+      return work.get();
+    } finally {
+      lock.unlock();
+    }
+  }
+}
