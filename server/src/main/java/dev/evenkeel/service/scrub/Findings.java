@@ -73,7 +73,7 @@ final class Findings {
         .ifPresent(finding -> context.store().add(finding.with(ScrubFinding.State.REPAIRING)));
   }
 
-  private Optional<ScrubFinding> open(ScrubFinding.Kind kind, Partition partition) {
+  Optional<ScrubFinding> open(ScrubFinding.Kind kind, Partition partition) {
     return context.store().findings().read().stream()
         .filter(each -> each.state() == ScrubFinding.State.OPEN)
         .filter(each -> each.kind() == kind && each.group() == partition.group())

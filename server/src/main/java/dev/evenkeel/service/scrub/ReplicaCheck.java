@@ -25,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicReference;
@@ -190,7 +191,7 @@ record ReplicaCheck(ScrubContext context, ScrubClient client, Findings findings)
     @Nullable Long right =
         source == CheckReplicas.MAJORITY
             ? majority
-            : Long.valueOf(chosen(round, source, reference));
+            : Long.valueOf(chosen(job, round, source, reference));
     if (right == null
         || (source == CheckReplicas.MAJORITY
             && reference != null
@@ -258,7 +259,7 @@ record ReplicaCheck(ScrubContext context, ScrubClient client, Findings findings)
 
   /// Returns the member whose copy the operator has chosen. If that is the archive's and no member
   /// has it, any member is returned, and a later check repairs all replicas from the archive.
-  private static long chosen(Round round, int source, @Nullable Digest reference)
+  private long chosen(ScrubJob job, Round round, int source, @Nullable Digest reference)
       throws IOException {
     Stream<Long> members = round.digests.keySet().stream();
     if (source != CheckReplicas.ARCHIVE) {
@@ -270,15 +271,19 @@ record ReplicaCheck(ScrubContext context, ScrubClient client, Findings findings)
     if (reference == null) {
       throw new IOException("it cannot be rebuilt from the archive");
     }
-    @Nullable Long majority = round.majority();
-    if (majority != null && Digests.areEqual(reference, round.of(majority))) {
-      // Such a majority needs no operator, so the archive has changed since the finding.
+    Optional<Long> equal =
+        members.filter(node -> Digests.areEqual(reference, round.of(node))).findFirst();
+    String copies = "(" + copies(round, reference) + ")";
+    if (equal.isPresent()
+        && findings
+            .open(ScrubFinding.Kind.REPLICA, job.partition())
+            .filter(finding -> finding.message().contains(copies))
+            .isEmpty()) {
+      // The operator was shown other copies. The archive may since have restarted from a snapshot
+      // of a wrong replica.
       throw new IOException(ARCHIVED_COPY_GONE);
     }
-    return members
-        .filter(node -> Digests.areEqual(reference, round.of(node)))
-        .findFirst()
-        .orElse(round.digests.firstKey());
+    return equal.orElse(round.digests.firstKey());
   }
 
   /// Describes which copies are equal, as in "node 1 = archive, node 2, node 3".
@@ -335,7 +340,7 @@ record ReplicaCheck(ScrubContext context, ScrubClient client, Findings findings)
       return Report.notCompared("it has just been repaired from the archive");
     }
     if (source != CheckReplicas.MAJORITY) {
-      chosen(round, source, null);
+      chosen(archive.job(), round, source, null);
       archive.references().restartFrom(round.state);
       return new Report(Outcome.REBUILDING, "a new snapshot is being archived", false);
     }

@@ -253,6 +253,28 @@ class ScrubTest {
   }
 
   @Test
+  void snapshotTakenAfterTheFindingIsNoSourceForARepair() throws IOException {
+    region.scrub();
+    ZonedNode intact = region.followers(table).getFirst();
+    byte[] right = get(intact, item);
+    set(region.leader(table), item, null);
+    set(region.followers(table).getLast(), item, get(intact, key(table, "item-4")));
+    assertThat(region.scrub()).contains("no majority", intact.number() + " = archive");
+    calls.sleep(5 * SECOND);
+    for (String kind : List.of("/log/", "/journal/", "/snapshots/")) {
+      region.archive.objects.delete(region.archive.names(kind));
+    }
+    region.call("VerifyArchive", "{}");
+    calls.sleep(15 * SECOND);
+    region.scrub();
+
+    String status = region.repair(table, "archive");
+
+    assertThat(get(intact, item)).isEqualTo(right);
+    assertThat(request(status)).contains("the archive no longer has");
+  }
+
+  @Test
   void findingStaysOpenIfTheDifferenceVanishesWithoutARepair() throws IOException {
     byte[] right = get(region.leader(table), item);
     region.setEverywhere(item, null);
