@@ -1,12 +1,12 @@
 package dev.evenkeel.cluster.catalogue;
 
+import dev.evenkeel.cluster.catalogue.SystemRecord.Stored;
 import dev.evenkeel.data.model.BackupPositions;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
-import dev.evenkeel.cluster.catalogue.SystemRecord.Stored;
+import org.jspecify.annotations.Nullable;
 
 /// Stores the [BackupPositions] of each backup in progress as the system item
 /// `backup-positions/<id>`. Earlier releases ignore these items, so they need no cluster version.

@@ -1,21 +1,22 @@
 package dev.evenkeel.cluster.catalogue;
 
-import dev.evenkeel.data.model.AttributeValue;
-import dev.evenkeel.data.model.BackupPositions;
-import java.util.function.Function;
-import java.util.List;
-import dev.evenkeel.data.model.Partition;
-import java.util.stream.Stream;
-import java.util.function.ToIntFunction;
 import static dev.evenkeel.cluster.catalogue.ItemFields.asBytes;
 import static dev.evenkeel.cluster.catalogue.ItemFields.asList;
 import static dev.evenkeel.cluster.catalogue.ItemFields.asNumber;
 import static dev.evenkeel.cluster.catalogue.ItemFields.tuple;
-import dev.evenkeel.data.model.BackupPositions.Loss;
-import dev.evenkeel.data.model.BackupPositions.Position;
+
+import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.AttributeValue.B;
 import dev.evenkeel.data.model.AttributeValue.L;
 import dev.evenkeel.data.model.AttributeValue.N;
+import dev.evenkeel.data.model.BackupPositions;
+import dev.evenkeel.data.model.BackupPositions.Loss;
+import dev.evenkeel.data.model.BackupPositions.Position;
+import dev.evenkeel.data.model.Partition;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 
 /// Encodes [BackupPositions] as an item of the system table.
 ///
@@ -40,7 +41,8 @@ final class BackupPositionsItem implements PagedCodec<BackupPositions> {
   public ItemFields encode(BackupPositions value, ToIntFunction<String> paged) {
     ItemFields item = new ItemFields().put("awaited", value.isAwaited());
     for (Prefix<?> list : prefixes(value)) {
-      item.put(list.name(), new L(list.encode(paged.applyAsInt(list.name()), list.elements().size())));
+      item.put(
+          list.name(), new L(list.encode(paged.applyAsInt(list.name()), list.elements().size())));
     }
     return item;
   }
@@ -48,8 +50,14 @@ final class BackupPositionsItem implements PagedCodec<BackupPositions> {
   private static AttributeValue encodePosition(Position position) {
     Partition partition = position.partition();
     return tuple(
-        N.of(partition.group()), N.of(partition.table()), new B(partition.from()), new B(partition.to()),
-        N.of(position.slot()), N.of(position.commitMicros()), N.of(position.bytes()), N.of(position.entry()),
+        N.of(partition.group()),
+        N.of(partition.table()),
+        new B(partition.from()),
+        new B(partition.to()),
+        N.of(position.slot()),
+        N.of(position.commitMicros()),
+        N.of(position.bytes()),
+        N.of(position.entry()),
         new L(position.holders().stream().<AttributeValue>map(N::of).toList()));
   }
 
@@ -64,13 +72,21 @@ final class BackupPositionsItem implements PagedCodec<BackupPositions> {
   private static <E> List<E> list(
       ItemFields item, Pages pages, String name, Function<List<AttributeValue>, E> ofTuple) {
     Function<AttributeValue, E> decoder = element -> ofTuple.apply(asList(element));
-    return Stream.concat(pages.read(name, decoder).stream(), item.list(name, decoder).stream()).toList();
+    return Stream.concat(pages.read(name, decoder).stream(), item.list(name, decoder).stream())
+        .toList();
   }
 
   private static Position decodePosition(List<AttributeValue> fields) {
     return new Position(
-        new Partition(asNumber(fields.get(0)), asNumber(fields.get(1)), asBytes(fields.get(2)), asBytes(fields.get(3))),
-        asNumber(fields.get(4)), asNumber(fields.get(5)), asNumber(fields.get(6)), asNumber(fields.get(7)),
+        new Partition(
+            asNumber(fields.get(0)),
+            asNumber(fields.get(1)),
+            asBytes(fields.get(2)),
+            asBytes(fields.get(3))),
+        asNumber(fields.get(4)),
+        asNumber(fields.get(5)),
+        asNumber(fields.get(6)),
+        asNumber(fields.get(7)),
         asList(fields.get(8)).stream().map(ItemFields::asNumber).toList());
   }
 }

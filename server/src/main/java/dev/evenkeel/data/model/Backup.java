@@ -1,16 +1,10 @@
 package dev.evenkeel.data.model;
 
-import dev.evenkeel.data.model.AttributeValue.Bytes;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A backup of a table.
@@ -159,7 +153,7 @@ public record Backup(
     PartitionSet saved = saved();
     List<Part> next = new ArrayList<>(parts);
     for (Part part : added) {
-if (saved.add(part.partition)) {
+      if (saved.add(part.partition)) {
         next.add(part);
       }
     }
@@ -176,7 +170,8 @@ if (saved.add(part.partition)) {
         : this;
   }
 
-  /// Ends a backup that is still in progress. It counts as deleted, but its record keeps the reason.
+  /// Ends a backup that is still in progress. It counts as deleted, but its record keeps the
+  /// reason.
   public Backup failed(String reason) {
     return state == State.CREATING
         ? new Backup(id, name, table, createdMillis, type, moment, State.DELETED, parts, reason)

@@ -1,9 +1,10 @@
 package dev.evenkeel.data.model;
 
-import java.util.ArrayList;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+
 /// The log positions whose items a backup in progress must contain. Both lists only grow.
 ///
 /// @param isAwaited whether CreateBackup waits for the positions, which it does not in releases
@@ -22,7 +23,12 @@ public record BackupPositions(boolean isAwaited, List<Position> positions, List<
   /// @param entry the ID of the digest entry in the slot, if there is one
   /// @param holders the nodes that take a snapshot at the slot, in the order in which they write it
   public record Position(
-      Partition partition, long slot, long commitMicros, long bytes, long entry, List<Long> holders) {
+      Partition partition,
+      long slot,
+      long commitMicros,
+      long bytes,
+      long entry,
+      List<Long> holders) {
     public Loss lostBy(long node) {
       return new Loss(partition.group(), node);
     }

@@ -3,9 +3,10 @@ package dev.evenkeel.data.model;
 import dev.evenkeel.data.model.AttributeValue.Bytes;
 import java.util.Map;
 import java.util.NavigableMap;
-import org.jspecify.annotations.Nullable;
-import java.util.stream.Stream;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /// Partitions of one table whose key ranges do not overlap. Not thread-safe.
 public final class PartitionSet {
   private final NavigableMap<Bytes, Partition> byStart = new TreeMap<>();

@@ -16,7 +16,7 @@ final class MemoryCursor implements Cursor {
 
   MemoryCursor(Iterable<Map.Entry<byte[], Version>> range, long sequence, Runnable whenClosed) {
     this.range = range;
-this.entries = range.iterator();
+    this.entries = range.iterator();
     this.sequence = sequence;
     this.whenClosed = whenClosed;
   }
@@ -41,8 +41,8 @@ this.entries = range.iterator();
 
   @Override
   public void rewind() {
- entries = range.iterator();
-}
+    entries = range.iterator();
+  }
 
   @Override
   public byte[] key() {

@@ -85,9 +85,9 @@ final class RocksCursor implements Cursor {
 
   @Override
   public void rewind() {
- started = false;
- cutShort = false;
-}
+    started = false;
+    cutShort = false;
+  }
 
   @Override
   public byte[] key() {

@@ -85,10 +85,18 @@ public final class ArchivedLog {
   /// All stored data of the partition, as of the applied slot of `state`.
   ///
   /// @param parts cursors in key order, which the caller must read and close
-  public record Snapshot(ReplicaState state, List<Cursor> parts) implements AutoCloseable {
+  /// @param items a further cursor, over only the items
+  public record Snapshot(ReplicaState state, List<Cursor> parts, Cursor items)
+      implements AutoCloseable {
+    /// Closes the other cursors and returns that of the items, which the caller must close.
+    public Cursor onlyItems() {
+      parts.forEach(Cursor::close);
+      return items;
+    }
+
     @Override
     public void close() {
-      parts.forEach(Cursor::close);
+      onlyItems().close();
     }
   }
 
@@ -115,8 +123,10 @@ public final class ArchivedLog {
       for (StoredKeys.Range range : PartitionKeys.everything(replica.partition())) {
         parts.add(node.store().scanOnce(range.from(), range.to()));
       }
+      StoredKeys.Range range = PartitionKeys.items(replica.partition());
+      Cursor items = node.store().scanOnce(range.from(), range.to());
       succeeded = true;
-      return new Snapshot(state, parts);
+      return new Snapshot(state, parts, items);
     } finally {
       if (!succeeded) {
         parts.forEach(Cursor::close);

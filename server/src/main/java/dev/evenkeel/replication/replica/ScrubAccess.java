@@ -1,22 +1,22 @@
 package dev.evenkeel.replication.replica;
 
-import dev.evenkeel.replication.partition.Command;
-import java.util.List;
 import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.data.model.PartitionSchema;
 import dev.evenkeel.engine.paxos.Participant;
+import dev.evenkeel.replication.partition.Command;
 import dev.evenkeel.replication.partition.Correction;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// Scrub's view of a replica: its snapshots at digest entries, and the means to repair it.
-/// Backups use the same snapshots. Thread-safe. Methods block.
+/// Scrub's view of a replica: its snapshots at digest entries, and the means to repair it. Backups
+/// use the same snapshots. Thread-safe. Methods block.
 public final class ScrubAccess {
   /// A snapshot that nobody takes is closed after this time, because it pins old files.
   private static final Duration UNCLAIMED_TIMEOUT = Duration.ofSeconds(30);
@@ -50,9 +50,9 @@ public final class ScrubAccess {
 
   /// Called on the serial executor when a digest entry has been applied.
   void onDigest(long id) {
- if (isClosed) {
-return;
-}
+    if (isClosed) {
+      return;
+    }
     try {
       snapshots.put(
           id, new Snapshot(replica.progress().archived().openSnapshot(), replica.schema()));
@@ -69,8 +69,8 @@ return;
     snapshots.clear();
   }
 
-  /// Closes the snapshots that have not been taken, which would delay the closing of the store. Does
-  /// not block.
+  /// Closes the snapshots that have not been taken, which would delay the closing of the store.
+  /// Does not block.
   public void close() {
     isClosed = true;
     replica.serial().execute(this::closeSnapshots);

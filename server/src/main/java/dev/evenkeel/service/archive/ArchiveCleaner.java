@@ -106,8 +106,8 @@ public final class ArchiveCleaner {
     }
   }
 
-  /// Whether the backup is a final or failed backup that has expired, or a temporary backup that
-  /// no restore or transfer uses.
+  /// Whether the backup is a final or failed backup that has expired, or a temporary backup that no
+  /// restore or transfer uses.
   private boolean isObsolete(Backup backup) {
     long now = context.time().wallMillis();
     boolean hasExpired =

@@ -1,19 +1,19 @@
 package dev.evenkeel.service.archive;
 
-import dev.evenkeel.data.model.BackupPositions;
-import java.util.Comparator;
-import dev.evenkeel.platform.environment.DamagedObjectException;
 import dev.evenkeel.cluster.catalogue.ReservedGroups;
 import dev.evenkeel.cluster.message.ArchiveMessage;
 import dev.evenkeel.cluster.message.MessageHandler;
+import dev.evenkeel.data.model.BackupPositions;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.engine.storage.ItemStore;
+import dev.evenkeel.platform.environment.DamagedObjectException;
 import dev.evenkeel.replication.replica.Replay;
 import dev.evenkeel.replication.replica.ReplicaState;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
@@ -92,7 +92,8 @@ public final class ReferenceReplicas {
   /// Rebuilds a partition at a backup's position, from the latest snapshot before it.
   ///
   /// @return empty if the archive has no intact snapshot and log that lead to the position
-  public <T> Optional<T> rebuildAt(BackupPositions.Position position, Progress progress, Visitor<T> visitor) throws IOException {
+  public <T> Optional<T> rebuildAt(
+      BackupPositions.Position position, Progress progress, Visitor<T> visitor) throws IOException {
     long requestedAt = context.environment().clock().monotonicNanos();
     long group = position.partition().group();
     rebuilding.lock();
@@ -113,10 +114,14 @@ public final class ReferenceReplicas {
   }
 
   /// Returns null if the log from the base to the slot is incomplete.
-  private static @Nullable Source source(ArchivedHistory history, @Nullable PartitionSnapshot base, long slot) throws IOException {
+  private static @Nullable Source source(
+      ArchivedHistory history, @Nullable PartitionSnapshot base, long slot) throws IOException {
     long from = base == null ? 0 : base.slot();
-    List<LogBatch> plan = from == slot ? List.of() : history.plan(from, batch -> batch.last() >= slot);
-    return (plan.isEmpty() ? from : plan.getLast().last()) >= slot ? new Source(history, base, plan, slot) : null;
+    List<LogBatch> plan =
+        from == slot ? List.of() : history.plan(from, batch -> batch.last() >= slot);
+    return (plan.isEmpty() ? from : plan.getLast().last()) >= slot
+        ? new Source(history, base, plan, slot)
+        : null;
   }
 
   /// Returns the possible starting points, oldest first. Empty stands for the start of the log.
@@ -141,9 +146,13 @@ public final class ReferenceReplicas {
 
   /// @param snapshot null if the log is replayed from its start
   private record Source(
-      ArchivedHistory history, @Nullable PartitionSnapshot snapshot, List<LogBatch> log, long slot) {}
+      ArchivedHistory history,
+      @Nullable PartitionSnapshot snapshot,
+      List<LogBatch> log,
+      long slot) {}
 
-  private <T> T rebuild(Source source, Partition partition, long itemBytes, Progress progress, Visitor<T> visitor)
+  private <T> T rebuild(
+      Source source, Partition partition, long itemBytes, Progress progress, Visitor<T> visitor)
       throws IOException {
     ArchivedHistory history = source.history;
     @Nullable PartitionSnapshot snapshot = source.snapshot;

@@ -1,35 +1,35 @@
 package dev.evenkeel.service.backup;
 
-import dev.evenkeel.service.archive.ArchiveContext;
-import dev.evenkeel.replication.replica.ArchivedLog;
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicLong;
-import dev.evenkeel.platform.task.BackgroundTask;
+import dev.evenkeel.cluster.catalogue.BackupStore;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.BackupPositions;
-import dev.evenkeel.cluster.catalogue.BackupStore;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.time.Duration;
+import dev.evenkeel.data.model.BackupPositions.Loss;
+import dev.evenkeel.data.model.BackupPositions.Position;
 import dev.evenkeel.data.model.Feature;
+import dev.evenkeel.data.model.PartitionSet;
+import dev.evenkeel.engine.paxos.Member;
+import dev.evenkeel.platform.task.BackgroundTask;
+import dev.evenkeel.platform.task.Parallel;
+import dev.evenkeel.replication.replica.ArchivedLog;
+import dev.evenkeel.replication.replica.ReplicaState;
+import dev.evenkeel.replication.replica.ScrubAccess;
+import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.storagenode.StorageNode;
+import dev.evenkeel.service.archive.ArchiveContext;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
-import dev.evenkeel.platform.task.Parallel;
-import dev.evenkeel.data.model.PartitionSet;
-import dev.evenkeel.replication.replica.ReplicaState;
-import dev.evenkeel.replication.replica.ScrubAccess;
 import java.util.Set;
 import java.util.SortedMap;
-import dev.evenkeel.replication.storagenode.StorageNode;
-import dev.evenkeel.replication.replica.StorageReplica;
-import dev.evenkeel.data.model.BackupPositions.Position;
-import dev.evenkeel.data.model.BackupPositions.Loss;
-import dev.evenkeel.engine.paxos.Member;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /// Fixes the log positions of locally led partitions for new backups, and keeps the local replicas'
 /// snapshots at those positions. It never uses the archive, so no upload can delay it.
@@ -63,7 +63,8 @@ public final class BackupPositioner {
     this.context = context;
     this.backups = context.backups();
     this.held = held;
-    this.lastEntry = new AtomicLong(context.environment().entropy().stream("backup-entries").nextLong());
+    this.lastEntry =
+        new AtomicLong(context.environment().entropy().stream("backup-entries").nextLong());
     this.task = BackgroundTask.onDemand("backup-positioner", this::runOnce);
     backups.onChange(context.catalogue(), task::wake);
   }
@@ -80,7 +81,9 @@ public final class BackupPositioner {
     for (Backup backup : creating) {
       if (backup.type() == Backup.Type.USER) {
         BackupPositions positions = records.getOrDefault(backup.id(), BackupPositions.NONE);
-        needed.put(backup.id(), new HashSet<>(isTooCostly(backup) ? List.of() : positions.unsaved(backup)));
+        needed.put(
+            backup.id(),
+            new HashSet<>(isTooCostly(backup) ? List.of() : positions.unsaved(backup)));
         jobs.add(() -> collect(backup, positions));
         jobs.add(() -> fix(backup, positions));
         task.wakeAfter(POLL_INTERVAL);
@@ -116,7 +119,8 @@ public final class BackupPositioner {
         BackupWriter.leaders(context, backup).stream()
             .filter(replica -> !fixed.overlaps(replica.partition()))
             .limit(POSITIONS_MAX)
-            .<Parallel.Job>map(replica -> () -> take(backup, replica).ifPresent(each -> taken.put(replica.group(), each)))
+            .<Parallel.Job>map(replica ->
+                () -> take(backup, replica).ifPresent(each -> taken.put(replica.group(), each)))
             .toList());
     if (taken.isEmpty()) {
       return;
@@ -126,7 +130,10 @@ public final class BackupPositioner {
     // After this limit, no CreateBackup request is waiting any longer.
     Duration limit = positions.isAwaited() ? BackupPositions.TIMEOUT.multipliedBy(2) : PRECISION;
     if (delay > limit.toMillis()) {
-      BackupWriter.fail(context, backup, "the state of partition " + taken.firstKey() + " was not captured in time");
+      BackupWriter.fail(
+          context,
+          backup,
+          "the state of partition " + taken.firstKey() + " was not captured in time");
       return;
     }
     if (delay > PRECISION.toMillis()) {
@@ -140,7 +147,8 @@ public final class BackupPositioner {
   private Optional<Position> take(Backup backup, StorageReplica leader) throws IOException {
     long entry = lastEntry.incrementAndGet();
     Set<Long> holders = new LinkedHashSet<>(List.of(leader.route().leader()));
-    ArchivedLog.@Nullable Snapshot snapshot = propose(leader, entry) ? atEntry(leader, entry) : null;
+    ArchivedLog.@Nullable Snapshot snapshot =
+        propose(leader, entry) ? atEntry(leader, entry) : null;
     if (snapshot == null) {
       snapshot = HeldSnapshots.current(leader);
     } else {
@@ -153,7 +161,13 @@ public final class BackupPositioner {
     }
     ReplicaState state = snapshot.state();
     Position position =
-        new Position(state.partition(), state.appliedSlot(), state.newestCommit(), state.items().bytes(), entry, List.copyOf(holders));
+        new Position(
+            state.partition(),
+            state.appliedSlot(),
+            state.newestCommit(),
+            state.items().bytes(),
+            entry,
+            List.copyOf(holders));
     held.add(backup.id(), position, snapshot);
     return Optional.of(position);
   }
@@ -212,6 +226,11 @@ public final class BackupPositioner {
   }
 
   private void runAll(List<Parallel.Job> jobs) throws IOException {
-    Parallel.run(context.environment().tasks(), context.telemetry().bugs(), "backup-position", CONCURRENCY, jobs);
+    Parallel.run(
+        context.environment().tasks(),
+        context.telemetry().bugs(),
+        "backup-position",
+        CONCURRENCY,
+        jobs);
   }
 }

@@ -1,42 +1,38 @@
 package dev.evenkeel.service.backup;
 
-import dev.evenkeel.data.model.AttributeValue.Bytes;
-import dev.evenkeel.replication.replica.ArchivedLog;
-import dev.evenkeel.data.model.BackupPositions;
-import dev.evenkeel.data.model.Feature;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import dev.evenkeel.data.model.PartitionSet;
-import dev.evenkeel.service.archive.ReferenceReplicas;
-import dev.evenkeel.replication.replica.ReplicaState;
-import java.util.Set;
-import dev.evenkeel.data.model.BackupPositions.Position;
-import dev.evenkeel.data.model.BackupPositions.Loss;
 import dev.evenkeel.cluster.catalogue.BackupStore;
 import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.AttributeValue.Bytes;
 import dev.evenkeel.data.model.Backup;
+import dev.evenkeel.data.model.BackupPositions;
+import dev.evenkeel.data.model.BackupPositions.Loss;
+import dev.evenkeel.data.model.BackupPositions.Position;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.Partition;
+import dev.evenkeel.data.model.PartitionSet;
 import dev.evenkeel.engine.storage.Cursor;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.RetryCooldown;
+import dev.evenkeel.replication.replica.ArchivedLog;
+import dev.evenkeel.replication.replica.ReplicaState;
 import dev.evenkeel.replication.replica.StorageReplica;
-import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.service.archive.ArchiveContext;
+import dev.evenkeel.service.archive.ReferenceReplicas;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /// Writes this process's share of the backups that are being created, one backup at a time.
 public final class BackupWriter {
@@ -75,7 +71,7 @@ public final class BackupWriter {
     this.context = context;
     this.backups = context.backups();
     this.held = held;
- this.references = references;
+    this.references = references;
     this.cooldown = new RetryCooldown<>(context.time());
     this.random = environment.entropy().stream("backups");
     this.task = BackgroundTask.onDemand("backup-writer", this::runOnce);
@@ -105,8 +101,8 @@ public final class BackupWriter {
     }
 
     if (isDone) {
- waitingSince.clear();
-} else {
+      waitingSince.clear();
+    } else {
       task.wakeAfter(RETRY_DELAY);
     }
   }
@@ -156,7 +152,8 @@ public final class BackupWriter {
   }
 
   private void save(Backup backup) throws IOException {
-    BackupParts parts = new BackupParts(context, backup, random.nextInt(), task::isStopped, this::pace);
+    BackupParts parts =
+        new BackupParts(context, backup, random.nextInt(), task::isStopped, this::pace);
     try {
       if (backup.isFinal()) {
         saveCurrent(backup, parts);
@@ -172,17 +169,18 @@ public final class BackupWriter {
   private void saveCurrent(Backup backup, BackupParts parts) throws IOException {
     PartitionSet saved = backup.saved();
     for (StorageReplica leader : leaders(context, backup)) {
-      ArchivedLog.@Nullable Snapshot snapshot = saved.covers(leader.partition()) ? null : HeldSnapshots.current(leader);
+      ArchivedLog.@Nullable Snapshot snapshot =
+          saved.covers(leader.partition()) ? null : HeldSnapshots.current(leader);
       if (snapshot != null) {
-        try (Cursor items = HeldSnapshots.items(snapshot)) {
+        try (Cursor items = snapshot.onlyItems()) {
           parts.write(leader.partition(), items);
         }
       }
     }
   }
 
-  /// The first holder that is up and has not lost its snapshot writes a partition. If there is none,
-  /// the current leader of the partition, or of its first descendant, recovers the items.
+  /// The first holder that is up and has not lost its snapshot writes a partition. If there is
+  /// none, the current leader of the partition, or of its first descendant, recovers the items.
   private void savePositions(Backup backup, BackupParts parts) throws IOException {
     BackupPositions positions = backups.positions().of(backup.id());
     Set<Loss> losses = new HashSet<>(positions.losses());
@@ -191,21 +189,36 @@ public final class BackupWriter {
     leaders(context, backup).forEach(each -> leaders.put(each.partition().from(), each));
     for (Position position : positions.unsaved(backup)) {
       long group = position.partition().group();
-      List<Long> holders = position.holders().stream().filter(node -> !losses.contains(position.lostBy(node))).toList();
-      Optional<Long> writer = holders.stream().filter(node -> isLocal(node) || isUp(node)).findFirst();
+      List<Long> holders =
+          position.holders().stream()
+              .filter(node -> !losses.contains(position.lostBy(node)))
+              .toList();
+      Optional<Long> writer =
+          holders.stream().filter(node -> isLocal(node) || isUp(node)).findFirst();
       @Nullable StorageReplica leader = leaders.get(position.partition().from());
       if (saved.overlaps(position.partition())) {
-        fail(context, backup, "a node of an earlier release saved a later state of partition " + group);
+        fail(
+            context,
+            backup,
+            "a node of an earlier release saved a later state of partition " + group);
         return;
       }
       if (writer.isPresent() && isLocal(writer.get())) {
         held.write(backup.id(), position, parts);
       } else if (writer.isEmpty() && leader != null && !recover(position, leader, parts)) {
         long now = context.time().monotonicNanos();
-        if (!holders.isEmpty() && now - waitingSince.computeIfAbsent(backup.id(), _ -> now) < HOLDER_TIMEOUT.toNanos()) {
-          throw new IOException("the nodes with the snapshot of partition " + group + " are unreachable");
+        if (!holders.isEmpty()
+            && now - waitingSince.computeIfAbsent(backup.id(), _ -> now)
+                < HOLDER_TIMEOUT.toNanos()) {
+          throw new IOException(
+              "the nodes with the snapshot of partition " + group + " are unreachable");
         }
-        fail(context, backup, "the state of partition " + group + " at the time of the backup is no longer on any node or in the archive");
+        fail(
+            context,
+            backup,
+            "the state of partition "
+                + group
+                + " at the time of the backup is no longer on any node or in the archive");
         return;
       }
     }
@@ -225,11 +238,12 @@ public final class BackupWriter {
   /// from the archived log.
   ///
   /// @return false if neither has the items of the position
-  private boolean recover(Position position, StorageReplica leader, BackupParts parts) throws IOException {
+  private boolean recover(Position position, StorageReplica leader, BackupParts parts)
+      throws IOException {
     Partition partition = position.partition();
     ArchivedLog log = leader.progress().archived();
     ArchivedLog.Snapshot live = log.snapshot();
-    try (Cursor items = HeldSnapshots.items(live)) {
+    try (Cursor items = live.onlyItems()) {
       if (isAt(position, live.state())) {
         parts.write(partition, items);
         return true;
@@ -243,15 +257,18 @@ public final class BackupWriter {
     }
     StoredKeys.Range range = PartitionKeys.items(partition);
     return references
-        .rebuildAt(position, this::pace, (store, state) -> {
-          if (!isAt(position, state)) {
-            return false;
-          }
-          try (Cursor items = store.scanOnce(range.from(), range.to())) {
-            parts.write(partition, items);
-            return true;
-          }
-        })
+        .rebuildAt(
+            position,
+            this::pace,
+            (store, state) -> {
+              if (!isAt(position, state)) {
+                return false;
+              }
+              try (Cursor items = store.scanOnce(range.from(), range.to())) {
+                parts.write(partition, items);
+                return true;
+              }
+            })
         .orElse(false);
   }
 
@@ -288,7 +305,8 @@ public final class BackupWriter {
   static void fail(ArchiveContext context, Backup backup, String reason) {
     @Nullable Backup after = context.backups().change(backup.id(), now -> now.failed(reason));
     if (after != null && after.hasFailed()) {
-      LOGGER.log(System.Logger.Level.WARNING, "backup " + backup.arn() + " failed: " + after.problem());
+      LOGGER.log(
+          System.Logger.Level.WARNING, "backup " + backup.arn() + " failed: " + after.problem());
     }
   }
 }

@@ -1,23 +1,18 @@
 package dev.evenkeel.service.backup;
 
-import dev.evenkeel.replication.replica.ArchivedLog;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.function.BiPredicate;
+import dev.evenkeel.data.model.BackupPositions.Position;
 import dev.evenkeel.engine.storage.Cursor;
+import dev.evenkeel.replication.replica.ArchivedLog;
+import dev.evenkeel.replication.replica.StorageReplica;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
-import dev.evenkeel.data.model.Partition;
-import dev.evenkeel.data.codec.PartitionKeys;
 import java.util.concurrent.locks.ReentrantLock;
-import dev.evenkeel.replication.replica.StorageReplica;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
-import dev.evenkeel.data.model.BackupPositions.Position;
-import dev.evenkeel.data.model.BackupPositions.Loss;
+import org.jspecify.annotations.Nullable;
 
 /// The snapshots that this process keeps for backups in progress. They outlive a replica's
 /// leadership, split and removal, but not the process. Thread-safe.
@@ -33,20 +28,6 @@ public final class HeldSnapshots implements AutoCloseable {
   private @Nullable Cursor inUse;
 
   private boolean isClosed;
-
-  /// Returns the cursor over a snapshot's items, and closes its other cursors.
-  static Cursor items(ArchivedLog.Snapshot snapshot) {
-    Partition partition = snapshot.state().partition();
-    byte[] from = PartitionKeys.items(partition).from();
-    long index =
-        PartitionKeys.everything(partition).stream()
-            .takeWhile(range -> !Arrays.equals(range.from(), from))
-            .count();
-    List<Cursor> parts = new ArrayList<>(snapshot.parts());
-    Cursor items = parts.remove((int) index);
-    parts.forEach(Cursor::close);
-    return items;
-  }
 
   /// Takes a snapshot on a leader. Holding the lease both before and after guarantees that it
   /// contains every acknowledged write.
@@ -67,7 +48,7 @@ public final class HeldSnapshots implements AutoCloseable {
 
   /// Takes ownership of the snapshot.
   void add(String backup, Position position, ArchivedLog.Snapshot snapshot) {
-    Cursor items = items(snapshot);
+    Cursor items = snapshot.onlyItems();
     if (locked(() -> isClosed || cursors.putIfAbsent(new Key(backup, position), items) != null)) {
       items.close();
     }
@@ -108,7 +89,8 @@ public final class HeldSnapshots implements AutoCloseable {
     lock.lock();
     try {
       for (Key key : List.copyOf(cursors.keySet())) {
-        @Nullable Cursor released = filter.test(key.backup, key.position) ? cursors.remove(key) : null;
+        @Nullable Cursor released =
+            filter.test(key.backup, key.position) ? cursors.remove(key) : null;
         if (released != null && !released.equals(inUse)) {
           released.close();
         }

@@ -148,7 +148,8 @@ public final class RestoreCoordinator {
     return Duration.ofNanos(Math.max(minElapsed / POLL_DIVISOR, POLL_INTERVAL_MIN.toNanos()));
   }
 
-  /// Removes the objects and records of deleted backups, and returns whether none remain. A failed backup keeps its record until it expires.
+  /// Removes the objects and records of deleted backups, and returns whether none remain. A failed
+  /// backup keeps its record until it expires.
   private boolean purgeDeletedBackups() {
     boolean isDone = true;
     try {
@@ -243,7 +244,9 @@ public final class RestoreCoordinator {
   private boolean abandon(Table table) {
     boolean isAbandoned = context.catalogue().replace(table, table.withRestoreAbandoned());
     if (isAbandoned) {
-      LOGGER.log(System.Logger.Level.WARNING, "restore of table " + table.name() + " failed: its backup has failed or was deleted");
+      LOGGER.log(
+          System.Logger.Level.WARNING,
+          "restore of table " + table.name() + " failed: its backup has failed or was deleted");
     }
     return isAbandoned;
   }

@@ -7,8 +7,6 @@ import dev.evenkeel.engine.storage.Cursor;
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.platform.task.Backoff;
 import dev.evenkeel.platform.task.ByteRate;
-import dev.evenkeel.replication.partition.Command;
-import dev.evenkeel.replication.partition.Correction;
 import dev.evenkeel.replication.replica.ScrubAccess;
 import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.storagenode.StorageNode;

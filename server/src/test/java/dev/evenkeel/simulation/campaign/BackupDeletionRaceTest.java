@@ -36,7 +36,12 @@ class BackupDeletionRaceTest {
       String copy = "copy-" + delay;
       ClientResponse[] restored = new ClientResponse[1];
       String restore = "{'BackupArn':'%s','TargetTableName':'%s'}".formatted(arn, copy);
-      calls.send(restorer, "RestoreTableFromBackup", restore, response -> restored[0] = response);
+      calls.simulator.after(
+          4 * Calls.MILLI,
+          "restore",
+          () ->
+              calls.send(
+                  restorer, "RestoreTableFromBackup", restore, response -> restored[0] = response));
       calls.sleep(delay * Calls.MILLI / 2);
       calls.once(deleter, "DeleteBackup", backup);
       calls.await("the restore responds", () -> restored[0] != null);

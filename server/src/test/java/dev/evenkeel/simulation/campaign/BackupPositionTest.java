@@ -1,26 +1,28 @@
 package dev.evenkeel.simulation.campaign;
 
-import dev.evenkeel.service.archive.ArchiveOptions;
-import dev.evenkeel.data.model.AttributeValue;
-import dev.evenkeel.simulation.control.Calls;
-import dev.evenkeel.simulation.ClientResponse;
-import org.junit.jupiter.api.extension.ExtendWith;
-import java.io.IOException;
-import java.util.List;
-import java.util.Objects;
-import dev.evenkeel.simulation.fault.ObservedObjects;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Set;
-import dev.evenkeel.simulation.Simulator;
-import dev.evenkeel.data.codec.StoredKeys;
-import dev.evenkeel.cluster.catalogue.SystemPartition;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.ValueSource;
-import dev.evenkeel.simulation.ZonedNode;
-import dev.evenkeel.simulation.ZonedRegion;
 import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.cluster.catalogue.SystemPartition;
+import dev.evenkeel.data.codec.StoredKeys;
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.service.archive.ArchiveOptions;
+import dev.evenkeel.simulation.ClientResponse;
+import dev.evenkeel.simulation.Simulator;
+import dev.evenkeel.simulation.ZonedNode;
+import dev.evenkeel.simulation.ZonedRegion;
+import dev.evenkeel.simulation.control.Calls;
+import dev.evenkeel.simulation.fault.ObservedObjects;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests that a backup has the items from the time of CreateBackup, however late it is written.
 @ExtendWith(Silence.class)
@@ -75,7 +77,9 @@ class BackupPositionTest {
     return calls.until(
         "DescribeBackup",
         "{'BackupArn':'%s'}".formatted(arn),
-        response -> response.body().contains("\"AVAILABLE\"") || response.error().equals("BackupNotFoundException"));
+        response ->
+            response.body().contains("\"AVAILABLE\"")
+                || response.error().equals("BackupNotFoundException"));
   }
 
   private String restoreRequest() {
@@ -174,7 +178,8 @@ class BackupPositionTest {
     put("after");
     String key = "backup-positions" + arn.substring(arn.lastIndexOf('/'));
     for (ZonedNode node : nodes) {
-      ScrubbedRegion.set(node, StoredKeys.item(SystemPartition.ID, new AttributeValue.S(key), null), null);
+      ScrubbedRegion.set(
+          node, StoredKeys.item(SystemPartition.ID, new AttributeValue.S(key), null), null);
     }
     restart(nodes);
 
@@ -184,12 +189,19 @@ class BackupPositionTest {
   @Test
   void restoreEndsIfItsRouterCrashesWhileTheBackupIsDeleted() {
     start(false, 1);
+    byte[] copy = StoredKeys.item(SystemPartition.ID, new AttributeValue.S("table/copy"), null);
+    boolean[] isCreated = new boolean[1];
+    nodes.forEach(node ->
+        node.machine().store().whenPut((key, _) -> isCreated[0] |= Arrays.equals(key, copy)));
     for (int delay = 0; delay < 12; delay++) {
       backUp();
       awaitEnd();
-      calls.send(router, "RestoreTableFromBackup", restoreRequest(), _ -> {});
+      isCreated[0] = false;
+      boolean[] hasResponded = new boolean[1];
       calls.send(nodes.getFirst(), "DeleteBackup", "{'BackupArn':'%s'}".formatted(arn), _ -> {});
-      calls.sleep(2 * delay * Calls.MILLI);
+      calls.sleep(delay * Calls.MILLI / 4);
+      calls.send(router, "RestoreTableFromBackup", restoreRequest(), _ -> hasResponded[0] = true);
+      calls.await("the table is created", () -> isCreated[0] || hasResponded[0]);
       router.stop();
       calls.sleep(SECOND);
       router.resume(false);

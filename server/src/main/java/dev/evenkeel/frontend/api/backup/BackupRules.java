@@ -51,7 +51,8 @@ record BackupRules(BackupOperations.@Nullable Archive archive, Arns arns) {
     @Nullable Backup backup = archive == null ? null : archive.backups().find(matcher.group(1));
     if (backup != null && backup.hasFailed() && backup.arn().equals(arn)) {
       // The API has no status for this. An error ends every loop that waits for the backup.
-      throw ApiException.of(ApiException.Kind.BACKUP_NOT_FOUND, "Backup failed: " + arn + ": " + backup.problem());
+      throw ApiException.of(
+          ApiException.Kind.BACKUP_NOT_FOUND, "Backup failed: " + arn + ": " + backup.problem());
     }
     if (backup == null
         || backup.moment() != null

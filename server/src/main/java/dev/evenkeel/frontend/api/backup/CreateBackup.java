@@ -1,11 +1,11 @@
 package dev.evenkeel.frontend.api.backup;
 
-import dev.evenkeel.data.model.BackupPositions;
-import dev.evenkeel.data.model.PartitionSet;
-import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.cluster.catalogue.BackupStore;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Backup;
+import dev.evenkeel.data.model.BackupPositions;
+import dev.evenkeel.data.model.PartitionSet;
+import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
@@ -107,7 +107,8 @@ final class CreateBackup implements Operation.Blocking {
       @Nullable Backup backup = backups.find(started.id());
       if (backup == null || backup.state() == Backup.State.DELETED) {
         throw ApiException.internal(
-            "the backup failed: " + (backup != null && backup.hasFailed() ? backup.problem() : "it was deleted"));
+            "the backup failed: "
+                + (backup != null && backup.hasFailed() ? backup.problem() : "it was deleted"));
       }
       PartitionSet fixed = positions.fixed(backup);
       if (isDue(backup, fixed, now - startedAt)) {
@@ -118,7 +119,7 @@ final class CreateBackup implements Operation.Blocking {
         progressAt = now;
       } else if (now - progressAt > BackupPositions.TIMEOUT.toNanos()) {
         backups.change(started.id(), late -> late.with(Backup.State.DELETED));
-throw ApiException.internal("the backup failed: a partition of the table is unavailable");
+        throw ApiException.internal("the backup failed: a partition of the table is unavailable");
       }
       pause();
     }

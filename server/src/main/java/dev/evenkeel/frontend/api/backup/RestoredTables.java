@@ -149,7 +149,8 @@ public final class RestoredTables {
     return json.respond("TableDescription", added);
   }
 
-  /// Deletes an added table unless it has already loaded its items, and returns whether it is deleted.
+  /// Deletes an added table unless it has already loaded its items, and returns whether it is
+  /// deleted.
   boolean abandon(Table added) {
     while (true) {
       @Nullable Table now = tables.catalogue().owner(added.id());
