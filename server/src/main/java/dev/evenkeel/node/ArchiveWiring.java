@@ -1,7 +1,5 @@
 package dev.evenkeel.node;
 
-import dev.evenkeel.service.backup.BackupPositioner;
-import dev.evenkeel.service.backup.HeldSnapshots;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.IamStore;
 import dev.evenkeel.cluster.catalogue.RegionId;
@@ -49,7 +47,9 @@ import dev.evenkeel.service.archive.RecoveryWindowCache;
 import dev.evenkeel.service.archive.ReferenceReplicas;
 import dev.evenkeel.service.archive.ScratchStore;
 import dev.evenkeel.service.archive.SpaceMonitor;
+import dev.evenkeel.service.backup.BackupPositioner;
 import dev.evenkeel.service.backup.BackupWriter;
+import dev.evenkeel.service.backup.HeldSnapshots;
 import dev.evenkeel.service.backup.Preloader;
 import dev.evenkeel.service.backup.RestoreCoordinator;
 import dev.evenkeel.service.transfer.ImportErrors;

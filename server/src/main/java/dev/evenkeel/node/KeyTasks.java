@@ -18,12 +18,34 @@ record KeyTasks(Settings settings, AccessKeys accessKeys, Topology topology, Dat
   private static final System.Logger LOGGER = System.getLogger(KeyTasks.class.getName());
   private static final Duration KEY_RELOAD_INTERVAL = Duration.ofSeconds(1);
 
-  void start(TaskRunner runner, @Nullable ObjectStore archive) {
+  /// Returns null if the node does not archive its keys.
+  ///
+  /// @param isNew whether the data directory is used for the first time. Its keys may then be older
+  ///   than the archived ones. Later starts import nothing, because a clone may share the master
+  ///   key.
+  static @Nullable ArchivedKeys archived(
+      Settings settings, AccessKeys keys, @Nullable ObjectStore archive, boolean isNew) {
+    if (archive == null || !settings.isArchiveConfigured() || settings.isRouterOnly()) {
+      return null;
+    }
+    ArchivedKeys archived = new ArchivedKeys(keys, archive);
+    try {
+      if (isNew) {
+        archived.restoreOwn();
+      }
+    } catch (IOException e) {
+      LOGGER.log(
+          System.Logger.Level.WARNING,
+          "cannot check the archive for removed access keys, will retry: " + e.getMessage());
+    }
+    return archived;
+  }
+
+  void start(TaskRunner runner, @Nullable ArchivedKeys archived) {
     KeyChanges keyChanges = new KeyChanges(accessKeys, database.iam().authorizer().audit());
     runner.start(BackgroundTask.every("access-key-auditor", KEY_RELOAD_INTERVAL, keyChanges::poll));
     runner.start(BackgroundTask.every("access-key-reloader", KEY_RELOAD_INTERVAL, this::reload));
-    if (archive != null && settings.isArchiveConfigured() && !settings.isRouterOnly()) {
-      ArchivedKeys archived = new ArchivedKeys(accessKeys, archive);
+    if (archived != null) {
       runner.start(
           BackgroundTask.every("access-key-archiver", KEY_RELOAD_INTERVAL, archived::save));
     }

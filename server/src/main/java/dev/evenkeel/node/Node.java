@@ -14,6 +14,7 @@ import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.frontend.api.Origin;
 import dev.evenkeel.frontend.api.table.TableOperations;
 import dev.evenkeel.frontend.auth.AccessKeys;
+import dev.evenkeel.frontend.auth.ArchivedKeys;
 import dev.evenkeel.frontend.http.AllowedOrigins;
 import dev.evenkeel.frontend.http.Backend;
 import dev.evenkeel.frontend.http.Health;
@@ -141,6 +142,7 @@ final class Node implements Launcher.Running {
   }
 
   private void openComponents(InetSocketAddress bind) throws IOException, CommandException {
+    boolean isNew = DataDirectory.isNew(settings.dataDirectory());
     @Nullable DataDirectory locked =
         settings.usesDisk() ? lifecycle.add(DataDirectory.open(settings.dataDirectory())) : null;
     Path directory = locked == null ? settings.dataDirectory().toAbsolutePath() : locked.path();
@@ -157,6 +159,8 @@ final class Node implements Launcher.Running {
                 HttpEndpoint.openStarting(httpOptions(bind), telemetry, RealEnvironment.CLOCK));
     // Opened before all its users, so that it is closed after them.
     @Nullable ObjectStore archive = ArchiveWiring.open(settings, lifecycle);
+    AccessKeys accessKeys = openKeys(directory);
+    @Nullable ArchivedKeys archivedKeys = KeyTasks.archived(settings, accessKeys, archive, isNew);
     Topology topology = topology(directory);
     Rejoin rejoin = lifecycle.add(new Rejoin(topology));
     Topology.Opened opened =
@@ -164,7 +168,8 @@ final class Node implements Launcher.Running {
     // By now, a node with join addresses has the identity of any existing cluster.
     boolean isNewCluster =
         member != null && !member.joins().isEmpty() && opened.affiliation().identity().isEmpty();
-    AccessKeys accessKeys = openKeys(directory);
+    // Keys may have been added while the node waited for its peers.
+    accessKeys.refresh();
     keys = accessKeys;
     Iam.Options iam = AccessWiring.options(settings, directory, accessKeys, topology);
     Database database = openDatabase(topology, opened, options(archive, opened, iam));
@@ -192,7 +197,7 @@ final class Node implements Launcher.Running {
             environment.tasks()::registerEventLoop,
             new PeerGate(database.globalTables(), environment.clock(), neighbours));
     serve(started, early, bind);
-    new KeyTasks(settings, accessKeys, topology, database).start(runner, archive);
+    new KeyTasks(settings, accessKeys, topology, database).start(runner, archivedKeys);
     MonitoringWiring monitoring = startMonitoring(database, environment, runner);
     if (archive instanceof S3ObjectStore bucket) {
       environment.tasks().fork("archive-check", () -> ArchiveWiring.probe(bucket, environment));

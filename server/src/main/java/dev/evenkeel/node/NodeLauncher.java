@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.logging.Level;
+import org.jspecify.annotations.Nullable;
 
 /// Starts nodes for the CLI and for tests that run a node in their own process.
 public final class NodeLauncher implements Launcher {
@@ -59,10 +60,15 @@ public final class NodeLauncher implements Launcher {
   }
 
   @Override
-  public void restoreKeys(Settings settings, Path masterKey) throws CommandException {
+  public void restoreKeys(Settings settings, @Nullable Path masterKey) throws CommandException {
     try (Lifecycle lifecycle = new Lifecycle()) {
       ObjectStore archive = Objects.requireNonNull(ArchiveWiring.open(settings, lifecycle));
-      new ArchivedKeys(accessKeys(settings), archive).restore(masterKey);
+      ArchivedKeys archived = new ArchivedKeys(accessKeys(settings), archive);
+      if (masterKey == null) {
+        archived.restoreOwn();
+      } else {
+        archived.restore(masterKey);
+      }
     } catch (IOException e) {
       throw CommandException.failure("the access keys cannot be restored: " + e.getMessage());
     }

@@ -44,7 +44,7 @@ class GoldenFilesTest {
   private static final Path SOURCES = Path.of("src/main/java/dev/evenkeel");
   private static final Pattern CODEC_CONSTANT =
       Pattern.compile(
-          "static final (?:(?:SystemRecord\\.)?Codec<.*>|TableItem|BackupItem) (\\w+) =");
+          "static final (?:(?:SystemRecord\\.)?Codec<.*>|TableItem|BackupItem|BackupPositionsItem) (\\w+) =");
 
   private final List<Golden> entries = Golden.all();
 

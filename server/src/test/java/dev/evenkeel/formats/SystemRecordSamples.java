@@ -28,6 +28,7 @@ final class SystemRecordSamples {
           Map.entry("backup-positions/*", "cluster.catalogue.BackupPositionsItem#CODEC"),
           Map.entry("recovery/*", "cluster.catalogue.BackupItem#CODEC"),
           Map.entry("last-backup/*", "cluster.catalogue.BackupStore#FINAL_BACKUP_TIME"),
+          Map.entry("restored/*/*", "cluster.catalogue.RestoreReceipts#CODEC"),
           Map.entry("scaling/*", "cluster.catalogue.ScalingStore#CODEC"),
           Map.entry("cluster-version", "cluster.catalogue.ClusterVersion#CODEC"),
           Map.entry("archive-timeline", "cluster.catalogue.RegionHistory#TIMELINE"),

@@ -46,9 +46,9 @@ final class BackupItem implements PagedCodec<Backup> {
   public List<Prefix<?>> prefixes(Backup backup) {
     List<Prefix<?>> all = new ArrayList<>(TableItem.CODEC.prefixes(backup.table()));
     // A failed backup drops its parts, and their pages with them.
- if (!backup.parts().isEmpty()) {
- all.add(new Prefix<>(PARTS, backup.parts(), BackupItem::part));
-}
+    if (!backup.parts().isEmpty()) {
+      all.add(new Prefix<>(PARTS, backup.parts(), BackupItem::part));
+    }
     return all;
   }
 

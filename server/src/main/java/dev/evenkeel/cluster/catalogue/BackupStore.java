@@ -1,6 +1,5 @@
 package dev.evenkeel.cluster.catalogue;
 
-import java.util.stream.Stream;
 import dev.evenkeel.cluster.catalogue.SystemRecord.Codec;
 import dev.evenkeel.cluster.catalogue.SystemRecord.Stored;
 import dev.evenkeel.data.model.Backup;
@@ -13,6 +12,7 @@ import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Stores the region's backup records in the system table. Each record holds the table's
@@ -51,7 +51,10 @@ public final class BackupStore implements JobSource {
   public void onChange(Catalogue catalogue, Runnable listener) {
     listeners.add(listener);
     catalogue.onItemChange(
-        key -> Stream.of(PREFIX, RECOVERY_PREFIX, BackupPositionStore.PREFIX).anyMatch(key::startsWith), listener);
+        key ->
+            Stream.of(PREFIX, RECOVERY_PREFIX, BackupPositionStore.PREFIX)
+                .anyMatch(key::startsWith),
+        listener);
   }
 
   /// @throws ApiException if a backup of the table needs a later cluster version
@@ -122,10 +125,12 @@ public final class BackupStore implements JobSource {
     return List.of();
   }
 
-  /// Returns the backups that are in progress or have failed, except those that a point-in-time restore builds for itself.
+  /// Returns the backups that are in progress or have failed, except those that a point-in-time
+  /// restore builds for itself.
   @Override
   public List<JobStatus> jobs() {
-    return matching(backup -> backup.state() == Backup.State.CREATING || backup.hasFailed()).stream()
+    return matching(backup -> backup.state() == Backup.State.CREATING || backup.hasFailed())
+        .stream()
         .filter(backup -> backup.moment() == null)
         .map(BackupStore::status)
         .toList();
@@ -135,7 +140,15 @@ public final class BackupStore implements JobSource {
     Table table = backup.table();
     Job.Subject subject = Job.Subject.table(table.name());
     if (backup.hasFailed()) {
-      return new JobStatus(table.id(), "backup", subject, Job.State.FAILED, 0, 0, backup.createdMillis(), backup.name() + ": " + backup.problem());
+      return new JobStatus(
+          table.id(),
+          "backup",
+          subject,
+          Job.State.FAILED,
+          0,
+          0,
+          backup.createdMillis(),
+          backup.name() + ": " + backup.problem());
     }
     return JobStatus.running(table.id(), "backup", subject, backup.createdMillis(), backup.name())
         .withProgress(backup.parts().size(), table.schema().partitioning().count())
@@ -186,6 +199,7 @@ public final class BackupStore implements JobSource {
     if (created != null && backup.isFinal() && created.value() == backup.createdMillis()) {
       time.delete(created);
     }
+    new RestoreReceipts(items).beforeRemoval(RestoreReceipts.key(backup));
     records.delete(seen);
   }
 

@@ -185,6 +185,10 @@ public final class Catalogue {
     return position;
   }
 
+  public RestoreReceipts receipts() {
+    return new RestoreReceipts(items);
+  }
+
   public IamView iam() {
     return iam;
   }
@@ -417,6 +421,7 @@ public final class Catalogue {
       if (entry == null || !entry.value().equals(table)) {
         return false;
       }
+      receipts().beforeRemoval(RestoreReceipts.key(table));
       if (records.delete(entry)) {
         evict(table);
         return true;

@@ -55,6 +55,9 @@ public final class IamStore {
         return false;
       }
       @Nullable IamEntity next = change.apply(seen.value());
+      if (next == null) {
+        new RestoreReceipts(items).beforeRemoval(RestoreReceipts.key(entity));
+      }
       if (next == null ? record.delete(seen) : record.replace(seen, next) != null) {
         refresh();
         return true;
@@ -62,13 +65,11 @@ public final class IamStore {
     }
   }
 
-  /// Returns the entities of another region whose names are not in use here.
-  public List<IamEntity> missingFrom(SystemTableSnapshot other) {
-    refresh();
+  /// Returns the entities of another region.
+  public static List<IamEntity> entities(SystemTableSnapshot other) {
     return other.all().stream()
         .filter(item -> SystemTable.key(item).startsWith(IamItem.PREFIX))
         .map(item -> IamItem.CODEC.decode(item).value())
-        .filter(entity -> view.find(entity.kind(), entity.name()) == null)
         .toList();
   }
 

@@ -1,8 +1,6 @@
 package dev.evenkeel.control.fleet;
 
-import dev.evenkeel.cluster.catalogue.BackupStore;
 import dev.evenkeel.cluster.catalogue.Catalogue;
-import dev.evenkeel.cluster.catalogue.IamEntity;
 import dev.evenkeel.cluster.catalogue.IamStore;
 import dev.evenkeel.cluster.catalogue.ScalingStore;
 import dev.evenkeel.cluster.catalogue.SystemTableSnapshot;
@@ -67,7 +65,7 @@ public final class RegionRestorer {
   }
 
   /// Starts restoring all tables of the source region. They become ACTIVE one by one. Tables that
-  /// already exist here are skipped, so the call can be repeated.
+  /// exist here or were deleted here are skipped, so the call can be repeated.
   ///
   /// @param region the source region's ID; may be empty if there is only one
   /// @param atMillis the time to restore to, in ms since the epoch; null for the latest possible
@@ -90,27 +88,21 @@ public final class RegionRestorer {
     Partitioning ledger = LedgerBootstrap.decide(newest, 1);
     requireLog(source, system, ledger, micros);
     Backup.Moment moment = Backup.Moment.of(source.id(), ledger, micros);
-    // The latest identities, so that a restore to an earlier time does not undo a revocation.
-    List<IamEntity> entities = identities.missingFrom(newest);
-    if (!isDryRun) {
-      entities.forEach(identities::create);
-    }
+    RestoredResources resources =
+        new RestoredResources(catalogue, identities, autoadmin.backups(), atMillis, isDryRun);
+    resources.restoreIamAndBackups(newest, system.tables());
     List<String> names = new ArrayList<>();
     List<String> skipped = new ArrayList<>();
     for (Table table : system.tables()) {
-      if (!table.servesClients()) {
-        skipped.add(table.name() + " (was " + table.visibleStatus() + ")");
-      } else if (catalogue.find(table.name()) != null) {
-        skipped.add(table.name() + " (exists)");
-      } else {
+      @Nullable String reason =
+          table.servesClients()
+              ? resources.restore(table, () -> begin(table, moment, new ScalingStore(system)))
+              : "was " + table.visibleStatus();
+      if (reason == null) {
         names.add(table.name());
-        if (!isDryRun) {
-          begin(table, moment, new ScalingStore(system));
-        }
+      } else {
+        skipped.add(table.name() + " (" + reason + ")");
       }
-    }
-    if (!isDryRun) {
-      adoptBackups(newest);
     }
     return (isDryRun ? "would restore " : "restoring ")
         + (names.size() == 1 ? "1 table" : names.size() + " tables")
@@ -120,21 +112,10 @@ public final class RegionRestorer {
         + time(micros)
         + (names.isEmpty() ? "" : ": " + String.join(", ", names))
         + (skipped.isEmpty() ? "" : "; skipped: " + String.join(", ", skipped))
-        + (entities.isEmpty()
-            ? ""
-            : "; IAM users, roles, policies and providers: " + entities.size())
+        + resources.summary()
         + (source.coverage().isEstimated()
             ? "; a progress object is damaged, so the writes of the last seconds may be incomplete"
             : "");
-  }
-
-  /// Adopts the source region's last known backups, whose objects are in the same archive.
-  private void adoptBackups(SystemTableSnapshot system) {
-    for (Backup backup : new BackupStore(system).all()) {
-      if (backup.moment() == null && backup.state() == Backup.State.AVAILABLE) {
-        autoadmin.backups().add(backup.inherited());
-      }
-    }
   }
 
   private static void requireLog(

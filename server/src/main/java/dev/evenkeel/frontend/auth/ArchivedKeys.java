@@ -25,6 +25,9 @@ public final class ArchivedKeys {
   /// The keys last archived. Accessed only by [#save].
   private KeyRing saved = KeyRing.NONE;
 
+  /// Whether [#restoreOwn] has failed, so that [#save] must retry it.
+  private volatile boolean isRestorePending;
+
   public ArchivedKeys(AccessKeys keys, ObjectStore archive) {
     this.keys = keys;
     this.archive = archive;
@@ -32,6 +35,10 @@ public final class ArchivedKeys {
 
   /// Archives the keys if they have changed. Call this periodically.
   public void save() throws IOException {
+    if (isRestorePending) {
+      keys.merge(readArchived(keys.masterKey()).toString());
+      isRestorePending = false;
+    }
     KeyRing ring = keys.ring();
     if (ring.equals(saved)) {
       return;
@@ -62,6 +69,21 @@ public final class ArchivedKeys {
       throw new IOException("the archive has no access keys encrypted with " + masterKey);
     }
     keys.merge(decrypt(object, master));
+  }
+
+  /// Imports the keys and removals that were archived with this node's own master key, if any. A
+  /// directory from `evenkeel init` may have run before, and its first key may have been removed.
+  public void restoreOwn() throws IOException {
+    if (keys.ring().equals(KeyRing.NONE)) {
+      return;
+    }
+    isRestorePending = true;
+    byte[] master = keys.masterKey();
+    byte @Nullable [] object = archive.get(objectName(master));
+    if (object != null) {
+      keys.merge(decrypt(object, master));
+    }
+    isRestorePending = false;
   }
 
   /// Reads the keys already archived, so that saving preserves them. This node may have started

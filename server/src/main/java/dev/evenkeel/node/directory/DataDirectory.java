@@ -138,6 +138,11 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
+  /// Whether no node has started in a directory yet.
+  public static boolean isNew(Path path) {
+    return !Files.exists(path.resolve(MARKER));
+  }
+
   public Path path() {
     return path;
   }

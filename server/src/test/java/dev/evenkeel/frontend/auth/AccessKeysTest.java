@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.runtime.MemoryObjectStore;
+import dev.evenkeel.simulation.fault.ObservedObjects;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
@@ -103,6 +104,27 @@ class AccessKeysTest {
     archived.restore(directory.resolve("master.key"));
 
     assertThat(found.list()).containsExactlyInAnyOrder(old, added);
+  }
+
+  @Test
+  void earlierCopyOfTheKeysLosesARemovedKeyOnceTheArchiveIsReachable() throws IOException {
+    ObservedObjects archive = new ObservedObjects();
+    AccessKeys lost = AccessKeys.open(directory, CLOCK);
+    AccessKey first = lost.add();
+    byte[] initial = Files.readAllBytes(directory.resolve("access-keys.json"));
+    AccessKey second = lost.add();
+    lost.remove(first.id());
+    new ArchivedKeys(lost, archive).save();
+    Files.write(directory.resolve("access-keys.json"), initial);
+    AccessKeys found = AccessKeys.open(directory, CLOCK);
+    ArchivedKeys archived = new ArchivedKeys(found, archive);
+    archive.isUnreachable = true;
+    assertThatThrownBy(archived::restoreOwn).isInstanceOf(IOException.class);
+
+    archive.isUnreachable = false;
+    archived.save();
+
+    assertThat(found.list()).containsExactly(second);
   }
 
   @Test

@@ -93,7 +93,9 @@ public final class FakeLauncher implements Launcher {
   }
 
   @Override
-  public void restoreKeys(Settings settings, Path masterKey) throws CommandException {
-    throw CommandException.failure("there is no archive");
+  public void restoreKeys(Settings settings, @Nullable Path masterKey) throws CommandException {
+    if (masterKey != null) {
+      throw CommandException.failure("there is no archive");
+    }
   }
 }

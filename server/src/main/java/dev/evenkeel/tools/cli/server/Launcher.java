@@ -30,9 +30,9 @@ public interface Launcher {
 
   /// Restores a lost node's access keys from the archive into the configured node.
   ///
-  /// @param masterKey a copy of the lost node's master key
+  /// @param masterKey a copy of the lost node's master key, or null to use this node's own
   /// @throws CommandException if the keys cannot be restored
-  void restoreKeys(Settings settings, Path masterKey) throws CommandException;
+  void restoreKeys(Settings settings, @Nullable Path masterKey) throws CommandException;
 
   /// A node that is serving requests.
   interface Running extends AutoCloseable {
