@@ -42,6 +42,9 @@ record ReplicaCheck(ScrubContext context, ScrubClient client, Findings findings)
       "the archive no longer has a separate copy; keep a replica with '--from NODE', or restore an"
           + " earlier point in time";
 
+  /// Occurs in the result of [#copies] if a replica equals the archive.
+  private static final String EQUALS_ARCHIVE = " = archive";
+
   /// Each round narrows a difference to about a hundredth of the range.
   private static final int NARROWING_ROUNDS_MAX = 5;
 
@@ -274,16 +277,20 @@ record ReplicaCheck(ScrubContext context, ScrubClient client, Findings findings)
     Optional<Long> equal =
         members.filter(node -> Digests.areEqual(reference, round.of(node))).findFirst();
     String copies = "(" + copies(round, reference) + ")";
-    if (equal.isPresent()
-        && findings
-            .open(ScrubFinding.Kind.REPLICA, job.partition())
-            .filter(finding -> finding.message().contains(copies))
-            .isEmpty()) {
+    if ((equal.isPresent() || shows(job, EQUALS_ARCHIVE)) && !shows(job, copies)) {
       // The operator was shown other copies. The archive may since have restarted from a snapshot
       // of a wrong replica.
       throw new IOException(ARCHIVED_COPY_GONE);
     }
     return equal.orElse(round.digests.firstKey());
+  }
+
+  /// Whether the partition's open finding about its replicas contains the text.
+  private boolean shows(ScrubJob job, String text) {
+    return findings
+        .open(ScrubFinding.Kind.REPLICA, job.partition())
+        .filter(finding -> finding.message().contains(text))
+        .isPresent();
   }
 
   /// Describes which copies are equal, as in "node 1 = archive, node 2, node 3".
@@ -335,6 +342,10 @@ record ReplicaCheck(ScrubContext context, ScrubClient client, Findings findings)
   private Report repairArchiveDifference(ArchiveCheck archive, Round round, int source)
       throws IOException {
     if (source == CheckReplicas.ARCHIVE) {
+      if (shows(archive.job(), EQUALS_ARCHIVE)) {
+        // The replicas were rebuilt from one that equalled the archive, so the archive has changed.
+        return Report.notCompared(ARCHIVED_COPY_GONE);
+      }
       archive.repair(client.newId());
       findings.markRepairing(ScrubFinding.Kind.ARCHIVE, archive.job().partition());
       return Report.notCompared("it has just been repaired from the archive");

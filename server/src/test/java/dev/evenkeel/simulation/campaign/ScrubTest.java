@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Leaves in the stores what plausible bugs would, and checks what scrub reports and repairs.
 @ExtendWith(Silence.class)
@@ -252,8 +253,10 @@ class ScrubTest {
     region.assertAllEqual();
   }
 
-  @Test
-  void snapshotTakenAfterTheFindingIsNoSourceForARepair() throws IOException {
+  /// Without a restart, the archive appears to change in the middle of the repair.
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void snapshotTakenAfterTheFindingIsNoSourceForARepair(boolean restarts) throws IOException {
     region.scrub();
     ZonedNode intact = region.followers(table).getFirst();
     byte[] right = get(intact, item);
@@ -266,6 +269,11 @@ class ScrubTest {
     }
     region.call("VerifyArchive", "{}");
     calls.sleep(15 * SECOND);
+    if (restarts) {
+      region.storageNodes().forEach(ZonedNode::stop);
+      region.storageNodes().forEach(node -> node.resume(false));
+      calls.sleep(5 * SECOND);
+    }
     region.scrub();
 
     String status = region.repair(table, "archive");
