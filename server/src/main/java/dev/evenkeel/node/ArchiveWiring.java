@@ -7,6 +7,7 @@ import dev.evenkeel.cluster.catalogue.ScrubFinding;
 import dev.evenkeel.cluster.catalogue.ScrubStore;
 import dev.evenkeel.cluster.catalogue.TransferStore;
 import dev.evenkeel.cluster.message.ArchiveReport;
+import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.config.ArchiveLimits;
 import dev.evenkeel.config.ArchiveLocation;
 import dev.evenkeel.config.Settings;
@@ -14,11 +15,13 @@ import dev.evenkeel.control.autoadmin.Autoadmin;
 import dev.evenkeel.control.fleet.RegionRestorer;
 import dev.evenkeel.control.membership.RegionView;
 import dev.evenkeel.control.status.ArchiveStatus;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.frontend.api.Arns;
 import dev.evenkeel.frontend.api.backup.BackupOperations;
+import dev.evenkeel.frontend.api.backup.RestorableTimes;
 import dev.evenkeel.frontend.format.TextFormats;
 import dev.evenkeel.node.directory.ScratchDirectory;
 import dev.evenkeel.platform.environment.Bucket;
@@ -42,6 +45,7 @@ import dev.evenkeel.service.archive.ArchiveRecords;
 import dev.evenkeel.service.archive.ArchiveWatch;
 import dev.evenkeel.service.archive.ArchivedRegions;
 import dev.evenkeel.service.archive.BackupPace;
+import dev.evenkeel.service.archive.LatestStates;
 import dev.evenkeel.service.archive.LogArchiver;
 import dev.evenkeel.service.archive.RecoveryWindowCache;
 import dev.evenkeel.service.archive.ReferenceReplicas;
@@ -102,7 +106,12 @@ final class ArchiveWiring {
         new ArchiveReaders(environment, objects, options.stores, records::cachedTimelineId);
     this.windows =
         new RecoveryWindowCache(
-            environment.tasks(), objects, records, options.log, region.catalogue()::ledger);
+            environment.tasks(),
+            region.peers().time(),
+            objects,
+            records,
+            options.log,
+            region.catalogue()::ledger);
     this.status = new ArchiveStatus(region.localNodes(), null);
   }
 
@@ -213,14 +222,23 @@ final class ArchiveWiring {
   }
 
   /// Returns the view of the archive that backup operations need.
-  BackupOperations.Archive forBackups(Autoadmin autoadmin) {
+  BackupOperations.Archive forBackups(Autoadmin autoadmin, RequestRouter router) {
+    LatestStates states =
+        new LatestStates(
+            environment, router, region.catalogue(), objects, records, region.peers().time());
+    BackupOperations.Latest latest =
+        (table, use) ->
+            use == RestorableTimes.Use.RESTORE_DELETED
+                ? states.ofDeleted(table)
+                : states.of(table, use == RestorableTimes.Use.EXPORT);
     return new BackupOperations.Archive(
         autoadmin.backups(),
         this::timeline,
         this::isFull,
         region.catalogue()::ledger,
         region.peers().time(),
-        windows::of);
+        windows::of,
+        () -> version.allowsNow(Feature.LOG_CUTS) ? latest : null);
   }
 
   Bucket.Resolver buckets() {
@@ -236,7 +254,7 @@ final class ArchiveWiring {
         environment,
         region.catalogue(),
         autoadmin,
-        new ArchivedRegions(objects, readers, options.stores),
+        new ArchivedRegions(objects, readers, options.stores, version),
         arns,
         identities,
         this::timeline);
@@ -272,7 +290,7 @@ final class ArchiveWiring {
             this::isFull,
             region.catalogue().select(options.log::covers),
             region.catalogue().select(Table::isLoading));
-    LogArchiver archiver = new LogArchiver(context);
+    LogArchiver archiver = lifecycle.add(new LogArchiver(context));
     archiver.start(runner);
     references = new ReferenceReplicas(context, archiver);
     HeldSnapshots held = lifecycle.add(new HeldSnapshots());
@@ -280,7 +298,8 @@ final class ArchiveWiring {
     runner.start(new BackupWriter(context, held, references).task());
     lifecycle.add(new Preloader(context)).start();
     runner.start(new RestoreCoordinator(context, autoadmin.partitions()::preload).task());
-    runner.start(new ArchiveCleaner(context, this::referenceMicros).task());
+    runner.start(
+        new ArchiveCleaner(context, archiver::trustedMicros, this::referenceMicros).task());
     new TransferWorker(context, options.buckets, new TextFormats()).start(runner);
     ArchiveWatch watch = new ArchiveWatch(context);
     runner.start(watch.task());

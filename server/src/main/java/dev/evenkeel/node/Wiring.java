@@ -390,7 +390,8 @@ final class Wiring {
     control.addAll(
         ReplicaAutoScaling.operations(tables.tables(), global.tables().scaling(), tasks));
     control.addAll(
-        BackupOperations.of(tables, archiving == null ? null : archiving.forBackups(autoadmin)));
+        BackupOperations.of(
+            tables, archiving == null ? null : archiving.forBackups(autoadmin, router)));
     control.addAll(transferOperations(tables, policies));
     control.addAll(ScalingOperations.of(environment, catalogue, autoadmin.scalingStore(), arns));
     control.addAll(
@@ -425,7 +426,7 @@ final class Wiring {
             transfers,
             archiving == null ? Bucket.Resolver.NONE : archiving.buckets(),
             startupState.version(),
-            archiving == null ? null : archiving.forBackups(autoadmin),
+            archiving == null ? null : archiving.forBackups(autoadmin, router),
             tables.ids());
     return TransferOperations.of(
         tables, policies, requests, archiving == null ? null : archiving.importErrors());

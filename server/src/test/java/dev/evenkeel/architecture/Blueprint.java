@@ -81,7 +81,7 @@ final class Blueprint {
     allow("service.stream", "cluster.catalogue");
     allow("service.expiry", "replication.storagenode", "cluster.catalogue");
     allow("service.index", "replication.storagenode", "cluster.catalogue");
-    allow("service.archive", "replication.storagenode", "cluster.catalogue");
+    allow("service.archive", "replication.storagenode", "cluster.catalogue", "service.transaction");
     allow("service.backup", "service.archive", "service.transaction");
     allow("service.transfer", "service.backup", "data.text");
     allow("service.scrub", "service.archive", "service.index");

@@ -11,19 +11,23 @@ import dev.evenkeel.data.model.AttributeValue.B;
 import dev.evenkeel.data.model.AttributeValue.N;
 import dev.evenkeel.data.model.AttributeValue.S;
 import dev.evenkeel.data.model.Backup;
+import dev.evenkeel.data.model.LogCut;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Table;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
 
 /// Encodes a backup as an item of the system table.
 ///
 /// Attributes: `key`, `version`, `id`, `name`, `created`, `type` (USER if absent), `moment`
-/// [region, ledger, time]?, `ledgerSplits`?, `state`, `table` {as in the catalogue entry}, `parts`
-/// [[group, from, to, folder, pieces, items, bytes]…], `problem`?. Earlier parts may be in the
-/// pages of the list `parts`.
+/// [region, ledger, time]?, `ledgerSplits`?, `cut` [time, group, slot, group, slot…]?, `state`,
+/// `table` {as in the catalogue entry}, `parts` [[group, from, to, folder, pieces, items, bytes]…],
+/// `problem`?. Earlier parts may be in the pages of the list `parts`.
 final class BackupItem implements PagedCodec<Backup> {
   static final BackupItem CODEC = new BackupItem();
 
@@ -56,6 +60,7 @@ final class BackupItem implements PagedCodec<Backup> {
   public ItemFields encode(Backup backup, ToIntFunction<String> paged) {
     ItemFields table = TableItem.CODEC.encode(backup.table(), paged);
     table.put(SystemTable.KEY, TableItem.key(backup.table().name())).put(SystemTable.VERSION, 1);
+    Backup.@Nullable Moment moment = backup.moment();
     List<Backup.Part> parts = backup.parts();
     int pagedParts = paged.applyAsInt(PARTS);
     if (pagedParts > 0) {
@@ -75,6 +80,7 @@ final class BackupItem implements PagedCodec<Backup> {
             LEDGER_SPLITS,
             backup.needsLedgerSplits() ? backup.moment() : null,
             it -> N.of(it.ledgerSplits()))
+        .put("cut", moment == null ? null : moment.cut(), BackupItem::cut)
         .put("state", backup.state().name())
         .put("table", table.toValue())
         .put("problem", backup.problem().isEmpty() ? null : backup.problem())
@@ -115,7 +121,25 @@ final class BackupItem implements PagedCodec<Backup> {
     List<AttributeValue> moment = item.list("moment");
     int splits = item.has(LEDGER_SPLITS) ? (int) item.number(LEDGER_SPLITS) : 0;
     return new Backup.Moment(
-        asText(moment.get(0)), (int) asNumber(moment.get(1)), splits, asNumber(moment.get(2)));
+        asText(moment.get(0)),
+        (int) asNumber(moment.get(1)),
+        splits,
+        asNumber(moment.get(2)),
+        item.has("cut") ? cut(item.list("cut")) : null);
+  }
+
+  private static AttributeValue cut(LogCut cut) {
+    List<AttributeValue> numbers = new ArrayList<>(List.of(N.of(cut.commitMicros())));
+    cut.slots().forEach((group, slot) -> numbers.addAll(List.of(N.of(group), N.of(slot))));
+    return new AttributeValue.L(numbers);
+  }
+
+  private static LogCut cut(List<AttributeValue> numbers) {
+    SortedMap<Long, Long> slots = new TreeMap<>();
+    for (int i = 1; i < numbers.size(); i += 2) {
+      slots.put(asNumber(numbers.get(i)), asNumber(numbers.get(i + 1)));
+    }
+    return new LogCut(asNumber(numbers.getFirst()), slots);
   }
 
   private static Backup.Part part(long table, List<AttributeValue> part) {

@@ -16,4 +16,8 @@ public sealed interface ArchiveMessage extends NodeMessage {
   /// @param slot the last slot before the damage
   /// @param micros the last restorable time before the damage
   record Repair(String timeline, long group, long slot, long micros) implements ArchiveMessage {}
+
+  /// Asks a member whether it can still archive an entry. The response is a
+  /// [PlacementMessage.Result]. Since cluster version 4.
+  record HoldsEntry(long group, long slot) implements ArchiveMessage {}
 }

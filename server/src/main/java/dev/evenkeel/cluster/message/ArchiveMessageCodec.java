@@ -16,6 +16,7 @@ final class ArchiveMessageCodec {
   static final int GET_POSITIONS = 49;
   static final int POSITIONS = 50;
   static final int REPAIR = 51;
+  static final int HOLDS_ENTRY = 72;
 
   private static final int BYTES_TYPICAL = 256;
 
@@ -38,6 +39,10 @@ final class ArchiveMessageCodec {
           case ArchiveMessage.Repair(var timeline, long group, long slot, long micros) -> {
             body.text(timeline).int64(group).int64(slot).int64(micros);
             yield REPAIR;
+          }
+          case ArchiveMessage.HoldsEntry(long group, long slot) -> {
+            body.int64(group).int64(slot);
+            yield HOLDS_ENTRY;
           }
         };
     MessageFields.kind(kind, body.finish(), out);
@@ -71,6 +76,7 @@ final class ArchiveMessageCodec {
         yield new ArchiveMessage.Positions(byGroup);
       }
       case REPAIR -> new ArchiveMessage.Repair(in.text(), in.int64(), in.int64(), in.int64());
+      case HOLDS_ENTRY -> new ArchiveMessage.HoldsEntry(in.int64(), in.int64());
       default -> throw MessageFields.unknownKind(kind);
     };
   }

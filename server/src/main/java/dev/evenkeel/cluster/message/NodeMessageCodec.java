@@ -79,7 +79,8 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
           UpgradeMessageCodec.decode(kind, in);
       case ArchiveMessageCodec.GET_POSITIONS,
           ArchiveMessageCodec.POSITIONS,
-          ArchiveMessageCodec.REPAIR ->
+          ArchiveMessageCodec.REPAIR,
+          ArchiveMessageCodec.HOLDS_ENTRY ->
           ArchiveMessageCodec.decode(kind, in);
       case ScrubMessageCodec.POLL,
           ScrubMessageCodec.PENDING,

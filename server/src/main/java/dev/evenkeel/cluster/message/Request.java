@@ -109,6 +109,13 @@ public sealed interface Request {
   ///   group's epoch
   record CheckMarker(long group, CommitMarker marker, boolean fences) implements Change {}
 
+  /// Makes the partition's state at a commit time final, with an empty entry after that time. The
+  /// response is `Transacted` with the leader's next commit time, or `Canceled` while a transaction
+  /// that may commit by then holds locks. Since cluster version 4.
+  ///
+  /// @param commitMicros in epoch microseconds; 0 to request the next commit time only
+  record CloseTime(long group, long commitMicros) implements Change {}
+
   /// Removes commit markers that the ledger has recorded. Idempotent. The response is `Applied`.
   record RemoveMarkers(long group, List<TransactionId> transactions) implements Change {}
 

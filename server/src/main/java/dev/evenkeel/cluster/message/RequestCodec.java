@@ -45,6 +45,7 @@ public final class RequestCodec {
   private static final int LOAD = 0x1c;
   private static final int SYNCHRONIZE = 0x1d;
   private static final int READ_VERSIONS = 0x1e;
+  private static final int CLOSE_TIME = 0x30;
 
   private static final int PUT = 0x01;
   private static final int DELETE = 0x02;
@@ -74,6 +75,8 @@ public final class RequestCodec {
       case Request.Configure(long group, var schema) ->
           out.int8(CONFIGURE).int64(group).bytes(SchemaCodec.encode(schema));
       case Request.Retire(long group) -> out.int8(RETIRE).int64(group);
+      case Request.CloseTime(long group, long micros) ->
+          out.int8(CLOSE_TIME).int64(group).int64(micros);
       case Request.TrimChanges(long group, var upTo, long generation) ->
           out.int8(TRIM_CHANGES)
               .int64(group)
@@ -162,6 +165,7 @@ public final class RequestCodec {
           case BATCH_WRITE, LOAD -> batchWrite(group, in, kind == LOAD);
           case CONFIGURE -> new Request.Configure(group, SchemaCodec.partition(in.bytes()));
           case RETIRE -> new Request.Retire(group);
+          case CLOSE_TIME -> new Request.CloseTime(group, in.int64());
           case TRIM_CHANGES ->
               new Request.TrimChanges(
                   group, new ChangePosition(in.int64(), in.varint()), in.int64());

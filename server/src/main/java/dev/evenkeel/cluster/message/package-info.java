@@ -94,6 +94,7 @@
 /// 49 GetPositions     body: timeline (text) ‖ count ‖ group (8)*
 /// 50 Positions        body: count ‖ (group (8) ‖ position)*
 /// 51 Repair           body: timeline (text) ‖ group (8) ‖ slot (8) ‖ time (8)
+/// 72 HoldsEntry       body: group (8) ‖ slot (8)
 /// 52 Poll             body: ID (8) ‖ group (8) ‖ task kind (1) ‖ the task's components in order
 /// 53 Pending          54 WrongReplica
 /// 55 Fingerprints     body: count ‖ fingerprint (8)*

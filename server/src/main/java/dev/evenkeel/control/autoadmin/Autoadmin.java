@@ -97,7 +97,7 @@ public final class Autoadmin {
         backupsInProgress(table)
             .map(Backup::moment)
             .filter(Objects::nonNull)
-            .mapToLong(Backup.Moment::micros)
+            .mapToLong(moment -> moment.cut() == null ? moment.micros() : Long.MAX_VALUE)
             .max()
             .orElse(0);
     if (!archive.test(table, neededMicros)) {

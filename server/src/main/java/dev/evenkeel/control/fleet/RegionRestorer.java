@@ -22,6 +22,8 @@ import dev.evenkeel.data.model.TableStreams;
 import dev.evenkeel.frontend.api.Arns;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.service.archive.ArchivedRegions;
+import dev.evenkeel.service.archive.LostRegion;
+import dev.evenkeel.service.archive.RegionState;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -30,13 +32,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Restores the tables of another region into this one, from an archive that both share.
 public final class RegionRestorer {
-  /// Allowance for clock skew between nodes.
-  private static final long CLOCK_SKEW_MICROS = 1_000_000;
-
   private final Environment environment;
   private final Catalogue catalogue;
   private final Autoadmin autoadmin;
@@ -73,31 +73,30 @@ public final class RegionRestorer {
   /// @return a human-readable summary of what is, or would be, restored
   String restore(String region, @Nullable Long atMillis, boolean isDryRun) throws IOException {
     ArchivedRegions.Found source = source(region);
-    SystemTableSnapshot newest = system(source, source.latestMicros());
-    long latest = latest(source, newest);
-    long micros = atMillis == null ? latest : TimeUnit.MILLISECONDS.toMicros(atMillis);
-    if (micros > latest) {
-      throw ApiException.validation(
-          "The archive covers region " + source.id() + " only up to " + time(latest));
+    SystemTableSnapshot newest;
+    RegionState state;
+    try (LostRegion lost = archive.open(source)) {
+      newest = lost.newest();
+      Partitioning ledger = LedgerBootstrap.decide(newest, 1);
+      long now = environment.clock().wallMicros();
+      state =
+          atMillis == null
+              ? lost.latest(ledger, now)
+              : lost.at(TimeUnit.MILLISECONDS.toMicros(atMillis), ledger, now);
     }
-    SystemTableSnapshot system = system(source, micros);
-    if (system.tables().isEmpty()) {
-      throw ApiException.validation("Region " + source.id() + " had no tables at " + time(micros));
-    }
-    // The ledger is replayed beyond the target time, so its later splits matter too.
-    Partitioning ledger = LedgerBootstrap.decide(newest, 1);
-    requireLog(source, system, ledger, micros);
-    Backup.Moment moment = Backup.Moment.of(source.id(), ledger, micros);
+    SystemTableSnapshot system = state.system();
+    requireTables(source, state);
     RestoredResources resources =
         new RestoredResources(catalogue, identities, autoadmin.backups(), atMillis, isDryRun);
     resources.restoreIamAndBackups(newest, system.tables());
     List<String> names = new ArrayList<>();
     List<String> skipped = new ArrayList<>();
     for (Table table : system.tables()) {
+      Backup.@Nullable Moment moment = state.moments().get(table.id());
       @Nullable String reason =
-          table.servesClients()
+          moment != null
               ? resources.restore(table, () -> begin(table, moment, new ScalingStore(system)))
-              : "was " + table.visibleStatus();
+              : state.losses().getOrDefault(table.id(), "was " + table.visibleStatus());
       if (reason == null) {
         names.add(table.name());
       } else {
@@ -109,50 +108,40 @@ public final class RegionRestorer {
         + " of region "
         + source.id()
         + " as of "
-        + time(micros)
+        + state.description()
         + (names.isEmpty() ? "" : ": " + String.join(", ", names))
         + (skipped.isEmpty() ? "" : "; skipped: " + String.join(", ", skipped))
         + resources.summary()
+        + state.warnings().stream().map(each -> "; " + each).collect(Collectors.joining())
         + (source.coverage().isEstimated()
             ? "; a progress object is damaged, so the writes of the last seconds may be incomplete"
             : "");
   }
 
-  private static void requireLog(
-      ArchivedRegions.Found source, SystemTableSnapshot system, Partitioning ledger, long micros)
-      throws IOException {
-    for (Table table : system.tables()) {
-      if (table.servesClients()
-          && source.coverage().window(table.schema().partitioning(), ledger).isInGap(micros)) {
-        throw ApiException.validation(
-            "The archive is missing the log of table "
-                + table.name()
-                + " at "
-                + time(micros)
-                + ": it was full or unreachable for too long. Choose an earlier or later time with --at");
-      }
+  private static void requireTables(ArchivedRegions.Found source, RegionState state) {
+    List<Table> tables = state.system().tables();
+    if (tables.isEmpty()) {
+      throw ApiException.validation(
+          "Region " + source.id() + " had no tables at " + state.description());
+    }
+    if (state.moments().isEmpty() && !state.losses().isEmpty()) {
+      throw ApiException.validation(
+          "No table can be restored: "
+              + tables.stream()
+                  .filter(Table::servesClients)
+                  .map(table -> loss(table, state))
+                  .collect(Collectors.joining(", ")));
     }
   }
 
-  private SystemTableSnapshot system(ArchivedRegions.Found source, long micros) throws IOException {
-    return new SystemTableSnapshot(archive.systemItems(source, micros));
+  private static String loss(Table table, RegionState state) {
+    return table.name() + " (" + state.losses().get(table.id()) + ")";
   }
 
-  /// Returns the latest time to which all tables can be restored with every transaction outcome
-  /// known. If a recently created table has nothing archived yet, returns a time before its
-  /// creation.
-  private static long latest(ArchivedRegions.Found source, SystemTableSnapshot system)
-      throws IOException {
-    Partitioning ledger = LedgerBootstrap.decide(system, 1);
-    long latest = source.latestMicros();
-    for (Table table : system.tables()) {
-      if (table.servesClients()) {
-        long known = source.coverage().window(table.schema().partitioning(), ledger).latest();
-        long created = TimeUnit.MILLISECONDS.toMicros(table.identity().createdMillis());
-        latest = Math.min(latest, known == 0 ? created - CLOCK_SKEW_MICROS : known);
-      }
+  private boolean hasTables(ArchivedRegions.Found region) throws IOException {
+    try (LostRegion lost = archive.open(region)) {
+      return !lost.newest().tables().isEmpty();
     }
-    return latest;
   }
 
   private static Instant time(long micros) {
@@ -192,7 +181,7 @@ public final class RegionRestorer {
       throws IOException {
     List<ArchivedRegions.Found> withTables = new ArrayList<>();
     for (ArchivedRegions.Found each : regions) {
-      if (regions.size() == 1 || !system(each, each.latestMicros()).tables().isEmpty()) {
+      if (regions.size() == 1 || hasTables(each)) {
         withTables.add(each);
       }
     }

@@ -43,9 +43,15 @@ public record Backup(
   /// @param ledger the initial partition count of that region's transaction ledger
   /// @param ledgerSplits the number of that ledger's splits, including all before the time
   /// @param micros the time in epoch microseconds
-  public record Moment(String region, int ledger, int ledgerSplits, long micros) {
+  /// @param cut the log positions that define the items, or null if the time selects them
+  public record Moment(
+      String region, int ledger, int ledgerSplits, long micros, @Nullable LogCut cut) {
     public static Moment of(String region, Partitioning ledger, long micros) {
-      return new Moment(region, ledger.initialCount(), ledger.splits().size(), micros);
+      return new Moment(region, ledger.initialCount(), ledger.splits().size(), micros, null);
+    }
+
+    public Moment with(LogCut positions) {
+      return new Moment(region, ledger, ledgerSplits, micros, positions);
     }
   }
 
@@ -95,7 +101,7 @@ public record Backup(
   /// Creates the backup into which an import sorts its items. Its moment belongs to no region, so
   /// it is hidden and temporary, but retains no log.
   public static Backup ofImport(String id, Table table, long nowMillis) {
-    return asOf(new Moment("", 1, 0, 0), id, table, nowMillis);
+    return asOf(new Moment("", 1, 0, 0, null), id, table, nowMillis);
   }
 
   /// Whether this is the final backup taken when the table was deleted.

@@ -25,7 +25,8 @@ public enum Feature {
   UNIQUE_EVENT_IDS(3, "globally unique IDs of stream records"),
   STREAM_METADATA(3, "tags and policies on streams"),
   REGION_HISTORY(4, "detecting clones and refilling a region that was put back"),
-  BACKUP_POSITIONS(4, "backups at fixed log positions");
+  BACKUP_POSITIONS(4, "backups at fixed log positions"),
+  LOG_CUTS(4, "restores and exports up to a log position");
 
   /// The version of a cluster that has never been finalized, and the oldest that this release
   /// supports.

@@ -12,6 +12,10 @@ import java.util.List;
 public record RecoveryWindow(long latest, List<Span> gaps) {
   public static final RecoveryWindow NONE = new RecoveryWindow(0, List.of());
 
+  /// A clock that is set back by more than this makes the repeated times ambiguous. A smaller step
+  /// counts as clock skew.
+  public static final long CLOCK_STEP_MAX = 5_000_000;
+
   /// An open interval, which excludes both endpoints.
   public record Span(long from, long to) {}
 
@@ -35,6 +39,15 @@ public record RecoveryWindow(long latest, List<Span> gaps) {
       found = gap.to > found ? Math.min(found, gap.from) : found;
     }
     return found;
+  }
+
+  /// Returns the end of the last gap before `micros`, or 0 if there is none.
+  public long continuousSince(long micros) {
+    return gaps.stream()
+        .filter(gap -> gap.to <= micros && gap.to - 1 > gap.from)
+        .mapToLong(Span::to)
+        .max()
+        .orElse(0);
   }
 
   public boolean isInGap(long micros) {

@@ -54,4 +54,9 @@ public final class OrphanedLocks {
       store.writeBlocking(batch);
     }
   }
+
+  /// Returns the transaction that holds a lock, given the lock's stored value.
+  public static Transaction owner(byte[] lock) {
+    return LockRecord.decode(lock).transaction();
+  }
 }

@@ -2,6 +2,7 @@ package dev.evenkeel.replication.partition;
 
 import dev.evenkeel.cluster.message.CommitMarker;
 import dev.evenkeel.cluster.message.ItemWrite;
+import dev.evenkeel.cluster.message.PendingTransaction;
 import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.message.TransactionAction;
 import dev.evenkeel.cluster.message.TransactionId;
@@ -285,6 +286,20 @@ final class Transactions {
         throw new IllegalStateException("a write of a committed transaction was rejected");
       }
     }
+  }
+
+  /// See [Request.CloseTime].
+  Verdict closeTime(Request.CloseTime request, long micros) {
+    WriteOutcome closed = new WriteOutcome.Transacted(micros, List.of());
+    if (request.commitMicros() == 0) {
+      return new Verdict.Respond(closed, null);
+    }
+    boolean isUndecided =
+        evaluator.locks().before(request.commitMicros()).stream()
+            .anyMatch(each -> each.kind() == PendingTransaction.Kind.LOCKS);
+    return new Verdict.Propose(
+        entries(Math.max(micros, request.commitMicros() + 1)).finish(),
+        isUndecided ? new WriteOutcome.Canceled(List.of()) : closed);
   }
 
   /// See [Request.CheckMarker].

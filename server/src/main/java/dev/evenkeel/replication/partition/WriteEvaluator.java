@@ -132,6 +132,7 @@ public final class WriteEvaluator {
       case Request.Prepare prepare -> transactions.prepare(prepare);
       case Request.Transact transact -> transactions.transact(transact);
       case Request.Finish finish -> transactions.finish(finish);
+      case Request.CloseTime close -> (micros, _) -> transactions.closeTime(close, micros);
       case Request.CheckMarker check -> (micros, _) -> transactions.checkMarker(check, micros);
       case Request.RemoveMarkers unmark ->
           (micros, _) -> transactions.removeMarkers(unmark, micros);

@@ -77,6 +77,7 @@ public final class ArchiveAuditor {
     if (!context.version().allows(Feature.ARCHIVE_JOURNAL)) {
       return;
     }
+    faults.raisePending();
     ArchiveRecords.Audit audit = context.records().audit();
     if (request == 0 && audit.requested() > audit.completed()) {
       begin(_ -> true, (_, _) -> true);

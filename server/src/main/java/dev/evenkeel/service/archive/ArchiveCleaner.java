@@ -2,6 +2,7 @@ package dev.evenkeel.service.archive;
 
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.Partitioning;
+import dev.evenkeel.data.model.RecoveryWindow;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableSettings;
 import dev.evenkeel.platform.task.BackgroundTask;
@@ -36,6 +37,7 @@ public final class ArchiveCleaner {
 
   private final ArchiveContext context;
   private final BackgroundTask task;
+  private final LongSupplier trustedMicros;
   private final LongSupplier referenceMicros;
 
   /// A table and the earliest time to which it must remain restorable.
@@ -43,8 +45,11 @@ public final class ArchiveCleaner {
   /// @param micros µs since the epoch
   private record Retention(Partitioning table, long micros) {}
 
+  /// @param trustedMicros supplies the time at which retention periods end; see [ClockSteps]
   /// @param referenceMicros supplies the time from which scrub needs the history of every partition
-  public ArchiveCleaner(ArchiveContext context, LongSupplier referenceMicros) {
+  public ArchiveCleaner(
+      ArchiveContext context, LongSupplier trustedMicros, LongSupplier referenceMicros) {
+    this.trustedMicros = trustedMicros;
     this.referenceMicros = referenceMicros;
     this.context = context;
 
@@ -112,8 +117,10 @@ public final class ArchiveCleaner {
     long now = context.time().wallMillis();
     boolean hasExpired =
         backup.moment() == null
-            ? (backup.isFinal() || backup.hasFailed()) && now > backup.expiresMillis()
-            : now - backup.createdMillis() > TARGET_TABLE_GRACE.toMillis();
+            ? (backup.isFinal() || backup.hasFailed())
+                && TimeUnit.MICROSECONDS.toMillis(trustedMicros.getAsLong())
+                    > backup.expiresMillis()
+            : Math.abs(now - backup.createdMillis()) > TARGET_TABLE_GRACE.toMillis();
     return hasExpired
         && context.catalogue().tables().stream()
             .map(Table::restoreState)
@@ -123,11 +130,12 @@ public final class ArchiveCleaner {
   }
 
   private void clean(RegionArchive archive) throws IOException {
-    long now = context.time().wallMicros();
+    long now = trustedMicros.getAsLong();
     long cutoff = now - TimeUnit.MICROSECONDS.convert(context.options().timing().retention());
     List<Gap> gaps = Gap.all(archive);
     SortedSet<Long> groups = groups(archive);
     gaps.forEach(gap -> groups.add(gap.group()));
+    groups.remove(Gap.CLOCK);
     Map<Long, Retention> retentions =
         retentions(archive, now, Math.min(cutoff, referenceMicros.getAsLong()));
     SortedSet<Long> unmarked = new TreeSet<>(groups);
@@ -145,7 +153,9 @@ public final class ArchiveCleaner {
       }
     }
     for (Gap gap : gaps) {
-      @Nullable Retention retention = retentions.get(gap.group());
+      // The ledger is retained for as long as any table.
+      @Nullable Retention retention =
+          retentions.get(gap.group() == Gap.CLOCK ? context.ledger().table() : gap.group());
       if (retention == null ? gone.contains(gap.group()) : gap.to() < retention.micros) {
         archive.objects().delete(List.of(gap.name(archive.layout())));
       }
@@ -154,7 +164,10 @@ public final class ArchiveCleaner {
     for (long group : unmarked) {
       archive
           .objects()
-          .put(archive.layout().unneeded() + ArchiveLayout.joined(group, now), new byte[0]);
+          .put(
+              archive.layout().unneeded()
+                  + ArchiveLayout.joined(group, context.time().wallMicros()),
+              new byte[0]);
     }
   }
 
@@ -184,7 +197,7 @@ public final class ArchiveCleaner {
       Backup.@Nullable Moment moment = backup.moment();
       Retention retention = retention(backup.table(), now, cutoff);
       if (moment != null && moment.region().equals(archive.region())) {
-        tables.add(new Retention(retention.table, moment.micros()));
+        tables.add(new Retention(retention.table, moment.micros() - RecoveryWindow.CLOCK_STEP_MAX));
       } else if (backup.hasLog()
           && TimeUnit.MILLISECONDS.toMicros(backup.createdMillis()) > retention.micros) {
         tables.add(retention);
@@ -227,7 +240,7 @@ public final class ArchiveCleaner {
   private static void trim(RegionArchive archive, long group, Retention retention)
       throws IOException {
     ArchivedGroup archived = archive.group(group);
-    @Nullable PartitionSnapshot first = archived.snapshot(retention.micros);
+    @Nullable PartitionSnapshot first = archived.snapshot(retention.micros, Long.MAX_VALUE);
     if (archive.replacedFrom(retention.table, group) <= retention.micros) {
       archived.delete();
     } else if (first != null) {

@@ -1,11 +1,13 @@
 package dev.evenkeel.service.archive;
 
+import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.platform.telemetry.Counter;
 import dev.evenkeel.platform.telemetry.Probes;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 
 /// Logs and counts archive integrity violations.
 final class ArchiveFaults {
@@ -13,10 +15,11 @@ final class ArchiveFaults {
 
   private final Probes probes;
   private final ArchiveRecords records;
+  private final AtomicReference<String> unraised = new AtomicReference<>("");
   private final Map<Kind, Counter> counters = new EnumMap<>(Kind.class);
 
   enum Kind {
-    /// Entries that were never archived no longer exist on any replica.
+    /// Entries that were never archived no longer exist on any replica, or the clock was set back.
     GAP("gap"),
     /// The archive lost entries that a replica still had.
     HOLE("hole"),
@@ -54,7 +57,21 @@ final class ArchiveFaults {
   /// Reports a fault, and shows it in the status of every node. Blocks.
   void alarm(Kind kind, String message) {
     report(kind, message);
-    records.raiseAlarm(message);
+    unraised.set(message);
+    raisePending();
+  }
+
+  /// Stores the latest alarm if an earlier attempt has failed. Blocks.
+  void raisePending() {
+    String message = Objects.requireNonNull(unraised.get());
+    if (!message.isEmpty()) {
+      try {
+        records.raiseAlarm(message);
+        unraised.compareAndSet(message, "");
+      } catch (ApiException _) {
+        // The catalogue is unavailable, which must not stop archiving.
+      }
+    }
   }
 
   void report(Kind kind, String message) {

@@ -1,6 +1,10 @@
 package dev.evenkeel.service.archive;
 
 import dev.evenkeel.platform.environment.Tasks;
+import dev.evenkeel.platform.task.Prefetch;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 
 /// A view of one timeline. It includes everything that was archived before its [Coverage] was read.
 /// Obtain one from [ArchiveReaders]. Thread-safe.
@@ -21,8 +25,28 @@ public final class ArchiveReader implements AutoCloseable {
     return coverage;
   }
 
+  /// @throws IOException if the region clock has shown the time twice
+  public void requireUnambiguous(long micros) throws IOException {
+    for (Gap gap : coverage.gaps(Gap.CLOCK)) {
+      if (gap.contains(micros)) {
+        throw new IOException(gap.describe());
+      }
+    }
+  }
+
   RegionArchive archive() {
     return coverage.archive();
+  }
+
+  /// Reads something for each key, several at a time. Blocks.
+  <K, V> List<V> each(List<K> keys, Prefetch.Fetcher<K, V> fetcher) throws IOException {
+    List<V> values = new ArrayList<>();
+    try (Prefetch<K, V> fetched = new Prefetch<>(tasks, keys, _ -> 0, fetcher)) {
+      while (values.size() < keys.size()) {
+        values.add(fetched.next());
+      }
+    }
+    return values;
   }
 
   ArchivedHistory history(long group) {

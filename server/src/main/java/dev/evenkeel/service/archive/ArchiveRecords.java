@@ -113,7 +113,7 @@ public final class ArchiveRecords {
     return time.wallMillis() - known.millis < ALARM_DURATION.toMillis() ? known.message : "";
   }
 
-  void raiseAlarm(String message) {
+  public void raiseAlarm(String message) {
     Alarm next =
         new Alarm(
             message.substring(0, Math.min(message.length(), ALARM_CHARS_MAX)), time.wallMillis());

@@ -21,6 +21,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +38,7 @@ final class ArchiveSession {
   private final RegionArchive archive;
   private final ArchiveFaults faults;
   private final LogWriter writer;
+  private final ClockSteps steps;
   private final Map<Long, GroupArchiver> groups = new ConcurrentHashMap<>();
 
   /// Watermarks of the groups that this process leads or has led.
@@ -49,15 +52,40 @@ final class ArchiveSession {
 
   private volatile boolean isEnded;
 
+  /// The highest time in the watermarks of earlier runs.
+  private final long inheritedMicros;
+
+  /// The groups whose end the archive has recorded, read at most once per pass.
+  private volatile @Nullable Set<Long> ended;
+
+  /// The groups whose watermark only this node may have, and no recorded end replaces.
+  private final Set<Long> unended = new ConcurrentSkipListSet<>();
+
+  /// When this process last could not write to the archive, on the monotonic clock.
+  private volatile long failedAt;
+
   /// @param isChained whether to write the format of cluster version 3
   ArchiveSession(
-      ArchiveContext context, RegionArchive archive, ArchiveFaults faults, boolean isChained)
+      ArchiveContext context,
+      RegionArchive archive,
+      ArchiveFaults faults,
+      ClockSteps steps,
+      boolean isChained)
       throws IOException {
     this.context = context;
     this.archive = archive;
     this.faults = faults;
+    this.steps = steps;
+    this.failedAt = context.time().monotonicNanos();
+    Coverage coverage = new Coverage(archive);
+    List<JournalObject> journal =
+        coverage.journals().stream().filter(each -> each.node() == context.node()).toList();
+    steps.resume(coverage, journal.isEmpty() ? 0 : journal.getLast().micros());
+    this.inheritedMicros = coverage.watermarks().newestMicros();
     if (isChained) {
-      Coverage coverage = new Coverage(archive);
+      ArchiveWatermarks own = new ArchiveWatermarks();
+      own.read(archive, journal);
+      unended.addAll(own.groups());
       watermarks.addAll(coverage.watermarks());
       this.writer = new Journal(context, archive, coverage.journals());
     } else {
@@ -96,6 +124,30 @@ final class ArchiveSession {
     return !watermarks.of(group).equals(ArchiveWatermarks.Watermark.NONE);
   }
 
+  long inheritedMicros() {
+    return inheritedMicros;
+  }
+
+  /// Whether any process has recorded the end of the group's log before this pass.
+  boolean hasEnd(long group) throws IOException {
+    @Nullable Set<Long> known = ended;
+    if (known == null) {
+      known = Gap.ends(archive).keySet();
+      ended = known;
+    }
+    return known.contains(group);
+  }
+
+  /// Does not block.
+  void onFailure() {
+    failedAt = context.time().monotonicNanos();
+  }
+
+  /// Does not block.
+  boolean hasWorkedFor(Duration time) {
+    return context.time().monotonicNanos() - failedAt > time.toNanos();
+  }
+
   /// Whether the timeline has turned out to hold another history. Does not block.
   boolean isEnded() {
     return isEnded;
@@ -130,6 +182,8 @@ final class ArchiveSession {
       boolean follows)
       throws IOException {
     passAt = context.environment().clock().monotonicNanos();
+    ended = null;
+    recordClockGaps();
     groups.keySet().retainAll(replicas.keySet());
     Map<Long, ArchivePosition> reported =
         follows && writer.isChained() ? leadersPositions(replicas.values()) : Map.of();
@@ -162,6 +216,34 @@ final class ArchiveSession {
     return isCaughtUp.get();
   }
 
+  /// Must precede the entries and watermarks that follow the clock's step.
+  private void recordClockGaps() throws IOException {
+    for (Gap gap = steps.unrecorded(); gap != null; gap = steps.unrecorded()) {
+      gap.write(archive);
+      steps.onRecorded(gap);
+      faults.alarm(ArchiveFaults.Kind.GAP, gap.describe());
+    }
+  }
+
+  /// Archives what the replicas have applied, whether or not they lead. Needs no quorum, and may
+  /// run concurrently with a pass.
+  void drain(Collection<StorageReplica> replicas) throws IOException {
+    Map<Long, ArchivePosition> reported =
+        writer.isChained() ? leadersPositions(replicas) : Map.of();
+    List<Parallel.Job> jobs = new ArrayList<>();
+    for (StorageReplica replica : replicas) {
+      GroupArchiver group =
+          groups.computeIfAbsent(replica.group(), id -> new GroupArchiver(this, id, hasBegun));
+      jobs.add(() -> group.drain(replica, reported.get(replica.group())));
+    }
+    try {
+      Parallel.run(
+          context.environment().tasks(), context.telemetry().bugs(), "archive", CONCURRENCY, jobs);
+    } finally {
+      writer.flush();
+    }
+  }
+
   /// Whether this replica archives as its group's leader. Once a group has ended, no lease is
   /// required.
   static boolean leads(StorageReplica replica) {
@@ -182,6 +264,11 @@ final class ArchiveSession {
     long slot = group.archiveAsLeader(replica, table);
     if (serves && slot >= 0) {
       watermarks.add(replica.group(), new ArchiveWatermarks.Watermark(until, slot));
+      if (table.isDeleting() && !replica.schema().isRetired()) {
+        unended.remove(replica.group());
+      } else {
+        unended.add(replica.group());
+      }
     }
     return slot >= 0 || !serves;
   }
@@ -219,9 +306,13 @@ final class ArchiveSession {
   }
 
   /// Keeps the watermarks of deleted tables that can still be restored, because the archive may
-  /// have missed the end of their logs.
+  /// have missed the end of their logs. That includes every table during the region's retention.
   private void forgetGoneGroups() {
     Set<Long> gone = watermarks.groups().stream().filter(this::isGone).collect(Collectors.toSet());
+    long cutoff =
+        steps.trustedMicros()
+            - TimeUnit.MICROSECONDS.convert(context.options().timing().retention());
+    gone.removeIf(group -> unended.contains(group) && watermarks.of(group).micros() > cutoff);
     try {
       for (Backup backup : gone.isEmpty() ? List.<Backup>of() : context.backups().all()) {
         if (backup.hasLog()) {
@@ -229,6 +320,7 @@ final class ArchiveSession {
         }
       }
       watermarks.forget(gone);
+      unended.removeAll(gone);
     } catch (ApiException _) {
       // The catalogue is unavailable. A later pass forgets them.
     }

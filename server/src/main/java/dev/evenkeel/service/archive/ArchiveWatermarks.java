@@ -32,12 +32,23 @@ final class ArchiveWatermarks {
     static final Watermark NONE = new Watermark(0, 0);
   }
 
+  /// The higher slot wins, because a clock that was ahead leaves higher times behind.
   void add(long group, Watermark mark) {
-    marks.merge(group, mark, (one, other) -> one.micros > other.micros ? one : other);
+    marks.merge(
+        group,
+        mark,
+        (one, other) ->
+            (one.slot == other.slot ? one.micros > other.micros : one.slot > other.slot)
+                ? one
+                : other);
   }
 
   Watermark of(long group) {
     return marks.getOrDefault(group, Watermark.NONE);
+  }
+
+  long newestMicros() {
+    return marks.values().stream().mapToLong(Watermark::micros).max().orElse(0);
   }
 
   Set<Long> groups() {

@@ -21,12 +21,12 @@ record ArchivedGroup(ObjectStore archive, ArchiveLayout layout, long group) {
     return snapshots;
   }
 
-  /// Returns the latest snapshot that contains no commit after the given time, or null if there is
-  /// none.
-  @Nullable PartitionSnapshot snapshot(long micros) throws IOException {
+  /// Returns the latest snapshot that contains no commit after the given time or slot, or null if
+  /// there is none.
+  @Nullable PartitionSnapshot snapshot(long micros, long slot) throws IOException {
     @Nullable PartitionSnapshot found = null;
     for (PartitionSnapshot snapshot : snapshots()) {
-      found = snapshot.micros() <= micros ? snapshot : found;
+      found = snapshot.micros() <= micros && snapshot.slot() <= slot ? snapshot : found;
     }
     return found;
   }

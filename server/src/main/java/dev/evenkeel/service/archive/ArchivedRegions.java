@@ -1,19 +1,18 @@
 package dev.evenkeel.service.archive;
 
-import dev.evenkeel.data.codec.BinaryItem;
-import dev.evenkeel.data.codec.PartitionKeys;
-import dev.evenkeel.data.codec.StoredKeys;
-import dev.evenkeel.engine.storage.Cursor;
+import dev.evenkeel.cluster.catalogue.ClusterVersion;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.platform.environment.ObjectStore;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Lists the regions in an archive and reads their archived catalogues.
+/// Lists the regions in an archive and opens them.
 public final class ArchivedRegions {
   private final ObjectStore objects;
   private final ArchiveReaders readers;
   private final ScratchStore.Opener stores;
+  private final ClusterVersion version;
 
   /// A region found in the archive.
   public record Found(String id, Coverage coverage) {
@@ -23,7 +22,12 @@ public final class ArchivedRegions {
     }
   }
 
-  public ArchivedRegions(ObjectStore objects, ArchiveReaders readers, ScratchStore.Opener stores) {
+  public ArchivedRegions(
+      ObjectStore objects,
+      ArchiveReaders readers,
+      ScratchStore.Opener stores,
+      ClusterVersion version) {
+    this.version = version;
     this.readers = readers;
     this.objects = objects;
     this.stores = stores;
@@ -38,22 +42,8 @@ public final class ArchivedRegions {
     return all.stream().filter(each -> each.latestMicros() > 0).toList();
   }
 
-  /// Returns the items of a region's system table at the given time.
-  ///
-  /// @param micros µs since the epoch
-  public List<BinaryItem> systemItems(Found region, long micros) throws IOException {
-    List<BinaryItem> items = new ArrayList<>();
-    try (ArchiveReader reader = readers.open(region.id)) {
-      new PartitionRebuilder(reader, ArchiveContext.SYSTEM, micros, stores)
-          .rebuildAll((store, partition) -> {
-            StoredKeys.Range range = PartitionKeys.items(partition);
-            try (Cursor cursor = store.scanOnce(range.from(), range.to())) {
-              while (cursor.next()) {
-                items.add(BinaryItem.parse(cursor.value()));
-              }
-            }
-          });
-    }
-    return items;
+  public LostRegion open(Found region) throws IOException {
+    boolean allowsCuts = version.allowsNow(Feature.LOG_CUTS);
+    return new LostRegion(readers.open(region.id), stores, allowsCuts);
   }
 }

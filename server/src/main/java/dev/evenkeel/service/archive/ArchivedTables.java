@@ -6,10 +6,11 @@ import dev.evenkeel.data.model.TableSettings;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Determines from the catalogue which tables are archived. Not thread-safe.
+/// Determines from the catalogue which tables are archived. Thread-safe.
 final class ArchivedTables {
   /// How long archiving continues after a table no longer requires it. A restore may be waiting for
   /// the table's last seconds of log, and reads the ledger further still.
@@ -18,7 +19,7 @@ final class ArchivedTables {
   private final ArchiveContext context;
 
   /// Keyed by table ID.
-  private final Map<Long, Seen> seen = new HashMap<>();
+  private final Map<Long, Seen> seen = new ConcurrentHashMap<>();
 
   /// A table's requirement and when it last applied, on the monotonic clock.
   private record Seen(ArchiveRequirement requirement, long at) {}

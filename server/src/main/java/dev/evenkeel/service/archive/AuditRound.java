@@ -195,6 +195,9 @@ final class AuditRound {
     for (TableAudit.Damage damage : passes == 0 ? List.<TableAudit.Damage>of() : found) {
       repair(reader.archive(), promise, damage.gap());
     }
+    if (passes == 0) {
+      listKnownGaps(reader.coverage(), promise);
+    }
     if (!found.isEmpty()) {
       suspectTables.add(promise.table.table());
     }
@@ -203,6 +206,22 @@ final class AuditRound {
     }
     tables.remove(promise.table.table());
     context.telemetry().probes().hit("archive.audited");
+  }
+
+  /// Lists the recorded gaps in a promised period. They raised the alarm when they arose.
+  private void listKnownGaps(Coverage coverage, Promise promise) {
+    long since = Math.max(promise.sinceMicros, context.records().cached().timeline().sinceMicros());
+    for (long group : promise.table.numbers()) {
+      coverage.gaps(group).stream()
+          .filter(
+              gap -> gap.to() != Gap.OPEN && gap.from() >= since && gap.contains(gap.from() + 1))
+          .forEach(gap -> list("known gap in " + promise.name + ": " + gap.describe()));
+    }
+    if (promise.table.table() == context.ledger().table()) {
+      coverage.gaps(Gap.CLOCK).stream()
+          .filter(gap -> gap.to() > since)
+          .forEach(gap -> list("known gap in all tables: " + gap.describe()));
+    }
   }
 
   private static String describe(Promise promise, List<TableAudit.Damage> found) {
@@ -286,10 +305,14 @@ final class AuditRound {
     }
   }
 
-  private void report(String finding) {
+  private void list(String finding) {
     if (findingCount.incrementAndGet() <= FINDINGS_KEPT) {
       findings.add(finding);
     }
+  }
+
+  private void report(String finding) {
+    list(finding);
     faults.alarm(ArchiveFaults.Kind.AUDIT, finding);
   }
 }

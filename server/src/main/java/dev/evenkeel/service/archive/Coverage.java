@@ -1,5 +1,9 @@
 package dev.evenkeel.service.archive;
 
+import dev.evenkeel.cluster.catalogue.LedgerRecord;
+import dev.evenkeel.cluster.catalogue.ReservedGroups;
+import dev.evenkeel.data.model.Backup;
+import dev.evenkeel.data.model.LogCut;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.RecoveryWindow;
 import dev.evenkeel.data.model.Split;
@@ -139,8 +143,55 @@ public final class Coverage {
   public RecoveryWindow window(Partitioning table, Partitioning ledger) throws IOException {
     List<RecoveryWindow.Span> spans = spans(table, 0);
     spans.addAll(spans(ledger, LEDGER_LOOKAHEAD));
+    spans.addAll(ambiguousTimes());
     return new RecoveryWindow(
         Math.clamp(latest(ledger) - LEDGER_LOOKAHEAD, 0, latest(table)), spans);
+  }
+
+  List<RecoveryWindow.Span> ambiguousTimes() {
+    return gaps(Gap.CLOCK).stream()
+        .map(gap -> new RecoveryWindow.Span(gap.from(), gap.to()))
+        .toList();
+  }
+
+  /// Whether a table's logs have been archived up to a moment.
+  public boolean hasReached(Partitioning table, Backup.Moment moment) {
+    @Nullable LogCut cut = moment.cut();
+    return cut == null
+        ? latest(table) >= moment.micros()
+        : table.groups().stream()
+            .filter(cut::endsIn)
+            .allMatch(group -> lastSlot(group) >= cut.lastSlot(group));
+  }
+
+  /// Explains why a failed rebuild of a table can never succeed, or returns an empty string if a
+  /// retry may help. Blocks.
+  public String loss(Partitioning table, Backup.Moment moment) throws IOException {
+    @Nullable LogCut cut = moment.cut();
+    if (cut == null) {
+      return window(table, LedgerRecord.after(moment.ledger(), moment.ledgerSplits()))
+              .isInGap(moment.micros())
+          ? "the archive has no log for that time, or the cluster's clock was set back past it"
+          : "";
+    }
+    for (long group : cut.slots().keySet()) {
+      for (Gap gap : gaps(group)) {
+        if (gap.slot() < cut.lastSlot(group) && endsAfter(gap, cut)) {
+          return "the log of partition " + group + " after slot " + gap.slot() + " is lost";
+        }
+      }
+    }
+    return "";
+  }
+
+  private boolean endsAfter(Gap gap, LogCut cut) throws IOException {
+    return gap.to() == Gap.OPEN
+        || archive.group(gap.group()).snapshots().stream()
+            .filter(each -> each.micros() >= gap.to() && each.slot() > gap.slot())
+            .limit(1)
+            .anyMatch(each ->
+                each.slot() > cut.lastSlot(gap.group())
+                    || (each.micros() > cut.commitMicros() && !ReservedGroups.has(gap.group())));
   }
 
   List<RecoveryWindow.Span> spans(Partitioning table, long earlier) throws IOException {

@@ -1,8 +1,12 @@
 package dev.evenkeel.service.archive;
 
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /// A time range to which a partition cannot be restored because its log is not in the archive. Gaps
 /// occur before archiving started, during a long archive outage, and after the log's end. Stored as
@@ -15,6 +19,10 @@ record Gap(long group, long slot, long from, long to) {
   /// Marks a gap without an end: the group has ended, so no snapshot follows.
   static final long OPEN = Long.MAX_VALUE;
 
+  /// The group of a gap that applies to all groups, because the region clock has shown its times
+  /// twice; see [ClockSteps]. Earlier releases ignore such a gap.
+  static final long CLOCK = Long.MAX_VALUE;
+
   private static final int NAME_FIELDS = 4;
 
   static List<Gap> all(RegionArchive archive) throws IOException {
@@ -24,6 +32,29 @@ record Gap(long group, long slot, long from, long to) {
       all.add(new Gap(numbers[0], numbers[1], numbers[2], numbers[3]));
     }
     return all;
+  }
+
+  /// Returns the gaps that end a log, by group.
+  static Map<Long, List<Gap>> ends(RegionArchive archive) throws IOException {
+    return all(archive).stream()
+        .filter(gap -> gap.to == OPEN)
+        .collect(Collectors.groupingBy(Gap::group));
+  }
+
+  boolean contains(long micros) {
+    return from < micros && micros < to;
+  }
+
+  /// Describes a gap that has an end.
+  String describe() {
+    return "times from "
+        + Instant.ofEpochSecond(TimeUnit.MICROSECONDS.toSeconds(from))
+        + " to "
+        + Instant.ofEpochSecond(TimeUnit.MICROSECONDS.toSeconds(to) + 1)
+        + " cannot be restored, because "
+        + (group == CLOCK
+            ? "the cluster's clock was set back"
+            : "the archive is missing the log of partition " + group + " after slot " + slot);
   }
 
   String name(ArchiveLayout layout) {

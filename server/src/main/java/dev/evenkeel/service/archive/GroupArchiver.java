@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Archives one group using its replicas in this process. Methods block unless noted otherwise.
 final class GroupArchiver {
-  /// How long the leader waits for followers to upload missing entries, as a multiple of their
-  /// takeover delay.
+  /// How long the leader waits for an unreachable member that may have missing entries, as a
+  /// multiple of the takeover delay. Only the time during which the archive works counts.
   private static final int TAKEOVER_WAIT_FACTOR = 8;
 
   /// A new group with at most this many entries is archived from its start, without a look at the
@@ -51,7 +51,10 @@ final class GroupArchiver {
 
   /// Whether the end of the log is recorded in the archive. Lagging routers may still write, and a
   /// later snapshot would add their writes to restores that have already begun.
-  private boolean hasEnd;
+  private volatile boolean hasEnd;
+
+  /// The position after which the previous pass found the log on no member, or −1.
+  private long unheldAfter = -1;
 
   /// Whether the archive had everything that the follower had applied at its previous check.
   private boolean wasCaughtUp = true;
@@ -72,7 +75,7 @@ final class GroupArchiver {
 
   /// Whether the leader should call [#snapshot]. Does not block.
   boolean needsSnapshot() {
-    return snapshotReason != SnapshotReason.NONE || repair != null;
+    return !hasEnd && (snapshotReason != SnapshotReason.NONE || repair != null);
   }
 
   /// Does not block.
@@ -96,6 +99,10 @@ final class GroupArchiver {
         resume(leader, requirement);
         isSoleArchiver = true;
       }
+      if (requirement.isDeleting() && !hasEnd && !leader.state().isSplit()) {
+        // A retired partition has lost its items, so it is too late to record its end.
+        hasEnd = leader.schema().isRetired() || session.hasEnd(group);
+      }
       boolean canContinue =
           snapshotReason != SnapshotReason.TO_RESUME && !hasNoBase(leader, requirement);
       if (!canContinue || !position.upload(leader, leader.state().appliedSlot())) {
@@ -118,7 +125,7 @@ final class GroupArchiver {
           now.bytes() > Math.max(context.options().snapshotBytes(), leader.state().items().bytes())
               || dependsOnParent(leader)
               || now.snapshotId() < snapshotsRequested();
-      snapshotReason = isDue && !hasEnd ? SnapshotReason.TO_SHORTEN : SnapshotReason.NONE;
+      snapshotReason = isDue ? SnapshotReason.TO_SHORTEN : SnapshotReason.NONE;
       return now.slot();
     } finally {
       lock.unlock();
@@ -175,8 +182,7 @@ final class GroupArchiver {
     return dependsOnParent(replica) && !requirement.hasParent(group);
   }
 
-  /// Whether the entries missing from the archive are lost. Other replicas get some time to upload
-  /// them, unless the entries predate archiving of the table.
+  /// Whether no replica can supply the entries that are missing from the archive.
   private boolean isLost(StorageReplica leader, ArchiveRequirement requirement) throws IOException {
     refresh(leader);
     long slot = position.get().slot();
@@ -184,27 +190,38 @@ final class GroupArchiver {
         || !leader.progress().archived().read(slot + 1, 1, slot + 1).isGone()) {
       return false;
     }
+    @Nullable StorageReplica local = LogHolders.local(context, group, slot + 1);
+    if (local != null) {
+      position.upload(local, local.state().appliedSlot());
+      return false;
+    }
+    LogHolders.Held held = LogHolders.remote(context, leader, slot + 1);
     Gap gap = gap(leader, requirement, Gap.OPEN);
     boolean isMissed =
         gap.slot() == 0
             ? requirement.isRecentChild(group, context.time().wallMicros())
             : gap.from() >= requirement.sinceMicros() - 2 * Coverage.CLOCK_SKEW_MAX;
-    if (!isMissed) {
-      return true;
+    Duration wait = takeoverDelay().multipliedBy(TAKEOVER_WAIT_FACTOR);
+    boolean isAwaited =
+        switch (held) {
+          case YES -> isMissed || requirement.sinceMicros() == 0;
+          case UNKNOWN -> isMissed && !(position.hasStalledFor(wait) && session.hasWorkedFor(wait));
+          // A member may have archived the entry during this pass, which the next pass shows.
+          case NO -> isMissed && unheldAfter != slot;
+        };
+    unheldAfter = held == LogHolders.Held.NO ? slot : -1;
+    if (isMissed && !isAwaited) {
+      session
+          .faults()
+          .alarm(
+              ArchiveFaults.Kind.GAP,
+              "no replica has the entries missing from the archived log of group "
+                  + group
+                  + " after slot "
+                  + slot
+                  + "; times between that slot and the next snapshot cannot be restored");
     }
-    if (!position.hasStalledFor(takeoverDelay().multipliedBy(TAKEOVER_WAIT_FACTOR))) {
-      return false;
-    }
-    session
-        .faults()
-        .report(
-            ArchiveFaults.Kind.GAP,
-            "no replica has the entries missing from the archived log of group "
-                + group
-                + " after slot "
-                + slot
-                + "; times between that slot and the next snapshot cannot be restored");
-    return true;
+    return !isAwaited;
   }
 
   private Duration takeoverDelay() {
@@ -332,6 +349,25 @@ final class GroupArchiver {
         }
       }
       wasCaughtUp = !isBehind(applied);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /// Passes a replica's applied entries to the writer, without waiting for its leader.
+  ///
+  /// @param reported the leader's position, or null if it has reported none
+  void drain(StorageReplica replica, @Nullable ArchivePosition reported) throws IOException {
+    lock.lock();
+    try {
+      if (reported != null && !position.follow(replica, reported)) {
+        session.reportMismatch(group);
+      }
+      long applied = replica.state().appliedSlot();
+      if (!position.isKnown() || !position.upload(replica, applied)) {
+        refresh(replica);
+        position.upload(replica, applied);
+      }
     } finally {
       lock.unlock();
     }

@@ -4,6 +4,7 @@ import dev.evenkeel.cluster.message.ArchiveMessage;
 import dev.evenkeel.cluster.message.ArchivePosition;
 import dev.evenkeel.cluster.message.MessageHandler;
 import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.PlacementMessage;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.RestoreState;
 import dev.evenkeel.data.model.Table;
@@ -23,7 +24,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.random.RandomGenerator;
@@ -31,7 +35,14 @@ import org.jspecify.annotations.Nullable;
 
 /// Archives the logs of partitions that have replicas in this process. Snapshots and compactions
 /// are slow, so each has a loop of its own.
-public final class LogArchiver implements MessageHandler<ArchiveMessage> {
+public final class LogArchiver implements MessageHandler<ArchiveMessage>, AutoCloseable {
+  private static final System.Logger LOGGER = System.getLogger(LogArchiver.class.getName());
+
+  /// How long a shutdown waits for a slow archive.
+  private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(10);
+
+  private static final int DRAIN_ROUNDS_MAX = 3;
+
   private static final int SNAPSHOT_CONCURRENCY = 4;
 
   /// A snapshot up to this size takes little memory, and its time is spent on request latency.
@@ -52,6 +63,13 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage> {
   private final RandomGenerator random;
   private final ArchiveFaults faults;
   private final ArchivedTables tables;
+  private final ClockSteps steps;
+
+  /// Guards `claim` and the replacement of the session.
+  private final ReentrantLock lock = new ReentrantLock();
+
+  private final BackgroundTask clockWatch =
+      BackgroundTask.every("archive-clock", POLL_INTERVAL, this::observeClock);
   private final BackgroundTask logs = BackgroundTask.onDemand("log-archiver", this::runOnce);
   private final BackgroundTask snapshots =
       BackgroundTask.onDemand("snapshot-archiver", this::takeSnapshots);
@@ -91,6 +109,7 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage> {
     this.clock = context.time();
     this.faults = new ArchiveFaults(context);
     this.tables = new ArchivedTables(context);
+    this.steps = new ClockSteps(clock);
     this.random = context.environment().entropy().stream("archive");
     this.caughtUpAt = clock.monotonicNanos();
     this.followedAt = caughtUpAt;
@@ -108,7 +127,7 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage> {
 
   public void start(TaskRunner runner) {
     context.localNodes().first().dispatcher().register(ArchiveMessage.class, this);
-    List.of(logs, snapshots, compaction).forEach(runner::start);
+    List.of(logs, snapshots, compaction, clockWatch).forEach(runner::start);
   }
 
   /// Returns the seconds since the archive was last caught up with all locally led groups.
@@ -126,6 +145,82 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage> {
     return snapshotsUpTo;
   }
 
+  /// Returns the current time without the clock's recent steps forward, in µs since the epoch.
+  public long trustedMicros() {
+    return steps.trustedMicros();
+  }
+
+  private void observeClock() {
+    @Nullable ArchiveSession current = session;
+    context.localNodes().replicas().stream()
+        .filter(each -> requirements.containsKey(each.partition().table()) && each.serves())
+        .mapToLong(each -> each.state().newestCommit())
+        .max()
+        .ifPresentOrElse(
+            newest ->
+                steps.observe(Math.max(newest, current == null ? 0 : current.inheritedMicros())),
+            steps::onIdle);
+  }
+
+  /// Archives the remaining entries before the process stops.
+  @Override
+  public void close() {
+    Tasks tasks = context.environment().tasks();
+    CompletableFuture<String> failure = new CompletableFuture<>();
+    Tasks.Timer timer = tasks.after(DRAIN_TIMEOUT, () -> failure.complete("timed out"));
+    tasks.fork(
+        "archive-drain",
+        () -> {
+          try {
+            drain(failure::isDone);
+            failure.complete("");
+          } catch (IOException | RuntimeException e) {
+            failure.complete(String.valueOf(e.getMessage()));
+          }
+        });
+    String reason = failure.join();
+    timer.cancel();
+    if (!reason.isEmpty()) {
+      LOGGER.log(
+          System.Logger.Level.WARNING,
+          "the last writes may be missing from the archive until the next start: " + reason);
+    }
+  }
+
+  /// Repeats while a group that this process still leads accepts writes from other routers.
+  private void drain(BooleanSupplier isOver) throws IOException {
+    Map<Long, ArchiveRequirement> archived = tables.current();
+    List<StorageReplica> replicas =
+        context.localNodes().replicas().stream()
+            .filter(
+                each -> archived.containsKey(each.partition().table()) && each.state().isServing())
+            .toList();
+    for (int round = 0;
+        round < DRAIN_ROUNDS_MAX && !replicas.isEmpty() && !isOver.getAsBoolean();
+        round++) {
+      @Nullable ArchiveSession known = session;
+      ArchiveSession current = known == null ? lockedSession() : known;
+      current.drain(replicas);
+      release(current);
+      replicas =
+          context.localNodes().replicas().stream()
+              .filter(each ->
+                  archived.containsKey(each.partition().table())
+                      && each.serves()
+                      && each.progress().archived().isBehind())
+              .toList();
+    }
+  }
+
+  private ArchiveSession lockedSession() throws IOException {
+    lock.lock();
+    try {
+      return session();
+    } finally {
+      lock.unlock();
+    }
+  }
+
   private void archiveNow() {
     isUrgent.set(true);
     if (groups < FEW_GROUPS) {
@@ -139,6 +234,8 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage> {
     if (isUrgent.getAndSet(false)
         || now - archivedAt >= interval.toNanos()
         || isRestoreWaiting()
+        || isExportWaiting()
+        || steps.unrecorded() != null
         || hasNewLeader()) {
       archivedAt = now;
       try {
@@ -150,6 +247,7 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage> {
         // A single failure is not worth an operator's attention.
         problem = hasFailed ? "cannot archive the log: " + e.getMessage() : "";
         hasFailed = true;
+        Optional.ofNullable(session).ifPresent(ArchiveSession::onFailure);
         isUrgent.set(true);
         logs.failed("cannot archive the log", e);
         return;
@@ -186,6 +284,12 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage> {
                 && clock.wallMillis() - each.restoreMillis() < RECENT.toMillis());
   }
 
+  private boolean isExportWaiting() {
+    return context.transfers().cachedRunning().stream()
+        .anyMatch(
+            each -> each.isExport() && clock.wallMillis() - each.startMillis() < RECENT.toMillis());
+  }
+
   private void archive() throws IOException {
     long startedAt = clock.monotonicNanos();
     long requested = context.records().cached().snapshotsRequested();
@@ -194,10 +298,11 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage> {
     groups = replicas.size();
     boolean isCaughtUp = true;
     if (!replicas.isEmpty()) {
-      ArchiveSession current = session();
+      ArchiveSession current = lockedSession();
       // A new timeline changes the requirements.
       requirements = tables.current();
       replicas.values().removeIf(each -> !requirements.containsKey(each.partition().table()));
+      observeClock();
       boolean follows =
           startedAt - followedAt > context.options().timing().takeoverDelay().toNanos();
       followedAt = follows ? startedAt : followedAt;
@@ -215,6 +320,7 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage> {
       snapshotsUpTo = requested;
     }
     compaction.wake();
+    faults.raisePending();
     caughtUpAt = isCaughtUp ? startedAt : caughtUpAt;
   }
 
@@ -237,7 +343,7 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage> {
     if (current == null
         || current.writer().isChained() != isChained
         || !current.archive().equals(archive)) {
-      current = new ArchiveSession(context, archive, faults, isChained);
+      current = new ArchiveSession(context, archive, faults, steps, isChained);
       session = current;
     }
     return current;
@@ -323,6 +429,19 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage> {
 
   @Override
   public void onRequest(long from, ArchiveMessage request, Consumer<NodeMessage> respond) {
+    if (request instanceof ArchiveMessage.HoldsEntry(long group, long slot)) {
+      context
+          .environment()
+          .tasks()
+          .fork(
+              "archive-holds",
+              () ->
+                  respond.accept(
+                      LogHolders.local(context, group, slot) == null
+                          ? new PlacementMessage.Declined("no such entry")
+                          : PlacementMessage.Result.CONFIRMED));
+      return;
+    }
     if (!(request instanceof ArchiveMessage.GetPositions(var timeline, var asked))) {
       throw unexpected(request);
     }

@@ -1,5 +1,6 @@
 package dev.evenkeel.service.archive;
 
+import dev.evenkeel.data.model.LogCut;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Split;
@@ -24,6 +25,7 @@ public final class PartitionRebuilder {
   private final RegionArchive archive;
   private final Partitioning table;
   private final long micros;
+  private final @Nullable LogCut cut;
   private final ScratchStore.Opener stores;
 
   /// The rebuild starts from snapshots up to this time.
@@ -43,6 +45,22 @@ public final class PartitionRebuilder {
   /// @param stores opens a store for each partition that is not small
   public PartitionRebuilder(
       ArchiveReader reader, Partitioning table, long micros, ScratchStore.Opener stores) {
+    this(reader, table, micros, null, stores);
+  }
+
+  /// Creates a rebuilder for one table and cut.
+  public PartitionRebuilder(
+      ArchiveReader reader, Partitioning table, LogCut cut, ScratchStore.Opener stores) {
+    this(reader, table, cut.commitMicros(), cut, stores);
+  }
+
+  private PartitionRebuilder(
+      ArchiveReader reader,
+      Partitioning table,
+      long micros,
+      @Nullable LogCut cut,
+      ScratchStore.Opener stores) {
+    this.cut = cut;
     this.reader = reader;
     this.archive = reader.archive();
     this.table = table;
@@ -80,9 +98,8 @@ public final class PartitionRebuilder {
       return;
     }
     long group = partition.group();
-    @Nullable Split split = table.end(group);
-    if ((split == null || archive.replacedFrom(table, group) > baseMicros)
-        && rebuildFromBase(partition, wanted, visitor)) {
+    @Nullable Split split = endsIn(group) ? null : table.end(group);
+    if (!isReplaced(group) && rebuildFromBase(partition, wanted, visitor)) {
       return;
     }
     if (split == null) {
@@ -93,18 +110,46 @@ public final class PartitionRebuilder {
     }
   }
 
+  private boolean endsIn(long group) {
+    return cut != null && cut.endsIn(group);
+  }
+
+  private long lastSlot(long group) {
+    return cut == null ? reader.coverage().lastSlotAt(group, micros) : cut.lastSlot(group);
+  }
+
+  /// Returns the latest snapshot from which the group's rebuild can start, or null.
+  private @Nullable PartitionSnapshot base(long group) throws IOException {
+    return archive
+        .group(group)
+        .snapshot(baseMicros, cut == null ? Long.MAX_VALUE : cut.lastSlot(group));
+  }
+
+  /// Whether all children of the group can be rebuilt without it.
+  private boolean isReplaced(long group) throws IOException {
+    @Nullable Split split = table.end(group);
+    return split != null
+        && !endsIn(group)
+        && isIndependent(split.children().getFirst())
+        && isIndependent(split.children().getLast());
+  }
+
+  private boolean isIndependent(long child) throws IOException {
+    return base(child) != null || isReplaced(child);
+  }
+
   /// Returns false if the archive has neither an earlier snapshot nor the group's first entry.
   private boolean rebuildFromBase(Partition partition, Predicate<Partition> wanted, Visitor visitor)
       throws IOException {
     long group = partition.group();
     ArchivedHistory history = reader.history(group);
-    @Nullable PartitionSnapshot snapshot = archive.group(group).snapshot(baseMicros);
+    @Nullable PartitionSnapshot snapshot = base(group);
     ChainCheck chain =
         snapshot == null
             ? new ChainCheck(group, 0, null)
             : new ChainCheck(group, snapshot.slot(), snapshot.chain());
     List<LogBatch> plan = plan(history, chain);
-    if (snapshot == null && plan.isEmpty()) {
+    if (snapshot == null && plan.isEmpty() && lastSlot(group) > 0) {
       return false;
     }
     PartitionSnapshot.@Nullable Manifest manifest =
@@ -127,21 +172,24 @@ public final class PartitionRebuilder {
   }
 
   private List<LogBatch> plan(ArchivedHistory history, ChainCheck chain) throws IOException {
-    return history.plan(chain.slot(), batch -> batch.micros() > micros);
+    long last = lastSlot(history.group());
+    return history.plan(chain.slot(), batch -> batch.micros() > micros || batch.last() >= last);
   }
 
   /// Replays all commits up to the target time. Reaching the end of the archived log does not prove
-  /// completeness, because its tail may be lost.
+  /// completeness, because its tail may be lost. A watermark counts only where the log ends, and
+  /// never for a cut, because it relies on a clock.
   private void replayLog(Replay replay, ChainCheck chain, List<LogBatch> firstPlan)
       throws IOException {
     replay.observe(observer);
     long group = replay.partition().group();
     ArchivedHistory history = reader.history(group);
-    BooleanSupplier isComplete =
-        () ->
-            replay.isSplit() || reader.coverage().quietUntil(group, replay.appliedSlot()) >= micros;
+    BooleanSupplier isComplete = () -> replay.isSplit() || replay.appliedSlot() >= lastSlot(group);
     for (List<LogBatch> plan = firstPlan; !isComplete.getAsBoolean(); plan = plan(history, chain)) {
       if (plan.isEmpty()) {
+        if (cut == null && reader.coverage().quietUntil(group, replay.appliedSlot()) >= micros) {
+          return;
+        }
         throw new IOException(
             "the archive is missing the log of partition "
                 + group
@@ -161,14 +209,14 @@ public final class PartitionRebuilder {
   /// Returns false once the target time has passed. The result must not depend on where a batch
   /// ends, because each replica of a restored table may read different batches.
   private boolean apply(Replay replay, List<Entry> entries) throws IOException {
-    long last = reader.coverage().lastSlotAt(replay.partition().group(), micros);
+    long last = lastSlot(replay.partition().group());
     return replay.apply(entries.stream().filter(entry -> entry.slot() <= last).toList(), micros);
   }
 
   private void take(Replay replay, ItemStore store, Predicate<Partition> wanted, Visitor visitor)
       throws IOException {
     @Nullable SplitRecord splitRecord = SplitRecord.load(store, replay.partition());
-    if (splitRecord == null) {
+    if (splitRecord == null || endsIn(replay.partition().group())) {
       visitor.visit(store, replay.partition());
       return;
     }
@@ -176,7 +224,7 @@ public final class PartitionRebuilder {
       if (!wanted.test(child)) {
         continue;
       }
-      if (archive.independentFrom(table, child.group()) <= baseMicros) {
+      if (isIndependent(child.group())) {
         take(child, wanted, visitor);
       } else {
         Replay next = Replay.ofChild(store, child.group());

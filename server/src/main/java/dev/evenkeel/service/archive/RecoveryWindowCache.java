@@ -4,6 +4,7 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.RecoveryWindow;
 import dev.evenkeel.data.model.Table;
+import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.environment.Tasks;
 import java.io.IOException;
@@ -14,22 +15,28 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /// Looks up a table's recovery window for callers that cannot wait long. Returns the last known
-/// window while the object store is slow or unreachable. Thread-safe. Methods block for at most
-/// [#TIMEOUT].
+/// window while the object store is unreachable. Thread-safe. Methods block for at most
+/// [#READ_TIMEOUT].
 public final class RecoveryWindowCache {
+  /// How long a lookup is repeated until its result suffices.
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+  /// How long a caller waits for one lookup in a slow object store.
+  private static final Duration READ_TIMEOUT = Duration.ofSeconds(15);
+
   private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
   private static final int LOOKUPS_MAX = 64;
   private static final int CACHED_MAX = 10_000;
 
-  /// How many timeouts a deletion waits for the end of a log, which is enough for a failover.
-  private static final int END_WAITS_MAX = 15;
+  /// How long a deletion waits for the end of a log, which is enough for a failover.
+  private static final Duration END_WAIT = Duration.ofSeconds(30);
 
   private final Tasks tasks;
+  private final Clock time;
   private final ObjectStore objects;
   private final ArchiveRecords records;
   private final ArchiveOptions options;
@@ -39,19 +46,27 @@ public final class RecoveryWindowCache {
   /// The last known windows, by table ID.
   private final Map<Long, RecoveryWindow> cache = new ConcurrentHashMap<>();
 
-  /// How often a deletion has found the archive without the end of the table's log, by table ID.
-  private final Map<Long, Integer> endWaits = new ConcurrentHashMap<>();
+  /// By table ID.
+  private final Map<Long, Deletion> deletions = new ConcurrentHashMap<>();
+
+  /// A deletion's wait for the archive. A slow lookup reports its result to a later call.
+  ///
+  /// @param since on the monotonic clock
+  /// @param archivedMicros how far the log is archived; [Gap#OPEN] once that includes its end
+  private record Deletion(long since, AtomicLong archivedMicros) {}
 
   /// Creates an empty cache.
   ///
   /// @param ledger returns the partitioning of the transaction ledger
   public RecoveryWindowCache(
       Tasks tasks,
+      Clock time,
       ObjectStore objects,
       ArchiveRecords records,
       ArchiveOptions options,
       Supplier<Partitioning> ledger) {
     this.tasks = tasks;
+    this.time = time;
     this.objects = objects;
     this.records = records;
     this.options = options;
@@ -69,15 +84,20 @@ public final class RecoveryWindowCache {
         TimeUnit.MILLISECONDS.toMicros(
             Objects.requireNonNull(table.settings().recovery()).sinceMillis());
     // Watermarks include a safety margin and come from a different clock.
-    long earliest = since - 2 * Coverage.CLOCK_SKEW_MAX - Coverage.LEDGER_LOOKAHEAD;
+    long earliest =
+        Math.min(since, time.wallMicros())
+            - 2 * Coverage.CLOCK_SKEW_MAX
+            - Coverage.LEDGER_LOOKAHEAD;
     if (cache.size() > CACHED_MAX) {
       cache.clear();
     }
-    await(coverage -> {
-      RecoveryWindow window = coverage.window(table.schema().partitioning(), ledger.get());
-      cache.put(table.id(), window);
-      return window.latest() >= earliest;
-    });
+    await(
+        READ_TIMEOUT,
+        coverage -> {
+          RecoveryWindow window = coverage.window(table.schema().partitioning(), ledger.get());
+          cache.put(table.id(), window);
+          return window.latest() >= earliest;
+        });
     RecoveryWindow window = cache.getOrDefault(table.id(), RecoveryWindow.NONE);
     return window.latest() >= earliest ? window : RecoveryWindow.NONE;
   }
@@ -86,42 +106,47 @@ public final class RecoveryWindowCache {
   /// are the ones users most want to restore.
   ///
   /// @param neededMicros the latest time that a pending restore needs, or 0
-  /// @return false while log that a restore needs is missing from the archive; with point-in-time
-  ///   recovery, also for a limited time while the end is missing
+  /// @return false while log that a restore needs is missing from the archive, and for a limited
+  ///   time while the end is missing
   public boolean awaitEnd(Table table, long neededMicros) {
+    if (neededMicros == 0 && (!options.covers(table) || table.restoreState() != null)) {
+      return true;
+    }
+    if (deletions.size() > CACHED_MAX) {
+      deletions.clear();
+    }
     Partitioning partitions = table.schema().partitioning();
-    AtomicBoolean hasNeeded = new AtomicBoolean(neededMicros == 0);
-    AtomicBoolean isEndMissing = new AtomicBoolean();
-    if (options.covers(table) || neededMicros > 0) {
-      await(coverage -> {
-        hasNeeded.compareAndSet(false, coverage.latest(partitions) >= neededMicros);
-        isEndMissing.set(!coverage.hasEnd(partitions));
-        return hasNeeded.get() && !isEndMissing.get();
-      });
+    Deletion deletion =
+        deletions.computeIfAbsent(
+            table.id(), _ -> new Deletion(time.monotonicNanos(), new AtomicLong()));
+    AtomicLong archived = deletion.archivedMicros;
+    if (archived.get() != Gap.OPEN) {
+      await(
+          TIMEOUT,
+          coverage ->
+              archived.accumulateAndGet(
+                      coverage.hasEnd(partitions) ? Gap.OPEN : coverage.latest(partitions),
+                      Math::max)
+                  == Gap.OPEN);
     }
-    boolean isRestorable = table.settings().recovery() != null && table.restoreState() == null;
-    if (endWaits.size() > CACHED_MAX) {
-      endWaits.clear();
-    }
-    boolean waits =
-        isRestorable
-            && isEndMissing.get()
-            && endWaits.merge(table.id(), 1, Integer::sum) < END_WAITS_MAX;
-    return hasNeeded.get() && !waits;
+    return archived.get() == Gap.OPEN
+        || (archived.get() >= neededMicros
+            && time.monotonicNanos() - deletion.since > END_WAIT.toNanos());
   }
 
-  private void await(Condition condition) {
+  private void await(Duration timeout, Condition condition) {
     if (!lookups.tryAcquire()) {
       return;
     }
     CompletableFuture<Void> done = new CompletableFuture<>();
-    Tasks.Timer timer = tasks.after(TIMEOUT, () -> done.complete(null));
+    long startedAt = time.monotonicNanos();
+    Tasks.Timer timer = tasks.after(timeout, () -> done.complete(null));
     tasks.fork(
         "archive-window",
         () -> {
           try {
             for (Duration delay = POLL_INTERVAL;
-                !done.isDone() && !isMet(condition);
+                time.monotonicNanos() - startedAt < TIMEOUT.toNanos() && !isMet(condition);
                 delay = delay.plus(POLL_INTERVAL)) {
               tasks.pause(delay);
             }

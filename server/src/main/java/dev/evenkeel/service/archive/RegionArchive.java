@@ -45,7 +45,7 @@ public record RegionArchive(ObjectStore objects, String region) {
   }
 
   /// Returns the earliest time from which a split child can be rebuilt without its parent.
-  long independentFrom(Partitioning table, long child) throws IOException {
+  private long independentFrom(Partitioning table, long child) throws IOException {
     List<PartitionSnapshot> snapshots = group(child).snapshots();
     return snapshots.isEmpty() ? replacedFrom(table, child) : snapshots.getFirst().micros();
   }

@@ -53,6 +53,9 @@
 /// Remaining locks are resolved against the transaction ledger as of a slightly later time, so a
 /// transaction is applied in all partitions or in none.
 ///
+/// **Latest states** are log positions ([dev.evenkeel.data.model.LogCut]), not times. [LiveCuts]
+/// obtains them from the leaders, and [FinalCut] from the ends of a lost region's logs.
+///
 /// **Checks.** [ArchiveAuditor] checks that every promised time and every backup can be restored.
 /// [ReferenceReplicas] rebuilds partitions, which scrub compares with the stored data.
 ///
@@ -61,7 +64,8 @@
 /// - Only chosen entries are archived, in slot order. No slot is skipped unless a [Gap] records it.
 ///   [Coverage] derives the restorable times from gaps and watermarks.
 /// - A log is complete up to a given time only if it continues past that time or a watermark names
-///   its last slot.
+///   its last slot. Times that the region clock has shown twice are a gap ([ClockSteps]).
+/// - A log is complete up to a cut only if it reaches the cut.
 /// - A snapshot is valid only for times after its newest entry. Each part of a backup holds one
 ///   partition's items at a single instant.
 /// - A table being restored stays CREATING until a quorum of each group has stored its items

@@ -8,6 +8,7 @@ import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.AttributeValue.S;
 import dev.evenkeel.data.model.Backup;
+import dev.evenkeel.data.model.LogCut;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.engine.storage.Batch;
@@ -24,12 +25,13 @@ import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/// The transaction ledger as of slightly after a restore's target time. Its partitions are rebuilt
-/// from the archive on demand. Blocks. Thread-safe.
+/// The transaction ledger at a restore's cut, or slightly after its time. Its partitions are
+/// rebuilt from the archive on demand. Blocks. Thread-safe.
 final class ArchivedLedger implements AutoCloseable {
   private static final int ENTRIES_PER_BATCH = 1_000;
 
   private final long micros;
+  private final @Nullable LogCut cut;
   private final ScratchStore.Opener stores;
   private final Partitioning ledger;
 
@@ -44,6 +46,7 @@ final class ArchivedLedger implements AutoCloseable {
   ArchivedLedger(Backup.Moment moment, ScratchStore.Opener stores) {
     this.ledger = LedgerRecord.after(moment.ledger(), moment.ledgerSplits());
     this.micros = moment.micros();
+    this.cut = moment.cut();
     this.stores = stores;
   }
 
@@ -64,14 +67,23 @@ final class ArchivedLedger implements AutoCloseable {
     ItemStore all = entries.store();
     byte[] key = StoredKeys.item(ReservedGroups.LEDGER, new S(transaction.ledgerKey()), null);
     if (rebuilt.stream().noneMatch(partition -> PartitionKeys.isIn(partition, key))) {
-      new PartitionRebuilder(reader, ledger, micros + Coverage.LEDGER_LOOKAHEAD, stores)
+      rebuilder(reader)
           .rebuild(
               partition -> PartitionKeys.isIn(partition, key),
               (store, partition) -> copy(store, partition, all));
     }
     byte @Nullable [] entry = all.get(key);
     return LedgerOutcome.isCommittedBy(
-        micros, transaction, entry == null ? null : BinaryItem.parse(entry));
+        cut == null ? micros : cut.commitMicros(),
+        transaction,
+        entry == null ? null : BinaryItem.parse(entry));
+  }
+
+  /// The cut of a deleted table has no positions in the ledger.
+  private PartitionRebuilder rebuilder(ArchiveReader reader) {
+    return cut != null && cut.slots().keySet().stream().anyMatch(ReservedGroups::has)
+        ? new PartitionRebuilder(reader, ledger, LogCut.at(cut.slots()), stores)
+        : new PartitionRebuilder(reader, ledger, micros + Coverage.LEDGER_LOOKAHEAD, stores);
   }
 
   private void copy(ItemStore from, Partition partition, ItemStore to) throws IOException {

@@ -4,6 +4,7 @@ import dev.evenkeel.cluster.message.Transaction;
 import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.Backup;
+import dev.evenkeel.data.model.LogCut;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.engine.storage.Cursor;
@@ -17,6 +18,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /// Reads the items that tables had at one point in time from the archived log. Thread-safe. Methods
 /// block.
@@ -60,8 +62,15 @@ public final class PointInTime implements AutoCloseable {
       Visitor visitor)
       throws IOException {
     try (ArchiveReader reader = context.readers().open(moment.region(), asOfNanos)) {
+      @Nullable LogCut cut = moment.cut();
+      if (cut == null) {
+        reader.requireUnambiguous(moment.micros());
+      }
       configure
-          .apply(new PartitionRebuilder(reader, table, moment.micros(), stores))
+          .apply(
+              cut == null
+                  ? new PartitionRebuilder(reader, table, moment.micros(), stores)
+                  : new PartitionRebuilder(reader, table, cut, stores))
           .rebuild(
               wanted,
               (store, partition) -> {

@@ -263,7 +263,7 @@ public final class RestoreCoordinator {
     return Math.abs(context.time().wallMicros() - moment.micros())
             < TimeUnit.MICROSECONDS.convert(RECENT)
         && moment.region().equals(context.archive().region())
-        && coverage().latest(backup.table().schema().partitioning()) < moment.micros();
+        && !coverage().hasReached(backup.table().schema().partitioning(), moment);
   }
 
   /// Saves a table's earlier items as a backup, because the replicas of cluster version 2 can load
@@ -295,6 +295,7 @@ public final class RestoreCoordinator {
   private boolean advance(Table table, Backup backup, Preloading preload) throws IOException {
     PlacementMessage.Preloaded status = preload.step.get();
     if (!status.problem().isEmpty()) {
+      cancelIfLogIsLost(table, backup);
       throw new IOException(status.problem());
     }
     long now = context.time().monotonicNanos();
@@ -311,6 +312,19 @@ public final class RestoreCoordinator {
         backup,
         (int) (backup.chunks() * ((double) status.bytes() / Math.max(1, backup.bytes()))));
     return false;
+  }
+
+  /// Deletes the table of a point-in-time restore that can never finish.
+  private void cancelIfLogIsLost(Table table, Backup backup) throws IOException {
+    Backup.@Nullable Moment moment = backup.moment();
+    if (moment == null || !moment.region().equals(context.archive().region())) {
+      return;
+    }
+    String loss = coverage().loss(backup.table().schema().partitioning(), moment);
+    if (!loss.isEmpty()) {
+      context.records().raiseAlarm("the restore of table " + table.name() + " failed: " + loss);
+      context.catalogue().replace(table, table.with(Table.Status.DELETING));
+    }
   }
 
   /// Whether the table's first snapshots are archived. Preloaded items are in no log, so using the

@@ -2,6 +2,7 @@ package dev.evenkeel.service.transaction;
 
 import dev.evenkeel.cluster.message.Transaction;
 import dev.evenkeel.data.codec.BinaryItem;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Determines a transaction's outcome from a historical ledger entry.
@@ -21,5 +22,18 @@ public final class LedgerOutcome {
     return entry.isOf(transaction)
         && (entry.state() == LedgerEntry.State.COMMITTED || entry.state() == LedgerEntry.State.DONE)
         && entry.commitMicros() <= micros;
+  }
+
+  /// The decision to commit a transaction in several groups.
+  ///
+  /// @param micros the commit time, which follows those of its locks
+  public record Commit(Transaction transaction, List<Long> groups, long micros) {}
+
+  /// Returns the commit that a ledger item records, or null.
+  public static @Nullable Commit commit(BinaryItem item) {
+    LedgerEntry entry = LedgerEntry.of(item);
+    return entry.state() == LedgerEntry.State.COMMITTED
+        ? new Commit(entry.transaction(), entry.groups(), entry.commitMicros())
+        : null;
   }
 }

@@ -46,9 +46,12 @@ record ShareRunner(ArchiveContext archive, Bucket.Resolver buckets, ItemFormats 
 
   private boolean isArchived(Transfer transfer, @Nullable Table table) throws IOException {
     long micros = ((Transfer.Export) transfer.spec()).toMicros();
+    @Nullable Backup backup = archive.backups().find(transfer.id());
     return table == null
+        || backup == null
         || Math.abs(archive.time().wallMicros() - micros) >= TimeUnit.MICROSECONDS.convert(RECENT)
-        || new Coverage(archive.archive()).latest(table.schema().partitioning()) >= micros;
+        || new Coverage(archive.archive())
+            .hasReached(table.schema().partitioning(), Objects.requireNonNull(backup.moment()));
   }
 
   /// Whether the table of an import may have been deleted. The cached catalogue may lag.
@@ -88,7 +91,13 @@ record ShareRunner(ArchiveContext archive, Bucket.Resolver buckets, ItemFormats 
           "node " + archive.node() + " does not allow the bucket; check its --buckets");
     }
     @Nullable Backup backup = archive.backups().find(transfer.id());
-    if (backup != null) {
+    String loss =
+        backup == null || !transfer.isExport() || transfer.state().problem() == null
+            ? ""
+            : loss(backup);
+    if (!loss.isEmpty()) {
+      fail(transfer, "InternalServerError", loss);
+    } else if (backup != null) {
       runStage(new Share(archive, formats, bucket, transfer, backup, number, nonce, isCancelled));
     } else if (transfer.state().stage() == Stage.MERGE) {
       // An earlier attempt has added its part, and the restore has already finished.
@@ -96,6 +105,14 @@ record ShareRunner(ArchiveContext archive, Bucket.Resolver buckets, ItemFormats 
     } else {
       throw new IOException("its temporary backup no longer exists");
     }
+  }
+
+  private String loss(Backup backup) throws IOException {
+    Backup.Moment moment = Objects.requireNonNull(backup.moment());
+    return archive
+        .readers()
+        .coverage(moment.region())
+        .loss(backup.table().schema().partitioning(), moment);
   }
 
   private void runStage(Share share) throws IOException {

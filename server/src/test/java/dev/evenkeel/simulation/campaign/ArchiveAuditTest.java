@@ -93,7 +93,8 @@ class ArchiveAuditTest {
     calls.sleep(SECOND);
     assertThat(restoreError(lost)).isEqualTo("InvalidRestoreTimeException");
     region.assertRestoresLatest("latest");
-    assertThat(region.verify()).contains(CLEAN);
+    assertThat(region.verify())
+        .containsPattern("\"findings\":\\[\"known gap in table tab[^\"]*\"]");
   }
 
   @ParameterizedTest

@@ -6,6 +6,8 @@ import dev.evenkeel.platform.telemetry.Probes;
 import dev.evenkeel.replication.storagenode.ArchiveBacklog;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.ZonedNode;
+import dev.evenkeel.simulation.control.Calls;
+import dev.evenkeel.simulation.control.ExportedTables;
 import dev.evenkeel.simulation.fault.ObservedObjects;
 import java.io.IOException;
 import java.util.Objects;
@@ -95,6 +97,14 @@ class ArchiveBacklogTest {
                 .once("RestoreTableToPointInTime", RegionCalls.asOf("tab", "copy", missing))
                 .error())
         .isEqualTo("InvalidRestoreTimeException");
+    assertThat(region.call("DescribeArchive", "{}").body()).contains("no replica has the entries");
+    String period = region.call("DescribeContinuousBackups", "{\"TableName\":\"tab\"}").body();
+    assertThat(
+            Double.parseDouble(
+                period.replaceAll(".*EarliestRestorableDateTime\":([0-9.E]+).*", "$1")))
+        .isGreaterThan((double) missing);
+    region.call("VerifyArchive", "{}");
+    region.until("DescribeArchive", "{}", body -> body.contains("known gap in table tab"));
     region.restore("tab", "before", before);
     assertThat(region.scan("before")).isEqualTo(expected);
     region.restore("tab", "after", region.seconds() - 2);
@@ -104,6 +114,30 @@ class ArchiveBacklogTest {
           Objects.requireNonNull(node.storage()).replicas().stream()
               .noneMatch(each -> each.progress().archived().isBehind()));
     }
+  }
+
+  @Test
+  void jobsFailOnceTheirLogIsLost() {
+    RegionCalls region = begin(false);
+    archive.isUnreachable = false;
+    archive.isFull = true;
+    for (int key = 0; key < WRITES; key++) {
+      put(region, key);
+    }
+    Calls calls = new Calls(region.region());
+    String export = new ExportedTables(calls).startExport("tab", "lost", "");
+    calls.ok(
+        "RestoreTableToPointInTime",
+        "{'SourceTableName':'tab','TargetTableName':'copy','UseLatestRestorableTime':true}");
+    put(region, 1);
+    archive.isFull = false;
+
+    calls.until(
+        "DescribeExport",
+        "{'ExportArn':'%s'}".formatted(export),
+        response -> response.body().contains("FAILED") && response.body().contains("is lost"));
+    region.until("ListTables", "{}", body -> !body.contains("copy"));
+    region.until("DescribeArchive", "{}", body -> body.contains("restore of table copy failed"));
   }
 
   @Test

@@ -21,11 +21,15 @@ public final class ObservedObjects implements ObjectStore {
   /// Requests throw an unchecked exception on the threads whose name matches this pattern.
   public @Nullable String buggyThreads;
 
+  /// Runs before each request, and may block.
+  public Runnable onRequest = () -> {};
+
   public long puts;
   public long gets;
   public long lists;
 
   private MemoryObjectStore request() throws IOException {
+    onRequest.run();
     if (buggyThreads != null && Thread.currentThread().getName().matches(buggyThreads)) {
       throw new IllegalStateException("injected bug");
     }

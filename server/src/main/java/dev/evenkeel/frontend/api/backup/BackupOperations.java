@@ -29,16 +29,24 @@ public final class BackupOperations {
   /// @param time the regional clock that supplies commit timestamps
   /// @param windows returns the recovery window of a table with point-in-time recovery; blocks
   ///   briefly
+  /// @param latest returns null until the cluster version allows cuts; blocks
   public record Archive(
       BackupStore backups,
       Supplier<String> timeline,
       BooleanSupplier isFull,
       Supplier<Partitioning> ledger,
       Clock time,
-      Function<Table, RecoveryWindow> windows) {
+      Function<Table, RecoveryWindow> windows,
+      Supplier<@Nullable Latest> latest) {
     public Backup.Moment at(long micros) {
       return Backup.Moment.of(timeline.get(), ledger.get(), micros);
     }
+  }
+
+  /// Defines the latest state of a table by log positions. Blocks.
+  public interface Latest {
+    /// Returns null if the archive is missing the last writes of a deleted table.
+    Backup.@Nullable Moment of(Table table, RestorableTimes.Use use);
   }
 
   /// @param archive null if the region has no archive

@@ -1,6 +1,7 @@
 package dev.evenkeel.frontend.api.backup;
 
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.RecoveryWindow;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableSettings;
@@ -9,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The times to which a table can be restored: the configured recovery period, limited to what the
 /// archive contains. Times are in epoch microseconds.
-public record RestorableTimes(RecoveryWindow window, long earliest, long now, boolean isFull) {
+public record RestorableTimes(
+    RecoveryWindow window, long earliest, long now, BackupOperations.Archive archive) {
   private static final long MILLI = 1_000;
 
   /// Tolerance for clients that send times in whole seconds.
@@ -17,6 +19,13 @@ public record RestorableTimes(RecoveryWindow window, long earliest, long now, bo
 
   /// An archive that lags by no more than this will catch up soon, so a restore waits for it.
   private static final long LAG_MAX = 30 * SECOND;
+
+  /// The purpose for which a table's state is selected.
+  public enum Use {
+    RESTORE,
+    RESTORE_DELETED,
+    EXPORT
+  }
 
   /// Computes the restorable times of a table. Blocks.
   public static RestorableTimes of(
@@ -28,47 +37,85 @@ public record RestorableTimes(RecoveryWindow window, long earliest, long now, bo
         window,
         Math.clamp(window.from(configured), configured, Math.max(configured, now + SECOND)),
         now,
-        archive.isFull().getAsBoolean());
+        archive);
   }
 
+  /// Returns the start of the latest period without a gap. Earlier times may be restorable too.
   long earliestMillis() {
-    return Math.ceilDiv(earliest, MILLI);
+    return Math.ceilDiv(Math.max(earliest, window.continuousSince(latest())), MILLI);
   }
 
   /// Returns the latest time that is durable in the archive, even if the region is lost.
   long latestMillis() {
-    return Math.max(earliestMillis(), window.upTo(window.latest()) / MILLI);
+    return Math.max(earliestMillis(), latest() / MILLI);
   }
 
-  /// Validates the requested restore time and returns the effective one.
+  private long latest() {
+    return window.upTo(Math.min(window.latest(), now));
+  }
+
+  /// Selects the state to restore or export. Blocks.
   ///
-  /// @param chosenMillis null for the latest possible time
-  /// @param isDeleted whether the table no longer exists
-  /// @throws ApiException if the table cannot be restored to that time
-  public long restoreTime(@Nullable Long chosenMillis, boolean isDeleted) {
+  /// @param chosenMillis null for the state with every acknowledged write
+  /// @throws ApiException if that state cannot be restored
+  public Backup.Moment select(Table table, @Nullable Long chosenMillis, Use use) {
     if (window.latest() == 0) {
       throw ApiException.of(
           ApiException.Kind.POINT_IN_TIME_RECOVERY_UNAVAILABLE,
           "The archive has no initial snapshot of the table yet, or is unreachable");
     }
+    boolean isDeleted = use == Use.RESTORE_DELETED;
+    if (chosenMillis != null) {
+      long time = TimeUnit.MILLISECONDS.toMicros(chosenMillis);
+      requireInRange(time, isDeleted);
+      return at(time);
+    }
+    BackupOperations.@Nullable Latest cuts = archive.latest().get();
+    Backup.@Nullable Moment moment = cuts == null ? latestByTime(isDeleted) : cuts.of(table, use);
+    if (moment == null) {
+      throw invalid(
+          "The archive does not have the last writes of the deleted table; specify a time, or restore its SYSTEM backup");
+    }
+    return moment;
+  }
+
+  /// Serves a cluster whose version has no cuts. A leader's clock may be a second ahead.
+  private Backup.@Nullable Moment latestByTime(boolean isDeleted) {
+    if (!isDeleted) {
+      return at(now / MILLI * MILLI + SECOND);
+    }
+    return window.gaps().stream()
+        .filter(gap -> gap.to() == Long.MAX_VALUE)
+        .findFirst()
+        .map(end -> at(end.from()))
+        .orElse(null);
+  }
+
+  private void requireInRange(long time, boolean isDeleted) {
     // If the archive missed the end of a deleted table, no more of its log will arrive.
     boolean willCatchUp =
-        !isFull && now - window.latest() <= LAG_MAX && (!isDeleted || window.hasEnd());
+        !archive.isFull().getAsBoolean()
+            && now - window.latest() <= LAG_MAX
+            && (!isDeleted || window.hasEnd());
     long last = Math.max(earliestMillis() * MILLI, willCatchUp ? now : window.latest());
-    long time =
-        chosenMillis == null ? window.upTo(last) : TimeUnit.MILLISECONDS.toMicros(chosenMillis);
     if (time > last || time < earliest - SECOND) {
-      throw ApiException.of(
-          ApiException.Kind.INVALID_RESTORE_TIME,
-          "The restore time must be between EarliestRestorableDateTime and"
-              + " LatestRestorableDateTime");
+      throw invalid(
+          "The restore time must be between EarliestRestorableDateTime and LatestRestorableDateTime");
     }
-    if (window.isInGap(Math.max(time, earliest))) {
-      throw ApiException.of(
-          ApiException.Kind.INVALID_RESTORE_TIME,
-          "The archive has no log for that time: the table was already deleted, or the archive"
-              + " was full or unreachable for too long");
+  }
+
+  private Backup.Moment at(long time) {
+    boolean isStepUnrecorded =
+        window.latest() - now > RecoveryWindow.CLOCK_STEP_MAX && !window.isInGap(now);
+    if (window.isInGap(time) || isStepUnrecorded) {
+      throw invalid(
+          "The archive has no log for that time: the table was already deleted, the archive"
+              + " was full or unreachable for too long, or the cluster's clock was set back");
     }
-    return Math.max(time, earliest);
+    return archive.at(time);
+  }
+
+  private static ApiException invalid(String message) {
+    return ApiException.of(ApiException.Kind.INVALID_RESTORE_TIME, message);
   }
 }

@@ -81,10 +81,15 @@ final class RestoreTableToPointInTime implements Operation.Blocking {
     BackupOperations.Archive archive = rules.requireArchive();
     archive.backups().checkSize(table);
     boolean wasDeleted = isDeleted(table);
-    long micros = RestorableTimes.of(table, recovery, archive).restoreTime(chosen, wasDeleted);
-    long time = TimeUnit.MICROSECONDS.toMillis(micros);
+    Backup.Moment moment =
+        RestorableTimes.of(table, recovery, archive)
+            .select(
+                table,
+                chosen,
+                wasDeleted ? RestorableTimes.Use.RESTORE_DELETED : RestorableTimes.Use.RESTORE);
+    long time = TimeUnit.MICROSECONDS.toMillis(moment.micros());
     long now = archive.time().wallMillis();
-    Backup backup = Backup.asOf(archive.at(micros), ids.backup(now), table, now);
+    Backup backup = Backup.asOf(moment, ids.backup(now), table, now);
     Table next =
         restored.of(request, TABLE, table, RestoreState.started(backup, "", table.arn(), time));
     archive.backups().add(backup);

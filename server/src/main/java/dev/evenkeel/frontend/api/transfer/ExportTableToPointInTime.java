@@ -142,12 +142,15 @@ final class ExportTableToPointInTime implements Operation.Blocking {
           "Point in time recovery is not enabled for table '" + table.name() + "'");
     }
     BackupOperations.Archive archive = requests.requireArchive();
-    Transfer.Export spec = spec(request, RestorableTimes.of(table, recovery, archive));
+    RestorableTimes times = RestorableTimes.of(table, recovery, archive);
+    @Nullable Members period = request.get(INCREMENTAL);
+    Backup.Moment end = select(table, period == null ? request.get(TIME) : period.get(TO), times);
+    long from = period == null ? 0 : select(table, period.need(FROM), times).micros();
+    Transfer.Export spec = spec(request, from, end.micros(), times);
     var _ = new ExportFilter(spec.filter(), table.schema().keys());
     requests.bucket(spec.bucket(), "s3Bucket");
     List<Backup> backups =
-        new ArrayList<>(
-            List.of(Backup.asOf(archive.at(spec.toMicros()), ticket.id(), table, ticket.millis())));
+        new ArrayList<>(List.of(Backup.asOf(end, ticket.id(), table, ticket.millis())));
     if (spec.isIncremental()) {
       backups.add(
           Backup.asOf(
@@ -170,10 +173,8 @@ final class ExportTableToPointInTime implements Operation.Blocking {
         ApiException.Kind.TABLE_NOT_FOUND, "Table not found: " + request.need(TABLE));
   }
 
-  private static Transfer.Export spec(Members request, RestorableTimes times) {
+  private static Transfer.Export spec(Members request, long from, long to, RestorableTimes times) {
     @Nullable Members period = request.get(INCREMENTAL);
-    long to = micros(period == null ? request.get(TIME) : period.get(TO), times);
-    long from = period == null ? 0 : micros(period.need(FROM), times);
     if (period != null && (from >= to || to - from > TimeUnit.MICROSECONDS.convert(PERIOD_MAX))) {
       throw ApiException.of(
           ApiException.Kind.INVALID_EXPORT_TIME,
@@ -203,16 +204,21 @@ final class ExportTableToPointInTime implements Operation.Blocking {
                 filter.get(VALUES, BinaryItem.EMPTY)));
   }
 
-  /// Returns a whole number of milliseconds, so that the next incremental export can start exactly
-  /// at the reported time.
-  private static long micros(@Nullable Long chosenMillis, RestorableTimes times) {
+  private static Backup.Moment select(
+      Table table, @Nullable Long chosenMillis, RestorableTimes times) {
     try {
-      return TimeUnit.MILLISECONDS.toMicros(
-          Math.ceilDiv(times.restoreTime(chosenMillis, false), TimeUnit.MILLISECONDS.toMicros(1)));
+      return times.select(table, chosenMillis, RestorableTimes.Use.EXPORT);
     } catch (ApiException e) {
-      throw e.kind() == ApiException.Kind.INVALID_RESTORE_TIME
-          ? ApiException.of(ApiException.Kind.INVALID_EXPORT_TIME, "Export Time is invalid")
-          : e;
+      if (e.kind() != ApiException.Kind.INVALID_RESTORE_TIME) {
+        throw e;
+      }
+      // AWS gives no reason for a time outside the recovery period.
+      boolean isOutside =
+          chosenMillis != null
+              && (chosenMillis < times.earliest() / 1_000 || chosenMillis > times.now() / 1_000);
+      throw ApiException.of(
+          ApiException.Kind.INVALID_EXPORT_TIME,
+          "Export Time is invalid" + (isOutside ? "" : ". " + e.getMessage()));
     }
   }
 

@@ -1,0 +1,68 @@
+package dev.evenkeel.service.archive;
+
+import dev.evenkeel.cluster.catalogue.Catalogue;
+import dev.evenkeel.cluster.router.RequestRouter;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Backup;
+import dev.evenkeel.data.model.LogCut;
+import dev.evenkeel.data.model.RecoveryWindow;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.environment.ObjectStore;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// Defines the latest state of a table for restores and exports. Methods block.
+///
+/// @param time the region clock
+public record LatestStates(
+    Environment environment,
+    RequestRouter router,
+    Catalogue catalogue,
+    ObjectStore objects,
+    ArchiveRecords records,
+    Clock time) {
+  /// Returns the state with every write that has been acknowledged.
+  ///
+  /// @param isExport whether an incremental export may later continue from the state's time
+  public Backup.Moment of(Table table, boolean isExport) {
+    LiveCuts cuts =
+        new LiveCuts(environment, router, table.schema().partitioning(), catalogue.ledger());
+    LogCut cut = isExport ? cuts.atCommitTime() : cuts.current();
+    long now = TimeUnit.MILLISECONDS.toMicros(time.wallMillis());
+    // Commit times stay ahead of a clock that has been set back.
+    long micros =
+        cut.commitMicros() - now > RecoveryWindow.CLOCK_STEP_MAX ? now : cut.commitMicros();
+    return Backup.Moment.of(records.timeline().id(), catalogue.ledger(), micros).with(cut);
+  }
+
+  /// Returns the state in which a table was deleted, or null if the archive does not have it.
+  public Backup.@Nullable Moment ofDeleted(Table table) {
+    RegionArchive archive = new RegionArchive(objects, records.timeline().id());
+    Map<Long, List<Gap>> ends;
+    try {
+      ends = Gap.ends(archive);
+    } catch (IOException e) {
+      throw ApiException.of(
+          ApiException.Kind.SERVICE_UNAVAILABLE, "cannot read the archive: " + e.getMessage());
+    }
+    SortedMap<Long, Long> slots = new TreeMap<>();
+    long micros = 0;
+    for (long group : table.schema().partitioning().groups()) {
+      List<Gap> found = ends.getOrDefault(group, List.of());
+      // An audit records damage as an earlier end.
+      if (found.stream().map(Gap::slot).distinct().count() != 1 || found.getFirst().slot() == 0) {
+        return null;
+      }
+      slots.put(group, found.getFirst().slot());
+      micros = Math.max(micros, found.getFirst().from());
+    }
+    return Backup.Moment.of(archive.region(), catalogue.ledger(), micros).with(LogCut.at(slots));
+  }
+}

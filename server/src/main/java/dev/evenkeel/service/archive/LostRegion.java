@@ -1,0 +1,205 @@
+package dev.evenkeel.service.archive;
+
+import dev.evenkeel.cluster.catalogue.SystemTableSnapshot;
+import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.codec.PartitionKeys;
+import dev.evenkeel.data.codec.StoredKeys;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Backup;
+import dev.evenkeel.data.model.LogCut;
+import dev.evenkeel.data.model.Partitioning;
+import dev.evenkeel.data.model.RecoveryWindow;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.engine.storage.Cursor;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Selects the state to restore from a timeline that nobody writes any more. Times are in µs since
+/// the epoch. Methods block. Not thread-safe.
+public final class LostRegion implements AutoCloseable {
+  private final ArchiveReader reader;
+  private final Coverage coverage;
+  private final ScratchStore.Opener stores;
+  private final boolean allowsCuts;
+  private @Nullable SystemTableSnapshot newest;
+
+  LostRegion(ArchiveReader reader, ScratchStore.Opener stores, boolean allowsCuts) {
+    this.reader = reader;
+    this.coverage = reader.coverage();
+    this.stores = stores;
+    this.allowsCuts = allowsCuts;
+  }
+
+  /// Returns the catalogue at the end of its archived log.
+  public SystemTableSnapshot newest() throws IOException {
+    if (newest == null) {
+      LogEnd end = LogEnd.of(reader, ArchiveContext.SYSTEM).getFirst();
+      SortedMap<Long, Long> slots = new TreeMap<>();
+      slots.put(end.group(), Math.max(end.slot(), coverage.lastSlot(end.group())));
+      newest =
+          system(new PartitionRebuilder(reader, ArchiveContext.SYSTEM, LogCut.at(slots), stores));
+    }
+    return newest;
+  }
+
+  private static SystemTableSnapshot system(PartitionRebuilder rebuilder) throws IOException {
+    List<BinaryItem> items = new ArrayList<>();
+    rebuilder.rebuildAll((store, partition) -> {
+      StoredKeys.Range range = PartitionKeys.items(partition);
+      try (Cursor cursor = store.scanOnce(range.from(), range.to())) {
+        while (cursor.next()) {
+          items.add(BinaryItem.parse(cursor.value()));
+        }
+      }
+    });
+    return new SystemTableSnapshot(items);
+  }
+
+  /// Selects the state at a time.
+  ///
+  /// @param ledger with all its splits, because it is replayed beyond the time
+  /// @throws ApiException if no table can be restored to that time
+  public RegionState at(long micros, Partitioning ledger, long now) throws IOException {
+    RecoveryWindow window = coverage.window(ArchiveContext.SYSTEM, ledger);
+    if (micros > window.latest()) {
+      throw ApiException.validation(
+          "The archive covers region "
+              + reader.archive().region()
+              + " only up to "
+              + time(window.latest()));
+    }
+    if (window.isInGap(micros)) {
+      throw ApiException.validation(
+          "The archive is missing the log of the catalogue or the ledger at "
+              + time(micros)
+              + ", or the cluster's clock was set back past it. Choose another time with --at, or omit --at");
+    }
+    SystemTableSnapshot system =
+        system(new PartitionRebuilder(reader, ArchiveContext.SYSTEM, micros, stores));
+    Map<Long, Backup.Moment> moments = new TreeMap<>();
+    Map<Long, String> losses = new TreeMap<>();
+    Map<Long, Partitioning> later = new HashMap<>();
+    newest().tables().forEach(table -> later.put(table.id(), table.schema().partitioning()));
+    for (Table table : served(system)) {
+      Partitioning partitions = later.getOrDefault(table.id(), table.schema().partitioning());
+      long until =
+          coverage.latest(partitions) >= micros
+              ? micros
+              : completeUntil(LogEnd.of(reader, partitions));
+      if (coverage.window(partitions, ledger).isInGap(micros)) {
+        losses.put(table.id(), "the archive is missing its log at that time");
+      } else if (until < micros) {
+        losses.put(table.id(), "the archive has its log only up to " + time(until));
+      } else {
+        moments.put(table.id(), Backup.Moment.of(reader.archive().region(), ledger, micros));
+      }
+    }
+    boolean isStepUnrecorded =
+        window.latest() - now > RecoveryWindow.CLOCK_STEP_MAX && !window.isInGap(now);
+    return new RegionState(
+        system,
+        moments,
+        losses,
+        time(micros),
+        isStepUnrecorded
+            ? List.of("the region's clock was ahead, so writes before that time may be missing")
+            : List.of());
+  }
+
+  /// Selects the state at the end of the archived logs.
+  public RegionState latest(Partitioning ledger, long now) throws IOException {
+    List<Table> tables = served(newest());
+    List<LogEnd> ofLedger = LogEnd.of(reader, ledger);
+    List<List<LogEnd>> found =
+        reader.each(tables, table -> LogEnd.of(reader, table.schema().partitioning()));
+    List<LogEnd> all = new ArrayList<>(ofLedger);
+    Map<Long, List<LogEnd>> intact = new TreeMap<>();
+    Map<Long, String> losses = new TreeMap<>();
+    Set<Long> needed = new HashSet<>();
+    for (int i = 0; i < tables.size(); i++) {
+      Table table = tables.get(i);
+      List<LogEnd> ends = found.get(i);
+      Optional<LogEnd> broken =
+          LogEnd.leaves(ends).stream().filter(end -> end.isCutShort(coverage)).findFirst();
+      if (broken.isPresent()) {
+        losses.put(
+            table.id(),
+            "the archive is missing the log of partition "
+                + broken.get().group()
+                + " after slot "
+                + broken.get().slot()
+                + "; try --at");
+      } else {
+        intact.put(table.id(), ends);
+        all.addAll(ends);
+        needed.addAll(table.schema().partitioning().numbers());
+      }
+    }
+    long complete =
+        Math.min(now, Math.min(coverage.latest(ArchiveContext.SYSTEM), completeUntil(all)));
+    long settled =
+        new RecoveryWindow(complete, coverage.ambiguousTimes())
+            .upTo(complete - Coverage.LEDGER_LOOKAHEAD);
+    if (!allowsCuts) {
+      RegionState state = at(settled, ledger, now);
+      return new RegionState(
+          state.system(),
+          state.moments(),
+          state.losses(),
+          state.description(),
+          Stream.concat(
+                  state.warnings().stream(),
+                  Stream.of(
+                      "later writes are omitted, because this cluster's upgrade is not finalized"))
+              .toList());
+    }
+    FinalCut cut = new FinalCut(reader, all, group -> !needed.contains(group), settled);
+    Backup.Moment moment = Backup.Moment.of(reader.archive().region(), ledger, complete);
+    Map<Long, Backup.Moment> moments = new TreeMap<>();
+    intact.forEach((id, ends) ->
+        moments.put(
+            id, moment.with(cut.of(Stream.concat(ends.stream(), ofLedger.stream()).toList()))));
+    return new RegionState(
+        newest(),
+        moments,
+        losses,
+        "the end of its archived log"
+            + (complete < now && settled > 0 ? " (" + time(settled) + " or later)" : ""),
+        cut.isProven()
+            ? List.of()
+            : List.of(
+                "a recent part of the log is missing, so the last transactions may be incomplete"));
+  }
+
+  private static List<Table> served(SystemTableSnapshot system) {
+    return system.tables().stream().filter(Table::servesClients).toList();
+  }
+
+  private long completeUntil(List<LogEnd> ends) {
+    return LogEnd.leaves(ends).stream()
+        .mapToLong(end -> end.completeUntil(coverage))
+        .min()
+        .orElse(0);
+  }
+
+  private static String time(long micros) {
+    return Instant.ofEpochSecond(TimeUnit.MICROSECONDS.toSeconds(micros)).toString();
+  }
+
+  @Override
+  public void close() {
+    reader.close();
+  }
+}

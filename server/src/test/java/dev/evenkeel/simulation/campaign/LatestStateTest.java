@@ -1,0 +1,144 @@
+package dev.evenkeel.simulation.campaign;
+
+import static dev.evenkeel.simulation.campaign.RecoverableRegion.HOUR_MICROS;
+import static dev.evenkeel.simulation.campaign.RecoverableRegion.assertWhole;
+import static dev.evenkeel.simulation.control.Calls.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.simulation.control.Calls;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Tests that restores and exports keep their promises under wrong clocks and a slow archive.
+@ExtendWith(Silence.class)
+@Tag("extended")
+class LatestStateTest {
+  private static void setClocks(RecoverableRegion region, int hours, boolean restarts) {
+    if (restarts) {
+      region.calls.stopRegion();
+    }
+    region.calls.region.clockError(hours * HOUR_MICROS);
+    region.calls.startRegion();
+    region.calls.sleep(3 * SECOND);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void clockThatWasAheadFalsifiesNothing(boolean restarts) throws IOException {
+    RecoverableRegion region = new RecoverableRegion(1);
+    long before = region.quietTime();
+    region.calls.sleep(4 * SECOND);
+    setClocks(region, 2, restarts);
+    region.put(1);
+    region.calls.sleep(3 * SECOND);
+    setClocks(region, 0, restarts);
+    region.put(20);
+
+    assertThat(region.restoreLatest()).isEqualTo(region.written);
+    assertThat(region.export()).isEqualTo(region.written);
+    region.assertRejects(region.quietTime());
+    assertThat(region.restore(before)).containsExactly("k0");
+    assertThat(region.calls.ok("DescribeArchive", "{}").body()).contains("clock was set back");
+    assertThat(region.verify()).contains("known gap in all tables");
+    assertThat(region.restoreRegion()).isEqualTo(region.written);
+  }
+
+  @Test
+  void clockThatWasBehindFalsifiesNothing() throws IOException {
+    RecoverableRegion region = new RecoverableRegion(2);
+    long before = region.quietTime();
+    setClocks(region, -2, false);
+    region.put(10);
+    assertThat(region.export()).isEqualTo(region.written);
+    setClocks(region, 0, false);
+    region.put(10);
+
+    region.assertRejects(before);
+    assertThat(region.restore(region.quietTime())).isEqualTo(region.written);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void clockThatIsAheadExpiresNoHistory(boolean restarts) {
+    RecoverableRegion region = new RecoverableRegion(3);
+    long before = region.quietTime();
+    region.put(10);
+    region.calls.ok("SnapshotArchive", "{}");
+    region.calls.sleep(5 * SECOND);
+    setClocks(region, 40 * 24, restarts);
+    region.calls.sleep(15 * SECOND);
+    setClocks(region, 0, restarts);
+
+    assertThat(region.restore(before)).containsExactly("k0");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void latestStateHasWholeTransactions(int seed) throws IOException {
+    RecoverableRegion region = new RecoverableRegion(seed);
+    setClocks(region, seed % 2, false);
+    region.put(1);
+    setClocks(region, 0, false);
+    region.startTransactions();
+    region.calls.ok("SplitPartition", Calls.named("tab"));
+    region.calls.sleep(SECOND);
+    Set<String> acknowledged = new TreeSet<>(region.written);
+
+    for (Set<String> keys :
+        List.of(region.export(), region.restoreLatest(), region.restoreRegion())) {
+      assertThat(keys).containsAll(acknowledged);
+      assertWhole(keys);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {4})
+  void gracefulStopArchivesEveryAcknowledgedWrite(int seed) {
+    RecoverableRegion region = new RecoverableRegion(seed);
+    region.startTransactions();
+    region.calls.sleep(SECOND);
+    region.calls.stopRegion();
+
+    Set<String> keys = region.restoreRegion();
+    assertThat(keys).containsAll(region.written);
+    assertWhole(keys);
+  }
+
+  @Test
+  void slowBucketDoesNotMakeTheLatestStateOlder() throws IOException {
+    RecoverableRegion region = new RecoverableRegion(5);
+    region
+        .calls
+        .region
+        .nodes()
+        .forEach(node -> region.calls.once(node, "DescribeContinuousBackups", Calls.named("tab")));
+    region.archive.onRequest =
+        () -> {
+          CompletableFuture<Void> elapsed = new CompletableFuture<>();
+          region.calls.simulator.after(600 * Calls.MILLI, "bucket", () -> elapsed.complete(null));
+          elapsed.join();
+        };
+    region.put(20);
+    region.calls.sleep(35 * SECOND);
+
+    assertThat(region.export()).isEqualTo(region.written);
+  }
+
+  @Test
+  void longIntervalDoesNotMakeTheLatestStateOlder() throws IOException {
+    RecoverableRegion region = new RecoverableRegion(6, Duration.ofSeconds(120));
+    region.put(20);
+    region.calls.sleep(35 * SECOND);
+
+    assertThat(region.export()).isEqualTo(region.written);
+  }
+}
