@@ -262,7 +262,7 @@ final class ArchiveSession {
     long until = context.time().wallMicros() - Coverage.CLOCK_SKEW_MAX;
     boolean serves = replica.serves();
     long slot = group.archiveAsLeader(replica, table);
-    if (serves && slot >= 0) {
+    if (serves && slot >= 0 && steps.isSettled()) {
       watermarks.add(replica.group(), new ArchiveWatermarks.Watermark(until, slot));
       if (table.isDeleting() && !replica.schema().isRetired()) {
         unended.remove(replica.group());

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -18,12 +19,19 @@ final class ClockSteps {
   /// How long retention periods ignore a step forward, which may yet be corrected.
   private static final Duration DISTRUST = Duration.ofDays(1);
 
+  /// A shorter deviation is ignored. A node that has just started may briefly follow a peer's wrong
+  /// clock, until more peers have reported.
+  private static final Duration CONFIRMATION = Duration.ofSeconds(2);
+
   private final Clock clock;
 
   /// Guards the fields below.
   private final ReentrantLock lock = new ReentrantLock();
 
   private @Nullable Reading last;
+
+  /// The first reading of a deviation that is not confirmed yet, or null.
+  private volatile @Nullable Reading suspect;
 
   /// The reading before the clock left its course, or null if it has not done so recently.
   private @Nullable Reading beforeStep;
@@ -36,9 +44,9 @@ final class ClockSteps {
 
   /// @param nanos on the monotonic clock
   private record Reading(long micros, long nanos) {
-    /// Returns what the clock would show at a later reading without any step.
-    long at(Reading later) {
-      return micros + TimeUnit.NANOSECONDS.toMicros(later.nanos - nanos);
+    /// Returns what the clock would show at another reading without any step.
+    long at(Reading other) {
+      return micros + TimeUnit.NANOSECONDS.toMicros(other.nanos - nanos);
     }
   }
 
@@ -76,32 +84,56 @@ final class ClockSteps {
     lock.lock();
     try {
       Reading now = read();
-      Reading previous = last == null ? now : last;
-      last = now;
-      long step = now.micros - previous.at(now);
-      // The step may have happened directly after the previous reading.
-      long from = Math.min(now.micros, previous.micros + step);
-      long to = Math.max(usedMicros, previous.at(now));
-      Reading origin = beforeStep;
-      boolean isStep = Math.abs(step) > RecoveryWindow.CLOCK_STEP_MAX;
-      if (isStep
-          && origin != null
-          && isRecent(origin, now)
-          && Math.abs(now.micros - origin.at(now)) < Math.abs(step) / 2) {
-        // The step corrects an earlier one, so the clock was wrong in between.
-        add(Math.min(from, origin.micros), Math.max(to, now.micros));
-        beforeStep = null;
+      Reading first = Objects.requireNonNullElse(suspect, now);
+      Reading previous = last != null ? last : new Reading(now.at(first), first.nanos);
+      boolean deviates =
+          isStep(previous, now)
+              || (usedMicros - now.micros > RecoveryWindow.CLOCK_STEP_MAX
+                  && !isKnown(now.micros, usedMicros));
+      if (deviates && now.nanos - first.nanos < CONFIRMATION.toNanos()) {
+        suspect = first;
         return;
       }
-      if (isStep && !isRecent(origin, now)) {
-        beforeStep = previous;
+      if (deviates) {
+        onDeviation(previous, now, usedMicros);
       }
-      if (to - now.micros > RecoveryWindow.CLOCK_STEP_MAX) {
-        add(from, to);
-      }
+      last = now;
+      suspect = null;
     } finally {
       lock.unlock();
     }
+  }
+
+  private static boolean isStep(Reading previous, Reading now) {
+    return distance(previous, now) > RecoveryWindow.CLOCK_STEP_MAX;
+  }
+
+  private static long distance(Reading earlier, Reading now) {
+    return Math.abs(now.micros - earlier.at(now));
+  }
+
+  private void onDeviation(Reading previous, Reading now, long usedMicros) {
+    // The step may have happened directly after the previous reading.
+    long from = now.at(previous);
+    long to = Math.max(usedMicros, previous.at(now));
+    Reading origin = isRecent(beforeStep, now) ? beforeStep : null;
+    if (origin != null && distance(origin, now) < distance(previous, now) / 2) {
+      // The step corrects an earlier one, so the clock was wrong in between.
+      add(Math.min(from, origin.micros), Math.max(to, Objects.requireNonNull(suspect).micros));
+      beforeStep = null;
+      return;
+    }
+    if (origin == null && isStep(previous, now)) {
+      beforeStep = previous;
+    }
+    if (to - now.micros > RecoveryWindow.CLOCK_STEP_MAX) {
+      add(from, to);
+    }
+  }
+
+  /// Whether a watermark may rely on the clock, because every step is recorded in the archive.
+  boolean isSettled() {
+    return suspect == null && unrecorded() == null;
   }
 
   /// Notes that the process leads no group. Its clock may then differ from the region's.
@@ -109,13 +141,18 @@ final class ClockSteps {
     lock.lock();
     try {
       last = null;
+      suspect = null;
     } finally {
       lock.unlock();
     }
   }
 
+  private boolean isKnown(long from, long to) {
+    return known.stream().anyMatch(gap -> gap.contains(from) && gap.contains(to));
+  }
+
   private void add(long from, long to) {
-    if (known.stream().noneMatch(gap -> gap.contains(from) && gap.contains(to))) {
+    if (!isKnown(from, to)) {
       Gap gap =
           new Gap(
               Gap.CLOCK,

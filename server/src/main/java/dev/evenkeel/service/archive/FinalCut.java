@@ -28,7 +28,9 @@ final class FinalCut {
   private final Map<Transaction, Position> commits = new HashMap<>();
   private final LongPredicate isIgnored;
   private final long settledMicros;
-  private final boolean hasLedger;
+
+  /// By group, the slot from which the ledger shows the commit of every newly prepared transaction.
+  private final Map<Long, Long> visibleFrom = new HashMap<>();
 
   private record Position(long group, long slot) {}
 
@@ -49,14 +51,31 @@ final class FinalCut {
       log.commits.forEach(
           (slot, commit) -> commits.put(commit.transaction(), new Position(group, slot)));
     }
-    hasLedger =
-        logs.values().stream().noneMatch(log -> log.hasHole && ReservedGroups.has(log.end.group()));
+    List<Long> withHoles =
+        logs.values().stream()
+            .filter(log -> log.hasHole)
+            .map(log -> log.end.group())
+            .filter(ReservedGroups::has)
+            .toList();
+    logs.forEach((group, log) -> visibleFrom.put(group, slotAfterHoles(log, withHoles)));
     for (boolean isShortened = true; isShortened; ) {
       isShortened = false;
       for (TransactionSteps log : logs.values()) {
         isShortened |= shorten(log);
       }
     }
+  }
+
+  /// Returns the slot by which a log has applied a commit from after each hole in the ledger.
+  private long slotAfterHoles(TransactionSteps log, List<Long> ledgerGroups) {
+    Map<Long, Long> first = new HashMap<>();
+    log.finishes.forEach((slot, transaction) ->
+        Optional.ofNullable(commits.get(transaction))
+            .ifPresent(commit -> first.putIfAbsent(commit.group, slot)));
+    return ledgerGroups.stream()
+        .mapToLong(group -> first.getOrDefault(group, Long.MAX_VALUE))
+        .max()
+        .orElse(0);
   }
 
   /// Whether every log that the proof needs could be read.
@@ -95,16 +114,18 @@ final class FinalCut {
                     .filter(each -> !isPrepared(each.getValue()))
                     .map(Map.Entry::getKey),
                 log.finishes.headMap(last, true).entrySet().stream()
-                    .filter(each -> !isCommitted(each.getValue()))
+                    .filter(each -> !isCommitted(each.getValue(), log))
                     .map(Map.Entry::getKey))
             .findFirst();
     first.ifPresent(slot -> slots.put(log.end.group(), slot - 1));
     return first.isPresent();
   }
 
-  private boolean isCommitted(Transaction transaction) {
+  private boolean isCommitted(Transaction transaction, TransactionSteps log) {
     @Nullable Position commit = commits.get(transaction);
-    return commit == null ? !hasLedger : includes(commit.group, commit.slot);
+    return commit == null
+        ? log.prepares.getOrDefault(transaction, 0L) < visibleFrom.getOrDefault(log.end.group(), 0L)
+        : includes(commit.group, commit.slot);
   }
 
   private boolean isPrepared(LedgerOutcome.Commit commit) {

@@ -37,12 +37,12 @@ class BackupDeletionRaceTest {
       ClientResponse[] restored = new ClientResponse[1];
       String restore = "{'BackupArn':'%s','TargetTableName':'%s'}".formatted(arn, copy);
       calls.simulator.after(
-          4 * Calls.MILLI,
+          10 * Calls.MILLI,
           "restore",
           () ->
               calls.send(
                   restorer, "RestoreTableFromBackup", restore, response -> restored[0] = response));
-      calls.sleep(delay * Calls.MILLI / 2);
+      calls.sleep(delay * Calls.MILLI);
       calls.once(deleter, "DeleteBackup", backup);
       calls.await("the restore responds", () -> restored[0] != null);
 

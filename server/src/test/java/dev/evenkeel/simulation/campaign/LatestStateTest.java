@@ -28,7 +28,7 @@ class LatestStateTest {
     }
     region.calls.region.clockError(hours * HOUR_MICROS);
     region.calls.startRegion();
-    region.calls.sleep(3 * SECOND);
+    region.calls.sleep(4 * SECOND);
   }
 
   @ParameterizedTest
@@ -63,6 +63,7 @@ class LatestStateTest {
     region.put(10);
 
     region.assertRejects(before);
+    region.calls.sleep(2 * SECOND);
     assertThat(region.restore(region.quietTime())).isEqualTo(region.written);
   }
 
