@@ -198,8 +198,7 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage>, AutoCl
     for (int round = 0;
         round < DRAIN_ROUNDS_MAX && !replicas.isEmpty() && !isOver.getAsBoolean();
         round++) {
-      @Nullable ArchiveSession known = session;
-      ArchiveSession current = known == null ? lockedSession() : known;
+      ArchiveSession current = lockedSession();
       current.drain(replicas);
       release(current);
       replicas =
