@@ -218,7 +218,7 @@ final class AuditRound {
           .forEach(gap -> list("known gap in " + promise.name + ": " + gap.describe()));
     }
     if (promise.table.table() == context.ledger().table()) {
-      coverage.gaps(Gap.CLOCK).stream()
+      Gap.merged(coverage.gaps(Gap.CLOCK)).stream()
           .filter(gap -> gap.to() > since)
           .forEach(gap -> list("known gap in all tables: " + gap.describe()));
     }

@@ -3,6 +3,7 @@ package dev.evenkeel.service.archive;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -39,6 +40,16 @@ record Gap(long group, long slot, long from, long to) {
     return all(archive).stream()
         .filter(gap -> gap.to == OPEN)
         .collect(Collectors.groupingBy(Gap::group));
+  }
+
+  /// Joins those of a group's gaps that overlap. Each node records a clock's step separately.
+  static List<Gap> merged(List<Gap> gaps) {
+    List<Gap> merged = new ArrayList<>();
+    for (Gap gap : gaps.stream().sorted(Comparator.comparingLong(Gap::from)).toList()) {
+      Gap first = !merged.isEmpty() && gap.from < merged.getLast().to ? merged.removeLast() : gap;
+      merged.add(new Gap(first.group, first.slot, first.from, Math.max(first.to, gap.to)));
+    }
+    return merged;
   }
 
   boolean contains(long micros) {

@@ -6,6 +6,7 @@ import dev.evenkeel.data.model.GlobalDefinition;
 import dev.evenkeel.service.globaltable.peer.RegionReport;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /// What this region knows about the progress of one global table. Times are epoch milliseconds on
 /// the region clock, or 0 for never.
@@ -43,6 +44,15 @@ public record ReplicaStatus(
       long verifiedMillis) {
     static Contact none(int peer) {
       return new Contact(peer, RegionReport.NONE, 0, "", 0, 0);
+    }
+
+    /// Returns the time up to which this region has the peer's writes, or 0 if that is unknown.
+    /// After a clock was ahead, commit times lie in the future and do not show when a write was
+    /// made.
+    public long receivedUpToMicros() {
+      long reportedAt =
+          TimeUnit.MILLISECONDS.toMicros(contactMillis + Math.min(0, clockAheadMillis));
+      return report.confirmedMicros() > reportedAt ? 0 : report.confirmedMicros();
     }
   }
 

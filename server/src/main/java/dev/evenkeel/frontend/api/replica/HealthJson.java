@@ -42,7 +42,7 @@ public final class HealthJson {
         .string("contact", ScrubOperations.time(contact.contactMillis()))
         .string("problem", JsonOut.singleLine(contact.problem()))
         .number("lagMillis", lag == null ? null : Long.valueOf(lag.toMillis()))
-        .string("receivedUpTo", time(contact.report().confirmedMicros()))
+        .string("receivedUpTo", time(contact.receivedUpToMicros()))
         .decimal("compared", link == null ? 0 : (double) link.passed() / RegionReport.COMPLETE, 3)
         .string("verified", ScrubOperations.time(contact.verifiedMillis()))
         .end();
