@@ -5,9 +5,9 @@ SEED  ?=
 SEEDS ?=
 HOURS ?=
 # Non-empty when a single seed of a campaign is replayed.
-CAMPAIGN_SEED := $(SEED)$(REGION_SEED)$(TRANSACTION_SEED)$(ARCHIVE_SEED)$(CONTROL_SEED)$(GLOBAL_SEED)$(PROTOCOL_SEED)
+CAMPAIGN_SEED := $(SEED)$(REGION_SEED)$(TRANSACTION_SEED)$(ARCHIVE_SEED)$(CONTROL_SEED)$(FEATURES_SEED)$(PROTOCOL_SEED)
 # The scripted scenarios. The excluded classes have a campaign, or need their fixed seeds.
-SCENARIOS := dev/evenkeel/simulation/campaign/*Test,!*SimulationTest,!*CampaignTest,!*Bugs*Test,!ShrinkingTest,!PointInTimeTest,!ControlPlaneTest,!GlobalTableTest
+SCENARIOS := dev/evenkeel/simulation/campaign/*Test,!*SimulationTest,!*CampaignTest,!*Bugs*Test,!ShrinkingTest,!PointInTimeTest,!ControlPlaneTest,!AllFeaturesTest
 # A comma-separated list of the fault classes to inject.
 FAULTS ?=
 ARGS  ?=
@@ -68,7 +68,7 @@ check-scripts: ## check the build's shell scripts with shfmt and ShellCheck
 	shfmt --indent 2 --case-indent --diff $(SCRIPTS)
 	shellcheck $(SCRIPTS)
 
-simulate: ## simulate every scenario with fresh seeds; SEEDS=n sets the number of seeds, HOURS=n the duration; SEED=n, REGION_SEED=n, TRANSACTION_SEED=n, ARCHIVE_SEED=n, CONTROL_SEED=n, GLOBAL_SEED=n, PROTOCOL_SEED=n [FAULTS=A,B] [UNTIL=milliseconds] or TEST_SEED=n reproduces a failure
+simulate: ## simulate every scenario with fresh seeds; SEEDS=n sets the number of seeds, HOURS=n the duration; SEED=n, REGION_SEED=n, TRANSACTION_SEED=n, ARCHIVE_SEED=n, CONTROL_SEED=n, FEATURES_SEED=n, PROTOCOL_SEED=n [FAULTS=A,B] [UNTIL=milliseconds] or TEST_SEED=n reproduces a failure
 	@end=$$(( $$(date +%s) + $(or $(HOURS),0) * 3600 )); \
 	while :; do \
 	  $(if $(TEST_SEED),,$(MAKE) --no-print-directory simulate-campaigns || exit;) \
@@ -83,7 +83,7 @@ simulate-campaigns:
 	$(MAVEN) test -pl server -Dtests.included=simulation -Dtests.excluded=none \
 	  $(if $(ARCHIVE_SEED),-Dtest=ArchiveCampaignTest -Dsimulation.archive.seed=$(ARCHIVE_SEED)) \
 	  $(if $(CONTROL_SEED),-Dtest=ControlPlaneCampaignTest -Dsimulation.control.seed=$(CONTROL_SEED)) \
-	  $(if $(GLOBAL_SEED),-Dtest=GlobalTableCampaignTest -Dsimulation.global.seed=$(GLOBAL_SEED)) \
+	  $(if $(FEATURES_SEED),-Dtest=AllFeaturesCampaignTest -Dsimulation.features.seed=$(FEATURES_SEED)) \
 	  $(if $(SEED),-Dsimulation.seed=$(SEED)) $(if $(REGION_SEED),-Dsimulation.region.seed=$(REGION_SEED)) $(if $(TRANSACTION_SEED),-Dsimulation.transaction.seed=$(TRANSACTION_SEED)) $(if $(PROTOCOL_SEED),-Dsimulation.protocol.seed=$(PROTOCOL_SEED)) $(if $(SEEDS),-Dsimulation.runs=$(SEEDS)) $(if $(FAULTS),-Dsimulation.faults=$(FAULTS)) $(if $(UNTIL),-Dsimulation.strikes.until=$(UNTIL))
 	@grep -h '^[0-9]* runs ' $(SIMULATED) || true
 

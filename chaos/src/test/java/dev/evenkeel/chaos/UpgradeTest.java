@@ -39,7 +39,7 @@ class UpgradeTest {
   @TempDir private Path directory;
 
   @Test
-  void upgradeRollbackAndFinalizationLoseNothing() throws Exception {
+  void anUpgradeLosesNothing() throws Exception {
     Executable previous = Executable.previous().shortLived();
     String archive = "--archive=file:" + Files.createDirectory(directory.resolve("archive"));
     Path bucket = Files.createDirectory(directory.resolve("bucket"));

@@ -7,7 +7,12 @@ import dev.evenkeel.simulation.SimulatedNode;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
+import dev.evenkeel.tools.client.Responses;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
@@ -16,6 +21,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Sends requests to the processes of a simulated region. Bodies use `'` in place of `"`.
 public final class Calls {
@@ -164,6 +170,44 @@ public final class Calls {
   public Set<String> scan(String table) {
     return new TreeSet<>(
         ok("Scan", "{'TableName':'%s','ConsistentRead':true}".formatted(table)).strings("p"));
+  }
+
+  /// Returns all pages of a stream, with those of parent shards first.
+  public List<ClientResponse> readStream(String arn) {
+    List<ClientResponse> found = new ArrayList<>();
+    // The catalogue records a split and its new shards only shortly after the split happens.
+    until("ListJobs", "{}", jobs -> jobs.isOk() && !jobs.body().contains("\"split\""));
+    sleep(2 * SECOND);
+    for (String shard : shards(arn)) {
+      String request =
+          "{'StreamArn':'%s','ShardId':'%s','ShardIteratorType':'TRIM_HORIZON'}"
+              .formatted(arn, shard);
+      String iterator = member(ok("GetShardIterator", request), "ShardIterator");
+      while (!iterator.isEmpty()) {
+        ClientResponse page = ok("GetRecords", "{'ShardIterator':'%s'}".formatted(iterator));
+        found.add(page);
+        iterator = page.strings("p").isEmpty() ? "" : member(page, "NextShardIterator");
+      }
+    }
+    return found;
+  }
+
+  private Set<String> shards(String arn) {
+    ClientResponse stream = ok("DescribeStream", "{'StreamArn':'%s'}".formatted(arn));
+    Map<String, String> parents = new LinkedHashMap<>();
+    for (var shard :
+        Responses.objects(
+            Responses.members(stream.json().get("StreamDescription")).get("Shards"))) {
+      parents.put(Responses.text(shard.get("ShardId")), Responses.text(shard.get("ParentShardId")));
+    }
+    Set<String> ordered = new LinkedHashSet<>();
+    for (String shard : parents.keySet()) {
+      ordered.addAll(
+          Stream.iterate(shard, parents::containsKey, child -> parents.getOrDefault(child, ""))
+              .toList()
+              .reversed());
+    }
+    return ordered;
   }
 
   /// Backs up a table, and checks the keys of a restored copy. Deletes the backup and the copy.

@@ -159,7 +159,7 @@ public final class ControlPlaneScenario {
     }
     witness.check();
     operator.checkArchive();
-    operator.scrub();
+    operator.admin.scrub();
     operator.checkAvailability();
     if (seed % OTHER_REGION_ONE_IN == OTHER_REGION_SEED) {
       other.run(operator::act);

@@ -15,7 +15,7 @@ import java.util.zip.GZIPInputStream;
 /// Exports tables of a simulated region, reads the exports, and imports them again.
 
 public record ExportedTables(Calls calls) {
-  private static final String BUCKET = "transfers";
+  public static final String BUCKET = "transfers";
 
   /// Exports a table and imports it under the same name.
   ///

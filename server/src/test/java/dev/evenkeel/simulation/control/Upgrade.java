@@ -56,7 +56,7 @@ final class Upgrade {
             }
           }
         };
-    operator.awaitHealthy();
+    operator.admin.awaitHealthy();
 
     assertThat(rollout.plan(router, Duration.ofSeconds(1))).isEmpty();
     Progress end = assertDoesNotThrow(rollout::run);
@@ -77,7 +77,7 @@ final class Upgrade {
     processes
         .subList(0, 1 + random.nextInt(processes.size()))
         .forEach(each -> restart(each, oldVersion));
-    operator.awaitHealthy();
+    operator.admin.awaitHealthy();
     ClientResponse rejection =
         calls.until(
             () -> upgraded,
@@ -120,7 +120,7 @@ final class Upgrade {
   private void restart(ZonedNode process, int version) {
     calls.await("all processes serve", region::serves);
     if (!process.zone().isEmpty()) {
-      operator.awaitSafeToStop(process);
+      operator.admin.awaitSafeToStop(process);
     }
     int incarnation = process.machine().incarnations();
     process.runVersion(version);

@@ -2,7 +2,6 @@ package dev.evenkeel.simulation.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.simulation.ClientResponse;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -86,29 +85,9 @@ final class Witness {
             .formatted(Calls.arn(TABLE), keys.size()));
     assertThat(calls.scan(TABLE)).as("the items").isEqualTo(keys);
     streams.forEach((arn, written) ->
-        assertThat(records(arn))
+        assertThat(calls.readStream(arn).stream().flatMap(page -> page.strings("p").stream()))
             .as("the stream " + arn)
             .containsExactlyInAnyOrderElementsOf(written));
-  }
-
-  private List<String> records(String arn) {
-    List<String> found = new ArrayList<>();
-    // The catalogue records a split and its new shards only shortly after the split happens.
-    calls.until("ListJobs", "{}", jobs -> jobs.isOk() && !jobs.body().contains("\"split\""));
-    calls.sleep(2 * Calls.SECOND);
-    for (String shard :
-        Calls.members(calls.ok("DescribeStream", "{'StreamArn':'%s'}".formatted(arn)), "ShardId")) {
-      String request =
-          "{'StreamArn':'%s','ShardId':'%s','ShardIteratorType':'TRIM_HORIZON'}"
-              .formatted(arn, shard);
-      String iterator = Calls.member(calls.ok("GetShardIterator", request), "ShardIterator");
-      while (!iterator.isEmpty()) {
-        ClientResponse page = calls.ok("GetRecords", "{'ShardIterator':'%s'}".formatted(iterator));
-        found.addAll(page.strings("p"));
-        iterator = page.strings("p").isEmpty() ? "" : Calls.member(page, "NextShardIterator");
-      }
-    }
-    return found;
   }
 
   /// Backs up and restores the table, reusing the same names each time.

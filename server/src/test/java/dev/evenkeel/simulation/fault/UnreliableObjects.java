@@ -21,6 +21,12 @@ public final class UnreliableObjects implements ObjectStore {
   private static final long USUAL_NANOS = 4_000_000;
   private static final long SLOW_NANOS = 500_000_000;
 
+  /// Added to every request.
+  public long delayNanos;
+
+  /// Whether requests are spared the random failures.
+  public boolean isReliable;
+
   private final ObjectStore objects;
   private final Simulator simulator;
   private final RandomGenerator random;
@@ -35,14 +41,18 @@ public final class UnreliableObjects implements ObjectStore {
     this.random = simulator.stream("object-store");
   }
 
+  private boolean happens(double probability) {
+    return !isReliable && random.nextDouble() < probability;
+  }
+
   private void mayFail(double probability) throws IOException {
     CompletableFuture<Void> elapsed = new CompletableFuture<>();
     simulator.after(
-        random.nextLong(random.nextDouble() < SLOW ? SLOW_NANOS : USUAL_NANOS),
+        delayNanos + random.nextLong(happens(SLOW) ? SLOW_NANOS : USUAL_NANOS),
         "object store",
         () -> elapsed.complete(null));
     elapsed.join();
-    if (random.nextDouble() < probability) {
+    if (happens(probability)) {
       throw new IOException("the object store does not answer");
     }
   }
@@ -54,7 +64,7 @@ public final class UnreliableObjects implements ObjectStore {
     objects.put(name, content);
     if (remembered.size() > REMEMBERED_MAX) {
       Put old = remembered.removeFirst();
-      if (random.nextDouble() < REPEATS) {
+      if (happens(REPEATS)) {
         objects.put(old.name, old.content);
       }
     }

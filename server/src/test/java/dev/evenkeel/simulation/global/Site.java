@@ -50,10 +50,11 @@ public final class Site {
 
   /// Starts again with a new token after a failure, which may have used up the old one.
   public void pairWith(Site other) {
-    for (int attempt = 0; attempt < 20; attempt++) {
+    for (int attempt = 0; attempt < 60; attempt++) {
       if (once("AddPeer", "{'Url':'%s','Token':'%s'}".formatted(url(), other.invite())).isOk()) {
         return;
       }
+      calls.sleep(Calls.SECOND / 2);
     }
     throw new AssertionError("cannot pair " + this + " with " + other);
   }
@@ -62,7 +63,7 @@ public final class Site {
     return Calls.member(calls.ok("InvitePeer", "{'Url':'%s'}".formatted(url())), "token");
   }
 
-  ClientResponse once(String operation, String body) {
+  public ClientResponse once(String operation, String body) {
     return calls.once(calls.anyProcess(), operation, body);
   }
 
@@ -77,7 +78,7 @@ public final class Site {
     return calls.anyProcess().machine().wallMicros().orElseThrow() / 1_000_000;
   }
 
-  static String replicaUpdate(String action, Site site) {
+  public static String replicaUpdate(String action, Site site) {
     return "{'TableName':'global','ReplicaUpdates':[{'%s':{'RegionName':'%s'}}]}"
         .formatted(action, site);
   }
@@ -88,7 +89,7 @@ public final class Site {
     other.calls.awaitActive(TABLE);
   }
 
-  void startAdding(Site other) {
+  public void startAdding(Site other) {
     calls.until(
         "UpdateTable",
         replicaUpdate("Create", other),
@@ -104,12 +105,12 @@ public final class Site {
     other.awaitGone();
   }
 
-  void awaitGone() {
+  public void awaitGone() {
     calls.until(
         "DescribeTable", NAMED, response -> response.error().equals("ResourceNotFoundException"));
   }
 
-  void awaitReplicas(Site other, boolean isListed) {
+  public void awaitReplicas(Site other, boolean isListed) {
     calls.until(
         "DescribeTable",
         NAMED,
@@ -125,7 +126,7 @@ public final class Site {
         response -> response.isOk() || !replicas().contains(lost.name()));
   }
 
-  List<String> replicas() {
+  public List<String> replicas() {
     return Calls.members(describe(), "RegionName");
   }
 
@@ -187,7 +188,7 @@ public final class Site {
     return items(calls.ok("Scan", "{'TableName':'global','ConsistentRead':true}"));
   }
 
-  static Map<String, String> items(ClientResponse scan) {
+  public static Map<String, String> items(ClientResponse scan) {
     Map<String, String> items = new TreeMap<>();
     for (Map<String, AttributeValue> item : Responses.objects(scan.json().get("Items"))) {
       items.put(
@@ -237,8 +238,8 @@ public final class Site {
     return records;
   }
 
-  boolean hasTombstones() {
-    return versionRecords().stream().anyMatch(VersionHistory::isTombstone);
+  public boolean hasTombstones() {
+    return versionRecords().stream().anyMatch(record -> record.length > Long.BYTES + Integer.BYTES);
   }
 
   /// Changes an item in every store, beneath the log. A null value removes it.

@@ -18,12 +18,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -51,7 +49,7 @@ public final class World {
   private final Map<String, Site> sites = new TreeMap<>();
 
   /// The directions in which messages are lost.
-  private final Set<List<String>> cuts = new HashSet<>();
+  private final List<List<String>> cuts = new ArrayList<>();
 
   private final List<Delivery> recorded = new ArrayList<>();
   private Predicate<Delivery> records = _ -> false;
@@ -103,7 +101,7 @@ public final class World {
     return sites.values();
   }
 
-  void pairAll() {
+  public void pairAll() {
     for (Site one : sites.values()) {
       sites.values().stream()
           .filter(other -> one.name().compareTo(other.name()) < 0)
@@ -111,8 +109,11 @@ public final class World {
     }
   }
 
-  void cutOneWay(Site from, Site to) {
-    cuts.add(List.of(from.name(), to.name()));
+  /// Returns what undoes this cut, and no other.
+  public Runnable cutOneWay(Site from, Site to) {
+    List<String> cut = List.of(from.name(), to.name());
+    cuts.add(cut);
+    return () -> cuts.remove(cut);
   }
 
   void cut(Site one, Site other) {
@@ -120,17 +121,23 @@ public final class World {
     cutOneWay(other, one);
   }
 
-  void isolate(Site site) {
-    sites.values().forEach(other -> cut(site, other));
+  /// Returns what reconnects the region.
+  public Runnable isolate(Site site) {
+    List<Runnable> ends = new ArrayList<>();
+    for (Site other : sites.values()) {
+      ends.add(cutOneWay(site, other));
+      ends.add(cutOneWay(other, site));
+    }
+    return () -> ends.forEach(Runnable::run);
   }
 
-  void heal() {
+  public void heal() {
     cuts.clear();
     drops = _ -> false;
   }
 
   /// Sets whether messages are lost, duplicated and delayed for seconds at random.
-  void setUnreliable(boolean value) {
+  public void setUnreliable(boolean value) {
     isUnreliable = value;
   }
 

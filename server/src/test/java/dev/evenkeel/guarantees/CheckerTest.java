@@ -1,0 +1,141 @@
+package dev.evenkeel.guarantees;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/// Shows that the checker accepts what the guarantees allow, and rejects what they forbid.
+class CheckerTest {
+
+  private static final long SECOND = Period.SECOND;
+  private static final long HOUR = 3_600 * SECOND;
+
+  private final RegionClock clock = new RegionClock(0);
+  private final Dataset table = new Dataset();
+  private final ReplicaView east = table.replica("east", clock);
+  private final ReplicaView west = table.replica("west", new RegionClock(0));
+
+  private static Write write(ReplicaView replica, @Nullable String value, long second) {
+    Write write = replica.write("k", value, second * SECOND);
+    write.acknowledge(second * SECOND + 1);
+    return write;
+  }
+
+  private static Period at(long second) {
+    return new Period(second * SECOND, second * SECOND + 1);
+  }
+
+  private static void assertBreaks(Guarantee promise, Runnable check) {
+    assertThatThrownBy(check::run).hasMessageStartingWith("broken guarantee " + promise);
+  }
+
+  @Test
+  void knowsThePageAndNothingOfTheServer() throws IOException {
+    assertThat(Files.readAllLines(Path.of("../docs/reference/guarantees.md")))
+        .filteredOn(line -> line.matches("## \\d.*"))
+        .containsExactlyElementsOf(
+            Stream.of(Guarantee.values()).map(each -> "## " + each).toList());
+    try (Stream<Path> sources = Files.list(Path.of("src/test/java/dev/evenkeel/guarantees"))) {
+      for (Path source : sources.toList()) {
+        assertThat(Files.readString(source))
+            .doesNotContainPattern("dev\\.evenkeel\\.(?!guarantees)");
+      }
+    }
+  }
+
+  @Test
+  void anExpiryExplainsOnlyTheAbsenceOfItsOwnValue() {
+    write(west, "short", 1).expireAt(10 * SECOND);
+    assertBreaks(Guarantee.DURABLE, () -> west.checkRead("k", null, at(5)));
+    west.checkRead("k", null, at(11));
+    assertBreaks(Guarantee.DELETED, () -> west.checkRead("k", "short", at(12)));
+
+    write(west, "renewed", 20);
+    assertBreaks(Guarantee.DURABLE, () -> west.checkRead("k", null, at(30)));
+  }
+
+  @Test
+  void anUnknownWriteMayAppearButARejectedOneMayNot() {
+    write(east, "first", 1);
+    east.write("k", "unknown", 2 * SECOND).abandon(3 * SECOND);
+    east.write("k", "rejected", 4 * SECOND).reject();
+
+    east.checkRead("k", "first", at(5));
+    east.checkRead("k", "unknown", at(6));
+    assertBreaks(Guarantee.DURABLE, () -> east.checkRead("k", "first", at(7)));
+    assertBreaks(Guarantee.AUTHENTIC, () -> east.checkRead("k", "rejected", at(7)));
+  }
+
+  @Test
+  void regionsMustAgreeOnOneOfTheLastWrites() {
+    write(east, "old", 1);
+    write(west, "one", 10);
+    write(east, "other", 11);
+
+    assertBreaks(Guarantee.DURABLE, () -> converge("old", "old"));
+    assertBreaks(Guarantee.CONVERGENT, () -> converge("one", "other"));
+    converge("one", "one");
+  }
+
+  private void converge(String inEast, String inWest) {
+    table.checkConverged(Map.of(east, Map.of("k", inEast), west, Map.of("k", inWest)), at(60));
+  }
+
+  @Test
+  void aLostRegionTakesOnlyTheWritesThatTheOperatorWasShown() {
+    write(east, "received", 1);
+    write(east, "unsent", 10);
+    west.claimsReceived(east, 5 * SECOND, at(11));
+    east.lose();
+
+    assertBreaks(Guarantee.DURABLE, () -> table.checkConverged(Map.of(west, Map.of()), at(20)));
+    table.checkConverged(Map.of(west, Map.of("k", "received")), at(20));
+  }
+
+  @Test
+  void aClockThatWasAheadDoesNotExcuseALaterCopy() {
+    write(east, "before", 1);
+    clock.set(2 * SECOND, 2 * HOUR);
+    clock.set(14 * SECOND, 0);
+    write(east, "right", 20);
+    write(east, "after", 40);
+    Period reported = clock.when(30 * SECOND, 50 * SECOND);
+
+    east.checkCopy(Map.of("k", "right"), reported);
+    assertBreaks(Guarantee.EXACT, () -> east.checkCopy(Map.of("k", "before"), reported));
+    assertBreaks(Guarantee.EXACT, () -> east.checkCopy(Map.of("k", "after"), reported));
+    assertBreaks(Guarantee.EXACT, () -> clock.when(HOUR, 50 * SECOND));
+  }
+
+  @Test
+  void aCopyMayNotHaveHalfOfATransaction() {
+    Write.transaction(east.write("a", "1", SECOND), east.write("b", "2", SECOND));
+
+    east.checkTransactions(Map.of(), at(1));
+    east.checkTransactions(Map.of("a", "1", "b", "2"), at(1));
+    assertBreaks(Guarantee.ATOMIC, () -> east.checkTransactions(Map.of("a", "1"), at(1)));
+  }
+
+  @Test
+  void aStreamHasEachPutOnceAndInOrder() {
+    write(east, "1", 1);
+    write(east, "2", 2);
+
+    stream("1", "2");
+    assertBreaks(Guarantee.DERIVED, () -> stream("2"));
+    assertBreaks(Guarantee.DERIVED, () -> stream("2", "1"));
+    assertBreaks(Guarantee.DERIVED, () -> stream("1", "2", "2"));
+  }
+
+  private void stream(String... values) {
+    east.checkStream(
+        Stream.of(values).map(each -> Map.entry("k", each)).toList(), new Period(0, HOUR));
+  }
+}

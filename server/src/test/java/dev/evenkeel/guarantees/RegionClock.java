@@ -1,0 +1,62 @@
+package dev.evenkeel.guarantees;
+
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+
+/// What the clocks of a region have shown. The test knows this, because it sets them.
+public final class RegionClock {
+
+  /// The precision of a reported time.
+  public static final long TOLERANCE = Period.SECOND;
+
+  /// How far the clocks are ahead of the clients' clock, by the time from which that applies.
+  private final NavigableMap<Long, Long> offsets = new TreeMap<>();
+
+  public RegionClock(long offset) {
+    offsets.put(0L, offset);
+  }
+
+  public void set(long now, long offset) {
+    offsets.put(now, offset);
+  }
+
+  public long shownAt(long time) {
+    return time + offsets.floorEntry(time).getValue();
+  }
+
+  /// Returns an upper bound of what any of the clocks showed.
+  long highest(Period period) {
+    return extremes(period).max().orElseThrow() + TOLERANCE;
+  }
+
+  long lowest(Period period) {
+    return extremes(period).min().orElseThrow() - TOLERANCE;
+  }
+
+  private LongStream extremes(Period period) {
+    LongStream steps =
+        offsets.subMap(period.from(), false, period.to(), true).keySet().stream()
+            .flatMapToLong(step -> LongStream.of(step - 1, step));
+    return LongStream.concat(LongStream.of(period.from(), period.to()), steps).map(this::shownAt);
+  }
+
+  /// Returns the period that a reported time stands for. It begins when the clocks first showed
+  /// that time, and ends when they last showed an earlier one.
+  public Period when(long reported, long now) {
+    long from = Period.NEVER;
+    long to = 0;
+    for (Map.Entry<Long, Long> step : offsets.entrySet()) {
+      long end = Objects.requireNonNullElse(offsets.higherKey(step.getKey()), now);
+      long time = reported - step.getValue();
+      if (time + TOLERANCE >= step.getKey()) {
+        to = Math.min(time, end) + TOLERANCE;
+        from = time - TOLERANCE <= end ? Math.min(from, time - TOLERANCE) : from;
+      }
+    }
+    Guarantee.EXACT.require(from != Period.NEVER, "no clock has shown the reported time", reported);
+    return new Period(from, to);
+  }
+}

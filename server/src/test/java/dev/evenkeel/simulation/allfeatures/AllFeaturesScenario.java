@@ -1,0 +1,128 @@
+package dev.evenkeel.simulation.allfeatures;
+
+import static dev.evenkeel.simulation.control.Calls.MILLI;
+import static dev.evenkeel.simulation.control.Calls.SECOND;
+
+import dev.evenkeel.data.model.Feature;
+import dev.evenkeel.guarantees.Dataset;
+import dev.evenkeel.guarantees.Guarantee;
+import dev.evenkeel.simulation.ClientResponse;
+import dev.evenkeel.simulation.control.Calls;
+import dev.evenkeel.simulation.global.Site;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/// One run of a [Plan], fully determined by its seed.
+public final class AllFeaturesScenario {
+
+  private static final List<String> REGIONS = List.of("east", "west", "north");
+
+  private final Plan plan;
+  private final Deployment all;
+
+  /// @param events the probes that have fired in any region
+  public record Result(long traceHash, Set<String> events) {}
+
+  private AllFeaturesScenario(Plan plan) {
+    this.plan = plan;
+    this.all = new Deployment(plan.seed());
+  }
+
+  /// @throws AssertionError if a check fails; the message explains how to reproduce the run
+  public static Result run(long seed) {
+    AllFeaturesScenario scenario = new AllFeaturesScenario(Plan.of(seed));
+    Deployment all = scenario.all;
+    try {
+      scenario.start();
+      scenario.plan.steps().forEach(scenario::take);
+      scenario.finish();
+    } catch (AssertionError | RuntimeException e) {
+      all.note("failed; repeat with: make simulate FEATURES_SEED=" + seed);
+      throw new AssertionError(e.getMessage() + "\n" + String.join("\n", all.log), e);
+    }
+    Set<String> events = new TreeSet<>();
+    all.clusters.forEach(each -> events.addAll(each.region.telemetry().probes().counts().keySet()));
+    return new Result(all.simulator.traceHash(), events);
+  }
+
+  private void start() {
+    int version = plan.isUpgraded() ? Feature.NEWEST - 1 : Feature.NEWEST;
+    for (String name : REGIONS.subList(0, plan.regions())) {
+      int nodes = all.clusters.isEmpty() ? 3 : 1;
+      Cluster cluster =
+          Cluster.start(all, name, nodes, Cluster.ArchiveBucket.create(all.simulator), version);
+      all.clusters.add(cluster);
+      cluster.create(Cluster.ORDERS, new Dataset());
+      cluster.create(Cluster.PLAIN, new Dataset());
+    }
+    all.world.pairAll();
+    Cluster first = all.any(all.clusters);
+    first.create(Site.TABLE, all.global);
+    all.sleep(SECOND);
+    all.others(first).forEach(cluster -> new ReplicaChanges(cluster).add());
+    for (Cluster cluster : all.clusters) {
+      cluster.resources.change();
+      if (plan.isUpgraded()) {
+        all.note("upgrading " + cluster.name());
+        new NodeChanges(cluster).upgrade();
+        all.sleep(2 * SECOND);
+      }
+    }
+  }
+
+  private void take(Plan.Step step) {
+    for (Trouble trouble : step.trouble()) {
+      // Trouble begins before the procedure, during its first request, soon after, or later.
+      long delay =
+          all.any(
+              List.of(
+                  all.random.nextLong(2 * SECOND),
+                  2 * SECOND + all.random.nextLong(20 * MILLI),
+                  2 * SECOND + all.random.nextLong(SECOND),
+                  2 * SECOND + all.random.nextLong(6 * SECOND)));
+      all.schedule(trouble, step.region(), delay, SECOND + all.random.nextLong(12 * SECOND));
+    }
+    all.sleep(2 * SECOND);
+    Cluster cluster = all.clusters.get(step.region());
+    all.note(step.procedure() + " in " + cluster.name());
+    step.procedure().run(cluster);
+    if (all.random.nextBoolean()) {
+      all.note("checking");
+      all.clusters.forEach(this::check);
+    }
+  }
+
+  private void check(Cluster cluster) {
+    all.others(cluster).forEach(other -> ReplicaChanges.noteReceived(cluster, other));
+    cluster.tables.values().forEach(CheckedTable::checkItems);
+    cluster.resources.check();
+    cluster.finishJobs();
+  }
+
+  private void finish() {
+    all.awaitCalm();
+    all.note("all trouble has ended");
+    for (Cluster cluster : all.clusters) {
+      check(cluster);
+      cluster.global().awaitTransaction();
+      new Copies(cluster).checkRestorable();
+    }
+    all.checkConvergence();
+    all.clusters.forEach(cluster -> cluster.tables.values().forEach(CheckedTable::pause));
+    for (Cluster cluster : all.clusters) {
+      check(cluster);
+      all.any(cluster.tables.values()).checkDerivedData();
+      cluster.resources.checkRevoked();
+      all.eventually(() -> {
+        ClientResponse jobs = cluster.calls.ok("ListJobs", "{}");
+        Guarantee.JOBS_END.require(
+            Set.of("done", "failed").containsAll(Calls.members(jobs, "state")), jobs);
+      });
+    }
+    Cluster any = all.any(all.clusters);
+    any.admin.scrub();
+    String replicas = any.site.verify().body();
+    Guarantee.CONVERGENT.require(replicas.contains("\"findings\":[]"), replicas);
+  }
+}

@@ -1,0 +1,263 @@
+package dev.evenkeel.simulation.allfeatures;
+
+import static dev.evenkeel.simulation.control.Calls.MILLI;
+
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.guarantees.Guarantee;
+import dev.evenkeel.guarantees.RegionClock;
+import dev.evenkeel.guarantees.ReplicaView;
+import dev.evenkeel.guarantees.Write;
+import dev.evenkeel.simulation.ClientResponse;
+import dev.evenkeel.simulation.control.Calls;
+import dev.evenkeel.simulation.global.Site;
+import dev.evenkeel.tools.client.Responses;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+
+/// A table in one cluster, and a client that uses it and tells the checker what happens.
+final class CheckedTable {
+
+  /// All regions write these keys. Each also has as many of its own, where a loss is more evident.
+  private static final int KEYS = 5;
+
+  private static final long YEAR_SECONDS = 365 * 86_400;
+
+  final String name;
+  final ReplicaView view;
+  final long since;
+
+  /// When the operator began to remove the table.
+  long until = Long.MAX_VALUE;
+
+  private final Cluster cluster;
+  private final Deployment all;
+  private final Calls calls;
+
+  /// Items that are written once, and perhaps deleted much later.
+  private final Deque<String> lasting = new ArrayDeque<>();
+
+  /// Values are numbered. A stream that was put back has lower ones, from an earlier client.
+  private final int firstValue;
+
+  private boolean isRunning;
+  private boolean isIdle = true;
+  private int transactions;
+
+  CheckedTable(Cluster cluster, String name, ReplicaView view) {
+    this.cluster = cluster;
+    this.all = cluster.deployment;
+    this.calls = cluster.calls;
+    this.name = name;
+    this.view = view;
+    this.since = all.now();
+    this.firstValue = all.names;
+  }
+
+  /// Creates a table with both kinds of index, a stream and TTL.
+  static void create(Calls calls, String name) {
+    String key = "{'AttributeName':'%s','KeyType':'%s'}";
+    String index = "[{'IndexName':'%s','Projection':{'ProjectionType':'ALL'},'KeySchema':[%s]}]";
+    String hash = key.formatted("p", "HASH") + ",";
+    calls.okOr(
+        "ResourceInUseException",
+        "CreateTable",
+        """
+        {'TableName':'%s','BillingMode':'PAY_PER_REQUEST','KeySchema':[%s],
+         'AttributeDefinitions':[{'AttributeName':'p','AttributeType':'S'},
+           {'AttributeName':'s','AttributeType':'S'},{'AttributeName':'v','AttributeType':'S'}],
+         'StreamSpecification':{'StreamEnabled':true,'StreamViewType':'NEW_AND_OLD_IMAGES'},
+         'LocalSecondaryIndexes':%s,'GlobalSecondaryIndexes':%s}
+        """
+            .formatted(
+                name,
+                hash + key.formatted("s", "RANGE"),
+                index.formatted("local", hash + key.formatted("v", "RANGE")),
+                index.formatted("byValue", key.formatted("v", "HASH"))));
+    calls.awaitActive(name);
+    calls.until(
+        "UpdateTimeToLive",
+        "{'TableName':'%s','TimeToLiveSpecification':{'Enabled':true,'AttributeName':'ttl'}}"
+            .formatted(name),
+        response -> response.isOk() || response.body().contains("already enabled"));
+  }
+
+  boolean hasRecovery() {
+    return !name.equals(Cluster.PLAIN);
+  }
+
+  void enableRecovery() {
+    if (hasRecovery()) {
+      calls.ok(
+          "UpdateContinuousBackups",
+          "{'TableName':'%s','PointInTimeRecoverySpecification':{'PointInTimeRecoveryEnabled':true}}"
+              .formatted(name));
+    }
+  }
+
+  void retire() {
+    until = Math.min(until, all.now());
+  }
+
+  void resume() {
+    isRunning = true;
+    if (isIdle) {
+      isIdle = false;
+      act();
+    }
+  }
+
+  /// Stops the client, and waits for its last response.
+  void pause() {
+    isRunning = false;
+    calls.await("the client's last request ends", () -> isIdle);
+  }
+
+  private void next() {
+    all.simulator.after(all.random.nextLong(200 * MILLI), "client", this::act);
+  }
+
+  private void act() {
+    isIdle = !isRunning;
+    if (isIdle) {
+      return;
+    }
+    if (!hasRecovery() && all.random.nextInt(20) > 0) {
+      next();
+      return;
+    }
+    String prefix = all.random.nextBoolean() ? "shared" : cluster.name();
+    int number = all.random.nextInt(KEYS);
+    String key = prefix + number;
+    switch (all.random.nextInt(16)) {
+      case 0, 1, 2 -> send("PutItem", put(key, YEAR_SECONDS));
+      case 3, 4 -> send("PutItem", put(key, all.random.nextInt(-2, 2)));
+      case 5 -> send("DeleteItem", delete(key));
+      case 6, 7 -> transact(put(key, YEAR_SECONDS), prefix + (number + 1) % KEYS);
+      case 8 -> changeLastingItem();
+      default -> read(key);
+    }
+  }
+
+  /// A write, and its part of a request.
+  private record Change(Write write, String body) {}
+
+  private Change put(String key, long lifeSeconds) {
+    String value = all.unique(cluster.name());
+    long expires = cluster.seconds() + lifeSeconds;
+    Write write = view.write(key, value, all.now());
+    write.expireAt(expires * 1_000_000);
+    return new Change(
+        write,
+        "{'TableName':'%s','Item':{%s,'v':{'S':'%s'},'ttl':{'N':'%d'}}}"
+            .formatted(name, key(key), value, expires));
+  }
+
+  private Change delete(String key) {
+    return new Change(
+        view.write(key, null, all.now()),
+        "{'TableName':'%s','Key':{%s}}".formatted(name, key(key)));
+  }
+
+  private static String key(String key) {
+    return "'p':{'S':'%s'},'s':{'S':'s'}".formatted(key);
+  }
+
+  private void changeLastingItem() {
+    if (lasting.size() > all.random.nextInt(3 * KEYS)) {
+      send("DeleteItem", delete(lasting.removeFirst()));
+    } else {
+      lasting.add(all.unique("lasting"));
+      send("PutItem", put(lasting.getLast(), YEAR_SECONDS));
+    }
+  }
+
+  private void transact(Change first, String key) {
+    boolean deletes = all.random.nextInt(3) == 0;
+    Change second = deletes ? delete(key) : put(key, YEAR_SECONDS);
+    send(
+        "TransactWriteItems",
+        "{'TransactItems':[{'Put':%s},{'%s':%s}]}"
+            .formatted(first.body, deletes ? "Delete" : "Put", second.body),
+        Write.transaction(first.write, second.write));
+  }
+
+  private void send(String operation, Change change) {
+    send(operation, change.body, List.of(change.write));
+  }
+
+  private void send(String operation, String body, List<Write> writes) {
+    calls.send(
+        calls.anyProcess(),
+        operation,
+        body,
+        response -> {
+          if (response.isOk()) {
+            writes.forEach(each -> each.acknowledge(all.now()));
+            transactions += writes.size() > 1 ? 1 : 0;
+          } else if (response.isUnknown()) {
+            writes.forEach(each -> each.abandon(all.now()));
+          } else {
+            writes.forEach(Write::reject);
+          }
+          next();
+        });
+  }
+
+  private void read(String key) {
+    long start = all.now();
+    calls.send(
+        calls.anyProcess(),
+        "GetItem",
+        "{'TableName':'%s','Key':{%s},'ConsistentRead':true}".formatted(name, key(key)),
+        response -> {
+          if (response.isOk()) {
+            view.checkRead(key, response.string("v"), all.since(start));
+          }
+          next();
+        });
+  }
+
+  /// Waits for a write, which shows that the table is in use again.
+  void awaitTransaction() {
+    int before = transactions;
+    calls.await(view + " accepts a transaction", () -> transactions > before);
+  }
+
+  void checkItems() {
+    long start = all.now();
+    view.checkScan(cluster.items(name), all.since(start));
+  }
+
+  /// Checks the indexes and the stream. All clients must be paused.
+  void checkDerivedData() {
+    for (String index : List.of("local", "byValue")) {
+      String scan = "{'TableName':'%s','IndexName':'%s'}".formatted(name, index);
+      all.eventually(() ->
+          Guarantee.DERIVED.require(
+              Site.items(calls.ok("Scan", scan)).equals(cluster.items(name)),
+              "index",
+              index,
+              "differs from",
+              view));
+    }
+    List<Map.Entry<String, String>> puts = new ArrayList<>();
+    String arn = Calls.member(calls.ok("DescribeTable", Calls.named(name)), "LatestStreamArn");
+    for (ClientResponse page : calls.readStream(arn)) {
+      for (Map<String, AttributeValue> record : Responses.objects(page.json().get("Records"))) {
+        Map<String, AttributeValue> item =
+            Responses.members(Responses.members(record.get("dynamodb")).get("NewImage"));
+        if (!item.isEmpty() && Long.parseLong(text(item, "v").replaceAll("\\D", "")) > firstValue) {
+          puts.add(Map.entry(text(item, "p"), text(item, "v")));
+        }
+      }
+    }
+    view.checkStream(puts, all.since(Math.max(since, all.dayBegan + RegionClock.TOLERANCE)));
+  }
+
+  static String text(Map<String, AttributeValue> item, String attribute) {
+    return Responses.text(Responses.members(item.get(attribute)).get("S"));
+  }
+}

@@ -1,0 +1,230 @@
+package dev.evenkeel.simulation.allfeatures;
+
+import dev.evenkeel.engine.wal.LogOptions;
+import dev.evenkeel.guarantees.Dataset;
+import dev.evenkeel.guarantees.Guarantee;
+import dev.evenkeel.guarantees.Period;
+import dev.evenkeel.guarantees.RegionClock;
+import dev.evenkeel.guarantees.ReplicaView;
+import dev.evenkeel.service.archive.ArchiveOptions;
+import dev.evenkeel.service.scrub.ScrubOptions;
+import dev.evenkeel.simulation.ClientResponse;
+import dev.evenkeel.simulation.SimulatedClock;
+import dev.evenkeel.simulation.Simulator;
+import dev.evenkeel.simulation.ZonedNode;
+import dev.evenkeel.simulation.ZonedRegion;
+import dev.evenkeel.simulation.control.Administration;
+import dev.evenkeel.simulation.control.Calls;
+import dev.evenkeel.simulation.fault.ObservedObjects;
+import dev.evenkeel.simulation.fault.UnreliableObjects;
+import dev.evenkeel.simulation.global.Site;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// One cluster with its tables, and what its operator remembers about it.
+final class Cluster {
+
+  /// A regional table with every feature.
+  static final String ORDERS = "orders";
+
+  /// A regional table that is rarely written, and has no point-in-time recovery.
+  static final String PLAIN = "plain";
+
+  /// Small segments are reused within a run, so a replica keeps only the log that it must.
+  private static final LogOptions LOG =
+      new LogOptions(
+          "log", 256 << 10, 128 << 10, 64 << 10, 1 << 20, 1 << 20, 2, Duration.ofMillis(100));
+
+  final Deployment deployment;
+  final ZonedRegion region;
+  final Calls calls;
+  final Site site;
+  final Administration admin;
+  final ArchiveBucket bucket;
+  final RegionClock clock;
+  final SortedMap<String, CheckedTable> tables = new TreeMap<>();
+  final Resources resources;
+
+  /// All tables that the cluster has had in its current history.
+  final List<CheckedTable> everUsed = new ArrayList<>();
+
+  /// Each waits for a job that is under way, and checks its result.
+  final List<Runnable> pending = new ArrayList<>();
+
+  /// Whether the clocks were ever set, after which some times may not be restorable.
+  boolean hadClockStep;
+
+  /// An object store, and the network path to it.
+  record ArchiveBucket(ObservedObjects store, UnreliableObjects link) {
+
+    static ArchiveBucket create(Simulator simulator) {
+      ObservedObjects store = new ObservedObjects();
+      UnreliableObjects link = new UnreliableObjects(store, simulator);
+      link.isReliable = true;
+      return new ArchiveBucket(store, link);
+    }
+  }
+
+  /// @param hasUrl whether other regions reach this cluster under the region's name
+  Cluster(Deployment deployment, ZonedRegion region, ArchiveBucket bucket, boolean hasUrl) {
+    this.deployment = deployment;
+    this.region = region;
+    this.bucket = bucket;
+    this.calls = new Calls(region);
+    this.admin = new Administration(calls, deployment.random);
+    this.site =
+        hasUrl
+            ? deployment.world.connect(region, calls)
+            : deployment.world.connectOutbound(region, calls);
+    this.clock = new RegionClock(SimulatedClock.WALL_MICROS_AT_START + deployment.advancedMicros());
+    this.resources = new Resources(this);
+    region.clockError(deployment.advancedMicros());
+    region.archiveAll(bucket.link);
+    region.archiveOptions(
+        archiveOptions(Duration.ofMillis(deployment.any(List.of(500, 500, 3_000)))));
+    region.scrubOptions(
+        new ScrubOptions(Duration.ofSeconds(30), 64L << 20, Duration.ofMillis(200)));
+  }
+
+  private static ArchiveOptions archiveOptions(Duration interval) {
+    Duration upkeep = Duration.ofSeconds(15);
+    return new ArchiveOptions(
+        true,
+        new ArchiveOptions.Timing(
+            interval, upkeep, interval.multipliedBy(3), Duration.ofDays(1), upkeep, upkeep),
+        32 << 10,
+        1 << 20);
+  }
+
+  /// Starts an empty cluster.
+  static Cluster start(
+      Deployment deployment, String name, int nodes, ArchiveBucket bucket, int version) {
+    ZonedRegion region = ZonedRegion.growing(name, deployment.simulator, nodes, LOG);
+    Cluster cluster = new Cluster(deployment, region, bucket, true);
+    region.partitions(1 + deployment.random.nextInt(2));
+    region.nodes().forEach(node -> node.runVersion(version));
+    if (nodes > 1 && deployment.random.nextInt(3) == 0) {
+      region.join("", version);
+    }
+    cluster.calls.startRegion();
+    return cluster;
+  }
+
+  String name() {
+    return region.name();
+  }
+
+  CheckedTable table(String name) {
+    return Objects.requireNonNull(tables.get(name), name);
+  }
+
+  CheckedTable global() {
+    return table(Site.TABLE);
+  }
+
+  List<ZonedNode> storageNodes() {
+    return region.nodes().stream().filter(node -> !node.zone().isEmpty()).toList();
+  }
+
+  void setClock(long errorMicros) {
+    hadClockStep = true;
+    region.clockError(errorMicros);
+    clock.set(deployment.now(), SimulatedClock.WALL_MICROS_AT_START + errorMicros);
+  }
+
+  long seconds() {
+    return clock.shownAt(deployment.now()) / 1_000_000;
+  }
+
+  /// Returns the table that was in use under a name throughout a period, if there is one.
+  @Nullable ReplicaView viewDuring(String name, Period period) {
+    return everUsed.stream()
+        .filter(each ->
+            each.name.equals(name) && each.since < period.from() && period.to() < each.until)
+        .map(each -> each.view)
+        .findFirst()
+        .orElse(null);
+  }
+
+  /// Starts a client for a table, in place of any earlier one.
+  CheckedTable use(String name, ReplicaView view) {
+    forget(name);
+    CheckedTable table = new CheckedTable(this, name, view);
+    tables.put(name, table);
+    everUsed.add(table);
+    table.resume();
+    return table;
+  }
+
+  void forget(String name) {
+    CheckedTable table = tables.remove(name);
+    if (table != null) {
+      table.pause();
+      table.retire();
+    }
+  }
+
+  void create(String name, Dataset dataset) {
+    CheckedTable.create(calls, name);
+    use(name, dataset.replica(name + " of " + name(), clock)).enableRecovery();
+  }
+
+  void recreateTable() {
+    String name = deployment.any(List.of(ORDERS, PLAIN));
+    forget(name);
+    calls.delete(name);
+    create(name, new Dataset());
+  }
+
+  void split(String table) {
+    String at = "%04x".formatted(1 + deployment.random.nextInt(0xffff));
+    calls.send(
+        calls.anyProcess(),
+        "SplitPartition",
+        "{'TableName':'%s','At':'%s'}".formatted(table, at),
+        _ -> {});
+  }
+
+  /// Returns the value of each item by key.
+  Map<String, String> items(String table) {
+    return Site.items(
+        calls.ok("Scan", "{'TableName':'%s','ConsistentRead':true}".formatted(table)));
+  }
+
+  /// Waits until a table is no longer being created, and returns whether it exists.
+  boolean awaitCreated(String table) {
+    return awaitJob("DescribeTable", Calls.named(table), "\"TableStatus\":\"CREATING\"").isOk();
+  }
+
+  /// Polls until a job is gone or its description no longer has the text.
+  ClientResponse awaitJob(String operation, String body, String running) {
+    ClientResponse[] last = new ClientResponse[1];
+    deployment.eventually(() -> {
+      last[0] = definite(operation, body);
+      if (last[0].body().contains(running)) {
+        throw Guarantee.JOBS_END.violation(name(), body, site.once("ListJobs", "{}").body());
+      }
+    });
+    return last[0];
+  }
+
+  /// Repeats a request until it is accepted or rejected.
+  ClientResponse definite(String operation, String body) {
+    return calls.until(
+        operation,
+        body,
+        response -> response.isOk() || (!response.error().isEmpty() && !response.isServerError()));
+  }
+
+  void finishJobs() {
+    while (!pending.isEmpty()) {
+      pending.removeFirst().run();
+    }
+  }
+}

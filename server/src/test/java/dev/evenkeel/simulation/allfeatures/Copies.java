@@ -1,0 +1,242 @@
+package dev.evenkeel.simulation.allfeatures;
+
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.guarantees.Guarantee;
+import dev.evenkeel.guarantees.Period;
+import dev.evenkeel.guarantees.RegionClock;
+import dev.evenkeel.simulation.ClientResponse;
+import dev.evenkeel.simulation.control.Calls;
+import dev.evenkeel.simulation.control.ExportedTables;
+import dev.evenkeel.tools.client.Responses;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Backups, point-in-time restores, exports and imports. Each procedure only starts its jobs, so
+/// that they meet whatever happens next. A job may fail if there was trouble, but its result must
+/// be right.
+final class Copies {
+
+  private final Cluster cluster;
+  private final Deployment all;
+  private final Calls calls;
+
+  /// Whether the cluster has just reported that it is healthy.
+  private boolean isHealthy;
+
+  Copies(Cluster cluster) {
+    this.cluster = cluster;
+    this.all = cluster.deployment;
+    this.calls = cluster.calls;
+  }
+
+  /// Backs up all tables at once, so that some backups wait for others.
+  void backUp() {
+    cluster.tables.values().forEach(this::backUp);
+  }
+
+  private void backUp(CheckedTable table) {
+    long sent = all.now();
+    ClientResponse created =
+        cluster.site.once(
+            "CreateBackup", "{'TableName':'%s','BackupName':'reused'}".formatted(table.name));
+    Period request = all.since(sent);
+    if (!succeeded(created.isOk(), created)) {
+      return;
+    }
+    String arn = "'BackupArn':'%s'".formatted(Calls.member(created, "BackupArn"));
+    cluster.pending.add(() -> {
+      ClientResponse backup = cluster.awaitJob("DescribeBackup", "{" + arn + "}", "\"CREATING\"");
+      if (succeeded(backup.body().contains("\"AVAILABLE\""), backup)) {
+        requireOverlap(reported(backup, "BackupCreationDateTime"), request);
+        String copy = all.unique("restored");
+        calls.okOr(
+            "TableAlreadyExistsException",
+            "RestoreTableFromBackup",
+            "{%s,'TargetTableName':'%s'}".formatted(arn, copy));
+        cluster.site.once("DeleteBackup", "{" + arn + "}");
+        Guarantee.HONEST.require(cluster.awaitCreated(copy), "cannot restore", arn);
+        table.view.checkCopy(take(copy), request);
+      }
+    });
+  }
+
+  void restore() {
+    recoverable()
+        .forEach(table -> restore(table, all.random.nextBoolean() ? null : pastTime(table)));
+  }
+
+  /// @param seconds null for the latest time
+  private void restore(CheckedTable table, @Nullable Long seconds) {
+    String copy = all.unique("restored");
+    long sent = all.now();
+    ClientResponse response =
+        cluster.definite(
+            "RestoreTableToPointInTime",
+            "{'SourceTableName':'%s','TargetTableName':'%s',%s}"
+                .formatted(
+                    table.name,
+                    copy,
+                    seconds == null
+                        ? "'UseLatestRestorableTime':true"
+                        : "'RestoreDateTime':" + seconds));
+    Period request = all.since(sent);
+    if (accepted(response, seconds)) {
+      cluster.pending.add(() -> {
+        if (succeeded(cluster.awaitCreated(copy), response)) {
+          check(table, take(copy), time(response, "RestoreDateTime"), seconds, request);
+        }
+      });
+    }
+  }
+
+  void export() {
+    recoverable()
+        .forEach(table -> export(table, all.random.nextBoolean() ? null : pastTime(table)));
+  }
+
+  private void export(CheckedTable table, @Nullable Long seconds) {
+    String arn = Calls.member(calls.ok("DescribeTable", Calls.named(table.name)), "TableArn");
+    long sent = all.now();
+    ClientResponse response =
+        cluster.definite(
+            "ExportTableToPointInTime",
+            "{'TableArn':'%s','S3Bucket':'%s','ClientToken':'%s'%s}"
+                .formatted(
+                    arn,
+                    ExportedTables.BUCKET,
+                    all.unique("export"),
+                    seconds == null ? "" : ",'ExportTime':" + seconds));
+    Period request = all.since(sent);
+    if (accepted(response, seconds)) {
+      cluster.pending.add(() -> {
+        ClientResponse export = awaitTransfer("Export", Calls.member(response, "ExportArn"));
+        if (succeeded(export.body().contains("\"COMPLETED\""), export)) {
+          String copy = all.unique("imported");
+          ClientResponse imported =
+              awaitTransfer(
+                  "Import",
+                  new ExportedTables(calls)
+                      .startImport(copy, ExportedTables.dataPrefix(export), "DYNAMODB_JSON"));
+          if (succeeded(imported.body().contains("\"COMPLETED\""), imported)) {
+            check(table, take(copy), time(export, "ExportTime"), seconds, request);
+          }
+        }
+      });
+    }
+  }
+
+  private ClientResponse awaitTransfer(String kind, String arn) {
+    return cluster.awaitJob(
+        "Describe" + kind, "{'%sArn':'%s'}".formatted(kind, arn), "IN_PROGRESS");
+  }
+
+  /// Checks that a cluster which reports no problem can back up, export and restore.
+  void checkRestorable() {
+    cluster.admin.awaitHealthy();
+    cluster.admin.request("VerifyArchive", "auditsUpTo");
+    all.eventually(() -> {
+      Map<String, AttributeValue> archive = calls.ok("DescribeArchive", "{}").json();
+      Stream.concat(
+              Responses.elements(archive.get("findings")).stream(),
+              Stream.ofNullable(archive.get("problem")))
+          .map(Responses::text)
+          // No other problem follows from the simulated trouble.
+          .filter(problem -> !(cluster.hadClockStep && problem.contains("clock was set back")))
+          .forEach(problem -> Guarantee.HONEST.require(problem.isEmpty(), cluster.name(), problem));
+    });
+    isHealthy = true;
+    for (CheckedTable table : recoverable()) {
+      restore(table, pastTime(table));
+      switch (all.random.nextInt(3)) {
+        case 0 -> restore(table, null);
+        case 1 -> export(table, null);
+        default -> backUp(table);
+      }
+    }
+  }
+
+  private List<CheckedTable> recoverable() {
+    return cluster.tables.values().stream().filter(CheckedTable::hasRecovery).toList();
+  }
+
+  /// Returns a time in the table's recovery window, or null if it has none yet.
+  private @Nullable Long pastTime(CheckedTable table) {
+    ClientResponse window = calls.ok("DescribeContinuousBackups", Calls.named(table.name));
+    List<Long> times = new ArrayList<>();
+    if (window.body().contains("EarliestRestorableDateTime")) {
+      long earliest = time(window, "EarliestRestorableDateTime");
+      long latest = time(window, "LatestRestorableDateTime");
+      for (long at = table.since + 2 * RegionClock.TOLERANCE; at < all.now(); at += 1_000_000) {
+        long seconds = cluster.clock.shownAt(at) / 1_000_000;
+        if (seconds * 1_000_000 > earliest && seconds * 1_000_000 < latest) {
+          times.add(seconds);
+        }
+      }
+    }
+    return times.isEmpty() ? null : all.any(times);
+  }
+
+  private void check(
+      CheckedTable table,
+      Map<String, String> items,
+      long reported,
+      @Nullable Long seconds,
+      Period request) {
+    Period period = cluster.clock.when(reported, all.now());
+    if (seconds == null) {
+      requireOverlap(period, request);
+      period = new Period(request.from(), Math.max(request.to(), period.to()));
+    } else {
+      Guarantee.EXACT.require(
+          reported == seconds * 1_000_000, "asked for", seconds, "but got", reported);
+    }
+    table.view.checkCopy(items, period);
+    table.view.checkTransactions(items, period);
+  }
+
+  private static void requireOverlap(Period reported, Period request) {
+    Guarantee.EXACT.require(
+        reported.from() <= request.to() && request.from() <= reported.to(),
+        "a request in",
+        request,
+        "reports a time in",
+        reported);
+  }
+
+  /// A time that was offered may be rejected only if the clocks have made it ambiguous.
+  private boolean accepted(ClientResponse response, @Nullable Long seconds) {
+    all.note("asked for " + seconds + " in " + cluster.name() + ": " + response.kind());
+    return response.isOk()
+        || ((seconds == null || !cluster.hadClockStep) && succeeded(false, response));
+  }
+
+  private boolean succeeded(boolean isSuccess, ClientResponse evidence) {
+    if (!isSuccess) {
+      all.note("a copy failed: " + evidence);
+      Guarantee.HONEST.require(!isHealthy, cluster.name(), "is healthy, but:", evidence);
+    }
+    return isSuccess;
+  }
+
+  /// Returns the items of a table, and deletes it.
+  private Map<String, String> take(String table) {
+    Map<String, String> items = cluster.items(table);
+    calls.okOr("ResourceNotFoundException", "DeleteTable", Calls.named(table));
+    return items;
+  }
+
+  private Period reported(ClientResponse response, String member) {
+    return cluster.clock.when(time(response, member), all.now());
+  }
+
+  /// Returns a timestamp in µs.
+  private static long time(ClientResponse response, String member) {
+    return new BigDecimal(response.body().replaceAll(".*\"" + member + "\":([^,}]+).*", "$1"))
+        .movePointRight(6)
+        .longValue();
+  }
+}

@@ -1,0 +1,172 @@
+package dev.evenkeel.simulation.allfeatures;
+
+import static dev.evenkeel.simulation.control.Calls.MILLI;
+import static dev.evenkeel.simulation.control.Calls.SECOND;
+
+import dev.evenkeel.guarantees.Dataset;
+import dev.evenkeel.guarantees.Guarantee;
+import dev.evenkeel.guarantees.Period;
+import dev.evenkeel.guarantees.ReplicaView;
+import dev.evenkeel.simulation.Simulator;
+import dev.evenkeel.simulation.control.Calls;
+import dev.evenkeel.simulation.global.Site;
+import dev.evenkeel.simulation.global.World;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+
+/// The regions of a run, their global table, and the trouble that is under way.
+final class Deployment {
+
+  final Simulator simulator;
+  final RandomGenerator random;
+  final World world;
+  final List<Cluster> clusters = new ArrayList<>();
+  final Dataset global = new Dataset();
+
+  /// What has happened so far, for the report of a failure.
+  final List<String> log = new ArrayList<>();
+
+  /// When the clocks last advanced by a day.
+  long dayBegan;
+
+  /// The number of the latest [#unique] name.
+  int names;
+
+  /// When any trouble last ended.
+  private long calmSince;
+
+  private long advancedMicros;
+  private int troubles;
+  private boolean hasWrongClock;
+
+  Deployment(long seed) {
+    this.simulator = new Simulator(seed);
+    this.random = simulator.stream("all features");
+    this.world = new World(simulator);
+  }
+
+  /// Returns the time on the clients' clock.
+  long now() {
+    return simulator.nowNanos() / 1_000;
+  }
+
+  Period since(long from) {
+    return new Period(from, now());
+  }
+
+  /// Returns a name that has not been used in this run.
+  String unique(String prefix) {
+    return prefix + "-" + ++names;
+  }
+
+  <T> T any(Collection<T> choices) {
+    return List.copyOf(choices).get(random.nextInt(choices.size()));
+  }
+
+  List<Cluster> others(Cluster cluster) {
+    return clusters.stream().filter(each -> !each.name().equals(cluster.name())).toList();
+  }
+
+  void note(String event) {
+    log.add(now() / 1_000 + " ms: " + event);
+  }
+
+  void sleep(long nanos) {
+    clusters.getFirst().calls.sleep(nanos);
+  }
+
+  void sleepUpTo(long nanos) {
+    sleep(random.nextLong(nanos));
+  }
+
+  /// Repeats a check of something that is promised only eventually.
+  void eventually(Runnable check) {
+    long deadline = simulator.nowNanos() + 2 * Calls.TIMEOUT;
+    while (true) {
+      try {
+        check.run();
+        return;
+      } catch (Guarantee.Violation e) {
+        if (simulator.nowNanos() > deadline) {
+          throw e;
+        }
+        sleep(SECOND / 2);
+      }
+    }
+  }
+
+  /// Schedules trouble for whichever cluster serves the region by then.
+  void schedule(Trouble trouble, int region, long delayNanos, long durationNanos) {
+    troubles++;
+    simulator.after(
+        delayNanos,
+        "trouble",
+        () -> {
+          Cluster cluster = clusters.get(region);
+          note(trouble + " in " + cluster.name() + " for " + durationNanos / MILLI + " ms");
+          Runnable end = trouble.begin(cluster);
+          simulator.after(
+              durationNanos,
+              "trouble ends",
+              () -> {
+                end.run();
+                troubles--;
+                calmSince = now();
+              });
+        });
+  }
+
+  boolean isCalmSince(long time) {
+    return troubles == 0 && calmSince < time;
+  }
+
+  void awaitCalm() {
+    clusters.getFirst().calls.await("all trouble ends", () -> troubles == 0);
+  }
+
+  long advancedMicros() {
+    return advancedMicros;
+  }
+
+  /// One region at a time has wrong clocks, so that the others can judge the times that it reports.
+  Runnable missetClock(Cluster cluster, long errorMicros) {
+    if (hasWrongClock) {
+      return () -> {};
+    }
+    hasWrongClock = true;
+    cluster.setClock(advancedMicros + errorMicros);
+    return () -> {
+      hasWrongClock = false;
+      cluster.setClock(advancedMicros);
+    };
+  }
+
+  void advanceClocks(long micros) {
+    advancedMicros += micros;
+    dayBegan = now();
+    clusters.forEach(cluster -> cluster.setClock(advancedMicros));
+  }
+
+  Runnable cutLink(Cluster cluster) {
+    Site other = any(others(cluster)).site;
+    return random.nextBoolean()
+        ? world.cutOneWay(cluster.site, other)
+        : world.cutOneWay(other, cluster.site);
+  }
+
+  /// Pauses the clients of the global table until all regions have all their writes.
+  void checkConvergence() {
+    clusters.forEach(cluster -> cluster.global().pause());
+    eventually(() -> {
+      long start = now();
+      Map<ReplicaView, Map<String, String>> scans = new LinkedHashMap<>();
+      clusters.forEach(cluster -> scans.put(cluster.global().view, cluster.items(Site.TABLE)));
+      global.checkConverged(scans, since(start));
+    });
+    clusters.forEach(cluster -> cluster.global().resume());
+  }
+}

@@ -1,0 +1,70 @@
+package dev.evenkeel.simulation.allfeatures;
+
+import dev.evenkeel.data.model.Feature;
+import dev.evenkeel.simulation.ZonedNode;
+import dev.evenkeel.simulation.control.Calls;
+import java.util.List;
+
+/// The procedures of `clusters.md` and `upgrades.md`.
+final class NodeChanges {
+
+  private final Cluster cluster;
+  private final Deployment all;
+  private final Calls calls;
+
+  NodeChanges(Cluster cluster) {
+    this.cluster = cluster;
+    this.all = cluster.deployment;
+    this.calls = cluster.calls;
+  }
+
+  private boolean hasThreeZones() {
+    return cluster.storageNodes().stream().map(ZonedNode::zone).distinct().count() == 3;
+  }
+
+  void restartAll() {
+    for (ZonedNode node : cluster.region.nodes()) {
+      calls.await("all processes serve", cluster.region::serves);
+      if (hasThreeZones() && !node.zone().isEmpty()) {
+        cluster.admin.awaitSafeToStop(node);
+      }
+      node.stopGracefully();
+      calls.await("the process exits", () -> !node.machine().isUp());
+      node.resume(false);
+    }
+    calls.await("all processes serve", cluster.region::serves);
+  }
+
+  void upgrade() {
+    cluster.region.nodes().forEach(node -> node.runVersion(Feature.NEWEST));
+    restartAll();
+    calls.ok("FinalizeUpgrade", "{}");
+  }
+
+  /// Drains each node of a zone for a while, so that replicas move back and forth.
+  void drain() {
+    if (cluster.storageNodes().size() == 3) {
+      cluster.region.join("a");
+      calls.await("the new node serves", cluster.region::serves);
+    }
+    for (ZonedNode node : cluster.storageNodes()) {
+      if (hasThreeZones() && node.zone().equals("a")) {
+        cluster.admin.moveAround(node, Cluster.ORDERS);
+      }
+    }
+  }
+
+  /// Replaces a node or its disk. A single node gets two more instead.
+  void replace() {
+    if (!hasThreeZones()) {
+      List.of("b", "c").forEach(cluster.region::join);
+    } else if (all.random.nextBoolean()) {
+      cluster.admin.replace(cluster.admin.anyNode());
+    } else {
+      cluster.admin.awaitHealthy();
+      cluster.admin.anyNode().loseDisk();
+    }
+    calls.await("all processes serve", cluster.region::serves);
+    cluster.admin.awaitHealthy();
+  }
+}

@@ -1,0 +1,56 @@
+package dev.evenkeel.simulation.allfeatures;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/// What a seed does. Each seed uses only a few kinds of procedure and trouble, so that they meet
+/// and repeat often.
+///
+/// @param isUpgraded whether the regions start at the previous cluster version
+public record Plan(long seed, int regions, boolean isUpgraded, List<Step> steps) {
+
+  private static final int STEPS = 6;
+  private static final int PROCEDURE_KINDS = 4;
+  private static final int TROUBLE_KINDS = 3;
+
+  /// The trouble begins shortly before or during the procedure.
+  ///
+  /// @param region the index of the region in which both happen
+  public record Step(int region, Procedure procedure, List<Trouble> trouble) {}
+
+  public static Plan of(long seed) {
+    RandomGenerator random = new SplittableRandom(seed);
+    int regions = random.nextInt(3) == 0 ? 3 : 2;
+    List<Procedure> procedures = some(List.of(Procedure.values()), PROCEDURE_KINDS, random);
+    List<Trouble> trouble = some(List.of(Trouble.values()), TROUBLE_KINDS, random);
+    List<Step> steps = new ArrayList<>();
+    while (steps.size() < STEPS) {
+      steps.add(
+          new Step(
+              random.nextBoolean() ? 0 : random.nextInt(regions),
+              procedures.get(random.nextInt(PROCEDURE_KINDS)),
+              some(trouble, random.nextInt(3), random)));
+    }
+    return new Plan(seed, regions, random.nextInt(6) == 0, steps);
+  }
+
+  private static <T> List<T> some(List<T> all, int count, RandomGenerator random) {
+    List<T> shuffled = new ArrayList<>(all);
+    Collections.shuffle(shuffled, random);
+    return shuffled.subList(0, count);
+  }
+
+  /// Whether one step has all the named procedures and kinds of trouble.
+  public boolean hasStepWith(String... names) {
+    return steps.stream()
+        .anyMatch(step ->
+            Stream.concat(
+                    Stream.of(step.procedure.name()), step.trouble.stream().map(Trouble::name))
+                .toList()
+                .containsAll(List.of(names)));
+  }
+}

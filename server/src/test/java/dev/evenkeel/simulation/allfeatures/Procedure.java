@@ -1,0 +1,35 @@
+package dev.evenkeel.simulation.allfeatures;
+
+import java.util.function.Consumer;
+
+/// The procedures of `docs/operate`.
+public enum Procedure {
+  BACK_UP(cluster -> new Copies(cluster).backUp()),
+  RESTORE_TABLE(cluster -> new Copies(cluster).restore()),
+  EXPORT_AND_IMPORT(cluster -> new Copies(cluster).export()),
+  RESTORE_REGION(cluster -> new RegionRestore(cluster).run()),
+  CLONE(cluster -> new DirectoryCopies(cluster).runClone()),
+  PUT_BACK(cluster -> new DirectoryCopies(cluster).putBack()),
+  FAIL_OVER(cluster -> new ReplicaChanges(cluster).failOver()),
+  REMOVE_REPLICA(cluster -> new ReplicaChanges(cluster).remove()),
+  LOSE_REGION(cluster -> new ReplicaChanges(cluster).lose()),
+  LOSE_REGION_DURING_FILL(cluster -> new ReplicaChanges(cluster).loseDuringFill()),
+  PAIR_AND_REPAIR(cluster -> new ReplicaChanges(cluster).pairAndRepair()),
+  RECREATE_TABLE(Cluster::recreateTable),
+  CHANGE_ACCESS(cluster -> cluster.resources.change()),
+  ROLLING_RESTART(cluster -> new NodeChanges(cluster).restartAll()),
+  DRAIN(cluster -> new NodeChanges(cluster).drain()),
+  REPLACE_NODE(cluster -> new NodeChanges(cluster).replace()),
+  SCRUB_REPAIR(cluster -> new ScrubRepair(cluster).run());
+
+  @SuppressWarnings("ImmutableEnumChecker") // The lambdas have no state.
+  private final Consumer<Cluster> action;
+
+  Procedure(Consumer<Cluster> action) {
+    this.action = action;
+  }
+
+  void run(Cluster cluster) {
+    action.accept(cluster);
+  }
+}

@@ -1,0 +1,166 @@
+package dev.evenkeel.simulation.allfeatures;
+
+import static dev.evenkeel.simulation.control.Calls.SECOND;
+
+import dev.evenkeel.data.model.Feature;
+import dev.evenkeel.guarantees.Dataset;
+import dev.evenkeel.guarantees.Guarantee;
+import dev.evenkeel.guarantees.Period;
+import dev.evenkeel.guarantees.ReplicaView;
+import dev.evenkeel.simulation.ClientResponse;
+import dev.evenkeel.simulation.ZonedNode;
+import dev.evenkeel.simulation.control.Calls;
+import dev.evenkeel.simulation.global.Site;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// Loses a cluster, and restores it from its archive into a new one.
+final class RegionRestore {
+
+  private static final Pattern AS_OF = Pattern.compile("as of [^:;]*?(\\d{4}-\\S+Z)");
+
+  /// How far a working archive may be behind, in µs.
+  private static final long LAG_MAX = 10_000_000;
+
+  private final Cluster lost;
+  private final Deployment all;
+
+  RegionRestore(Cluster lost) {
+    this.lost = lost;
+    this.all = lost.deployment;
+  }
+
+  void run() {
+    lost.resources.change();
+    all.sleepUpTo(5 * SECOND);
+    String timeline = Calls.member(lost.calls.ok("DescribeArchive", "{}"), "timeline");
+    Period end = stop();
+    new ReplicaChanges(lost).removeLost();
+    Cluster restored =
+        Cluster.start(
+            all, lost.name(), all.random.nextBoolean() ? 1 : 3, lost.bucket, Feature.NEWEST);
+    all.clusters.set(all.clusters.indexOf(lost), restored);
+
+    long at = pastTime(end);
+    @Nullable Long seconds = all.random.nextBoolean() ? lost.clock.shownAt(at) / 1_000_000 : null;
+    String summary = preview(restored, timeline, seconds);
+    if (summary.isEmpty() && seconds != null) {
+      Guarantee.HONEST.require(
+          lost.hadClockStep
+              || at > end.from() - LAG_MAX
+              || at < lost.everUsed.getFirst().since + LAG_MAX,
+          "cannot restore",
+          lost.name(),
+          "to",
+          seconds);
+      seconds = null;
+      summary = preview(restored, timeline, null);
+    }
+    Guarantee.HONEST.require(!summary.isEmpty() || end.from() == 0, "cannot restore", lost.name());
+    String request = request(timeline, seconds, false);
+    if (!summary.isEmpty()) {
+      restored.calls.ok("RestoreRegion", request);
+      checkTables(restored, summary, seconds, end);
+      Map<String, String> resources = restored.resources.list();
+      lost.resources.view.checkCopy(resources, end);
+      restored.resources.view = lost.resources.view.fork(resources, restored.clock);
+      restored.resources.keys.putAll(lost.resources.keys);
+    }
+    resumeService(restored, summary.isEmpty() ? null : request);
+  }
+
+  /// Operators often go back to just before a table was deleted.
+  private long pastTime(Period end) {
+    CheckedTable table = all.any(lost.everUsed);
+    return table.until < end.to()
+        ? Math.max(0, table.until - all.random.nextLong(2_000_000))
+        : all.random.nextLong(table.since, end.to());
+  }
+
+  /// Returns the period in which the archived log must end.
+  private Period stop() {
+    long start = all.now();
+    boolean isGraceful = all.random.nextBoolean();
+    if (isGraceful) {
+      lost.calls.stopRegion();
+    }
+    lost.region.nodes().forEach(ZonedNode::stop);
+    lost.tables.values().forEach(CheckedTable::pause);
+    all.note("stopped, gracefully: " + isGraceful);
+    boolean wasCalm = all.isCalmSince(start - LAG_MAX);
+    return all.since(!wasCalm ? 0 : isGraceful ? start : Math.max(0, start - LAG_MAX));
+  }
+
+  private static String request(String timeline, @Nullable Long seconds, boolean isDryRun) {
+    return "{'Region':'%s','DryRun':%s%s}"
+        .formatted(timeline, isDryRun, seconds == null ? "" : ",'At':" + seconds);
+  }
+
+  /// Returns what the operator is told, or nothing if the restore is rejected.
+  private String preview(Cluster restored, String timeline, @Nullable Long seconds) {
+    ClientResponse response = restored.definite("RestoreRegion", request(timeline, seconds, true));
+    all.note(request(timeline, seconds, true) + ": " + Calls.member(response, "message"));
+    return response.isOk() ? Calls.member(response, "message") : "";
+  }
+
+  private void checkTables(Cluster restored, String summary, @Nullable Long seconds, Period end) {
+    Optional<Long> reported =
+        AS_OF
+            .matcher(summary)
+            .results()
+            .findFirst()
+            .map(time -> Instant.parse(time.group(1)).getEpochSecond());
+    Period period = end;
+    if (seconds != null) {
+      Guarantee.EXACT.require(reported.equals(Optional.of(seconds)), "asked for", seconds, summary);
+      period = lost.clock.when(seconds * 1_000_000, all.now());
+    } else if (reported.isPresent() && !lost.hadClockStep) {
+      long since = lost.clock.when(reported.get() * 1_000_000, all.now()).from();
+      period = new Period(Math.max(since, end.from()), end.to());
+    }
+    for (String name : lost.tables.keySet()) {
+      @Nullable ReplicaView source = lost.viewDuring(name, period);
+      if (!restored.awaitCreated(name)) {
+        Guarantee.EXACT.require(
+            source == null || summary.matches(".*skipped: .*" + name + " \\(.*"),
+            name,
+            "is missing:",
+            summary);
+      } else if (source != null) {
+        Map<String, String> items = restored.items(name);
+        source.checkRestored(items, period, restored.clock, all.now());
+        if (name.equals(Site.TABLE)) {
+          Guarantee.EXACT.require(
+              seconds != null || end.from() == 0 || summary.contains("become regional"),
+              "no notice:",
+              summary);
+        } else {
+          restored.use(name, source.fork(items, restored.clock)).enableRecovery();
+        }
+      }
+    }
+  }
+
+  /// Deletes some of what was restored, repeats the restore, and makes the region a replica again.
+  private void resumeService(Cluster restored, @Nullable String request) {
+    for (String name : List.of(Cluster.ORDERS, Cluster.PLAIN)) {
+      if (!restored.tables.containsKey(name)) {
+        restored.calls.delete(name);
+        restored.create(name, new Dataset());
+      }
+    }
+    restored.calls.delete(Site.TABLE);
+    restored.resources.change();
+    if (request != null) {
+      restored.calls.ok("RestoreRegion", request);
+      Guarantee.DELETED.require(!restored.awaitCreated(Site.TABLE), "a deleted table is back");
+      restored.resources.check();
+    }
+    all.others(restored).forEach(other -> restored.site.pairWith(other.site));
+    new ReplicaChanges(restored).add();
+  }
+}

@@ -1,0 +1,75 @@
+package dev.evenkeel.simulation.allfeatures;
+
+import static dev.evenkeel.simulation.control.Calls.MILLI;
+import static dev.evenkeel.simulation.control.Calls.SECOND;
+
+import dev.evenkeel.simulation.ZonedNode;
+import dev.evenkeel.tools.gameday.disk.CrashLoss;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+
+/// The faults, and the background events, that interrupt a procedure. Each ends by itself.
+public enum Trouble {
+  CLOCKS_AHEAD,
+  CLOCKS_BEHIND,
+  /// All regions' clocks advance for good, so streams drop their records and the archive is
+  /// cleaned.
+  A_DAY_PASSES,
+  SLOW_BUCKET,
+  FAILING_BUCKET,
+  UNREACHABLE_BUCKET,
+  FULL_BUCKET,
+  FULL_DISK,
+  NODE_CRASH,
+  POWER_FAILURE,
+  PAUSE,
+  SPLIT,
+  CUT_LINK,
+  LOSSY_LINKS;
+
+  private static final long HOUR_MICROS = 3_600_000_000L;
+
+  /// Begins the trouble, and returns what ends it.
+  Runnable begin(Cluster cluster) {
+    Deployment all = cluster.deployment;
+    RandomGenerator random = all.random;
+    ZonedNode node = cluster.region.any(random);
+    long clockError = random.nextInt(4) == 0 ? 10_000_000 : 2 * HOUR_MICROS;
+    return switch (this) {
+      case CLOCKS_AHEAD -> all.missetClock(cluster, clockError);
+      case CLOCKS_BEHIND -> all.missetClock(cluster, -clockError);
+      case A_DAY_PASSES -> once(() -> all.advanceClocks(25 * HOUR_MICROS));
+      case SLOW_BUCKET -> toggle(on -> cluster.bucket.link().delayNanos = on ? 600 * MILLI : 0);
+      case FAILING_BUCKET -> toggle(on -> cluster.bucket.link().isReliable = !on);
+      case UNREACHABLE_BUCKET -> toggle(on -> cluster.bucket.store().isUnreachable = on);
+      case FULL_BUCKET -> toggle(on -> cluster.bucket.store().isFull = on);
+      case FULL_DISK -> toggle(on -> node.machine().store().full(on));
+      case NODE_CRASH -> once(() -> crash(node, random));
+      case POWER_FAILURE -> once(() -> cluster.region.nodes().forEach(each -> crash(each, random)));
+      case PAUSE -> once(() -> pause(node, random));
+      case SPLIT -> once(() -> cluster.tables.keySet().forEach(cluster::split));
+      case CUT_LINK -> all.cutLink(cluster);
+      case LOSSY_LINKS -> toggle(all.world::setUnreliable);
+    };
+  }
+
+  private static void crash(ZonedNode node, RandomGenerator random) {
+    node.losePower(CrashLoss.ARBITRARY, random.nextLong(2 * SECOND));
+  }
+
+  private static void pause(ZonedNode node, RandomGenerator random) {
+    if (node.machine().isUp()) {
+      node.machine().pause(random.nextLong(SECOND));
+    }
+  }
+
+  private static Runnable once(Runnable event) {
+    event.run();
+    return () -> {};
+  }
+
+  private static Runnable toggle(Consumer<Boolean> fault) {
+    fault.accept(true);
+    return () -> fault.accept(false);
+  }
+}
