@@ -10,6 +10,7 @@ import dev.evenkeel.data.model.TableSettings;
 import dev.evenkeel.platform.environment.DamagedObjectException;
 import dev.evenkeel.platform.task.Parallel;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +18,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
@@ -163,7 +163,7 @@ final class AuditRound {
     TableAudit.Sample counted =
         (name, micros) -> {
           if (isStopped.getAsBoolean()) {
-            throw new CancellationException("the node is shutting down");
+            throw new UncheckedIOException(new IOException("the node is shutting down"));
           }
           boolean isRead = sample.includes(name, micros);
           objects.addAndGet(isRead && passes == 0 ? 1 : 0);
