@@ -19,6 +19,10 @@ import org.jspecify.annotations.Nullable;
 final class CheckedLoad implements RegionLoad {
   static final List<String> BANK_TABLES = List.of("bank-1", "bank-2");
 
+  /// Clients that never pause starve each restarting process, so only long runs have them.
+  private static final Duration PAUSE =
+      Boolean.getBoolean("chaos.long") ? Duration.ZERO : Duration.ofMillis(30);
+
   private final long seed;
   private final Duration pause;
   private final Function<Traffic, Workload> factory;
@@ -32,7 +36,7 @@ final class CheckedLoad implements RegionLoad {
   }
 
   static CheckedLoad registers(long seed) {
-    return registers(seed, Duration.ZERO);
+    return registers(seed, PAUSE);
   }
 
   /// @param pause how long a client waits before each operation
@@ -41,7 +45,7 @@ final class CheckedLoad implements RegionLoad {
   }
 
   static CheckedLoad bank(long seed) {
-    return bank(seed, Duration.ZERO);
+    return bank(seed, PAUSE);
   }
 
   static CheckedLoad bank(long seed, Duration pause) {
@@ -49,7 +53,7 @@ final class CheckedLoad implements RegionLoad {
   }
 
   static CheckedLoad stream(long seed) {
-    return stream(seed, Duration.ZERO);
+    return stream(seed, PAUSE);
   }
 
   static CheckedLoad stream(long seed, Duration pause) {

@@ -16,8 +16,12 @@ import java.util.Map;
 /// @param version the newest cluster version that the build supports
 /// @param options additional JVM options
 record Executable(String name, int version, String classPath, List<String> options) {
-  static final Executable CURRENT =
+  /// The current build with the JIT compilers of production.
+  static final Executable OPTIMIZED =
       new Executable("the current build", Feature.NEWEST, ServerProcess.classPath(), List.of());
+
+  static final Executable CURRENT =
+      Boolean.getBoolean("chaos.long") ? OPTIMIZED : OPTIMIZED.shortLived();
 
   /// The exit status of `scripts/build-release` if the Git history does not contain the commit.
   private static final int NO_HISTORY = 3;
