@@ -75,6 +75,10 @@ class ArchiveOutageTest {
     region.archive.isUnreachable = false;
     calls.sleep(20 * SECOND);
 
+    calls.stopRegion();
+    calls.startRegion();
+    calls.sleep(5 * SECOND);
+
     Calls next = region.replace();
     assertThat(next.ok("RestoreRegion", "{'At':%d}".formatted(during)).body())
         .contains("skipped: gone (the archive has its log only up to");

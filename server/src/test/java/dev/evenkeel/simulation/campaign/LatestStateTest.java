@@ -101,10 +101,9 @@ class LatestStateTest {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {4})
-  void gracefulStopArchivesEveryAcknowledgedWrite(int seed) {
-    RecoverableRegion region = new RecoverableRegion(seed);
+  @Test
+  void gracefulStopArchivesEveryAcknowledgedWrite() {
+    RecoverableRegion region = new RecoverableRegion(4, Duration.ofSeconds(120));
     region.startTransactions();
     region.calls.sleep(SECOND);
     region.calls.stopRegion();

@@ -41,6 +41,8 @@ final class RecoverableRegion {
     calls = new Calls(ZonedRegion.growing(new Simulator(seed), 4, ZonedRegion.LOG));
     calls.region.clockError(0);
     calls.region.partitions(2);
+    // Frequent scrubs would add entries to idle logs.
+    calls.region.scrubOptions(ZonedRegion.DAILY_SCRUB);
     calls.region.archiveAll(archive);
     calls.region.archiveOptions(
         new ArchiveOptions(
