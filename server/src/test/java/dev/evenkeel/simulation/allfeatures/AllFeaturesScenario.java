@@ -78,10 +78,12 @@ public final class AllFeaturesScenario {
           all.any(
               List.of(
                   all.random.nextLong(2 * SECOND),
+                  all.random.nextLong(2 * SECOND),
                   2 * SECOND + all.random.nextLong(20 * MILLI),
                   2 * SECOND + all.random.nextLong(SECOND),
                   2 * SECOND + all.random.nextLong(6 * SECOND)));
-      all.schedule(trouble, step.region(), delay, SECOND + all.random.nextLong(12 * SECOND));
+      long seconds = all.any(List.of(1, 2, 4, 8, 20));
+      all.schedule(trouble, step.region(), delay, seconds * SECOND + all.random.nextLong(SECOND));
     }
     all.sleep(2 * SECOND);
     Cluster cluster = all.clusters.get(step.region());

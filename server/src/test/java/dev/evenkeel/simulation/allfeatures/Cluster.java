@@ -89,7 +89,10 @@ final class Cluster {
     region.archiveOptions(
         archiveOptions(Duration.ofMillis(deployment.any(List.of(500, 500, 3_000)))));
     region.scrubOptions(
-        new ScrubOptions(Duration.ofSeconds(30), 64L << 20, Duration.ofMillis(200)));
+        new ScrubOptions(
+            Duration.ofSeconds(deployment.any(List.of(30, 3_600))),
+            64L << 20,
+            Duration.ofMillis(200)));
   }
 
   private static ArchiveOptions archiveOptions(Duration interval) {
