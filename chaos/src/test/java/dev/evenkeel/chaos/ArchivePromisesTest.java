@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// outage.
 @Tag("chaos")
 class ArchivePromisesTest {
-  private static final Duration LIMIT = Duration.ofSeconds(120);
+  private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final String OWNER = "owner";
 
   @TempDir private Path directory;

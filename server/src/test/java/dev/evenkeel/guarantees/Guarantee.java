@@ -1,5 +1,7 @@
 package dev.evenkeel.guarantees;
 
+import java.util.List;
+
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
@@ -49,6 +51,6 @@ public enum Guarantee {
 
   @Override
   public String toString() {
-    return (ordinal() + 1) + ". " + title;
+    return (List.of(values()).indexOf(this) + 1) + ". " + title;
   }
 }

@@ -75,7 +75,7 @@ class AllFeaturesBugsTest {
                 "reader.requireUnambiguous(moment.micros());",
                 ""),
         new Fault(
-            "BACK_UP",
+            "BACK_UP+UNREACHABLE_BUCKET",
             "a backup that waits has later writes",
             "service/backup/BackupWriter.java",
             "if (backup.isFinal()) {",

@@ -103,7 +103,7 @@ class LatestStateTest {
 
   @Test
   void gracefulStopArchivesEveryAcknowledgedWrite() {
-    RecoverableRegion region = new RecoverableRegion(4, Duration.ofSeconds(120));
+    RecoverableRegion region = new RecoverableRegion(4, Duration.ofMinutes(2));
     region.startTransactions();
     region.calls.sleep(SECOND);
     region.calls.stopRegion();
@@ -135,7 +135,7 @@ class LatestStateTest {
 
   @Test
   void longIntervalDoesNotMakeTheLatestStateOlder() throws IOException {
-    RecoverableRegion region = new RecoverableRegion(6, Duration.ofSeconds(120));
+    RecoverableRegion region = new RecoverableRegion(6, Duration.ofMinutes(2));
     region.put(20);
     region.calls.sleep(35 * SECOND);
 
