@@ -16,6 +16,13 @@ public record ChangePosition(long slot, int number) implements Comparable<Change
     return new ChangePosition(slot, Integer.MAX_VALUE);
   }
 
+  /// Returns the lowest position after this one.
+  public ChangePosition next() {
+    return equals(endOf(slot))
+        ? new ChangePosition(slot + 1, 0)
+        : new ChangePosition(slot, number + 1);
+  }
+
   public ChangePosition min(ChangePosition other) {
     return compareTo(other) <= 0 ? this : other;
   }

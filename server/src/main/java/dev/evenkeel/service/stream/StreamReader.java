@@ -169,7 +169,7 @@ public final class StreamReader {
     }
     ChangePosition first = next(span.start());
     if (first.compareTo(page.trimmed()) <= 0) {
-      first = new ChangePosition(page.trimmed().slot(), page.trimmed().number() + 1);
+      first = page.trimmed().next();
     }
     StreamSpan.Bound end = span.end();
     return Optional.of(
