@@ -1,8 +1,7 @@
 package dev.evenkeel.guarantees;
 
-import java.util.List;
-
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.Collectors;
 
 /// The promises of `docs/reference/guarantees.md`, in order.

@@ -2,6 +2,7 @@ package dev.evenkeel.guarantees;
 
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -100,11 +101,12 @@ public final class ReplicaView {
     }
   }
 
-  /// Like [#checkCopy], for a restored table whose TTL has deleted items since.
+  /// Checks a copy and its transactions, in a restored table whose TTL has deleted items since.
   public void checkRestored(
       Map<String, String> items, Period period, RegionClock restored, long now) {
     long highestClock = Math.max(restored.highest(new Period(0, now)), dataset.highestClock(now));
-    Predicate<Write> isDue = each -> each.hasArrived(this, period.from());
+    Set<Write> parts = transactions(items);
+    Predicate<Write> isDue = each -> each.hasArrived(this, period.from()) || parts.contains(each);
     for (String key : dataset.keys(items)) {
       List<Write> due = dataset.writes(key).stream().filter(isDue).toList();
       if (items.containsKey(key) || !mayBeAbsent(key, period, due, highestClock)) {
@@ -115,13 +117,17 @@ public final class ReplicaView {
 
   /// Checks that a copy has all writes of a local transaction if it has one of them.
   public void checkTransactions(Map<String, String> items, Period period) {
-    items.forEach((key, value) -> {
-      for (Write part : put(key, value).transaction) {
-        if (part.origin == this) {
-          explain(part.key, items.get(part.key), period, part::equals, Guarantee.ATOMIC);
-        }
-      }
-    });
+    for (Write part : transactions(items)) {
+      explain(part.key, items.get(part.key), period, part::equals, Guarantee.ATOMIC);
+    }
+  }
+
+  /// Returns all writes of the local transactions that the items show.
+  private Set<Write> transactions(Map<String, String> items) {
+    Set<Write> parts = new LinkedHashSet<>();
+    items.forEach((key, value) -> parts.addAll(put(key, value).transaction));
+    parts.removeIf(part -> part.origin != this);
+    return parts;
   }
 
   /// Checks that a stream has each put that was acknowledged here in the period, once and in order.

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 
 /// A table in one cluster, and a client that uses it and tells the checker what happens.
 final class CheckedTable {
@@ -233,7 +234,12 @@ final class CheckedTable {
 
   /// Checks the indexes and the stream. All clients must be paused.
   void checkDerivedData() {
-    for (String index : List.of("local", "byValue")) {
+    calls.until(
+        "DescribeTable",
+        Calls.named(name),
+        table -> table.isOk() && !table.body().contains("ING\""));
+    for (String index :
+        new TreeSet<>(Calls.members(calls.ok("DescribeTable", Calls.named(name)), "IndexName"))) {
       String scan = "{'TableName':'%s','IndexName':'%s'}".formatted(name, index);
       all.eventually(() ->
           Guarantee.DERIVED.require(

@@ -180,9 +180,28 @@ final class Cluster {
 
   void recreateTable() {
     String name = deployment.any(List.of(ORDERS, PLAIN));
+    CheckedTable deleted = table(name);
     forget(name);
+    long start = deployment.now();
     calls.delete(name);
+    if (deleted.hasRecovery()) {
+      new Copies(this).restoreDeleted(deleted, deployment.since(start));
+    }
     create(name, new Dataset());
+  }
+
+  /// Changes a setting that all replicas of the global table share: adds an index, or removes it.
+  void changeIndex() {
+    boolean exists = calls.ok("DescribeTable", Site.NAMED).body().contains("\"extra\"");
+    definite(
+        "UpdateTable",
+        exists
+            ? "{'TableName':'global','GlobalSecondaryIndexUpdates':[{'Delete':{'IndexName':'extra'}}]}"
+            : """
+            {'TableName':'global','AttributeDefinitions':[{'AttributeName':'s','AttributeType':'S'}],
+             'GlobalSecondaryIndexUpdates':[{'Create':{'IndexName':'extra','Projection':{'ProjectionType':'ALL'},
+               'KeySchema':[{'AttributeName':'s','KeyType':'HASH'}]}}]}
+            """);
   }
 
   void split(String table) {

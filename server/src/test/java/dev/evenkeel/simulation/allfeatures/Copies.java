@@ -36,6 +36,7 @@ final class Copies {
   /// Backs up all tables at once, so that some backups wait for others.
   void backUp() {
     cluster.tables.values().forEach(this::backUp);
+    cluster.site.once("SnapshotArchive", "{}");
   }
 
   private void backUp(CheckedTable table) {
@@ -84,10 +85,26 @@ final class Copies {
                         ? "'UseLatestRestorableTime':true"
                         : "'RestoreDateTime':" + seconds));
     Period request = all.since(sent);
-    if (accepted(response, seconds)) {
+    if (!isHealthy && all.random.nextInt(6) == 0) {
+      // The operator cancels the restore.
+      calls.delete(copy);
+    } else if (accepted(response, seconds)) {
       cluster.pending.add(() -> {
         if (succeeded(cluster.awaitCreated(copy), response)) {
           check(table, take(copy), time(response, "RestoreDateTime"), seconds, request);
+        }
+      });
+    }
+  }
+
+  void restoreDeleted(CheckedTable table, Period deletion) {
+    String copy = all.unique("restored");
+    String request =
+        "{'SourceTableName':'%s','TargetTableName':'%s','UseLatestRestorableTime':true}";
+    if (cluster.definite("RestoreTableToPointInTime", request.formatted(table.name, copy)).isOk()) {
+      cluster.pending.add(() -> {
+        if (cluster.awaitCreated(copy)) {
+          table.view.checkCopy(take(copy), deletion);
         }
       });
     }

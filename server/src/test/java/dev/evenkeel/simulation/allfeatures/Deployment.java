@@ -141,6 +141,10 @@ final class Deployment {
     cluster.setClock(advancedMicros + errorMicros);
     return () -> {
       hasWrongClock = false;
+      if (random.nextInt(3) == 0) {
+        note("restarting " + cluster.name() + " to correct its clocks");
+        Trouble.POWER_FAILURE.begin(cluster).run();
+      }
       cluster.setClock(advancedMicros);
     };
   }

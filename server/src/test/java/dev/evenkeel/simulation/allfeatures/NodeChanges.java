@@ -35,9 +35,13 @@ final class NodeChanges {
     calls.await("all processes serve", cluster.region::serves);
   }
 
+  /// Upgrades and finalizes, perhaps after a rollback.
   void upgrade() {
-    cluster.region.nodes().forEach(node -> node.runVersion(Feature.NEWEST));
-    restartAll();
+    List<Integer> versions = List.of(Feature.NEWEST, Feature.NEWEST - 1, Feature.NEWEST);
+    for (int version : all.random.nextBoolean() ? versions : versions.subList(0, 1)) {
+      cluster.region.nodes().forEach(node -> node.runVersion(version));
+      restartAll();
+    }
     calls.ok("FinalizeUpgrade", "{}");
   }
 
@@ -62,9 +66,22 @@ final class NodeChanges {
       cluster.admin.replace(cluster.admin.anyNode());
     } else {
       cluster.admin.awaitHealthy();
-      cluster.admin.anyNode().loseDisk();
+      lose(cluster.admin.anyNode());
     }
     calls.await("all processes serve", cluster.region::serves);
     cluster.admin.awaitHealthy();
+  }
+
+  private void lose(ZonedNode node) {
+    if (all.random.nextBoolean()) {
+      node.loseDisk();
+      return;
+    }
+    cluster.region.remove(node);
+    calls.until(
+        "DecommissionNode",
+        "{'Node':%d,'Lost':true}".formatted(node.number()),
+        response -> response.isOk() || response.body().contains("has no node"));
+    cluster.region.join(node.zone());
   }
 }

@@ -16,6 +16,7 @@ public enum Procedure {
   LOSE_REGION_DURING_FILL(cluster -> new ReplicaChanges(cluster).loseDuringFill()),
   PAIR_AND_REPAIR(cluster -> new ReplicaChanges(cluster).pairAndRepair()),
   RECREATE_TABLE(Cluster::recreateTable),
+  CHANGE_INDEX(Cluster::changeIndex),
   CHANGE_ACCESS(cluster -> cluster.resources.change()),
   ROLLING_RESTART(cluster -> new NodeChanges(cluster).restartAll()),
   DRAIN(cluster -> new NodeChanges(cluster).drain()),

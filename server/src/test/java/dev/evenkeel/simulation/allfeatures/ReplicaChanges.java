@@ -39,8 +39,30 @@ final class ReplicaChanges {
   }
 
   void remove() {
-    leave(cluster, peer);
+    if (all.random.nextBoolean()) {
+      leave(cluster, peer);
+    } else {
+      disassociate();
+    }
     add();
+  }
+
+  /// Turns the replica into a regional table, and deletes that.
+  private void disassociate() {
+    ReplicaView view = cluster.global().view;
+    cluster.forget(Site.TABLE);
+    long start = all.now();
+    cluster.calls.ok(
+        "UpdateTable", "{'TableName':'global','DisassociationProtectionEnabled':false}");
+    cluster.calls.until(
+        "UpdateTable",
+        "{'TableName':'global','ReplicaUpdates':[{'Disassociate':{'RegionName':'%s','DisassociationMode':'WAIT_FOR_REPLICATION'}}]}"
+            .formatted(cluster.name()),
+        response -> response.isOk() || cluster.site.replicas().isEmpty());
+    peer.site.awaitReplicas(cluster.site, false);
+    cluster.site.awaitReplicas(peer.site, false);
+    view.checkCopy(cluster.items(Site.TABLE), all.since(start));
+    cluster.calls.delete(Site.TABLE);
   }
 
   private static void leave(Cluster leaving, Cluster staying) {
@@ -67,7 +89,7 @@ final class ReplicaChanges {
     if (all.random.nextBoolean()) {
       cluster.global().retire();
       peer.site.once("UpdateTable", Site.replicaUpdate("Delete", cluster.site));
-      all.sleepUpTo(SECOND);
+      all.sleepUpTo(SECOND / 4);
     }
     Runnable reconnect = all.world.isolate(cluster.site);
     all.sleepUpTo(4 * SECOND);
@@ -138,7 +160,7 @@ final class ReplicaChanges {
           Site.NAMED,
           response -> Calls.members(response, "RegionName").size() >= all.clusters.size() - 1);
     }
-    all.sleepUpTo(2 * SECOND);
+    all.sleepUpTo(SECOND / 2);
     Runnable reconnect = all.world.isolate(peer.site);
     if (all.clusters.size() > 2) {
       new ReplicaChanges(peer).removeLost();

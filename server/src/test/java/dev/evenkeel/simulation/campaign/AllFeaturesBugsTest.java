@@ -47,7 +47,7 @@ class AllFeaturesBugsTest {
   static Stream<Fault> faults() {
     return Stream.of(
         new Fault(
-            "FAIL_OVER",
+            "CUT_LINK",
             "an expiry beats later writes",
             "replication/partition/Versioning.java",
             "change instanceof ItemWrite.Change.Expire",

@@ -153,4 +153,16 @@ public class ReplicaRemovalTest extends ThreeRegions {
     assertThat(east.once("UpdateTable", Site.replicaUpdate("Create", west)).body())
         .contains("already existed as tables");
   }
+
+  @Test
+  void aClockThatWasAheadDoesNotHideTheWritesAtRisk() {
+    sleep(5);
+    east.jumpClock(7_200 * SECOND_MICROS);
+    sleep(5);
+    east.jumpClock(-7_200 * SECOND_MICROS);
+    sleep(5);
+
+    assertThat(west.calls.ok("DescribeReplicas", Site.NAMED).body())
+        .contains("\"receivedUpTo\":\"\"");
+  }
 }
