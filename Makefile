@@ -44,7 +44,7 @@ test: ## run the unit, architecture, API and Java SDK tests, and two seeds of ea
 	$(MAVEN) test -Dtests.included='!extended' -Dtest.jvm.tuning='$(SHORT_RUN)' \
 	  -Djunit.jupiter.execution.timeout.default=5m
 
-test-extended: ## run the longer tests: more fixed seeds, cluster scenarios, other SDKs, the console, a short upgrade test
+test-extended: ## run the longer tests: more fixed seeds, cluster scenarios, other SDKs, the console
 	@$(SKIPPED)
 	$(MAVEN) test -Dtests.included=extended -Dtest.jvm.tuning='$(SHORT_RUN)' \
 	  -Djunit.jupiter.execution.timeout.default=15m
@@ -114,9 +114,9 @@ chaos: ## test real processes under load with kills, network partitions, pauses 
 	@$(MAVEN) test -Dtests.included=chaos -Dtests.excluded=none $(if $(LONG),-Dchaos.long=true) $(if $(PARTITIONS),-Dchaos.partitions=$(PARTITIONS)); \
 	  status=$$?; cd chaos/target/surefire-reports && grep '^chaos:' *-output.txt; exit $$status
 
-upgrade-test: ## upgrade a cluster from the previous release under load, roll it back, upgrade it again and finalize; SHORT=1 runs the form that CI runs
+upgrade-test: ## upgrade a cluster from the previous release under load, roll it back, upgrade it again and finalize; SHORT=1 only upgrades and finalizes
 	@rm -f $(UPGRADED)
-	@$(MAVEN) test -pl chaos -am -Dsurefire.failIfNoSpecifiedTests=false -Dtest=UpgradeTest $(if $(SHORT),,-Dchaos.long=true); \
+	@$(MAVEN) test -pl chaos -am -Dsurefire.failIfNoSpecifiedTests=false -Dtests.excluded=none -Dtest=UpgradeTest $(if $(SHORT),,-Dchaos.long=true); \
 	  status=$$?; grep -h '^chaos:' $(UPGRADED); exit $$status
 
 conformance: ## test with the AWS SDKs and CLI; ENDPOINT=http://host:port tests a running server

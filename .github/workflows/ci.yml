@@ -19,8 +19,6 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
-          # The upgrade test builds the previous release from the history.
-          fetch-depth: 0
           persist-credentials: false
       - uses: actions/setup-java@v5
         with:
@@ -31,10 +29,6 @@ jobs:
         with:
           node-version: 20
       - uses: mamba-org/setup-micromamba@v2
-      - uses: actions/cache@v4
-        with:
-          path: ~/.cache/evenkeel/releases
-          key: releases-${{ hashFiles('scripts/build-release') }}
       - name: Install the programs that tests use
         run: |
           sudo apt-get update

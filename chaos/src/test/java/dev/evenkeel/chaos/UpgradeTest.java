@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 ///
 /// With `-Dchaos.long=true`, the cluster is first upgraded and rolled back. The load is heavier,
 /// every mix of versions runs for a while, and a random process is also killed in every mix.
-@Tag("extended")
+@Tag("upgrade")
 class UpgradeTest {
   private static final boolean LONG = Boolean.getBoolean("chaos.long");
   private static final Duration CLIENT_PAUSE = Duration.ofMillis(LONG ? 50 : 400);
