@@ -82,7 +82,10 @@ record ShareRunner(ArchiveContext archive, Bucket.Resolver buckets, ItemFormats 
       return;
     }
     if (transfer.state().stage() == Stage.LOAD) {
-      end(transfer, loaded(transfer.state().counts()));
+      // The stage may have started only because a stale catalogue did not have the table yet.
+      if (isReady(transfer)) {
+        end(transfer, loaded(transfer.state().counts()));
+      }
       return;
     }
     @Nullable Bucket bucket = buckets.find(transfer.spec().bucket());

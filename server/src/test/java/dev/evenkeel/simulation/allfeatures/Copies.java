@@ -139,6 +139,7 @@ final class Copies {
                   new ExportedTables(calls)
                       .startImport(copy, ExportedTables.dataPrefix(export), "DYNAMODB_JSON"));
           if (succeeded(imported.body().contains("\"COMPLETED\""), imported)) {
+            Guarantee.EXACT.require(cluster.awaitCreated(copy), "a completed import has no table");
             check(table, take(copy), time(export, "ExportTime"), seconds, request);
           }
         }

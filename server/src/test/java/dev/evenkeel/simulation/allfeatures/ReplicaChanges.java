@@ -88,8 +88,8 @@ final class ReplicaChanges {
   void lose() {
     if (all.random.nextBoolean()) {
       cluster.global().retire();
-      peer.site.once("UpdateTable", Site.replicaUpdate("Delete", cluster.site));
-      all.sleepUpTo(SECOND / 4);
+      all.any(all.clusters).site.once("UpdateTable", Site.replicaUpdate("Delete", cluster.site));
+      all.sleepUpTo(SECOND / 10);
     }
     Runnable reconnect = all.world.isolate(cluster.site);
     all.sleepUpTo(4 * SECOND);

@@ -140,7 +140,13 @@ class AllFeaturesBugsTest {
             "a region claims writes up to a future time",
             "service/globaltable/ReplicaStatus.java",
             "> reportedAt",
-            "< -reportedAt"));
+            "< -reportedAt"),
+        new Fault(
+            "EXPORT_AND_IMPORT+CLOCKS_BEHIND DRAIN",
+            "an import ends before its table is loaded",
+            "service/transfer/ShareRunner.java",
+            "if (isReady(transfer)) {",
+            "if (number >= 0) {"));
   }
 
   /// See [BugHunt].
