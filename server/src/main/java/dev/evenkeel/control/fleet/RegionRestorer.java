@@ -167,7 +167,7 @@ public final class RegionRestorer {
           "The archive contains no other region; pass the --archive that the lost cluster used");
     }
     throw ApiException.validation(
-        "Specify the region to restore. The archive has "
+        "Specify the region to restore with --region-id. The archive has "
             + String.join(
                 ", ",
                 others.stream()

@@ -183,7 +183,7 @@ final class ArchiveSession {
       throws IOException {
     passAt = context.environment().clock().monotonicNanos();
     ended = null;
-    recordClockGaps();
+    recordClockGaps(replicas.values());
     groups.keySet().retainAll(replicas.keySet());
     Map<Long, ArchivePosition> reported =
         follows && writer.isChained() ? leadersPositions(replicas.values()) : Map.of();
@@ -217,10 +217,16 @@ final class ArchiveSession {
   }
 
   /// Must precede the entries and watermarks that follow the clock's step.
-  private void recordClockGaps() throws IOException {
-    for (Gap gap = steps.unrecorded(); gap != null; gap = steps.unrecorded()) {
+  private void recordClockGaps(Collection<StorageReplica> replicas) throws IOException {
+    for (var next = steps.unrecorded(); next != null; next = steps.unrecorded()) {
+      Gap gap = next.gap();
+      if (!next.isStartKnown()) {
+        try (ArchiveReader reader = reader()) {
+          gap = ClockJump.extend(gap, reader, replicas);
+        }
+      }
       gap.write(archive);
-      steps.onRecorded(gap);
+      steps.onRecorded(next);
       faults.alarm(ArchiveFaults.Kind.GAP, gap.describe());
     }
   }

@@ -40,7 +40,12 @@ final class ClockSteps {
   private @Nullable Reading downtime;
 
   private final List<Gap> known = new ArrayList<>();
-  private final List<Gap> unrecorded = new ArrayList<>();
+  private final List<Unrecorded> unrecorded = new ArrayList<>();
+
+  /// A gap that is not in the archive yet.
+  ///
+  /// @param isStartKnown false if this process has not seen the step, but only its commit times
+  record Unrecorded(Gap gap, boolean isStartKnown) {}
 
   /// @param nanos on the monotonic clock
   private record Reading(long micros, long nanos) {
@@ -66,7 +71,7 @@ final class ClockSteps {
     try {
       known.clear();
       known.addAll(coverage.gaps(Gap.CLOCK));
-      known.addAll(unrecorded);
+      unrecorded.forEach(each -> known.add(each.gap));
       Reading now = read();
 
       if (archived > 0 && now.micros - archived > RecoveryWindow.CLOCK_STEP_MAX) {
@@ -119,7 +124,10 @@ final class ClockSteps {
     Reading origin = isRecent(beforeStep, now) ? beforeStep : null;
     if (origin != null && distance(origin, now) < distance(previous, now) / 2) {
       // The step corrects an earlier one, so the clock was wrong in between.
-      add(Math.min(from, origin.micros), Math.max(to, Objects.requireNonNull(suspect).micros));
+      add(
+          Math.min(from, origin.micros),
+          Math.max(to, Objects.requireNonNull(suspect).micros),
+          true);
       beforeStep = null;
       return;
     }
@@ -127,7 +135,7 @@ final class ClockSteps {
       beforeStep = previous;
     }
     if (to - now.micros > RecoveryWindow.CLOCK_STEP_MAX) {
-      add(from, to);
+      add(from, to, isStep(previous, now));
     }
   }
 
@@ -151,7 +159,7 @@ final class ClockSteps {
     return known.stream().anyMatch(gap -> gap.contains(from) && gap.contains(to));
   }
 
-  private void add(long from, long to) {
+  private void add(long from, long to, boolean isStartKnown) {
     if (!isKnown(from, to)) {
       Gap gap =
           new Gap(
@@ -160,12 +168,12 @@ final class ClockSteps {
               Math.max(0, from - Coverage.LEDGER_LOOKAHEAD),
               to + Coverage.LEDGER_LOOKAHEAD);
       known.add(gap);
-      unrecorded.add(gap);
+      unrecorded.add(new Unrecorded(gap, isStartKnown));
     }
   }
 
   /// Returns the oldest gap that is not in the archive yet, or null.
-  @Nullable Gap unrecorded() {
+  @Nullable Unrecorded unrecorded() {
     lock.lock();
     try {
       return unrecorded.isEmpty() ? null : unrecorded.getFirst();
@@ -174,7 +182,7 @@ final class ClockSteps {
     }
   }
 
-  void onRecorded(Gap gap) {
+  void onRecorded(Unrecorded gap) {
     lock.lock();
     try {
       unrecorded.remove(gap);

@@ -37,15 +37,18 @@ class LatestStateTest {
     RecoverableRegion region = new RecoverableRegion(1);
     long before = region.quietTime();
     region.calls.sleep(4 * SECOND);
+    region.put(5);
     setClocks(region, 2, restarts);
     region.put(1);
-    region.calls.sleep(3 * SECOND);
+    long unshown = region.quietTime() - 2 * 3_600;
+    region.calls.sleep(8 * SECOND);
     setClocks(region, 0, restarts);
     region.put(20);
 
     assertThat(region.restoreLatest()).isEqualTo(region.written);
     assertThat(region.export()).isEqualTo(region.written);
     region.assertRejects(region.quietTime());
+    region.assertRejects(unshown);
     assertThat(region.restore(before)).containsExactly("k0");
     assertThat(region.calls.ok("DescribeArchive", "{}").body()).contains("clock was set back");
     assertThat(region.verify()).contains("known gap in all tables");

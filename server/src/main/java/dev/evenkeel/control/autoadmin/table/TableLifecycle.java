@@ -182,7 +182,8 @@ public final class TableLifecycle {
 
   private void delete(Table table) throws IOException {
     if (isBeingBackedUp.test(table)) {
-      throw new IOException("a backup or restore of the table is in progress");
+      throw new IOException(
+          "a backup or restore of the table is in progress, such as its SYSTEM backup");
     }
     long since = deleted.retain(table, time.wallMillis());
     if (since == DeletedTables.NO_STREAMS) {

@@ -110,7 +110,10 @@ public record RestorableTimes(
     if (window.isInGap(time) || isStepUnrecorded) {
       throw invalid(
           "The archive has no log for that time: the table was already deleted, the archive"
-              + " was full or unreachable for too long, or the cluster's clock was set back");
+              + " was full or unreachable for too long, or the cluster's clock was set back. 'evenkeel archive verify' lists the gaps"
+              + (archive.latest().get() == null
+                  ? ". After 'evenkeel upgrade finalize', the latest state needs no time"
+                  : ""));
     }
     return archive.at(time);
   }

@@ -82,7 +82,7 @@ public final class ArchiveCommand {
               + Responses.number(status.get("objects"))
               + " objects of timeline "
               + Responses.text(status.get("timeline"))
-              + (findings.isEmpty() ? ": no new damage" : ": the archive is damaged"));
+              + (findings.isEmpty() ? ": no new damage" : ": the archive is damaged or has gaps"));
       return findings.isEmpty() ? ExitCodes.OK : ExitCodes.FAILURE;
     }
   }
