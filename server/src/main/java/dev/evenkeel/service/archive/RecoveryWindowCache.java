@@ -84,10 +84,11 @@ public final class RecoveryWindowCache {
         TimeUnit.MILLISECONDS.toMicros(
             Objects.requireNonNull(table.settings().recovery()).sinceMillis());
     // Watermarks include a safety margin and come from a different clock.
+    // If recovery was enabled while the clock was ahead, only the latest state can be restored.
     long earliest =
-        Math.min(since, time.wallMicros())
-            - 2 * Coverage.CLOCK_SKEW_MAX
-            - Coverage.LEDGER_LOOKAHEAD;
+        since - time.wallMicros() > Coverage.CLOCK_SKEW_MAX
+            ? 1
+            : since - 2 * Coverage.CLOCK_SKEW_MAX - Coverage.LEDGER_LOOKAHEAD;
     if (cache.size() > CACHED_MAX) {
       cache.clear();
     }

@@ -60,6 +60,9 @@ final class Cluster {
   /// Whether the clocks were ever set, after which some times may not be restorable.
   boolean hadClockStep;
 
+  /// Whether all nodes have crashed together. Another stop may then come during their elections.
+  boolean hadPowerFailure;
+
   /// An object store, and the network path to it.
   record ArchiveBucket(ObservedObjects store, UnreliableObjects link) {
 

@@ -133,7 +133,10 @@ final class ReplicaChanges {
     all.eventually(() -> {
       ClientResponse table = returned.definite("DescribeTable", Site.NAMED);
       Guarantee.JOBS_END.require(
-          !table.isOk() || (isRemoved(returned) && returned.definite("Scan", Site.NAMED).isOk()),
+          !table.isOk()
+              || (isRemoved(returned)
+                  && Calls.member(table, "TableStatus").equals("ACTIVE")
+                  && returned.definite("Scan", Site.NAMED).isOk()),
           "the old replica in",
           returned.name(),
           "stays",

@@ -45,7 +45,11 @@ public enum Trouble {
       case FULL_BUCKET -> toggle(on -> cluster.bucket.store().isFull = on);
       case FULL_DISK -> toggle(on -> node.machine().store().full(on));
       case NODE_CRASH -> once(() -> crash(node, random));
-      case POWER_FAILURE -> once(() -> cluster.region.nodes().forEach(each -> crash(each, random)));
+      case POWER_FAILURE ->
+          once(() -> {
+            cluster.hadPowerFailure = true;
+            cluster.region.nodes().forEach(each -> crash(each, random));
+          });
       case PAUSE -> once(() -> pause(node, random));
       case SPLIT -> once(() -> cluster.tables.keySet().forEach(cluster::split));
       case CUT_LINK -> all.cutLink(cluster);

@@ -56,6 +56,21 @@ class LatestStateTest {
   }
 
   @Test
+  void recoveryThatWasEnabledWhileTheClockWasAheadHasTheLatestState() {
+    RecoverableRegion region = new RecoverableRegion(7, Duration.ofMinutes(2));
+    setClocks(region, 2, false);
+    RegionCalls calls = new RegionCalls(region.calls.simulator, region.calls.region);
+    calls.recovery("tab", false);
+    calls.recovery("tab", true);
+    setClocks(region, 0, false);
+    region.put(3);
+    region.calls.ok("SnapshotArchive", "{}");
+    region.calls.sleep(15 * SECOND);
+
+    assertThat(region.restoreLatest()).isEqualTo(region.written);
+  }
+
+  @Test
   void clockThatWasBehindFalsifiesNothing() throws IOException {
     RecoverableRegion region = new RecoverableRegion(2);
     long before = region.quietTime();
