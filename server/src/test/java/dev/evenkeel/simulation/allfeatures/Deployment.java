@@ -1,5 +1,7 @@
 package dev.evenkeel.simulation.allfeatures;
 
+import java.util.TreeMap;
+
 import static dev.evenkeel.simulation.control.Calls.MILLI;
 import static dev.evenkeel.simulation.control.Calls.SECOND;
 
@@ -36,8 +38,8 @@ final class Deployment {
   /// The number of the latest [#unique] name.
   int names;
 
-  /// When any trouble last ended.
-  private long calmSince;
+  /// Until when trouble delays each region's archive, by the region's name.
+  private final Map<String, Long> delayedUntil = new TreeMap<>();
 
   private long advancedMicros;
   private int troubles;
@@ -108,20 +110,21 @@ final class Deployment {
         () -> {
           Cluster cluster = clusters.get(region);
           note(trouble + " in " + cluster.name() + " for " + durationNanos / MILLI + " ms");
-          Runnable end = trouble.begin(cluster);
+          if (trouble.delaysArchive()) { delayedUntil.merge(cluster.name(), now() + durationNanos / 1_000, Math::max); }
+Runnable end = trouble.begin(cluster);
           simulator.after(
               durationNanos,
               "trouble ends",
               () -> {
                 end.run();
                 troubles--;
-                calmSince = now();
+                
               });
         });
   }
 
-  boolean isCalmSince(long time) {
-    return troubles == 0 && calmSince < time;
+  boolean couldArchiveSince(Cluster cluster, long time) {
+    return delayedUntil.getOrDefault(cluster.name(), Long.MIN_VALUE) < time;
   }
 
   void awaitCalm() {
@@ -143,7 +146,8 @@ final class Deployment {
       hasWrongClock = false;
       if (random.nextInt(3) == 0) {
         note("restarting " + cluster.name() + " to correct its clocks");
-        Trouble.POWER_FAILURE.begin(cluster).run();
+        delayedUntil.merge(cluster.name(), now(), Math::max);
+Trouble.POWER_FAILURE.begin(cluster).run();
       }
       cluster.setClock(advancedMicros);
     };

@@ -91,7 +91,7 @@ final class RegionRestore {
     lost.region.nodes().forEach(ZonedNode::stop);
     lost.tables.values().forEach(CheckedTable::pause);
     all.note("stopped, gracefully: " + isGraceful);
-    boolean wasCalm = all.isCalmSince(start - LAG_MAX);
+    boolean wasCalm = all.couldArchiveSince(lost, start - LAG_MAX);
     return all.since(!wasCalm ? 0 : isGraceful ? start : Math.max(0, start - LAG_MAX));
   }
 

@@ -29,6 +29,13 @@ public enum Trouble {
 
   private static final long HOUR_MICROS = 3_600_000_000L;
 
+  boolean delaysArchive() {
+    return switch (this) {
+      case CLOCKS_AHEAD, CLOCKS_BEHIND, A_DAY_PASSES, SPLIT, CUT_LINK, LOSSY_LINKS -> false;
+      default -> true;
+    };
+  }
+
   /// Begins the trouble, and returns what ends it.
   Runnable begin(Cluster cluster) {
     Deployment all = cluster.deployment;
