@@ -1,7 +1,5 @@
 package dev.evenkeel.simulation.allfeatures;
 
-import java.util.TreeMap;
-
 import static dev.evenkeel.simulation.control.Calls.MILLI;
 import static dev.evenkeel.simulation.control.Calls.SECOND;
 
@@ -18,6 +16,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /// The regions of a run, their global table, and the trouble that is under way.
@@ -110,15 +109,16 @@ final class Deployment {
         () -> {
           Cluster cluster = clusters.get(region);
           note(trouble + " in " + cluster.name() + " for " + durationNanos / MILLI + " ms");
-          if (trouble.delaysArchive()) { delayedUntil.merge(cluster.name(), now() + durationNanos / 1_000, Math::max); }
-Runnable end = trouble.begin(cluster);
+          if (trouble.delaysArchive()) {
+            delayedUntil.merge(cluster.name(), now() + durationNanos / 1_000, Math::max);
+          }
+          Runnable end = trouble.begin(cluster);
           simulator.after(
               durationNanos,
               "trouble ends",
               () -> {
                 end.run();
                 troubles--;
-                
               });
         });
   }
@@ -147,7 +147,7 @@ Runnable end = trouble.begin(cluster);
       if (random.nextInt(3) == 0) {
         note("restarting " + cluster.name() + " to correct its clocks");
         delayedUntil.merge(cluster.name(), now(), Math::max);
-Trouble.POWER_FAILURE.begin(cluster).run();
+        Trouble.POWER_FAILURE.begin(cluster).run();
       }
       cluster.setClock(advancedMicros);
     };

@@ -88,8 +88,9 @@ final class ReplicaChanges {
   void lose() {
     if (all.random.nextBoolean()) {
       cluster.global().retire();
-      all.any(all.clusters).site.once("UpdateTable", Site.replicaUpdate("Delete", cluster.site));
-      all.sleepUpTo(SECOND / 10);
+      // The response would come only when the removal has ended.
+      cluster.calls.send(cluster.calls.anyProcess(), "DeleteTable", Site.NAMED, _ -> {});
+      all.sleepUpTo(SECOND / 3);
     }
     Runnable reconnect = all.world.isolate(cluster.site);
     all.sleepUpTo(4 * SECOND);
