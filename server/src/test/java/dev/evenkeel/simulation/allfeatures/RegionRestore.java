@@ -6,6 +6,7 @@ import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.guarantees.Dataset;
 import dev.evenkeel.guarantees.Guarantee;
 import dev.evenkeel.guarantees.Period;
+import dev.evenkeel.guarantees.RegionClock;
 import dev.evenkeel.guarantees.ReplicaView;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.ZonedNode;
@@ -35,6 +36,12 @@ final class RegionRestore {
   }
 
   void run() {
+    // A table that was deleted by mistake is one reason to go back in time.
+    boolean isMistake = all.random.nextInt(3) == 0;
+    long beforeMistake = all.now() - all.random.nextLong(2 * RegionClock.TOLERANCE);
+    if (isMistake) {
+      lost.recreateTable();
+    }
     lost.resources.change();
     all.sleepUpTo(5 * SECOND);
     String timeline = Calls.member(lost.calls.ok("DescribeArchive", "{}"), "timeline");
@@ -45,8 +52,10 @@ final class RegionRestore {
             all, lost.name(), all.random.nextBoolean() ? 1 : 3, lost.bucket, Feature.NEWEST);
     all.clusters.set(all.clusters.indexOf(lost), restored);
 
-    long at = pastTime(end);
-    @Nullable Long seconds = all.random.nextBoolean() ? lost.clock.shownAt(at) / 1_000_000 : null;
+    long at =
+        isMistake ? beforeMistake : all.random.nextLong(all.any(lost.everUsed).since, end.to());
+    @Nullable Long seconds =
+        isMistake || all.random.nextInt(3) == 0 ? lost.clock.shownAt(at) / 1_000_000 : null;
     String summary = preview(restored, timeline, seconds);
     if (summary.isEmpty() && seconds != null) {
       Guarantee.HONEST.require(
@@ -71,14 +80,6 @@ final class RegionRestore {
       restored.resources.keys.putAll(lost.resources.keys);
     }
     resumeService(restored, summary.isEmpty() ? null : request);
-  }
-
-  /// Operators often go back to just before a table was deleted.
-  private long pastTime(Period end) {
-    CheckedTable table = all.any(lost.everUsed);
-    return table.until < end.to()
-        ? Math.max(0, table.until - all.random.nextLong(2_000_000))
-        : all.random.nextLong(table.since, end.to());
   }
 
   /// Returns the period in which the archived log must end.

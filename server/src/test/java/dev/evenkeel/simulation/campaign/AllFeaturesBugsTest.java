@@ -100,7 +100,7 @@ class AllFeaturesBugsTest {
             "table.withGlobal(removed)",
             "table.with(Table.Status.DELETING)"),
         new Fault(
-                "RECREATE_TABLE+UNREACHABLE_BUCKET RESTORE_REGION",
+                "RESTORE_REGION+UNREACHABLE_BUCKET",
                 "a deleted table's gap stalls a restore",
                 "service/archive/LostRegion.java",
                 "else if (until < micros)",
