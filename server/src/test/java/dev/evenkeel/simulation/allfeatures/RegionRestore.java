@@ -103,7 +103,14 @@ final class RegionRestore {
 
   /// Returns what the operator is told, or nothing if the restore is rejected.
   private String preview(Cluster restored, String timeline, @Nullable Long seconds) {
-    ClientResponse response = restored.definite("RestoreRegion", request(timeline, seconds, true));
+    ClientResponse response =
+        restored.calls.until(
+            "RestoreRegion",
+            request(timeline, seconds, true),
+            each ->
+                each.isOk()
+                    || (each.error().equals("ValidationException")
+                        && !each.body().contains("archive cannot be used")));
     all.note(request(timeline, seconds, true) + ": " + Calls.member(response, "message"));
     return response.isOk() ? Calls.member(response, "message") : "";
   }
