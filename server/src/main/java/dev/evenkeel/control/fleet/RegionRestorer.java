@@ -88,7 +88,7 @@ public final class RegionRestorer {
     requireTables(source, state);
     RestoredResources resources =
         new RestoredResources(catalogue, identities, autoadmin.backups(), atMillis, isDryRun);
-    resources.restoreIamAndBackups(newest, system.tables());
+    resources.restoreIamAndBackups(newest, system.tables(), archive);
     List<String> names = new ArrayList<>();
     List<String> skipped = new ArrayList<>();
     for (Table table : system.tables()) {

@@ -10,6 +10,8 @@ import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.GlobalDefinition;
 import dev.evenkeel.data.model.GlobalTable;
 import dev.evenkeel.data.model.Table;
+import dev.evenkeel.service.archive.ArchivedRegions;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -33,6 +35,7 @@ final class RestoredResources {
   private final Set<String> unrecorded = new HashSet<>();
 
   private final List<String> deleted = new ArrayList<>();
+  private final List<String> gone = new ArrayList<>();
   private final List<String> regional = new ArrayList<>();
   private int entityCount;
 
@@ -55,7 +58,8 @@ final class RestoredResources {
   ///
   /// @param newest the source's latest state, so that an earlier time does not undo a revocation
   /// @param tables the source's tables at the restored time
-  void restoreIamAndBackups(SystemTableSnapshot newest, List<Table> tables) {
+  void restoreIamAndBackups(SystemTableSnapshot newest, List<Table> tables, ArchivedRegions archive)
+      throws IOException {
     List<IamEntity> entities = IamStore.entities(newest);
     List<Backup> available =
         new BackupStore(newest)
@@ -75,7 +79,10 @@ final class RestoredResources {
       }
     }
     for (Backup backup : available) {
-      if (backups.find(backup.id()) == null
+      if (!receipts.has(RestoreReceipts.key(backup)) && archive.isGone(backup)) {
+        // Its objects were deleted before the deletion reached the archived log.
+        gone.add(backup.name());
+      } else if (backups.find(backup.id()) == null
           && !createOnce(
               RestoreReceipts.key(backup), null, () -> backups.add(backup.inherited()))) {
         deleted.add("backup " + backup.name());
@@ -170,6 +177,9 @@ final class RestoredResources {
         + (deleted.isEmpty()
             ? ""
             : "; deleted since they were restored: " + String.join(", ", deleted))
+        + (gone.isEmpty()
+            ? ""
+            : "; backups that are no longer in the archive: " + String.join(", ", gone))
         + (regional.isEmpty()
             ? ""
             : "; global tables that become regional: "

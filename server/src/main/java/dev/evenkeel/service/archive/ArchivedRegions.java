@@ -1,6 +1,7 @@
 package dev.evenkeel.service.archive;
 
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
+import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.platform.environment.ObjectStore;
 import java.io.IOException;
@@ -40,6 +41,11 @@ public final class ArchivedRegions {
       all.add(new Found(id, readers.coverage(id)));
     }
     return all.stream().filter(each -> each.latestMicros() > 0).toList();
+  }
+
+  /// Whether a backup had objects, and has none now.
+  public boolean isGone(Backup backup) throws IOException {
+    return backup.chunks() > 0 && objects.list(RegionArchive.backupDirectory(backup), "").isEmpty();
   }
 
   public LostRegion open(Found region) throws IOException {

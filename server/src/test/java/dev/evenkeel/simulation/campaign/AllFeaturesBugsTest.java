@@ -7,6 +7,7 @@ import dev.evenkeel.simulation.allfeatures.Plan;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -15,6 +16,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// each.
 @ExtendWith(Silence.class)
 class AllFeaturesBugsTest {
+
+  /// It needs an idle table, an outage during its deletion, and a restore to just before that.
+  static final InjectedBug RARE =
+      new InjectedBug(
+          "forgets how far a deleted table was archived",
+          "service/archive/ArchiveSession.java",
+          "unended.contains(group) &&",
+          "group < 0 &&");
 
   private static final int SEEDS_MAX = 2_000;
 
@@ -100,18 +109,6 @@ class AllFeaturesBugsTest {
             "table.withGlobal(removed)",
             "table.with(Table.Status.DELETING)"),
         new Fault(
-                "RESTORE_REGION+UNREACHABLE_BUCKET",
-                "a deleted table's gap stalls a restore",
-                "service/archive/LostRegion.java",
-                "else if (until < micros)",
-                "else if (until < 0)")
-            .and(
-                "service/archive/ArchiveSession.java", "unended.contains(group) &&", "group < 0 &&")
-            .and(
-                "service/archive/RecoveryWindowCache.java",
-                "Duration.ofSeconds(30)",
-                "Duration.ZERO"),
-        new Fault(
             "LOSE_REGION",
             "a replica that was lost while leaving stays DELETING",
             "data/model/GlobalTable.java",
@@ -170,5 +167,13 @@ class AllFeaturesBugsTest {
     assertThat(
             BugHunt.requireCaught(fault.bugs, AllFeaturesBugsTest.class, 1, SEEDS_MAX, fault.steps))
         .startsWith("broken guarantee");
+  }
+
+  @Test
+  @Tag("slow")
+  @Tag("mutants")
+  void aRareFaultIsFoundByItsScript() throws Exception {
+    BugHunt.requireCaughtByTests(
+        RARE, ArchiveOutageTest.class, name -> name.startsWith("tableThatIsDeleted"));
   }
 }

@@ -18,6 +18,7 @@ class InjectedBugsFitTest {
             InjectedBugsTest.bugsOfChecksums(),
             DerivedDataBugsTest.bugs(),
             ArchiveBugsTest.bugs(),
+            Stream.of(AllFeaturesBugsTest.RARE),
             AllFeaturesBugsTest.faults().flatMap(fault -> fault.bugs().stream()),
             ControlPlaneBugsTest.faults().flatMap(fault -> fault.bugs().stream()).distinct(),
             GlobalTableBugsTest.bugs().map(GlobalTableBugsTest.Mutant::bug),

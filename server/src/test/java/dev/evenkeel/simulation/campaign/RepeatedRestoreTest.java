@@ -54,6 +54,7 @@ class RepeatedRestoreTest {
     Calls calls = new Calls(lost.region());
     calls.create("one", "");
     calls.create("two", "");
+    calls.ok("PutItem", "{'TableName':'one','Item':{'p':{'S':'k'}}}");
     calls.ok("iam:CreateUser", ALICE);
     ClientResponse created = calls.ok("CreateBackup", "{'TableName':'one','BackupName':'monday'}");
     backup = "{'BackupArn':'%s'}".formatted(Calls.member(created, "BackupArn"));
@@ -98,6 +99,16 @@ class RepeatedRestoreTest {
     deleteAll(calls);
     calls.ok("RestoreRegion", "{'At':%d}".formatted(seconds));
     assertThat(existing(calls)).containsOnly(false);
+  }
+
+  @Test
+  void backupThatWasDeletedJustBeforeTheLossStaysDeleted() throws IOException {
+    loseRegion();
+    archive.deleteAll("backups/");
+    Calls calls = new Calls(start(2).region());
+
+    assertThat(calls.ok("RestoreRegion", "{}").body()).contains("no longer in the archive: monday");
+    assertThat(existing(calls)).containsExactly(true, false, true);
   }
 
   private static void removeReceipts(ZonedRegion region) throws IOException {
