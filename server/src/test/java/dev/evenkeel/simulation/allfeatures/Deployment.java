@@ -31,6 +31,9 @@ final class Deployment {
   /// What has happened so far, for the report of a failure.
   final List<String> log = new ArrayList<>();
 
+  /// Whether any region's clocks were wrong, or are about to be.
+  boolean hasUnreliableClocks;
+
   /// When the clocks last advanced by a day.
   long dayBegan;
 
@@ -103,6 +106,7 @@ final class Deployment {
   /// Schedules trouble for whichever cluster serves the region by then.
   void schedule(Trouble trouble, int region, long delayNanos, long durationNanos) {
     troubles++;
+    hasUnreliableClocks |= trouble == Trouble.CLOCKS_AHEAD || trouble == Trouble.CLOCKS_BEHIND;
     simulator.after(
         delayNanos,
         "trouble",

@@ -70,6 +70,13 @@ final class DirectoryCopies {
     all.note("putting back " + copied);
     copy.startIn(cluster.region);
 
+    if (all.hasUnreliableClocks) {
+      // The manual keeps clients away in this case. The repair is rejected until the refill has
+      // ended.
+      cluster.calls.ok(
+          "RepairReplicas",
+          "{'TableName':'global','From':'%s'}".formatted(all.any(all.others(cluster)).name()));
+    }
     cluster.everUsed.clear();
     cluster.use(
         Site.TABLE,
