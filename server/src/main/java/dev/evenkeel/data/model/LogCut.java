@@ -19,7 +19,7 @@ public record LogCut(long commitMicros, SortedMap<Long, Long> slots) {
     return new LogCut(Long.MAX_VALUE, slots);
   }
 
-  /// Whether the cut lies in the group's own log.
+  /// Whether the cut is in the group's own log.
   public boolean endsIn(long group) {
     return slots.containsKey(group);
   }

@@ -84,7 +84,7 @@ final class FinalCut {
         || logs.values().stream().allMatch(log -> log.prepares.isEmpty() && log.commits.isEmpty());
   }
 
-  /// Returns the part of the cut that lies in the given logs.
+  /// Returns the part of the cut that is in the given logs.
   LogCut of(List<LogEnd> ends) {
     SortedMap<Long, Long> own = new TreeMap<>();
     for (LogEnd leaf : LogEnd.leaves(ends.stream().filter(this::hasAncestors).toList())) {

@@ -47,7 +47,7 @@ public record ReplicaStatus(
     }
 
     /// Returns the time up to which this region has the peer's writes, or 0 if that is unknown.
-    /// After a clock was ahead, commit times lie in the future and do not show when a write was
+    /// After a clock was ahead, commit times are in the future and do not show when a write was
     /// made.
     public long receivedUpToMicros() {
       long reportedAt =

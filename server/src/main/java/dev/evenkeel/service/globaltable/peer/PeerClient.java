@@ -24,7 +24,7 @@ public final class PeerClient {
   private final PeerHistories histories;
   private final Telemetry telemetry;
 
-  /// The IDs of the clusters that could not read a stamped request. Each exchange tries again.
+  /// The IDs of the clusters that could not read a stamped request. Each exchange retries.
   private final Set<String> unstamped = ConcurrentHashMap.newKeySet();
 
   public PeerClient(
