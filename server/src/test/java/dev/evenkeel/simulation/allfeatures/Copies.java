@@ -100,8 +100,9 @@ final class Copies {
   void restoreDeleted(CheckedTable table, Period deletion) {
     String copy = all.unique("restored");
     String request =
-        "{'SourceTableName':'%s','TargetTableName':'%s','UseLatestRestorableTime':true}";
-    if (cluster.definite("RestoreTableToPointInTime", request.formatted(table.name, copy)).isOk()) {
+        "{'SourceTableName':'%s','TargetTableName':'%s','UseLatestRestorableTime':true}"
+            .formatted(table.name, copy);
+    if (cluster.definite("RestoreTableToPointInTime", request).isOk()) {
       cluster.pending.add(() -> {
         if (cluster.awaitCreated(copy)) {
           table.view.checkCopy(take(copy), deletion);
