@@ -126,6 +126,9 @@ final class RegionRestore {
     if (seconds != null) {
       Guarantee.EXACT.require(reported.equals(Optional.of(seconds)), "asked for", seconds, summary);
       period = lost.clock.when(seconds * 1_000_000, all.now());
+      if (lost.hadClockStep && summary.contains("writes before that time may be missing")) {
+        period = new Period(0, period.to());
+      }
     } else if (reported.isPresent() && !lost.hadClockStep) {
       long since = lost.clock.when(reported.get() * 1_000_000, all.now()).from();
       period = new Period(Math.max(since, end.from()), end.to());
