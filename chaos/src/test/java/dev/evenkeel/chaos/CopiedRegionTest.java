@@ -8,7 +8,6 @@ import dev.evenkeel.tools.client.Responses;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -28,15 +27,7 @@ class CopiedRegionTest {
       throws Exception {
     try (SecureCluster east = new SecureCluster(directory, "east");
         SecureCluster west = new SecureCluster(directory, "west")) {
-      west.launch();
-      start(east);
-      west.run("status", "--wait");
-      String token =
-          east.run("peers", "invite", "--url", "https://localhost:" + east.port(0))
-              .lines()
-              .max(Comparator.comparingInt(String::length))
-              .orElseThrow();
-      west.run("peers", "add", token, "--url", "https://localhost:" + west.port(0));
+      east.startPairedWith(west, east.port(0), west.port(0));
       east.run("create", "orders", "id:S");
       put(east.client(0), "kept");
       put(east.client(0), "deleted");

@@ -1,19 +1,13 @@
 package dev.evenkeel.chaos;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.data.model.AttributeValue;
-import dev.evenkeel.tools.client.ClientException;
-import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.Responses;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,31 +31,28 @@ class DelayedBackupTest {
       prepare(cluster);
       // A file in place of the directory makes all uploads of backups fail.
       Files.createFile(backups);
-      cluster.launch();
-      DynamoClient client = cluster.client(SecureCluster.ROUTER);
-      awaitReady(cluster);
+      cluster.start();
       cluster.run("keys", "remove", key, "--data-dir", data);
-      call(
-          client,
+      cluster.call(
+          SecureCluster.ROUTER,
           "CreateTable",
           "'TableName':'orders','BillingMode':'PAY_PER_REQUEST',"
               + "'AttributeDefinitions':[{'AttributeName':'id','AttributeType':'S'}],"
               + "'KeySchema':[{'AttributeName':'id','KeyType':'HASH'}]");
-      awaitActive(client, "orders");
-      write(client, "first");
-      String first = backUp(client);
-      write(client, "second");
+      cluster.awaitActive("orders");
+      write(cluster, "first");
+      String first = backUp(cluster);
+      write(cluster, "second");
       cluster.stop();
-      cluster.launch();
-      awaitReady(cluster);
-      String second = backUp(client);
-      write(client, "third");
+      cluster.start();
+      String second = backUp(cluster);
+      write(cluster, "third");
       cluster.killAndRestart(1);
-      awaitReady(cluster);
+      cluster.awaitReady();
       Files.delete(backups);
 
-      assertRestores(client, first, "first");
-      assertRestores(client, second, "second");
+      assertRestores(cluster, first, "first");
+      assertRestores(cluster, second, "second");
 
       cluster.run("archive", "snapshot");
       cluster.stop();
@@ -71,11 +62,10 @@ class DelayedBackupTest {
         Files.move(Files.createDirectories(home.resolve("initial")), home.resolve("data"));
       }
       assertThat(cluster.run("keys", "list", "--data-dir", data)).contains(key);
-      cluster.launch();
-      awaitReady(cluster);
+      cluster.start();
       assertThat(cluster.run("keys", "list", "--data-dir", data)).doesNotContain(key);
       cluster.run("restore", "tables");
-      call(client, "DeleteBackup", first);
+      cluster.call(SecureCluster.ROUTER, "DeleteBackup", first);
       Await.until(
           LIMIT,
           "the backup is skipped",
@@ -85,12 +75,7 @@ class DelayedBackupTest {
 
   /// Configures the archive, and copies the initial data directories.
   private void prepare(SecureCluster cluster) throws IOException {
-    for (int node = 0; node <= SecureCluster.ROUTER; node++) {
-      Files.writeString(
-          cluster.home(node).resolve("evenkeel.properties"),
-          "archive=file:" + directory.resolve("archive") + "\n",
-          StandardOpenOption.APPEND);
-    }
+    cluster.configure("archive=file:" + directory.resolve("archive"));
     for (int node = 0; node < SecureCluster.NODES; node++) {
       Path copy = Files.createDirectories(cluster.home(node).resolve("initial/keys"));
       for (String name : List.of("master.key", "access-keys.json")) {
@@ -99,67 +84,46 @@ class DelayedBackupTest {
     }
   }
 
-  private static void awaitReady(SecureCluster cluster) throws Exception {
-    for (int node = 0; node <= SecureCluster.ROUTER; node++) {
-      DynamoClient client = cluster.client(node);
-      Await.until(
-          LIMIT,
-          "a response",
-          () -> {
-            try {
-              return !call(client, "ListTables", "").isEmpty();
-            } catch (ClientException _) {
-              return false;
-            }
-          });
-    }
-  }
-
-  private static void write(DynamoClient client, String value) throws Exception {
+  private static void write(SecureCluster cluster, String value) throws Exception {
     for (int i = 0; i < ITEMS; i++) {
-      call(
-          client,
+      cluster.call(
+          SecureCluster.ROUTER,
           "PutItem",
           "'TableName':'orders','Item':{'id':{'S':'%d'},'v':{'S':'%s'}}".formatted(i, value));
     }
   }
 
   /// Returns the backup's ARN as a JSON member.
-  private static String backUp(DynamoClient client) throws Exception {
-    var created = call(client, "CreateBackup", "'TableName':'orders','BackupName':'delayed'");
+  private static String backUp(SecureCluster cluster) throws Exception {
+    var created =
+        cluster.call(
+            SecureCluster.ROUTER, "CreateBackup", "'TableName':'orders','BackupName':'delayed'");
     return "'BackupArn':'%s'"
         .formatted(
             Responses.text(Responses.members(created.get("BackupDetails")).get("BackupArn")));
   }
 
-  private static void assertRestores(DynamoClient client, String backup, String value)
+  private static void assertRestores(SecureCluster cluster, String backup, String value)
       throws Exception {
     Await.until(
         LIMIT,
         "the backup",
-        () -> call(client, "DescribeBackup", backup).toString().contains("AVAILABLE"));
-    call(client, "RestoreTableFromBackup", backup + ",'TargetTableName':'" + value + "'");
-    awaitActive(client, value);
-    var scan = call(client, "Scan", "'ConsistentRead':true,'TableName':'" + value + "'");
+        () ->
+            cluster
+                .call(SecureCluster.ROUTER, "DescribeBackup", backup)
+                .toString()
+                .contains("AVAILABLE"));
+    cluster.call(
+        SecureCluster.ROUTER,
+        "RestoreTableFromBackup",
+        backup + ",'TargetTableName':'" + value + "'");
+    cluster.awaitActive(value);
+    var scan =
+        cluster.call(
+            SecureCluster.ROUTER, "Scan", "'ConsistentRead':true,'TableName':'" + value + "'");
     assertThat(Responses.objects(scan.get("Items")))
         .map(item -> Responses.text(Responses.members(item.get("v")).get("S")))
         .hasSize(ITEMS)
         .containsOnly(value);
-  }
-
-  private static void awaitActive(DynamoClient client, String table) throws Exception {
-    Await.until(
-        LIMIT,
-        "table " + table,
-        () -> {
-          var described = call(client, "DescribeTable", "'TableName':'" + table + "'");
-          return Responses.text(Responses.members(described.get("Table")).get("TableStatus"))
-              .equals("ACTIVE");
-        });
-  }
-
-  private static Map<String, AttributeValue> call(
-      DynamoClient client, String operation, String members) throws Exception {
-    return client.call(operation, ("{" + members + "}").replace('\'', '"').getBytes(UTF_8));
   }
 }

@@ -1,6 +1,5 @@
 package dev.evenkeel.chaos;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.data.model.AttributeValue;
@@ -30,70 +29,51 @@ class ExpiryAfterFailOverTest {
     try (SecureCluster east = new SecureCluster(directory, "east");
         SecureCluster west = new SecureCluster(directory, "west");
         LinkProxy toEast = new LinkProxy(east.port(0), isHeldBack::get, isHeldBack::get)) {
-      east.launch();
-      west.launch();
-      east.run("status", "--wait");
-      west.run("status", "--wait");
-      String token =
-          east.run("peers", "invite", "--url", "https://localhost:" + toEast.start())
-              .lines()
-              .max((one, other) -> one.length() - other.length())
-              .orElseThrow();
-      west.run("peers", "add", token, "--url", "https://localhost:" + west.port(0));
-      DynamoClient inEast = east.client(0);
-      DynamoClient inWest = west.client(0);
+      east.startPairedWith(west, toEast.start(), west.port(0));
       east.run("create", "sessions", "id:S");
       call(
-          inEast,
+          east,
           "UpdateTimeToLive",
           ",'TimeToLiveSpecification':{'Enabled':true,'AttributeName':'ttl'}");
       east.run("replicas", "add", "sessions", "west");
 
       Instant expiry = Instant.now().plusSeconds(15);
-      put(inEast, ITEMS + 1, expiry);
-      Await.until(LIMIT, "the items in the west", () -> count(inWest) == ITEMS + 1);
+      put(east, ITEMS + 1, expiry);
+      Await.until(LIMIT, "the items in the west", () -> west.count("sessions") == ITEMS + 1);
       east.stop();
       Await.until(
-          LIMIT,
-          "a report after the expiry",
-          () -> reported(inWest).isAfter(expiry.plusSeconds(2)));
-      put(inWest, ITEMS, expiry.plus(Duration.ofDays(1)));
+          LIMIT, "a report after the expiry", () -> reported(west).isAfter(expiry.plusSeconds(2)));
+      put(west, ITEMS, expiry.plus(Duration.ofDays(1)));
 
       isHeldBack.set(true);
-      east.launch();
-      east.run("status", "--wait");
-      Await.until(LIMIT, "the sweep", () -> count(inEast) == 0 && count(inWest) <= ITEMS);
-      assertThat(count(inWest)).isEqualTo(ITEMS);
+      east.start();
+      Await.until(
+          LIMIT, "the sweep", () -> east.count("sessions") == 0 && west.count("sessions") <= ITEMS);
+      assertThat(west.count("sessions")).isEqualTo(ITEMS);
       isHeldBack.set(false);
-      Await.until(LIMIT, "the new items in the east", () -> count(inEast) == ITEMS);
-      assertThat(count(inWest)).isEqualTo(ITEMS);
+      Await.until(LIMIT, "the new items in the east", () -> east.count("sessions") == ITEMS);
+      assertThat(west.count("sessions")).isEqualTo(ITEMS);
     }
   }
 
-  private static void put(DynamoClient client, int items, Instant expiry) throws Exception {
+  private static void put(SecureCluster cluster, int items, Instant expiry) throws Exception {
     for (int id = 0; id < items; id++) {
       call(
-          client,
+          cluster,
           "PutItem",
           ",'Item':{'id':{'S':'%d'},'ttl':{'N':'%d'}}".formatted(id, expiry.getEpochSecond()));
     }
   }
 
-  private static long count(DynamoClient client) throws Exception {
-    return Responses.number(
-        call(client, "Scan", ",'ConsistentRead':true,'Select':'COUNT'").get("Count"));
-  }
-
-  private static Instant reported(DynamoClient client) throws Exception {
+  private static Instant reported(SecureCluster cluster) throws Exception {
     Map<String, AttributeValue> response =
-        call(client, DynamoClient.ADMIN + "DescribeReplicas", "");
+        call(cluster, DynamoClient.ADMIN + "DescribeReplicas", "");
     return Instant.parse(
         Responses.text(Responses.objects(response.get("tables")).getFirst().get("checked")));
   }
 
   private static Map<String, AttributeValue> call(
-      DynamoClient client, String operation, String members) throws Exception {
-    return client.call(
-        operation, ("{'TableName':'sessions'" + members + "}").replace('\'', '"').getBytes(UTF_8));
+      SecureCluster cluster, String operation, String members) throws Exception {
+    return cluster.call(0, operation, "'TableName':'sessions'" + members);
   }
 }

@@ -19,16 +19,8 @@ class KillTest {
   @TempDir private Path data;
 
   @Test
-  void acknowledgedWritesSurviveFiveKills() throws Exception {
-    kill(5);
-  }
-
-  @Test
-  void acknowledgedWritesSurviveFiftyKills() throws Exception {
-    kill(50);
-  }
-
-  private void kill(int cycles) throws Exception {
+  void acknowledgedWritesSurviveKills() throws Exception {
+    int cycles = Boolean.getBoolean("chaos.long") ? 50 : 8;
     long seed = Seed.choose();
     Random random = new Random(seed);
     Load load = new Load(CLIENTS, seed);

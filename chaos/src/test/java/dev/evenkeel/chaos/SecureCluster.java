@@ -2,45 +2,67 @@ package dev.evenkeel.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.Credentials;
 import dev.evenkeel.tools.client.DynamoClient;
+import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.client.Target;
 import dev.evenkeel.tools.client.Trust;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/// Three nodes and a router with TLS and access keys, set up by `evenkeel init` and operated
-/// through the CLI.
+/// Nodes and a router with TLS and access keys, set up by `evenkeel init` and operated through the
+/// CLI. Indexes start at 0, and the router follows the nodes.
 final class SecureCluster implements AutoCloseable {
+
+  /// The number of nodes and the router's index, unless a test chooses another size.
   static final int NODES = 3;
+
   static final int ROUTER = NODES;
+
+  private static final Duration LIMIT = Duration.ofMinutes(2);
 
   private final Path directory;
   private final String region;
-  private final int[] ports = new int[NODES + 1];
+  private final int nodes;
+  private final int[] ports;
   private final Map<String, String> environment = new HashMap<>();
-  private final List<Process> processes = new ArrayList<>();
+  private final Map<Integer, Process> processes = new HashMap<>();
+  private final Map<Integer, DynamoClient> clients = new ConcurrentHashMap<>();
+  private Executable build = Executable.CURRENT.shortLived();
 
   SecureCluster(Path parent, String region) throws Exception {
+    this(parent, region, NODES);
+  }
+
+  SecureCluster(Path parent, String region, int nodes) throws Exception {
     this.directory = parent.resolve(region);
     this.region = region;
+    this.nodes = nodes;
+    this.ports = new int[nodes + 1];
     List<String> init =
         new ArrayList<>(List.of("init", "--dir", directory.toString(), "--region", region));
-    for (int node = 0; node < NODES; node++) {
+    for (int node = 0; node < nodes; node++) {
       ports[node] = ServerProcess.freePort();
       init.add("localhost:" + ports[node] + ":" + ServerProcess.freePort());
     }
-    ports[ROUTER] = ServerProcess.freePort();
-    init.addAll(List.of("--router", "localhost:" + ports[ROUTER]));
+    ports[nodes] = ServerProcess.freePort();
+    init.addAll(List.of("--router", "localhost:" + ports[nodes]));
     run(init.toArray(String[]::new));
     for (String line : Files.readAllLines(directory.resolve("client/env.sh"))) {
       if (line.startsWith("export ")) {
@@ -53,20 +75,40 @@ final class SecureCluster implements AutoCloseable {
   private SecureCluster(Path directory, SecureCluster original) {
     this.directory = directory;
     this.region = original.region;
+    this.nodes = original.nodes;
+    this.ports = new int[nodes + 1];
     environment.putAll(original.environment);
   }
 
-  void launch() throws IOException {
-    for (int node = 0; node <= ROUTER; node++) {
-      processes.add(launch(node));
+  /// Adds lines of the form `name=value` to the configuration file of every process.
+  void configure(String... settings) throws IOException {
+    for (int node = 0; node <= nodes; node++) {
+      Files.write(
+          home(node).resolve("evenkeel.properties"), List.of(settings), StandardOpenOption.APPEND);
     }
   }
 
-  private Process launch(int node) throws IOException {
-    return Executable.CURRENT
-        .shortLived()
-        .start(
-            home(node),
+  /// Sets the build for the processes that start from now on.
+  void install(Executable executable) {
+    build = executable;
+  }
+
+  /// Starts all processes, and waits until each of them serves requests.
+  void start() throws Exception {
+    launch();
+    awaitReady();
+  }
+
+  void launch() throws IOException {
+    for (int node = 0; node <= nodes; node++) {
+      launch(node);
+    }
+  }
+
+  /// Starts a process with extra arguments, without waiting for it.
+  Process launch(int node, String... more) throws IOException {
+    List<String> arguments =
+        new ArrayList<>(
             List.of(
                 "start",
                 "--config",
@@ -75,6 +117,45 @@ final class SecureCluster implements AutoCloseable {
                 "count",
                 "--partitions",
                 "3"));
+    arguments.addAll(List.of(more));
+    Process process = build.start(home(node), arguments);
+    processes.put(node, process);
+    return process;
+  }
+
+  /// Waits until each started process serves requests.
+  void awaitReady() throws Exception {
+    for (int node : processes.keySet()) {
+      Await.until(LIMIT, "a response from " + home(node), () -> responds(node));
+    }
+  }
+
+  private boolean responds(int node) throws Exception {
+    try {
+      return !call(node, "ListTables", "").isEmpty();
+    } catch (ClientException _) {
+      assertThat(Objects.requireNonNull(processes.get(node)).isAlive())
+          .as("%s", output(node))
+          .isTrue();
+      return false;
+    }
+  }
+
+  /// Starts this cluster and another, and pairs them.
+  ///
+  /// @param port where the other cluster reaches this one
+  /// @param otherPort where this cluster reaches the other
+  void startPairedWith(SecureCluster other, int port, int otherPort) throws Exception {
+    launch();
+    other.launch();
+    run("status", "--wait");
+    other.run("status", "--wait");
+    String token =
+        run("peers", "invite", "--url", "https://localhost:" + port)
+            .lines()
+            .max(Comparator.comparingInt(String::length))
+            .orElseThrow();
+    other.run("peers", "add", token, "--url", "https://localhost:" + otherPort);
   }
 
   /// Copies the directories of the stopped cluster. The clone has other client ports, and can run
@@ -82,7 +163,7 @@ final class SecureCluster implements AutoCloseable {
   SecureCluster cloneTo(Path target) throws Exception {
     copy(directory, target);
     SecureCluster clone = new SecureCluster(target, this);
-    for (int node = 0; node <= ROUTER; node++) {
+    for (int node = 0; node <= nodes; node++) {
       clone.ports[node] = ServerProcess.freePort();
       String from = Integer.toString(ports[node]);
       String to = Integer.toString(clone.ports[node]);
@@ -95,7 +176,7 @@ final class SecureCluster implements AutoCloseable {
 
   /// Replaces the data directories of the stopped cluster with those of an unused clone.
   void putBack(SecureCluster copy) throws IOException {
-    for (int node = 0; node < NODES; node++) {
+    for (int node = 0; node < nodes; node++) {
       Files.move(home(node).resolve("data"), home(node).resolve("abandoned"));
       Files.move(copy.home(node).resolve("data"), home(node).resolve("data"));
     }
@@ -109,13 +190,23 @@ final class SecureCluster implements AutoCloseable {
     }
   }
 
+  void kill(int node) {
+    Objects.requireNonNull(processes.remove(node)).destroyForcibly().onExit().join();
+  }
+
   void killAndRestart(int node) throws IOException {
-    processes.get(node).destroyForcibly().onExit().join();
-    processes.set(node, launch(node));
+    kill(node);
+    launch(node);
+  }
+
+  /// Returns what a process has printed in all its runs.
+  String output(int node) throws IOException {
+    Path file = home(node).resolve("output");
+    return Files.exists(file) ? Files.readString(file) : "";
   }
 
   Path home(int node) {
-    return directory.resolve(node == ROUTER ? "router-1" : "node-" + (node + 1));
+    return directory.resolve(node == nodes ? "router-1" : "node-" + (node + 1));
   }
 
   int port(int node) {
@@ -134,6 +225,41 @@ final class SecureCluster implements AutoCloseable {
         Duration.ofMinutes(1));
   }
 
+  /// Sends a request to a process.
+  ///
+  /// @param members the members of the JSON body, with single quotes for double quotes
+  Map<String, AttributeValue> call(int node, String operation, String members)
+      throws IOException, ClientException, InterruptedException {
+    DynamoClient client = clients.get(node);
+    if (client == null) {
+      client = client(node);
+      clients.put(node, client);
+    }
+    return client.call(
+        operation, ("{" + members + "}").replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+  }
+
+  void awaitActive(String table) throws Exception {
+    Await.until(
+        LIMIT,
+        "table " + table,
+        () -> {
+          var described = call(nodes, "DescribeTable", "'TableName':'" + table + "'");
+          return Responses.text(Responses.members(described.get("Table")).get("TableStatus"))
+              .equals("ACTIVE");
+        });
+  }
+
+  /// Counts the items of a small table with a strongly consistent scan.
+  long count(String table) throws Exception {
+    return Responses.number(
+        call(
+                nodes,
+                "Scan",
+                "'TableName':'%s','Select':'COUNT','ConsistentRead':true".formatted(table))
+            .get("Count"));
+  }
+
   Executable.Result attempt(String... arguments) throws IOException, InterruptedException {
     return Executable.CURRENT.run(environment, arguments);
   }
@@ -145,23 +271,29 @@ final class SecureCluster implements AutoCloseable {
     return result.output();
   }
 
+  void stop(int node) {
+    Process process = Objects.requireNonNull(processes.remove(node));
+    process.destroy();
+    process.onExit().join();
+  }
+
   void stop() {
-    processes.forEach(Process::destroy);
-    processes.forEach(process -> process.onExit().join());
+    processes.values().forEach(Process::destroy);
+    processes.values().forEach(process -> process.onExit().join());
     processes.clear();
   }
 
   /// Repeats a scrub until it has compared everything. [#close] reports its findings.
   void scrub() throws Exception {
-    Await.until(Duration.ofMinutes(2), "a complete scrub", () -> attempt("scrub").status() == 0);
+    Await.until(LIMIT, "a complete scrub", () -> attempt("scrub").status() == 0);
   }
 
   /// Kills the processes, and checks the logs of all their runs with [ServerLog].
   @Override
   public void close() throws IOException {
-    processes.forEach(process -> process.destroyForcibly().onExit().join());
-    for (int node = 0; node <= ROUTER; node++) {
-      ServerLog.assertClean(Files.readString(home(node).resolve("output")), false);
+    processes.values().forEach(process -> process.destroyForcibly().onExit().join());
+    for (int node = 0; node <= nodes; node++) {
+      ServerLog.assertClean(output(node), false);
     }
   }
 }

@@ -10,10 +10,11 @@ import java.util.Random;
 /// Wraps a workload with a client that repeatedly splits the largest partition of the table or its
 /// index.
 final class SplittingLoad implements RegionLoad {
-  private static final Duration PAUSE = Duration.ofMillis(500);
+  private static final Duration PAUSE =
+      Duration.ofMillis(Boolean.getBoolean("chaos.long") ? 500 : 2_000);
 
   /// The maximum number of splits, since each one adds a replication group.
-  static final int SPLITS_MAX = 100;
+  static final int SPLITS_MAX = Boolean.getBoolean("chaos.long") ? 100 : 25;
 
   private static final int SPLITS_MIN = 3;
 

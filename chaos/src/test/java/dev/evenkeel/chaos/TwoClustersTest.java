@@ -37,16 +37,7 @@ class TwoClustersTest {
         SecureCluster west = new SecureCluster(directory, "west");
         LinkProxy toEast = new LinkProxy(east.port(0), isCut::get, isCut::get);
         LinkProxy toWest = new LinkProxy(west.port(SecureCluster.ROUTER), isCut::get, isCut::get)) {
-      east.launch();
-      west.launch();
-      east.run("status", "--wait");
-      west.run("status", "--wait");
-      String token =
-          east.run("peers", "invite", "--url", "https://localhost:" + toEast.start())
-              .lines()
-              .max((one, other) -> one.length() - other.length())
-              .orElseThrow();
-      west.run("peers", "add", token, "--url", "https://localhost:" + toWest.start());
+      east.startPairedWith(west, toEast.start(), toWest.start());
       east.run("create", "orders", "id:S");
       east.run("put", "orders", "{\"id\":\"victim\",\"v\":\"unaltered\"}");
       east.run("replicas", "add", "orders", "west");
