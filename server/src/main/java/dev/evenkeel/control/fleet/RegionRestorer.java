@@ -216,9 +216,9 @@ public final class RegionRestorer {
             source.policy(),
             Table.Status.CREATING,
             RestoreState.started(backup, "", source.arn(), moment.micros() / 1_000));
-    if (catalogue.create(table)) {
-      ProvisionedUnits.of(table).forEach(units -> scale(units, source, sourceScalings));
-    }
+    // The table comes last, because a repeated restore skips the tables that exist.
+    ProvisionedUnits.of(table).forEach(units -> scale(units, source, sourceScalings));
+    catalogue.create(table);
   }
 
   /// Copies the auto scaling settings of the source table, or of its index with the same name.

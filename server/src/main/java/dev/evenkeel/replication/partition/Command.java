@@ -20,6 +20,11 @@ import org.jspecify.annotations.Nullable;
 /// @param statsDelta the change to the group's totals
 public record Command(
     long commitMicros, long barrier, PartitionStats statsDelta, List<Mutation> mutations) {
+
+  /// The step between commit times while they are far ahead of the clock, in µs. Every other step
+  /// is larger, so that the log itself shows that the clock was set back.
+  public static final long FROZEN_STEP = 1;
+
   private static final byte VERSION = 0x03;
   private static final byte PUT = 0x01;
   private static final byte DELETE = 0x02;

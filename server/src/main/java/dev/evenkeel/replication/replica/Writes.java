@@ -9,6 +9,7 @@ import dev.evenkeel.cluster.message.TransactionAction;
 import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Capacity;
+import dev.evenkeel.data.model.RecoveryWindow;
 import dev.evenkeel.data.model.Replication;
 import dev.evenkeel.engine.paxos.Lease;
 import dev.evenkeel.platform.environment.Environment;
@@ -29,6 +30,10 @@ import org.jspecify.annotations.Nullable;
 /// The write path of a group's leader: admits a request, evaluates it ([WriteEvaluator]), proposes
 /// the result and responds. Accessed only on the replica's serial executor.
 final class Writes {
+
+  /// The smallest step between commit times while the clock is right, in µs.
+  private static final long STEP_MIN = Command.FROZEN_STEP + 1;
+
   /// The maximum number of commands in flight. Further writes are rejected, as they are when Paxos
   /// reaches its limit on outstanding bytes.
   private static final int PROPOSALS_MAX = 16_384;
@@ -427,11 +432,14 @@ final class Writes {
 
   /// Returns the commit time for a new command, which is greater than all earlier commit times.
   private long nextMicros() {
-    return Math.max(replica.clocks().wallMicros(), lastCommitMicros + 1);
+    long now = replica.clocks().wallMicros();
+    return lastCommitMicros - now > RecoveryWindow.CLOCK_STEP_MAX
+        ? lastCommitMicros + Command.FROZEN_STEP
+        : Math.max(now, lastCommitMicros + STEP_MIN);
   }
 
   private void propose(Verdict.Entry entry, WriteOutcome outcome, Caller done) throws IOException {
-    long micros = Math.max(entry.micros(), lastCommitMicros + 1);
+    long micros = entry.micros() > lastCommitMicros ? entry.micros() : lastCommitMicros + STEP_MIN;
     Command command = new Command(micros, barrier, entry.statsDelta(), entry.mutations());
     byte[] bytes = command.encode();
     long now = environment.clock().monotonicNanos();

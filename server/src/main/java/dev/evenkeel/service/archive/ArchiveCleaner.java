@@ -134,8 +134,7 @@ public final class ArchiveCleaner {
     long cutoff = now - TimeUnit.MICROSECONDS.convert(context.options().timing().retention());
     List<Gap> gaps = Gap.all(archive);
     SortedSet<Long> groups = groups(archive);
-    gaps.forEach(gap -> groups.add(gap.group()));
-    groups.remove(Gap.CLOCK);
+    gaps.stream().filter(gap -> !gap.isRegional()).forEach(gap -> groups.add(gap.group()));
     Map<Long, Retention> retentions =
         retentions(archive, now, Math.min(cutoff, referenceMicros.getAsLong()));
     SortedSet<Long> unmarked = new TreeSet<>(groups);
@@ -155,7 +154,7 @@ public final class ArchiveCleaner {
     for (Gap gap : gaps) {
       // The ledger is retained for as long as any table.
       @Nullable Retention retention =
-          retentions.get(gap.group() == Gap.CLOCK ? context.ledger().table() : gap.group());
+          retentions.get(gap.isRegional() ? context.ledger().table() : gap.group());
       if (retention == null ? gone.contains(gap.group()) : gap.to() < retention.micros) {
         archive.objects().delete(List.of(gap.name(archive.layout())));
       }

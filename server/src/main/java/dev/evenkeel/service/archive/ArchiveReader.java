@@ -1,5 +1,8 @@
 package dev.evenkeel.service.archive;
 
+import dev.evenkeel.cluster.catalogue.LedgerRecord;
+import dev.evenkeel.data.model.Backup;
+import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.task.Prefetch;
 import java.io.IOException;
@@ -32,6 +35,24 @@ public final class ArchiveReader implements AutoCloseable {
         throw new IOException(gap.describe());
       }
     }
+  }
+
+  /// See [ArchiveReaders#loss].
+  String loss(Partitioning table, Backup.Moment moment) throws IOException {
+    String loss = coverage.loss(table, moment);
+    return !loss.isEmpty() || moment.cut() != null
+        ? loss
+        : clockError(
+            table, LedgerRecord.after(moment.ledger(), moment.ledgerSplits()), moment.micros());
+  }
+
+  /// Describes an unrecorded clock error that hides a time in a table's log or in the ledger's, or
+  /// returns an empty string. Blocks.
+  String clockError(Partitioning table, Partitioning ledger, long micros) throws IOException {
+    String error = FrozenCommits.find(this, table, micros);
+    return error.isEmpty()
+        ? FrozenCommits.find(this, ledger, micros + Coverage.LEDGER_LOOKAHEAD)
+        : error;
   }
 
   RegionArchive archive() {

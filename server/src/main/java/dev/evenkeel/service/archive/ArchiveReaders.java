@@ -1,5 +1,6 @@
 package dev.evenkeel.service.archive;
 
+import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.ObjectStore;
 import java.io.IOException;
@@ -70,6 +71,15 @@ public final class ArchiveReaders implements AutoCloseable {
       if (!isOpen) {
         view.release();
       }
+    }
+  }
+
+  /// Explains why the failed rebuild of a backup from the log can never succeed, or returns an
+  /// empty string if a retry may help. Blocks.
+  public String loss(Backup backup) throws IOException {
+    Backup.Moment moment = Objects.requireNonNull(backup.moment());
+    try (ArchiveReader reader = open(moment.region(), environment.clock().monotonicNanos())) {
+      return reader.loss(backup.table().schema().partitioning(), moment);
     }
   }
 

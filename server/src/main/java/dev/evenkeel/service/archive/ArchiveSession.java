@@ -5,6 +5,7 @@ import dev.evenkeel.cluster.message.ArchivePosition;
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Backup;
+import dev.evenkeel.data.model.RecoveryWindow;
 import dev.evenkeel.engine.rpc.CallOutcome;
 import dev.evenkeel.platform.task.Parallel;
 import dev.evenkeel.replication.replica.StorageReplica;
@@ -82,6 +83,11 @@ final class ArchiveSession {
         coverage.journals().stream().filter(each -> each.node() == context.node()).toList();
     steps.resume(coverage, journal.isEmpty() ? 0 : journal.getLast().micros());
     this.inheritedMicros = coverage.watermarks().newestMicros();
+    long now = context.time().wallMicros();
+    long lag = TimeUnit.MICROSECONDS.convert(context.options().timing().archiveInterval());
+    if (inheritedMicros > 0 && now - inheritedMicros > lag + RecoveryWindow.CLOCK_STEP_MAX) {
+      steps.onSkipped(inheritedMicros, now);
+    }
     if (isChained) {
       ArchiveWatermarks own = new ArchiveWatermarks();
       own.read(archive, journal);
@@ -227,7 +233,9 @@ final class ArchiveSession {
       }
       gap.write(archive);
       steps.onRecorded(next);
-      faults.alarm(ArchiveFaults.Kind.GAP, gap.describe());
+      if (gap.group() == Gap.CLOCK) {
+        faults.alarm(ArchiveFaults.Kind.GAP, gap.describe());
+      }
     }
   }
 

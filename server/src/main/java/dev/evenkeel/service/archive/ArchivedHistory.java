@@ -2,6 +2,7 @@ package dev.evenkeel.service.archive;
 
 import dev.evenkeel.engine.paxos.Entry;
 import dev.evenkeel.engine.storage.ItemStore;
+import dev.evenkeel.platform.environment.DamagedObjectException;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.task.ByteRate;
@@ -104,6 +105,15 @@ record ArchivedHistory(Tasks tasks, RegionArchive archive, JournalTail tail, lon
 
   EncodedBatch read(LogBatch batch) throws IOException {
     return fetch(batch).parse();
+  }
+
+  /// Returns no entries for a damaged batch, which the audit reports.
+  List<Entry> entriesIfIntact(LogBatch batch) throws IOException {
+    try {
+      return read(batch).entries();
+    } catch (DamagedObjectException _) {
+      return List.of();
+    }
   }
 
   private Fetched fetch(LogBatch batch) throws IOException {

@@ -4,7 +4,6 @@ import dev.evenkeel.cluster.catalogue.ReservedGroups;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.RecoveryWindow;
 import dev.evenkeel.engine.paxos.Value;
-import dev.evenkeel.platform.environment.DamagedObjectException;
 import dev.evenkeel.replication.partition.Command;
 import dev.evenkeel.replication.replica.StorageReplica;
 import java.io.IOException;
@@ -86,16 +85,11 @@ record ClockJump(long before, long after, boolean isFromClock) {
 
   private static List<Command> commands(ArchivedHistory history, LogBatch batch)
       throws IOException {
-    try {
-      return history.read(batch).entries().stream()
-          .flatMap(entry ->
-              entry.value() instanceof Value.Command(var bytes)
-                  ? Stream.of(Command.decode(ByteBuffer.wrap(bytes)))
-                  : Stream.empty())
-          .toList();
-    } catch (DamagedObjectException _) {
-      // The audit reports the damage, which must not stop archiving.
-      return List.of();
-    }
+    return history.entriesIfIntact(batch).stream()
+        .flatMap(entry ->
+            entry.value() instanceof Value.Command(var bytes)
+                ? Stream.of(Command.decode(ByteBuffer.wrap(bytes)))
+                : Stream.empty())
+        .toList();
   }
 }

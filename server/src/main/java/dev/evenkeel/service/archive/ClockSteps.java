@@ -71,7 +71,10 @@ final class ClockSteps {
     try {
       known.clear();
       known.addAll(coverage.gaps(Gap.CLOCK));
-      unrecorded.forEach(each -> known.add(each.gap));
+      unrecorded.stream()
+          .map(Unrecorded::gap)
+          .filter(gap -> gap.group() == Gap.CLOCK)
+          .forEach(known::add);
       Reading now = read();
 
       if (archived > 0 && now.micros - archived > RecoveryWindow.CLOCK_STEP_MAX) {
@@ -136,6 +139,18 @@ final class ClockSteps {
     }
     if (to - now.micros > RecoveryWindow.CLOCK_STEP_MAX) {
       add(from, to, isStep(previous, now));
+    } else if (isStep(previous, now)) {
+      onSkipped(previous.micros, now.micros);
+    }
+  }
+
+  /// Notes a period that the clock has not shown; see [Gap#SKIPPED].
+  void onSkipped(long from, long to) {
+    lock.lock();
+    try {
+      unrecorded.add(new Unrecorded(new Gap(Gap.SKIPPED, 0, from, to), true));
+    } finally {
+      lock.unlock();
     }
   }
 

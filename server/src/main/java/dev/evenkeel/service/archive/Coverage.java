@@ -164,9 +164,8 @@ public final class Coverage {
             .allMatch(group -> lastSlot(group) >= cut.lastSlot(group));
   }
 
-  /// Explains why a failed rebuild of a table can never succeed, or returns an empty string if a
-  /// retry may help. Blocks.
-  public String loss(Partitioning table, Backup.Moment moment) throws IOException {
+  /// Names a gap that prevents the rebuild of a table, or returns an empty string. Blocks.
+  String loss(Partitioning table, Backup.Moment moment) throws IOException {
     @Nullable LogCut cut = moment.cut();
     if (cut == null) {
       return window(table, LedgerRecord.after(moment.ledger(), moment.ledgerSplits()))

@@ -24,6 +24,10 @@ record Gap(long group, long slot, long from, long to) {
   /// twice; see [ClockSteps]. Earlier releases ignore such a gap.
   static final long CLOCK = Long.MAX_VALUE;
 
+  /// The group of a period that the region clock has skipped, because it was set forward or the
+  /// region was down. Such times can be restored, but [LostRegion] warns about them.
+  static final long SKIPPED = CLOCK - 1;
+
   private static final int NAME_FIELDS = 4;
 
   static List<Gap> all(RegionArchive archive) throws IOException {
@@ -50,6 +54,11 @@ record Gap(long group, long slot, long from, long to) {
       merged.add(new Gap(first.group, first.slot, first.from, Math.max(first.to, gap.to)));
     }
     return merged;
+  }
+
+  /// Whether this is about the region clock, and not about one group.
+  boolean isRegional() {
+    return group >= SKIPPED;
   }
 
   boolean contains(long micros) {

@@ -86,6 +86,10 @@ public final class LostRegion implements AutoCloseable {
               + time(micros)
               + ", or the cluster's clock was set back past it. Choose another time with --at, or omit --at");
     }
+    String clockError = reader.clockError(ArchiveContext.SYSTEM, ledger, micros);
+    if (!clockError.isEmpty()) {
+      throw ApiException.validation("Cannot restore to " + time(micros) + ": " + clockError);
+    }
     SystemTableSnapshot system =
         system(new PartitionRebuilder(reader, ArchiveContext.SYSTEM, micros, stores));
     Map<Long, Backup.Moment> moments = new TreeMap<>();
@@ -94,28 +98,43 @@ public final class LostRegion implements AutoCloseable {
     newest().tables().forEach(table -> later.put(table.id(), table.schema().partitioning()));
     for (Table table : served(system)) {
       Partitioning partitions = later.getOrDefault(table.id(), table.schema().partitioning());
-      long until =
-          coverage.latest(partitions) >= micros
-              ? micros
-              : completeUntil(LogEnd.of(reader, partitions));
-      if (coverage.window(partitions, ledger).isInGap(micros)) {
-        losses.put(table.id(), "the archive is missing its log at that time");
-      } else if (until < micros) {
-        losses.put(table.id(), "the archive has its log only up to " + time(until));
-      } else {
+      String loss = loss(partitions, ledger, micros);
+      if (loss.isEmpty()) {
         moments.put(table.id(), Backup.Moment.of(reader.archive().region(), ledger, micros));
+      } else {
+        losses.put(table.id(), loss);
       }
     }
-    boolean isStepUnrecorded =
-        window.latest() - now > RecoveryWindow.CLOCK_STEP_MAX && !window.isInGap(now);
     return new RegionState(
-        system,
-        moments,
-        losses,
-        time(micros),
-        isStepUnrecorded
-            ? List.of("the region's clock was ahead, so writes before that time may be missing")
-            : List.of());
+        system, moments, losses, time(micros), clockWarnings(window, micros, now));
+  }
+
+  /// Explains why a table cannot be restored to a time, or returns an empty string.
+  private String loss(Partitioning table, Partitioning ledger, long micros) throws IOException {
+    if (coverage.window(table, ledger).isInGap(micros)) {
+      return "the archive is missing its log at that time";
+    }
+    long until =
+        coverage.latest(table) >= micros ? micros : completeUntil(LogEnd.of(reader, table));
+    return until < micros
+        ? "the archive has its log only up to " + time(until)
+        : FrozenCommits.find(reader, table, micros);
+  }
+
+  /// The region may have been lost before it could archive the correction of its clock.
+  private List<String> clockWarnings(RecoveryWindow window, long micros, long now) {
+    if (window.latest() - now > RecoveryWindow.CLOCK_STEP_MAX && !window.isInGap(now)) {
+      return List.of("the region's clock was ahead, so writes before that time may be missing");
+    }
+    return Gap.merged(coverage.gaps(Gap.SKIPPED)).stream()
+        .filter(gap -> gap.contains(micros))
+        .map(gap ->
+            "the region's clock skipped from "
+                + time(gap.from())
+                + " to "
+                + time(gap.to())
+                + ", so unless the region was down then, writes before that time may be missing")
+        .toList();
   }
 
   /// Selects the state at the end of the archived logs.

@@ -201,6 +201,13 @@ public final class PartitionRebuilder {
           chain,
           Progress.IGNORED,
           entries -> apply(replay, entries) && !isComplete.getAsBoolean())) {
+        String clockError =
+            cut != null || isComplete.getAsBoolean()
+                ? ""
+                : FrozenCommits.find(reader, table, group, micros);
+        if (!clockError.isEmpty()) {
+          throw new IOException(clockError);
+        }
         return;
       }
     }

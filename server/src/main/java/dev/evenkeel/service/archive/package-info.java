@@ -64,7 +64,8 @@
 /// - Only chosen entries are archived, in slot order. No slot is skipped unless a [Gap] records it.
 ///   [Coverage] derives the restorable times from gaps and watermarks.
 /// - A log is complete up to a given time only if it continues past that time or a watermark names
-///   its last slot. Times that the region clock has shown twice are a gap ([ClockSteps]).
+///   its last slot. Times that the region clock has shown twice are a gap ([ClockSteps]). Where
+///   none was recorded, the commit times show the error ([FrozenCommits]).
 /// - A log is complete up to a cut only if it reaches the cut.
 /// - A snapshot is valid only for times after its newest entry. Each part of a backup holds one
 ///   partition's items at a single instant.

@@ -320,7 +320,7 @@ public final class RestoreCoordinator {
     if (moment == null || !moment.region().equals(context.archive().region())) {
       return;
     }
-    String loss = coverage().loss(backup.table().schema().partitioning(), moment);
+    String loss = context.readers().loss(backup);
     if (!loss.isEmpty()) {
       context.records().raiseAlarm("the restore of table " + table.name() + " failed: " + loss);
       context.catalogue().replace(table, table.with(Table.Status.DELETING));

@@ -97,7 +97,7 @@ record ShareRunner(ArchiveContext archive, Bucket.Resolver buckets, ItemFormats 
     String loss =
         backup == null || !transfer.isExport() || transfer.state().problem() == null
             ? ""
-            : loss(backup);
+            : loss(transfer, backup);
     if (!loss.isEmpty()) {
       fail(transfer, "InternalServerError", loss);
     } else if (backup != null) {
@@ -110,12 +110,11 @@ record ShareRunner(ArchiveContext archive, Bucket.Resolver buckets, ItemFormats 
     }
   }
 
-  private String loss(Backup backup) throws IOException {
-    Backup.Moment moment = Objects.requireNonNull(backup.moment());
-    return archive
-        .readers()
-        .coverage(moment.region())
-        .loss(backup.table().schema().partitioning(), moment);
+  /// An incremental export also needs the state at its start.
+  private String loss(Transfer export, Backup backup) throws IOException {
+    String loss = archive.readers().loss(backup);
+    @Nullable Backup base = archive.backups().find(Transfer.baseId(export.id()));
+    return loss.isEmpty() && base != null ? archive.readers().loss(base) : loss;
   }
 
   private void runStage(Share share) throws IOException {

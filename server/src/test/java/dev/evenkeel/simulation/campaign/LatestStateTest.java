@@ -6,6 +6,7 @@ import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.simulation.control.Calls;
+import dev.evenkeel.simulation.control.ExportedTables;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -53,6 +54,75 @@ class LatestStateTest {
     assertThat(region.calls.ok("DescribeArchive", "{}").body()).contains("clock was set back");
     assertThat(region.verify()).contains("known gap in all tables");
     assertThat(region.restoreRegion()).isEqualTo(region.written);
+  }
+
+  /// Release 0.3.0 leaves such an archive.
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void clockErrorThatWasNeverRecordedFalsifiesNothing(boolean splits) {
+    RecoverableRegion region = new RecoverableRegion(8);
+    Calls calls = region.calls;
+    long before = region.quietTime();
+    Set<String> early = Set.copyOf(region.written);
+    region.put(8);
+    calls.region.clockError(30_000_000);
+    calls.sleep(3 * SECOND);
+    region.put(8);
+    for (String at : splits ? List.of("4000", "c000") : List.<String>of()) {
+      calls.ok("SplitPartition", "{'TableName':'tab','At':'%s'}".formatted(at));
+    }
+    setClocks(region, 0, false);
+    region.put(1);
+    long hidden = region.quietTime();
+    calls.sleep(30 * SECOND);
+    calls.stopRegion();
+    region.archive.objects.delete(region.archive.names("/gaps/7fff"));
+    calls.startRegion();
+
+    calls.ok("RestoreTableToPointInTime", RegionCalls.asOf("tab", "hidden", hidden));
+    calls.until(
+        "DescribeTable",
+        Calls.named("hidden"),
+        response -> response.error().equals("ResourceNotFoundException"));
+    String export =
+        new ExportedTables(calls)
+            .startExport(
+                "tab",
+                "hidden",
+                ",'ExportType':'INCREMENTAL_EXPORT','IncrementalExportSpecification':{'ExportFromTime':%d}"
+                    .formatted(hidden));
+    assertThat(
+            calls
+                .until(
+                    "DescribeExport",
+                    "{'ExportArn':'%s'}".formatted(export),
+                    response -> response.isOk() && !response.body().contains("IN_PROGRESS"))
+                .body())
+        .contains("FAILED", "a clock was set back");
+    assertThat(region.restore(before)).isEqualTo(early);
+    assertThat(region.restore(region.quietTime())).isEqualTo(region.written);
+    Calls next = region.replace();
+    assertThat(next.once(next.anyProcess(), "RestoreRegion", "{'At':%d}".formatted(hidden)).body())
+        .contains("a clock was set back");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void regionThatIsLostWithItsClockAheadWarnsOfSkippedTimes(boolean restarts) {
+    RecoverableRegion region = new RecoverableRegion(9);
+    long before = region.quietTime();
+    region.calls.sleep(2 * SECOND);
+    setClocks(region, 2, restarts);
+    region.put(1);
+    long skipped = region.quietTime() - 2 * 3_600;
+    Calls next = region.replace();
+    next.region.clockError(3 * HOUR_MICROS);
+
+    String request = "{'At':%d,'DryRun':true}";
+    assertThat(next.ok("RestoreRegion", request.formatted(skipped)).body())
+        .contains("clock skipped from");
+    assertThat(next.ok("RestoreRegion", request.formatted(before)).body())
+        .doesNotContain("missing");
   }
 
   @Test
