@@ -33,6 +33,9 @@ final class CheckedTable {
   /// When the operator began to remove the table.
   long until = Long.MAX_VALUE;
 
+  /// A time from which the table has had auto scaling.
+  long scaledSince = Long.MAX_VALUE;
+
   private final Cluster cluster;
   private final Deployment all;
   private final Calls calls;

@@ -54,11 +54,14 @@ final class Cluster {
   /// All tables that the cluster has had in its current history.
   final List<CheckedTable> everUsed = new ArrayList<>();
 
+  /// The tables of earlier histories, which the archive has until the cluster starts a timeline.
+  final List<CheckedTable> abandoned = new ArrayList<>();
+
   /// Each waits for a job that is under way, and checks its result.
   final List<Runnable> pending = new ArrayList<>();
 
-  /// Whether the clocks were ever set, after which some times may not be restorable.
-  boolean hadClockStep;
+  /// When the clocks were first set.
+  long firstClockStep = Long.MAX_VALUE;
 
   /// Whether all nodes have crashed together. Another stop may then come during their elections.
   boolean hadPowerFailure;
@@ -139,9 +142,14 @@ final class Cluster {
   }
 
   void setClock(long errorMicros) {
-    hadClockStep = true;
+    firstClockStep = Math.min(firstClockStep, deployment.now());
     region.clockError(errorMicros);
     clock.set(deployment.now(), SimulatedClock.WALL_MICROS_AT_START + errorMicros);
+  }
+
+  /// Whether the clocks were ever set, after which some times may not be restorable.
+  boolean hadClockStep() {
+    return firstClockStep != Long.MAX_VALUE;
   }
 
   long seconds() {
@@ -149,11 +157,10 @@ final class Cluster {
   }
 
   /// Returns the table that was in use under a name throughout a period, if there is one.
-  @Nullable ReplicaView viewDuring(String name, Period period) {
+  @Nullable CheckedTable tableDuring(String name, Period period) {
     return everUsed.stream()
         .filter(each ->
             each.name.equals(name) && each.since < period.from() && period.to() < each.until)
-        .map(each -> each.view)
         .findFirst()
         .orElse(null);
   }

@@ -1,17 +1,22 @@
 package dev.evenkeel.simulation.allfeatures;
 
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.guarantees.Guarantee;
 import dev.evenkeel.guarantees.Period;
 import dev.evenkeel.guarantees.RegionClock;
+import dev.evenkeel.platform.runtime.MemoryBucket;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.simulation.control.ExportedTables;
+import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.Responses;
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -117,17 +122,8 @@ final class Copies {
   }
 
   private void export(CheckedTable table, @Nullable Long seconds) {
-    String arn = Calls.member(calls.ok("DescribeTable", Calls.named(table.name)), "TableArn");
     long sent = all.now();
-    ClientResponse response =
-        cluster.definite(
-            "ExportTableToPointInTime",
-            "{'TableArn':'%s','S3Bucket':'%s','ClientToken':'%s'%s}"
-                .formatted(
-                    arn,
-                    ExportedTables.BUCKET,
-                    all.unique("export"),
-                    seconds == null ? "" : ",'ExportTime':" + seconds));
+    ClientResponse response = startExport(table, seconds == null ? "" : ",'ExportTime':" + seconds);
     Period request = all.since(sent);
     if (accepted(response, seconds)) {
       cluster.pending.add(() -> {
@@ -148,6 +144,77 @@ final class Copies {
     }
   }
 
+  private ClientResponse startExport(CheckedTable table, String more) {
+    String arn = Calls.member(calls.ok("DescribeTable", Calls.named(table.name)), "TableArn");
+    String name = all.unique("export");
+    return cluster.definite(
+        "ExportTableToPointInTime",
+        "{'TableArn':'%s','S3Bucket':'%s','S3Prefix':'%s','ClientToken':'%s'%s}"
+            .formatted(arn, ExportedTables.BUCKET, name, name, more));
+  }
+
+  void exportChanges() {
+    recoverable().forEach(this::exportChanges);
+  }
+
+  /// Exports an earlier state and the changes since. Together they must give the latest state.
+  private void exportChanges(CheckedTable table) {
+    @Nullable Long seconds = pastTime(table);
+    if (seconds == null) {
+      return;
+    }
+    ClientResponse base = startExport(table, ",'ExportTime':" + seconds);
+    long sent = all.now();
+    ClientResponse changes =
+        startExport(
+            table,
+            ",'ExportType':'INCREMENTAL_EXPORT','IncrementalExportSpecification':{'ExportFromTime':%d}"
+                .formatted(seconds));
+    Period request = all.since(sent);
+    if (accepted(base, seconds) && accepted(changes, seconds)) {
+      cluster.pending.add(() -> {
+        Map<String, String> items = new TreeMap<>();
+        if (apply(base, items) && apply(changes, items)) {
+          all.note("checking an incremental export");
+          check(table, items, time(changes, "ExportToTime"), null, request);
+        }
+      });
+    }
+  }
+
+  /// Waits for an export, and applies its records to the items. Returns false if it has failed.
+  private boolean apply(ClientResponse started, Map<String, String> items) {
+    ClientResponse export = awaitTransfer("Export", Calls.member(started, "ExportArn"));
+    if (!succeeded(export.body().contains("\"COMPLETED\""), export)) {
+      return false;
+    }
+    String prefix =
+        export.body().contains("INCREMENTAL")
+            ? Calls.member(export, "S3Prefix") + "/AWSDynamoDB/data/"
+            : ExportedTables.dataPrefix(export);
+    try {
+      for (String line :
+          ExportedTables.lines(
+              MemoryBucket.in(cluster.bucket.store().objects, ExportedTables.BUCKET), prefix)) {
+        Map<String, AttributeValue> record = Responses.members(JsonText.parse(line));
+        String key =
+            CheckedTable.text(
+                Responses.members(record.getOrDefault("Keys", record.get("Item"))), "p");
+        Guarantee.EXACT.require(
+            CheckedTable.text(Responses.members(record.get("OldImage")), "v")
+                .equals(items.getOrDefault(key, "")),
+            "a wrong old image in",
+            line);
+        Map<String, AttributeValue> item =
+            Responses.members(record.getOrDefault("NewImage", record.get("Item")));
+        items.compute(key, (_, _) -> item.isEmpty() ? null : CheckedTable.text(item, "v"));
+      }
+    } catch (IOException | SyntaxException e) {
+      throw new AssertionError(e);
+    }
+    return true;
+  }
+
   private ClientResponse awaitTransfer(String kind, String arn) {
     return cluster.awaitJob(
         "Describe" + kind, "{'%sArn':'%s'}".formatted(kind, arn), "IN_PROGRESS");
@@ -164,7 +231,7 @@ final class Copies {
               Stream.ofNullable(archive.get("problem")))
           .map(Responses::text)
           // No other problem follows from the simulated trouble.
-          .filter(problem -> !(cluster.hadClockStep && problem.contains("clock was set back")))
+          .filter(problem -> !(cluster.hadClockStep() && problem.contains("clock was set back")))
           .filter(problem -> !(cluster.hadPowerFailure && problem.startsWith("known gap")))
           .forEach(problem -> Guarantee.HONEST.require(problem.isEmpty(), cluster.name(), problem));
     });
@@ -231,7 +298,7 @@ final class Copies {
   private boolean accepted(ClientResponse response, @Nullable Long seconds) {
     all.note("asked for " + seconds + " in " + cluster.name() + ": " + response.kind());
     return response.isOk()
-        || ((seconds == null || !cluster.hadClockStep) && succeeded(false, response));
+        || ((seconds == null || !cluster.hadClockStep()) && succeeded(false, response));
   }
 
   private boolean succeeded(boolean isSuccess, ClientResponse evidence) {

@@ -77,6 +77,7 @@ final class DirectoryCopies {
           "RepairReplicas",
           "{'TableName':'global','From':'%s'}".formatted(all.any(all.others(cluster)).name()));
     }
+    cluster.abandoned.addAll(cluster.everUsed);
     cluster.everUsed.clear();
     cluster.use(
         Site.TABLE,

@@ -1,8 +1,10 @@
 package dev.evenkeel.simulation.allfeatures;
 
 import dev.evenkeel.data.model.Feature;
+import dev.evenkeel.guarantees.Guarantee;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.control.Calls;
+import dev.evenkeel.simulation.control.InterruptedRollout;
 import java.util.List;
 
 /// The procedures of `clusters.md` and `upgrades.md`.
@@ -33,6 +35,20 @@ final class NodeChanges {
       node.resume(false);
     }
     calls.await("all processes serve", cluster.region::serves);
+  }
+
+  /// Silences an alarm for the duration of a rollout.
+  void rollOut() {
+    String silence = "{'Alarm':'UnderReplicated','Seconds':%d}";
+    calls.ok("SilenceAlarm", silence.formatted(7 * 86_400));
+    all.note("rollout: " + new InterruptedRollout(calls, all.random).runToEnd());
+    calls.await("all processes serve", cluster.region::serves);
+    if (cluster.definite("SilenceAlarm", silence.formatted(0)).isOk()) {
+      all.eventually(() ->
+          Guarantee.DELETED.require(
+              calls.ok("ListAlarms", "{}").body().contains("\"silences\":[]"),
+              "a silence has not ended"));
+    }
   }
 
   /// Upgrades and finalizes, perhaps after a rollback.

@@ -7,16 +7,17 @@ import dev.evenkeel.guarantees.Dataset;
 import dev.evenkeel.guarantees.Guarantee;
 import dev.evenkeel.guarantees.Period;
 import dev.evenkeel.guarantees.RegionClock;
-import dev.evenkeel.guarantees.ReplicaView;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.simulation.global.Site;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Loses a cluster, and restores it from its archive into a new one.
@@ -59,7 +60,7 @@ final class RegionRestore {
     String summary = preview(restored, timeline, seconds);
     if (summary.isEmpty() && seconds != null) {
       Guarantee.HONEST.require(
-          lost.hadClockStep
+          lost.hadClockStep()
               || at > end.from() - LAG_MAX
               || at < lost.everUsed.getFirst().since + LAG_MAX,
           "cannot restore",
@@ -126,34 +127,66 @@ final class RegionRestore {
     if (seconds != null) {
       Guarantee.EXACT.require(reported.equals(Optional.of(seconds)), "asked for", seconds, summary);
       period = lost.clock.when(seconds * 1_000_000, all.now());
-      if (lost.hadClockStep && summary.contains("writes before that time may be missing")) {
-        period = new Period(0, period.to());
+      if (lost.hadClockStep() && summary.contains("writes before that time may be missing")) {
+        period =
+            new Period(
+                Math.min(period.from(), lost.firstClockStep - RegionClock.TOLERANCE), period.to());
       }
-    } else if (reported.isPresent() && !lost.hadClockStep) {
+    } else if (reported.isPresent() && !lost.hadClockStep()) {
       long since = lost.clock.when(reported.get() * 1_000_000, all.now()).from();
       period = new Period(Math.max(since, end.from()), end.to());
     }
     for (String name : lost.tables.keySet()) {
-      @Nullable ReplicaView source = lost.viewDuring(name, period);
+      @Nullable CheckedTable source = lost.tableDuring(name, period);
       if (!restored.awaitCreated(name)) {
         Guarantee.EXACT.require(
             source == null || summary.matches(".*skipped: .*" + name + " \\(.*"),
             name,
             "is missing:",
             summary);
-      } else if (source != null) {
+      } else if (source == null) {
+        checkAnyNamesake(restored, name, period);
+      } else {
         Map<String, String> items = restored.items(name);
-        source.checkRestored(items, period, restored.clock, all.now());
+        source.view.checkRestored(items, period, restored.clock, all.now());
+        Guarantee.EXACT.require(
+            source.scaledSince > period.from() || new CapacityChanges(restored).hasAutoScaling(),
+            name,
+            "has lost its auto scaling");
         if (name.equals(Site.TABLE)) {
           Guarantee.EXACT.require(
               seconds != null || end.from() == 0 || summary.contains("become regional"),
               "no notice:",
               summary);
         } else {
-          restored.use(name, source.fork(items, restored.clock)).enableRecovery();
+          restored.use(name, source.view.fork(items, restored.clock)).enableRecovery();
         }
       }
     }
+  }
+
+  /// Checks a table whose name did not belong to a single table throughout the period. It must
+  /// equal one of those that had the name then.
+  private void checkAnyNamesake(Cluster restored, String name, Period period) {
+    Map<String, String> items = restored.items(name);
+    List<Guarantee.Violation> differences = new ArrayList<>();
+    List<CheckedTable> namesakes =
+        Stream.concat(lost.abandoned.stream(), lost.everUsed.stream())
+            .filter(each -> each.name.equals(name))
+            .toList();
+    for (CheckedTable table : namesakes.reversed()) {
+      try {
+        long from = table.since < period.from() ? period.from() : 0;
+        table.view.checkRestored(items, new Period(from, period.to()), restored.clock, all.now());
+        return;
+      } catch (Guarantee.Violation e) {
+        differences.add(e);
+      }
+      if (table.since < period.from()) {
+        break;
+      }
+    }
+    throw Guarantee.EXACT.violation(name, "equals no table of that name:", differences);
   }
 
   /// Deletes some of what was restored, repeats the restore, and makes the region a replica again.

@@ -94,9 +94,13 @@ public record ExportedTables(Calls calls) {
 
   /// Returns the lines of all compressed objects under a prefix.
   public List<String> lines(String prefix) throws IOException {
+    return lines(bucket(), prefix);
+  }
+
+  public static List<String> lines(Bucket bucket, String prefix) throws IOException {
     List<String> lines = new ArrayList<>();
-    for (Bucket.Entry object : bucket().list(prefix, Integer.MAX_VALUE)) {
-      try (InputStream in = new GZIPInputStream(bucket().open(object.key()))) {
+    for (Bucket.Entry object : bucket.list(prefix, Integer.MAX_VALUE)) {
+      try (InputStream in = new GZIPInputStream(bucket.open(object.key()))) {
         lines.addAll(new String(in.readAllBytes(), UTF_8).lines().toList());
       }
     }

@@ -96,7 +96,9 @@ class SimulatedRollout implements Rollout.Machine, Transport {
       saved =
           new SavedRollout(Canaries.url(endpoint.number()), "", "", plan, Progress.START).toJson();
       return new Preflight(context(), plan).obstacles();
-    } catch (ClientException | InterruptedException e) {
+    } catch (ClientException e) {
+      return List.of(e.toString());
+    } catch (InterruptedException e) {
       throw new AssertionError(e);
     }
   }
@@ -144,14 +146,18 @@ class SimulatedRollout implements Rollout.Machine, Transport {
   public final void restart(Member member, String version) throws IOException {
     ZonedNode node = node(member.url());
     if (node.serves()) {
-      assertThat(calls.region.nodes())
-          .as("the other storage nodes when %s is stopped", member)
-          .allMatch(other ->
-              other.serves() || other.zone().isEmpty() || other.zone().equals(node.zone()));
+      checkBeforeStopping(node);
     }
     restarts.add(member.node() + " " + version);
     versions.put(member.node(), version);
     replace(node, version);
+  }
+
+  void checkBeforeStopping(ZonedNode node) {
+    assertThat(calls.region.nodes())
+        .as("the other storage nodes when node %d is stopped", node.number())
+        .allMatch(
+            other -> other.serves() || other.zone().isEmpty() || other.zone().equals(node.zone()));
   }
 
   /// The operator's restart command.
