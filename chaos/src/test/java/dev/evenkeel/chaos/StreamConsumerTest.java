@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("chaos")
 class StreamConsumerTest {
   private static final int ROUNDS = Boolean.getBoolean("chaos.long") ? 5 : 1;
-  private static final int SPLITS = 5;
+  private static final int SPLITS = ROUNDS == 1 ? 2 : 5;
   private static final Duration LEADER_LIMIT = Duration.ofSeconds(60);
   private static final String TABLE = "{\"TableName\": \"" + Table.NAME + "\"}";
 

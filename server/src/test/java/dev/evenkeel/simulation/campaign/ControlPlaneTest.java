@@ -36,7 +36,8 @@ class ControlPlaneTest {
   }
 
   @Test
-  @Tag("extended")
+  @Tag("slow")
+  @Tag("long")
   void everyControlPlaneOperationIsCalled() {
     Dispatcher dispatcher =
         Objects.requireNonNull(

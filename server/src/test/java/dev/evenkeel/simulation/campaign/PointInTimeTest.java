@@ -9,16 +9,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Runs the point-in-time recovery scenario with fixed seeds.
 @ExtendWith(Silence.class)
 class PointInTimeTest {
-  @ParameterizedTest
-  @ValueSource(longs = {1, 31})
-  void transactionIsRestoredAtomically(long seed) {
-    RecoveryScenario.run(seed);
+  @Test
+  void transactionIsRestoredAtomically() {
+    RecoveryScenario.run(1);
   }
 
-  @Test
+  @ParameterizedTest
+  @ValueSource(longs = {31, 41})
   @Tag("slow")
   @Tag("long")
-  void aTransactionIsAtomicWithAThirdSeed() {
-    RecoveryScenario.run(41);
+  void aTransactionIsAtomicWithMoreSeeds(long seed) {
+    RecoveryScenario.run(seed);
   }
 }

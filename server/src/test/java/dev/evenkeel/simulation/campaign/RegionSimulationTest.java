@@ -6,6 +6,8 @@ import dev.evenkeel.platform.telemetry.Telemetry;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Simulates a cluster of three to five nodes under node, disk and network faults, with fixed
 /// seeds. [SimulationCampaignTest] is the long version, with new seeds.
@@ -15,8 +17,16 @@ class RegionSimulationTest {
 
   private static final int SEEDS_RUN_TWICE = 2;
 
-  @Test
+  @ParameterizedTest
+  @ValueSource(longs = {10, 11, 12, 13})
   @Tag("extended")
+  void nothingAcknowledgedIsLostWithMoreSeeds(long seed) {
+    RegionCampaign.run(seed, RegionFaults.DRAWN, new Telemetry());
+  }
+
+  @Test
+  @Tag("slow")
+  @Tag("long")
   void nothingAcknowledgedIsLostAndEveryGroupRecovers() {
     Coverage.runSeeds(
         0,
