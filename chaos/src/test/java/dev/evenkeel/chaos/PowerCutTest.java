@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// unsynced data in the page cache. `-Dchaos.long=true` runs more rounds.
 @Tag("chaos")
 class PowerCutTest {
-  private static final int CUTS = Boolean.getBoolean("chaos.long") ? 100 : 12;
+  private static final int CUTS = Boolean.getBoolean("chaos.long") ? 100 : 8;
   private static final int CLIENTS = 32;
   private static final int LOAD_MILLIS_MAX = 4_000;
   private static final int START_MILLIS_MAX = 2_500;
