@@ -7,7 +7,7 @@ import dev.evenkeel.simulation.control.Calls;
 record CapacityChanges(Cluster cluster) {
 
   private static final String TARGET =
-      "'ServiceNamespace':'dynamodb','ScalableDimension':'dynamodb:table:WriteCapacityUnits'";
+      "'ServiceNamespace':'dynamodb','ResourceId':'table/orders','ScalableDimension':'dynamodb:table:WriteCapacityUnits'";
 
   /// Throttles the table's client while the table gets more throughput and auto scaling.
   void run() {
@@ -31,8 +31,7 @@ record CapacityChanges(Cluster cluster) {
     if (update.isOk()) {
       calls.ok(
           "AutoScaling.RegisterScalableTarget",
-          "{%s,'ResourceId':'table/orders','MinCapacity':500,'MaxCapacity':3000}"
-              .formatted(TARGET));
+          "{%s,'MinCapacity':500,'MaxCapacity':3000}".formatted(TARGET));
       cluster.table(Cluster.ORDERS).scaledSince = all.now();
     }
     all.sleepUpTo(4 * Calls.SECOND);
@@ -42,7 +41,7 @@ record CapacityChanges(Cluster cluster) {
   boolean hasAutoScaling() {
     return cluster
         .calls
-        .ok("AutoScaling.DescribeScalableTargets", "{" + TARGET + "}")
+        .ok("AutoScaling.DescribeScalableTargets", "{'ServiceNamespace':'dynamodb'}")
         .body()
         .contains("\"table/orders\"");
   }
