@@ -141,6 +141,19 @@ class LatestStateTest {
   }
 
   @Test
+  void deletedTableIsTheLastOfItsNameWhateverTheClocksShow() {
+    RecoverableRegion region = new RecoverableRegion(10);
+    region.calls.delete("tab");
+    setClocks(region, -2, false);
+    new ExportedTables(region.calls).createRecoverable("tab");
+    region.put(1);
+    region.calls.sleep(6 * SECOND);
+    region.calls.delete("tab");
+
+    assertThat(region.restoreLatest()).containsExactly("k1");
+  }
+
+  @Test
   void clockThatWasBehindFalsifiesNothing() throws IOException {
     RecoverableRegion region = new RecoverableRegion(2);
     long before = region.quietTime();

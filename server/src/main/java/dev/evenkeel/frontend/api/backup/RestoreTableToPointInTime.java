@@ -14,6 +14,8 @@ import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
+import java.util.Comparator;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -114,10 +116,14 @@ final class RestoreTableToPointInTime implements Operation.Blocking {
   private Table table(String source) {
     if (tables.find(source) == null) {
       String name = tables.arns().tableName(source);
-      for (Backup backup : rules.all().reversed()) {
-        if (backup.hasLog() && backup.table().name().equals(name)) {
-          return backup.table();
-        }
+      // Table IDs rise with each table, whatever the clocks show.
+      Optional<Table> deleted =
+          rules.all().stream()
+              .filter(backup -> backup.hasLog() && backup.table().name().equals(name))
+              .map(Backup::table)
+              .max(Comparator.comparingLong(Table::id));
+      if (deleted.isPresent()) {
+        return deleted.get();
       }
     }
     PointInTimeRecovery.checkExists(tables, source);
