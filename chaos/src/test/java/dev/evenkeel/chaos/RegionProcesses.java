@@ -29,8 +29,6 @@ final class RegionProcesses implements AutoCloseable {
 
   static final int ZONES = 3;
 
-  private static final Duration STOP_LIMIT = Duration.ofSeconds(5);
-
   /// `/status` waits up to four seconds for a health verdict.
   private static final Duration STATUS_LIMIT = Duration.ofSeconds(5);
 
@@ -279,8 +277,8 @@ final class RegionProcesses implements AutoCloseable {
   void stopGracefully(int node) throws Exception {
     ServerProcess process = node(node);
     process.terminate();
-    if (!process.exitsWithin(STOP_LIMIT) || process.exitCode() != 0) {
-      throw new AssertionError("SIGTERM did not end node " + (node + 1) + " in order");
+    if (!process.exitsWithin(ServerProcess.STOP_LIMIT) || process.exitCode() != 0) {
+      throw new AssertionError("node " + (node + 1) + " did not exit cleanly: " + process.errors());
     }
     process.close();
   }

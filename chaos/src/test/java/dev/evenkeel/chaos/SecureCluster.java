@@ -274,13 +274,22 @@ final class SecureCluster implements AutoCloseable {
   void stop(int node) {
     Process process = Objects.requireNonNull(processes.remove(node));
     process.destroy();
-    process.onExit().join();
+    awaitCleanExit(process);
   }
 
   void stop() {
     processes.values().forEach(Process::destroy);
-    processes.values().forEach(process -> process.onExit().join());
+    processes.values().forEach(SecureCluster::awaitCleanExit);
     processes.clear();
+  }
+
+  private static void awaitCleanExit(Process process) {
+    try {
+      assertThat(process.onExit()).as("a graceful stop").succeedsWithin(ServerProcess.STOP_LIMIT);
+      assertThat(process.exitValue()).as("the exit status after SIGTERM").isZero();
+    } finally {
+      process.destroyForcibly();
+    }
   }
 
   /// Repeats a scrub until it has compared everything. [#close] reports its findings.

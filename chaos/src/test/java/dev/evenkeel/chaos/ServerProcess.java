@@ -19,6 +19,10 @@ import java.util.concurrent.TimeUnit;
 final class ServerProcess implements AutoCloseable {
   private static final Duration START_LIMIT = Duration.ofMinutes(3);
   private static final Duration KILL_LIMIT = Duration.ofSeconds(30);
+
+  /// The documented maximum time from SIGTERM to the exit.
+  static final Duration STOP_LIMIT = Duration.ofSeconds(20);
+
   static final String MAIN = "dev.evenkeel.node.Main";
 
   /// The number of partitions of each table and of the transaction ledger.

@@ -3,6 +3,7 @@ package dev.evenkeel.tools.cli.server;
 import dev.evenkeel.config.ExitCodes;
 import java.io.PrintStream;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -10,8 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Shuts the node down gracefully when the process receives a termination signal.
 final class ShutdownHook {
-  /// The process must exit within five seconds; this leaves some margin.
-  private static final Duration SHUTDOWN_TIMEOUT = Duration.ofMillis(4_500);
+  /// Longer than the steps' own timeouts together: 1.5 s for leadership, 4 s for requests and 10 s
+  /// for the archive. The process must exit within 20 seconds.
+  private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(19);
 
   private static final Duration SAFETY_POLL_INTERVAL = Duration.ofMillis(500);
 
@@ -82,7 +84,8 @@ final class ShutdownHook {
     Thread closing = Thread.ofPlatform().name("closing").daemon().start(action);
     boolean closed = waitFor(closing, timeout);
     if (!closed) {
-      err.println("evenkeel: timed out waiting for in-flight requests to finish");
+      err.println("evenkeel: the shutdown timed out");
+      Arrays.stream(closing.getStackTrace()).forEach(frame -> err.println("\tat " + frame));
     }
     // Otherwise the JVM exits with 128 + the signal number, which supervisors treat as a crash.
     Runtime.getRuntime().halt(closed ? ExitCodes.OK : ExitCodes.FAILURE);

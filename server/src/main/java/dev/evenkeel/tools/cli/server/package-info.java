@@ -1,7 +1,7 @@
 /// Commands that run a server or change its data directory: `start`, `keys` and `restore`.
 ///
 /// **Shutdown.** SIGINT and SIGTERM run `ShutdownHook`, which lets in-flight requests finish. The
-/// process exits with status 0 within five seconds.
+/// process exits within 20 seconds.
 ///
 /// **Running as a child process.** Tests and other programs find the endpoint in the `endpoint`
 /// line of the output or in a `ReadyFile`. With `--exit-with-parent`, the node stops when its
