@@ -48,6 +48,9 @@ public final class Quarantine implements NodeRepair {
   /// replace the node.
   private static final String SALVAGE = "salvage: ";
 
+  /// Starts the reason in the marker if the files are intact, so that scrub has nothing to report.
+  private static final String INTACT = "not damaged: ";
+
   private static final String QUARANTINE_PREFIX = "damaged-";
 
   /// The files to move, in order. The identity file goes last, because while it exists the node
@@ -189,7 +192,7 @@ public final class Quarantine implements NodeRepair {
   /// Has the files moved aside at the next start, although they are intact. The node must be
   /// closed.
   public void retire(String reason) throws IOException {
-    mark(reason);
+    mark(INTACT + reason);
   }
 
   /// Keeps the first reason for a new identity, which overrides any reason for a salvage.
@@ -309,11 +312,12 @@ public final class Quarantine implements NodeRepair {
     if (!isMarked()) {
       return;
     }
+    String reason = String.valueOf(reason());
     String result =
         "moved the node's previous data to "
             + quarantineDirectory()
             + " and began rebuilding the node from its peers, because of this: "
-            + reason();
+            + reason.replace(INTACT, "");
     Path quarantineDirectory = quarantineDirectory();
     for (String name : CONTENTS) {
       Path from = directory.resolve(name);
@@ -327,7 +331,9 @@ public final class Quarantine implements NodeRepair {
     Files.delete(directory.resolve(MARKER));
     DurableDirectories.sync(directory);
     LOGGER.log(System.Logger.Level.WARNING, result);
-    repaired.set(result);
+    if (!reason.startsWith(INTACT)) {
+      repaired.set(result);
+    }
   }
 
   /// Whether this directory was ever quarantined. Such a node has belonged to a region and must not
