@@ -81,10 +81,8 @@ class FleetTest {
     String node = "{\"Node\":" + (last + 1) + "}";
     try (Connection connection = region.connect(0)) {
       assertThat(connection.call("DrainNode", node).isSuccess()).isTrue();
-      Await.until(
-          HEALTHY_TIMEOUT,
-          "an empty node",
-          () -> Fleet.of(connection, last + 1, "replicas").equals("0"));
+      // A drained node may still hold split parents, of which other nodes have made copies.
+      Await.until(HEALTHY_TIMEOUT, "the end of the drain", () -> Fleet.isDrained(connection));
       // Ten processes share the machine, so shutdown may take longer than usual.
       region.node(last).terminate();
       assertThat(region.node(last).exitsWithin(HEALTHY_TIMEOUT)).isTrue();
