@@ -355,6 +355,9 @@ final class Wiring {
     nodes.forEach(node ->
         node.limits()
             .enable(table -> !ReservedGroups.has(table), this::owner, startupState.enforces()));
+    nodes.forEach(node ->
+        node.limits()
+            .markInternal(id -> catalogue.owner(id) instanceof Table table && table.isInternal()));
     return new TableAdmission(
         buckets,
         environment.clock(),

@@ -48,6 +48,7 @@ final class LoadShedder {
   private final LongSupplier clock;
   private final DoubleSupplier pressure;
   private final LongPredicate isDeleted;
+  private final LongPredicate isInternal;
   private final Map<Long, Tenant> tenants = new ConcurrentHashMap<>();
   private final AtomicLong polledAt;
 
@@ -63,7 +64,13 @@ final class LoadShedder {
   /// @param clock the node's monotonic clock, in nanoseconds
   /// @param pressure the node's load as a fraction of its capacity; must be fast and thread-safe
   /// @param isDeleted tests whether a table has been deleted
-  LoadShedder(LongSupplier clock, DoubleSupplier pressure, LongPredicate isDeleted) {
+  /// @param isInternal selects the cluster's own tables, which do not count as neighbours
+  LoadShedder(
+      LongSupplier clock,
+      DoubleSupplier pressure,
+      LongPredicate isDeleted,
+      LongPredicate isInternal) {
+    this.isInternal = isInternal;
     this.isDeleted = isDeleted;
     this.clock = clock;
     this.polledAt = new AtomicLong(clock.getAsLong());
@@ -190,6 +197,7 @@ final class LoadShedder {
     long active =
         tenants.entrySet().stream()
             .filter(each -> each.getKey() != 0 && each.getValue().isActive(now))
+            .filter(each -> !isInternal.test(each.getKey()))
             .count();
     if (active < 2 || pressure.getAsDouble() < 1) {
       overloadedPolls = 0;

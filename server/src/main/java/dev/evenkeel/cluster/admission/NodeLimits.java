@@ -26,6 +26,7 @@ public final class NodeLimits {
   private final CommitDelay commitDelay = new CommitDelay();
   private volatile LongPredicate clients = _ -> false;
   private volatile LongUnaryOperator owners = LongUnaryOperator.identity();
+  private volatile LongPredicate internal = _ -> false;
   private volatile boolean enforces;
 
   /// Reports from peers that are shedding load, by node ID. Usually empty.
@@ -38,7 +39,12 @@ public final class NodeLimits {
   /// @param pressure see [LoadShedder]
   public NodeLimits(LongSupplier clock, DoubleSupplier pressure) {
     this.clock = clock;
-    this.loadShedder = new LoadShedder(clock, pressure, table -> table != 0 && owner(table) == 0);
+    this.loadShedder =
+        new LoadShedder(
+            clock,
+            pressure,
+            table -> table != 0 && owner(table) == 0,
+            table -> internal.test(table));
   }
 
   /// Enables admission control. No request is rejected before this call.
@@ -50,6 +56,11 @@ public final class NodeLimits {
     owners = tenants;
     enforces = enforced;
     clients = tables;
+  }
+
+  /// Selects the cluster's own tables, such as the canaries'. No table is throttled for their sake.
+  public void markInternal(LongPredicate tables) {
+    internal = tables;
   }
 
   /// Whether a client's write to the table may be forwarded to its leader now.
@@ -81,6 +92,7 @@ public final class NodeLimits {
   /// Enables admission control on a reopened node with the settings of its previous instance.
   public void enableLike(NodeLimits previous) {
     enable(previous.clients, previous.owners, previous.enforces);
+    markInternal(previous.internal);
   }
 
   /// Returns the shares to report in [NodeReport#shed]. Empty if throughput is only counted and not

@@ -87,6 +87,18 @@ public record Command(
     }
   }
 
+  /// Whether the command puts or deletes an item.
+  public boolean changesItems() {
+    for (Mutation mutation : mutations) {
+      if ((mutation instanceof Mutation.Put put && StoredKeys.isOf(StoredKeys.Kind.ITEM, put.key))
+          || (mutation instanceof Mutation.Delete delete
+              && StoredKeys.isOf(StoredKeys.Kind.ITEM, delete.key))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   private byte[] stamped(long slot, byte[] value) {
     return ByteBuffer.allocate(2 * Long.BYTES + value.length)
         .putLong(slot)

@@ -101,6 +101,8 @@ final class Applier implements ChosenEntry.Observer {
   /// See [#takeHalves].
   private long halves;
 
+  private boolean hasChangedItems;
+
   /// Notified of a split's children after the store has them, but before the split becomes visible
   /// to other threads.
   @FunctionalInterface
@@ -213,10 +215,12 @@ final class Applier implements ChosenEntry.Observer {
     return taken;
   }
 
-  /// Returns the approximate half write units applied since the last call.
+  /// Returns the approximate half write units applied since the last call, or 0 if no item changed.
+  /// Internal commands, such as those of scrub, must not make an idle table look active.
   long takeHalves() {
-    long taken = halves;
+    long taken = hasChangedItems ? halves : 0;
     halves = 0;
+    hasChangedItems = false;
     return taken;
   }
 
@@ -436,6 +440,7 @@ final class Applier implements ChosenEntry.Observer {
 
   @Override
   public void onApplied(long slot, Command command) {
+    hasChangedItems = hasChangedItems || command.changesItems();
     if (isTracked(command)) {
       tracked.add(new TrackedCommand(slot, command));
     }

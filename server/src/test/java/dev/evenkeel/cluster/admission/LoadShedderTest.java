@@ -22,9 +22,14 @@ final class LoadShedderTest {
   private double peakWaiting;
 
   private long deleted = -1;
+  private long internal = -1;
 
   private final LoadShedder shedder =
-      new LoadShedder(() -> now, () -> waiting / WAITING_MAX, table -> table == deleted);
+      new LoadShedder(
+          () -> now,
+          () -> waiting / WAITING_MAX,
+          table -> table == deleted,
+          table -> table == internal);
   private final long[] requested = new long[TABLES];
   private final long[] served = new long[TABLES];
 
@@ -82,8 +87,10 @@ final class LoadShedderTest {
   }
 
   @Test
-  void soleTableIsNeverThrottled() {
+  void soleTableIsNeverThrottledEvenBesideACanary() {
     int[] perSecond = new int[TABLES];
+    internal = 2;
+    perSecond[1] = 100;
     perSecond[0] = 2 * CAPACITY_PER_SECOND;
 
     run(10, perSecond);
