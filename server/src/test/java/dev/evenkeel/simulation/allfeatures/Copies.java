@@ -95,7 +95,7 @@ final class Copies {
       calls.delete(copy);
     } else if (accepted(response, seconds)) {
       cluster.pending.add(() -> {
-        if (succeeded(cluster.awaitCreated(copy), response)) {
+        if (succeededAt(seconds, cluster.awaitCreated(copy), response)) {
           check(table, take(copy), time(response, "RestoreDateTime"), seconds, request);
         }
       });
@@ -128,7 +128,7 @@ final class Copies {
     if (accepted(response, seconds)) {
       cluster.pending.add(() -> {
         ClientResponse export = awaitTransfer("Export", Calls.member(response, "ExportArn"));
-        if (succeeded(export.body().contains("\"COMPLETED\""), export)) {
+        if (succeededAt(seconds, export.body().contains("\"COMPLETED\""), export)) {
           String copy = all.unique("imported");
           ClientResponse imported =
               awaitTransfer(
@@ -299,6 +299,17 @@ final class Copies {
     all.note("asked for " + seconds + " in " + cluster.name() + ": " + response.kind());
     return response.isOk()
         || ((seconds == null || !cluster.hadClockStep()) && succeeded(false, response));
+  }
+
+  /// The ambiguity may also show only once the job reads the log.
+  private boolean succeededAt(@Nullable Long seconds, boolean isSuccess, ClientResponse evidence) {
+    boolean isAmbiguous =
+        !isSuccess
+            && seconds != null
+            && cluster.hadClockStep()
+            && (evidence.body() + cluster.definite("DescribeArchive", "{}").body())
+                .contains("clock was set back");
+    return !isAmbiguous && succeeded(isSuccess, evidence);
   }
 
   private boolean succeeded(boolean isSuccess, ClientResponse evidence) {
