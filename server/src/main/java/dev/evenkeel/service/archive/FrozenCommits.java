@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 /// which cannot be told apart, so such a time is rejected too.
 final class FrozenCommits {
 
-  /// Beyond this much of a group's log, only the headers of its batches are examined.
+  /// Beyond this much of a group's log, only the headers of its batches are examined, as they are
+  /// for damaged batches.
   private static final long READ_BYTES_MAX = 64L << 20;
 
   private final ArchiveReader reader;
@@ -136,13 +137,13 @@ final class FrozenCommits {
 
   /// Returns whether the search continues.
   private boolean examine(ArchivedHistory history, LogBatch batch) throws IOException {
-    if (batch.micros() > micros && bytesRead < READ_BYTES_MAX) {
-      bytesRead += batch.bytes();
-      history.entriesIfIntact(batch).stream()
-          .filter(entry -> entry.slot() > slot)
-          .forEach(this::examine);
-    } else {
+    boolean isRead = batch.micros() > micros && bytesRead < READ_BYTES_MAX;
+    List<Entry> entries = isRead ? history.entriesIfIntact(batch) : List.of();
+    if (entries.isEmpty()) {
       advance(batch.micros(), batch.last() - slot);
+    } else {
+      bytesRead += batch.bytes();
+      entries.stream().filter(entry -> entry.slot() > slot).forEach(this::examine);
     }
     slot = batch.last();
     return !isFound && (after == 0 || mayHideTheTime());
