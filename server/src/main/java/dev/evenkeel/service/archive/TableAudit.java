@@ -119,7 +119,9 @@ final class TableAudit {
         time = window.from(firstLost);
         continue;
       }
-      if (!isIntact && (next == null || next.micros() > firstLost)) {
+      // A snapshot can be newer than the reader's view of the log, and so than the window.
+      if (!isIntact
+          && (next == null || (next.micros() > firstLost && firstLost <= window.latest()))) {
         found.add(
             new Damage(
                 new Gap(

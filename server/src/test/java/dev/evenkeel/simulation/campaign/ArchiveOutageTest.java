@@ -7,8 +7,10 @@ import dev.evenkeel.cluster.message.PlacementMessage;
 import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.simulation.control.Calls;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Objects;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
@@ -44,6 +46,26 @@ class ArchiveOutageTest {
 
     assertThat(region.restore(time)).isEqualTo(expected);
     assertThat(region.verify()).contains("\"findings\":[]");
+  }
+
+  @Test
+  void snapshotsDuringASlowAuditAreNotMistakenForGaps() {
+    overwriteRepeatedly();
+    calls.sleep(5 * SECOND);
+    region.delayArchive("archive-auditor", 700);
+
+    assertThat(region.verify()).contains("\"findings\":[]");
+    assertThat(region.archive.names("/gaps/")).isEmpty();
+  }
+
+  /// Lets the log outgrow the table again and again, which causes snapshots.
+  private void overwriteRepeatedly() {
+    calls.send(
+        calls.anyProcess(),
+        "PutItem",
+        "{'TableName':'tab','Item':{'p':{'S':'k0'},'v':{'S':'%s'}}}"
+            .formatted(new BigInteger(40_000, new Random(calls.simulator.nowNanos())).toString(32)),
+        _ -> calls.simulator.after(SECOND / 5, "overwrite", this::overwriteRepeatedly));
   }
 
   private void leadFrom(int number) {

@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -222,12 +221,7 @@ class LatestStateTest {
         .region
         .nodes()
         .forEach(node -> region.calls.once(node, "DescribeContinuousBackups", Calls.named("tab")));
-    region.archive.onRequest =
-        () -> {
-          CompletableFuture<Void> elapsed = new CompletableFuture<>();
-          region.calls.simulator.after(600 * Calls.MILLI, "bucket", () -> elapsed.complete(null));
-          elapsed.join();
-        };
+    region.delayArchive(".*", 600);
     region.put(20);
     region.calls.sleep(35 * SECOND);
 

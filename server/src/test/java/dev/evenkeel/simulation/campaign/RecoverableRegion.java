@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -74,6 +75,18 @@ final class RecoverableRegion {
   void startTransactions() {
     transacts = true;
     IntStream.range(0, 4).forEach(writer -> transact(writer * 1_000_000));
+  }
+
+  /// Delays the archive requests of the threads whose name matches the pattern.
+  void delayArchive(String threads, long millis) {
+    archive.onRequest =
+        () -> {
+          if (Thread.currentThread().getName().matches(threads)) {
+            CompletableFuture<Void> elapsed = new CompletableFuture<>();
+            calls.simulator.after(millis * Calls.MILLI, "bucket", () -> elapsed.complete(null));
+            elapsed.join();
+          }
+        };
   }
 
   void stopTransactions() {
