@@ -355,9 +355,7 @@ final class Wiring {
     nodes.forEach(node ->
         node.limits()
             .enable(table -> !ReservedGroups.has(table), this::owner, startupState.enforces()));
-    nodes.forEach(node ->
-        node.limits()
-            .markInternal(id -> catalogue.owner(id) instanceof Table table && table.isInternal()));
+    nodes.forEach(node -> node.limits().markInternal(this::isInternal));
     return new TableAdmission(
         buckets,
         environment.clock(),
@@ -500,6 +498,11 @@ final class Wiring {
   private long owner(long number) {
     @Nullable Table table = catalogue.owner(number);
     return table == null ? 0 : table.id();
+  }
+
+  private boolean isInternal(long number) {
+    @Nullable Table table = catalogue.owner(number);
+    return table != null && table.isInternal();
   }
 
   /// Returns the age of the table that has the given ID or owns the index with that ID.
