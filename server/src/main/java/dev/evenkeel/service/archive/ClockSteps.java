@@ -5,8 +5,10 @@ import dev.evenkeel.platform.environment.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +42,7 @@ final class ClockSteps {
   private @Nullable Reading downtime;
 
   private final List<Gap> known = new ArrayList<>();
+  private final Set<Gap> skipped = new HashSet<>();
   private final List<Unrecorded> unrecorded = new ArrayList<>();
 
   /// A gap that is not in the archive yet.
@@ -69,6 +72,7 @@ final class ClockSteps {
   void resume(Coverage coverage, long archived) {
     lock.lock();
     try {
+      skipped.addAll(coverage.gaps(Gap.SKIPPED));
       known.clear();
       known.addAll(coverage.gaps(Gap.CLOCK));
       unrecorded.stream()
@@ -138,17 +142,28 @@ final class ClockSteps {
       beforeStep = previous;
     }
     if (to - now.micros > RecoveryWindow.CLOCK_STEP_MAX) {
-      add(from, to, isStep(previous, now));
+      // If the clock has returned to a time that it had skipped, it has been wrong since that step.
+      add(startOfSkip(now.micros, from), to, isStep(previous, now));
     } else if (isStep(previous, now)) {
       onSkipped(previous.micros, now.micros);
     }
+  }
+
+  /// Returns the start of the earliest skipped period that contains a time, but at most `latest`.
+  private long startOfSkip(long micros, long latest) {
+    return skipped.stream()
+        .filter(gap -> gap.contains(micros))
+        .mapToLong(Gap::from)
+        .reduce(latest, Math::min);
   }
 
   /// Notes a period that the clock has not shown; see [Gap#SKIPPED].
   void onSkipped(long from, long to) {
     lock.lock();
     try {
-      unrecorded.add(new Unrecorded(new Gap(Gap.SKIPPED, 0, from, to), true));
+      Gap gap = new Gap(Gap.SKIPPED, 0, from, to);
+      skipped.add(gap);
+      unrecorded.add(new Unrecorded(gap, true));
     } finally {
       lock.unlock();
     }

@@ -153,6 +153,22 @@ class LatestStateTest {
   }
 
   @Test
+  void earlierStepDoesNotHideTheStartOfAnError() {
+    RecoverableRegion region = new RecoverableRegion(1);
+    setClocks(region, 12, false);
+    region.put(1);
+    region.calls.sleep(6 * SECOND);
+    setClocks(region, 14, false);
+    region.put(1);
+    long unshown = region.quietTime() - 2 * 3_600;
+    region.calls.sleep(8 * SECOND);
+    setClocks(region, 12, false);
+    region.put(1);
+
+    region.assertRejects(unshown);
+  }
+
+  @Test
   void clockThatWasBehindFalsifiesNothing() throws IOException {
     RecoverableRegion region = new RecoverableRegion(2);
     long before = region.quietTime();
