@@ -263,7 +263,9 @@ final class CheckedTable {
         }
       }
     }
-    view.checkStream(puts, all.since(Math.max(since, all.dayBegan + RegionClock.TOLERANCE)));
+    // The last readings of restarting nodes keep the cluster's clock in the previous day for a
+    // moment.
+    view.checkStream(puts, all.since(Math.max(since, all.dayBegan + 5 * RegionClock.TOLERANCE)));
   }
 
   static String text(Map<String, AttributeValue> item, String attribute) {
