@@ -81,8 +81,10 @@ class ExpiryAfterFailOverTest {
   private static int count(SecureCluster cluster) throws Exception {
     int count = 0;
     for (int id = 0; id <= ITEMS; id++) {
-      String read = ",'Key':{'id':{'S':'%d'}},'ProjectionExpression':'id','ConsistentRead':true";
-      count += call(cluster, "GetItem", read.formatted(id)).containsKey("Item") ? 1 : 0;
+      String read =
+          ",'Key':{'id':{'S':'%d'}},'ProjectionExpression':'id','ConsistentRead':true"
+              .formatted(id);
+      count += call(cluster, "GetItem", read).containsKey("Item") ? 1 : 0;
     }
     return count;
   }
