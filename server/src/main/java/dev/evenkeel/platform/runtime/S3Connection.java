@@ -28,9 +28,9 @@ import software.amazon.awssdk.services.s3.S3ClientBuilder;
 
 /// Configures the S3 client: credentials, region, timeouts and retries.
 ///
-/// Credentials and region are resolved as the AWS CLI does: from environment variables, the profile
-/// and, for AWS buckets, the instance or container role. Other servers do not support such roles,
-/// so the metadata endpoints are not queried for them.
+/// Credentials and region are resolved as the AWS CLI does: from environment variables, an
+/// [AssumedRole], the profile and, for AWS buckets, the instance or container role. Other servers
+/// do not support such roles, so the metadata endpoints are not queried for them.
 final class S3Connection {
   static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
@@ -73,6 +73,12 @@ final class S3Connection {
   }
 
   private static AwsCredentialsProvider credentials(S3Bucket bucket) throws IOException {
+    if (AssumedRole.hasWebIdentity(bucket)) {
+      return AssumedRole.ofWebIdentity(region(bucket), http(bucket));
+    }
+    if (AssumedRole.isInProfile()) {
+      return AssumedRole.ofProfile();
+    }
     AwsCredentialsProvider found =
         bucket.isAws()
             ? DefaultCredentialsProvider.builder().build()

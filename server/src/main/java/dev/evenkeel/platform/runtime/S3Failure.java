@@ -99,6 +99,9 @@ final class S3Failure {
     @Nullable Throwable cause = failure;
     while (cause != null) {
       switch (cause) {
+        case AssumedRole.Failure role -> {
+          return String.valueOf(role.getMessage());
+        }
         case ConnectException _ -> {
           return "connection refused; start the server, or correct --archive-endpoint";
         }
