@@ -402,6 +402,11 @@ public final class SettingsReader {
       }
       return Map.of();
     }
+    return valuesIn(path);
+  }
+
+  /// Returns the settings in a configuration file by name, without validating their values.
+  public static Map<String, SettingValue> valuesIn(Path path) throws CommandException {
     return SettingsFile.read(path, SettingKeys.all().stream().map(SettingKey::name).toList());
   }
 

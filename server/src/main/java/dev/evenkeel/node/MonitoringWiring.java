@@ -136,7 +136,9 @@ record MonitoringWiring(
                     .or(() -> keys.clusterSecrets().stream().findFirst())
                     .map(key -> new Credentials(key.id(), key.secret(), null))
                     .orElse(null),
-                trusted.computeIfAbsent(endpoint.certificate(), this::trust)));
+                trusted.computeIfAbsent(
+                    endpoint.certificate().isEmpty() ? authorityVersion() : endpoint.certificate(),
+                    _ -> trust(endpoint.certificate()))));
     return new Canary(
         new Canary.Setup(
             "zone-" + zone,
@@ -151,6 +153,12 @@ record MonitoringWiring(
             transport,
             environment.clock(),
             probe -> environment.tasks().fork("canary-probe", probe)));
+  }
+
+  /// Returns a string that changes when the nodes' CA file is replaced.
+  private String authorityVersion() {
+    MemberSettings.@Nullable Tls nodes = Objects.requireNonNull(settings.member()).tls();
+    return nodes == null ? "" : Long.toString(nodes.authority().toFile().lastModified());
   }
 
   /// A load balancer announces no certificate. Its issuer may be the CA of the nodes.

@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
+import java.security.PublicKey;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,7 +35,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The directory that `evenkeel init` writes. No operation replaces a private key.
+/// The directory that `evenkeel init` writes. Only a [CaReplacement] replaces private keys.
 ///
 /// ```
 /// ca/              ca.key, ca.crt, inventory, and the routers' shared router.key and router.crt
@@ -54,11 +55,13 @@ record ClusterDirectory(
   static final String SETTINGS = "evenkeel.properties";
   static final String INSTALL = "install";
 
-  private static final String CA_CERTIFICATE = "ca/ca.crt";
+  static final String CLIENT_BUNDLE = "client/ca.crt";
+  static final String BUNDLE = "tls/ca.crt";
+  static final String CA_CERTIFICATE = "ca/ca.crt";
   private static final String INVENTORY = "ca/inventory";
   private static final String SHARED_ROUTER = "ca/router";
   private static final Subject ROUTER = new Subject(List.of("router"), true);
-  private static final Duration CA_VALIDITY = Duration.ofDays(3653);
+  static final Duration CA_VALIDITY = Duration.ofDays(3653);
 
   /// Writes the files of a new cluster.
   static ClusterDirectory create(
@@ -71,13 +74,14 @@ record ClusterDirectory(
         new ClusterDirectory(root, inventory, authority, now, now.plus(validity));
     PrivateFiles.create(root.resolve(".gitignore"), "# This directory contains secrets.\n*\n");
     PrivateFiles.create(root.resolve(CA_KEY), PemText.of(authority.key()));
-    directory.writeAuthority(root.resolve(CA_CERTIFICATE));
+    String trusted = PemText.of(authority.certificate());
+    PrivateFiles.create(root.resolve(CA_CERTIFICATE), trusted);
     directory.issue(root.resolve(SHARED_ROUTER), ROUTER);
     for (Machine machine : inventory.all()) {
-      directory.write(machine, false);
+      directory.write(machine, trusted, null);
     }
-    Path bundle = root.resolve(CLIENT).resolveSibling("ca.crt");
-    directory.writeAuthority(bundle);
+    Path bundle = root.resolve(CLIENT_BUNDLE);
+    PrivateFiles.create(bundle, trusted);
     PrivateFiles.create(
         root.resolve(CLIENT),
         new ConfigurationFiles(inventory)
@@ -106,29 +110,38 @@ record ClusterDirectory(
   /// @param movedKey the CA's key, or null if it is still in the directory
   static ClusterDirectory open(Path root, @Nullable Path movedKey, Duration validity)
       throws IOException, GeneralSecurityException, CommandException {
+    Inventory inventory = readInventory(root);
+    Path key = movedKey == null ? root.resolve(CA_KEY) : movedKey;
+    if (!Files.exists(key)) {
+      throw CommandException.failure(key + " not found; pass --ca-key with the CA's private key");
+    }
+    return issuingWith(
+        CertificateAuthority.read(root.resolve(CA_CERTIFICATE), key), root, inventory, validity);
+  }
+
+  static Inventory readInventory(Path root) throws IOException, CommandException {
     Path file = root.resolve(INVENTORY);
     if (!Files.exists(file)) {
       throw CommandException.failure(
           file + " not found; pass --dir with the directory that 'evenkeel init' wrote");
     }
-    Inventory inventory;
     try {
-      inventory = Inventory.parse(Files.readString(file));
+      return Inventory.parse(Files.readString(file));
     } catch (CommandException e) {
       throw CommandException.failure(file + " is damaged: " + e.getMessage());
     }
-    Path key = movedKey == null ? root.resolve(CA_KEY) : movedKey;
-    if (!Files.exists(key)) {
-      throw CommandException.failure(key + " not found; pass --ca-key with the CA's private key");
-    }
-    CertificateAuthority authority = CertificateAuthority.read(root.resolve(CA_CERTIFICATE), key);
+  }
+
+  static ClusterDirectory issuingWith(
+      CertificateAuthority authority, Path root, Inventory inventory, Duration validity)
+      throws CommandException {
     Instant now = Instant.now();
     Instant end = authority.certificate().getNotAfter().toInstant();
     if (now.plus(validity).isAfter(end)) {
       throw CommandException.failure(
           "the certificates would outlast the CA, which is valid until "
               + LocalDate.ofInstant(end, ZoneOffset.UTC)
-              + "; pass fewer --days or replace the CA");
+              + "; pass fewer --days or see 'evenkeel init replace-ca --help'");
     }
     return new ClusterDirectory(root, inventory, authority, now, now.plus(validity));
   }
@@ -136,7 +149,8 @@ record ClusterDirectory(
   /// Writes the files of processes that were just added to the inventory.
   ///
   /// @return whether backends were appended to an existing HAProxy configuration
-  boolean add(List<Machine> added) throws IOException, GeneralSecurityException, CommandException {
+  boolean add(List<Machine> added, Map<Role, CustomSettings> custom)
+      throws IOException, GeneralSecurityException, CommandException {
     for (Machine machine : added) {
       if (Files.exists(of(machine), LinkOption.NOFOLLOW_LINKS)) {
         throw CommandException.failure(of(machine) + " already exists; move it away and retry");
@@ -147,8 +161,9 @@ record ClusterDirectory(
         Files.exists(haproxy)
             ? inventory.backends().stream().filter(added::contains).toList()
             : List.of();
+    String trusted = trustedByNodes();
     for (Machine machine : added) {
-      write(machine, true);
+      write(machine, trusted, custom.get(machine.role()));
     }
     PrivateFiles.replace(root.resolve(INVENTORY), inventory.text());
     for (Machine machine : backends) {
@@ -157,51 +172,98 @@ record ClusterDirectory(
     return !backends.isEmpty();
   }
 
-  /// Issues new certificates for the existing keys, so that a running server never reads a
-  /// certificate and a key that do not match.
-  ///
-  /// @return the processes whose directories are present
-  List<Machine> renew() throws IOException, GeneralSecurityException {
-    List<Machine> present =
-        inventory.all().stream().filter(machine -> Files.exists(of(machine))).toList();
-    Map<Path, String> renewed = new LinkedHashMap<>();
-    Path shared = certificateFile(root.resolve(SHARED_ROUTER));
-    String router = renewed(shared, ROUTER);
-    renewed.put(shared, router);
-    for (Machine machine : present) {
-      Path server = of(machine).resolve("tls/server.crt");
-      Path node = of(machine).resolve("tls/node.crt");
-      renewed.put(server, renewed(server, serverSubject(machine)));
-      if (machine.role() != Role.LOAD_BALANCER) {
-        renewed.put(
-            node, machine.role() == Role.ROUTER ? router : renewed(node, nodeSubject(machine)));
+  /// Returns the CAs that the existing nodes trust. There are two during a replacement.
+  private String trustedByNodes() throws IOException, GeneralSecurityException, CommandException {
+    for (Machine node : inventory.all(Role.NODE).reversed()) {
+      Path bundle = of(node).resolve(BUNDLE);
+      if (Files.exists(bundle)) {
+        if (!PemCertificates.read(bundle).contains(authority.certificate())) {
+          throw CommandException.failure(
+              bundle
+                  + " does not contain the CA in "
+                  + root.resolve(CA_CERTIFICATE)
+                  + ", so the cluster would reject the new certificates; configure the process with certificates from your own CA");
+        }
+        return Files.readString(bundle);
       }
     }
-    for (Map.Entry<Path, String> file : renewed.entrySet()) {
-      PrivateFiles.replace(file.getKey(), file.getValue());
-    }
-    return present;
+    return PemText.of(authority.certificate());
   }
 
-  private String renewed(Path file, Subject subject) throws IOException, GeneralSecurityException {
-    X509Certificate old = PemCertificates.read(file).getFirst();
-    try {
-      old.verify(authority.certificate().getPublicKey());
-    } catch (GeneralSecurityException _) {
-      // The operator has installed a certificate from another CA.
-      return Files.readString(file);
+  /// Returns the processes whose directories are present.
+  private List<Machine> present() {
+    return inventory.all().stream().filter(machine -> Files.exists(of(machine))).toList();
+  }
+
+  /// Issues the certificates again. Those of this CA keep their keys, so that a running server
+  /// never reads a certificate and a key that do not match.
+  ///
+  /// @param replaced a CA whose certificates get new keys, or null
+  /// @return the certificates of other CAs, which are unchanged
+  List<Path> renew(@Nullable X509Certificate replaced)
+      throws IOException, GeneralSecurityException, CommandException {
+    Map<Path, Subject> subjects = new LinkedHashMap<>();
+    subjects.put(root.resolve(SHARED_ROUTER), ROUTER);
+    for (Machine machine : present()) {
+      subjects.put(of(machine).resolve("tls/server"), serverSubject(machine));
+      if (machine.role() != Role.LOAD_BALANCER) {
+        subjects.put(
+            of(machine).resolve("tls/node"),
+            machine.role() == Role.ROUTER ? ROUTER : nodeSubject(machine));
+      }
     }
-    return PemText.of(authority.issue(subject, old.getPublicKey(), now, expiry));
+    Map<Path, String> files = new LinkedHashMap<>();
+    List<Path> foreign = new ArrayList<>();
+    for (Map.Entry<Path, Subject> each : subjects.entrySet()) {
+      Path file = certificateFile(each.getKey());
+      X509Certificate old = PemCertificates.read(file).getFirst();
+      PublicKey key = old.getPublicKey();
+      if (replaced != null && isIssuedBy(replaced, old)) {
+        KeyPair pair = CertificateAuthority.newKeyPair();
+        files.put(Path.of(each.getKey() + ".key"), PemText.of(pair.getPrivate()));
+        key = pair.getPublic();
+      } else if (!isIssuedBy(authority.certificate(), old)) {
+        foreign.add(file);
+        continue;
+      }
+      files.put(file, PemText.of(authority.issue(each.getValue(), key, now, expiry)));
+    }
+    if (files.keySet().stream().allMatch(file -> file.startsWith(root.resolve("ca")))) {
+      throw CommandException.failure(
+          "nothing was renewed, because no process in "
+              + root
+              + " has a certificate from "
+              + root.resolve(CA_CERTIFICATE)
+              + "; renew the certificates with the CA that issued them");
+    }
+    for (Map.Entry<Path, String> file : files.entrySet()) {
+      PrivateFiles.replace(file.getKey(), file.getValue());
+    }
+    for (Machine machine : present()) {
+      writeInstaller(of(machine));
+    }
+    return foreign;
+  }
+
+  private static boolean isIssuedBy(X509Certificate issuer, X509Certificate certificate) {
+    try {
+      certificate.verify(issuer.getPublicKey());
+      return true;
+    } catch (GeneralSecurityException _) {
+      return false;
+    }
   }
 
   Path of(Machine machine) {
     return root.resolve(machine.name());
   }
 
-  private void write(Machine machine, boolean joins) throws IOException, GeneralSecurityException {
+  /// @param custom null if the cluster is new
+  private void write(Machine machine, String trusted, @Nullable CustomSettings custom)
+      throws IOException, GeneralSecurityException {
     ConfigurationFiles texts = new ConfigurationFiles(inventory);
     Path tls = of(machine).resolve("tls");
-    writeAuthority(tls.resolve("ca.crt"));
+    PrivateFiles.create(of(machine).resolve(BUNDLE), trusted);
     issue(tls.resolve("server"), serverSubject(machine));
     if (machine.role() == Role.NODE) {
       issue(tls.resolve("node"), nodeSubject(machine));
@@ -215,12 +277,22 @@ record ClusterDirectory(
     if (machine.role() == Role.LOAD_BALANCER) {
       PrivateFiles.create(root.resolve(HAPROXY), texts.haproxy(machine));
     } else {
-      PrivateFiles.create(of(machine).resolve(SETTINGS), texts.server(machine, joins));
+      PrivateFiles.create(
+          of(machine).resolve(SETTINGS),
+          custom == null
+              ? texts.server(machine, false)
+              : custom.applyTo(texts.server(machine, true)));
     }
+    writeInstaller(of(machine));
+  }
+
+  /// Replaces the script of an earlier release, which may reject a change of the CAs.
+  static void writeInstaller(Path home) throws IOException {
+    Files.deleteIfExists(home.resolve(INSTALL));
     try (InputStream script =
-        Objects.requireNonNull(getClass().getResourceAsStream("install.sh"))) {
+        Objects.requireNonNull(ClusterDirectory.class.getResourceAsStream("install.sh"))) {
       PrivateFiles.createExecutable(
-          of(machine).resolve(INSTALL), new String(script.readAllBytes(), UTF_8));
+          home.resolve(INSTALL), new String(script.readAllBytes(), UTF_8));
     }
   }
 
@@ -238,10 +310,6 @@ record ClusterDirectory(
       other.merge(stores.getFirst().merge(""));
     }
     return key;
-  }
-
-  private void writeAuthority(Path file) throws IOException, GeneralSecurityException {
-    PrivateFiles.create(file, PemText.of(authority.certificate()));
   }
 
   /// Writes a new key and its certificate to `stem.key` and `stem.crt`.

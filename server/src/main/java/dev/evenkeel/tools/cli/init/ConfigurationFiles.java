@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 /// The text of the configuration files for nodes, routers, HAProxy and clients.
 record ConfigurationFiles(Inventory inventory) {
   private static final Pattern PLAIN = Pattern.compile("[\\w./:@+-]+");
+  private static final Pattern UNQUOTED = Pattern.compile("[\\w./:@+,${}\\[\\]-]+");
   private static final String WILDCARD = "0.0.0.0";
 
   /// @param joins whether a node joins a running cluster instead of bootstrapping one
@@ -41,9 +42,7 @@ record ConfigurationFiles(Inventory inventory) {
                 machine.role() == Role.ROUTER ? router(machine) : node(machine, joins),
                 machine.host().needsWildcard() ? WILDCARD : machine.host().target(),
                 machine.port()));
-    inventory
-        .settings()
-        .forEach((name, value) -> text.append(name + "=" + propertyValue(value) + "\n"));
+    inventory.settings().forEach((name, value) -> text.append(property(name, value) + "\n"));
     inventory
         .all(Role.LOAD_BALANCER)
         .forEach(balancer -> text.append("load-balancer=" + balancer.url() + "\n"));
@@ -183,7 +182,10 @@ record ConfigurationFiles(Inventory inventory) {
     return PLAIN.matcher(text).matches() ? text : "'" + text.replace("'", "'\\''") + "'";
   }
 
-  private static String propertyValue(String text) {
-    return PLAIN.matcher(text).matches() ? text : '"' + text.replace("\\", "\\\\") + '"';
+  /// Returns a line of a configuration file.
+  static String property(String name, String value) {
+    return name
+        + "="
+        + (UNQUOTED.matcher(value).matches() ? value : '"' + value.replace("\\", "\\\\") + '"');
   }
 }

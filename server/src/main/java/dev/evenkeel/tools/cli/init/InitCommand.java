@@ -13,6 +13,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,9 +24,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/// `evenkeel init` and its subcommands `add` and `renew`.
+/// `evenkeel init` and its subcommands.
 public abstract sealed class InitCommand implements Callable<Integer> {
   private static final int DAYS_MAX = 3650;
 
@@ -48,7 +50,8 @@ public abstract sealed class InitCommand implements Callable<Integer> {
   public static CommandLine line(Launcher launcher, CommandContext context) {
     return new CommandLine(new Create(launcher, context))
         .addSubcommand(new Add(context))
-        .addSubcommand(new Renew(context));
+        .addSubcommand(new Renew(context))
+        .addSubcommand(new ReplaceCa(context));
   }
 
   abstract void run(Duration validity)
@@ -83,7 +86,7 @@ public abstract sealed class InitCommand implements Callable<Integer> {
       description = "Write the certificates, access key and configuration for a secure cluster.",
       customSynopsis = {
         "evenkeel init [OPTIONS] NODE...",
-        "       evenkeel init add|renew [OPTIONS]"
+        "       evenkeel init add|renew|replace-ca [OPTIONS]"
       },
       mixinStandardHelpOptions = true,
       sortOptions = false,
@@ -128,8 +131,8 @@ public abstract sealed class InitCommand implements Callable<Integer> {
     void run(Duration validity) throws IOException, GeneralSecurityException, CommandException {
       Inventory inventory = new Inventory(settings());
       machines.addTo(inventory);
-      new Instructions(ClusterDirectory.create(root, inventory, validity, launcher), context)
-          .created();
+      ClusterDirectory directory = ClusterDirectory.create(root, inventory, validity, launcher);
+      new Instructions(root, inventory, context).created(directory.expiry());
     }
 
     /// Validates the settings as a server would. The environment and any configuration file belong
@@ -191,7 +194,14 @@ public abstract sealed class InitCommand implements Callable<Integer> {
     void run(Duration validity) throws IOException, GeneralSecurityException, CommandException {
       ClusterDirectory directory = open(validity);
       List<Machine> added = machines.addTo(directory.inventory());
-      new Instructions(directory, context).added(added, directory.add(added));
+      Map<Machine.Role, CustomSettings> custom = new EnumMap<>(Machine.Role.class);
+      for (Machine machine : added) {
+        custom.put(machine.role(), CustomSettings.of(directory, machine.role()));
+      }
+      boolean changedBalancer = directory.add(added, custom);
+      Instructions instructions = new Instructions(root, directory.inventory(), context);
+      custom.forEach(instructions::customized);
+      instructions.added(added, changedBalancer);
     }
   }
 
@@ -210,7 +220,49 @@ public abstract sealed class InitCommand implements Callable<Integer> {
     @Override
     void run(Duration validity) throws IOException, GeneralSecurityException, CommandException {
       ClusterDirectory directory = open(validity);
-      new Instructions(directory, context).renewed(directory.renew());
+      new Instructions(root, directory.inventory(), context)
+          .renewed(directory.expiry(), directory.renew(null));
+    }
+  }
+
+  @Command(
+      name = "replace-ca",
+      description = "Replace the CA, all certificates and their keys, without downtime.",
+      mixinStandardHelpOptions = true,
+      sortOptions = false,
+      footer = {
+        "",
+        "Install the result of each step on all machines before you run the next:",
+        "  trust    Create a CA, and add it to the CA files.",
+        "  issue    Issue new certificates and keys with it.",
+        "  finish   Remove the old CA from the CA files."
+      })
+  private static final class ReplaceCa extends InitCommand {
+    private final CommandContext context;
+
+    @Parameters(paramLabel = "STEP", description = "trust, issue or finish.")
+    private CaReplacement.Step step = CaReplacement.Step.TRUST;
+
+    ReplaceCa(CommandContext context) {
+      this.context = context;
+    }
+
+    @Override
+    void run(Duration validity) throws IOException, GeneralSecurityException, CommandException {
+      CaReplacement replacement = new CaReplacement(root, ClusterDirectory.readInventory(root));
+      Instructions instructions = new Instructions(root, replacement.inventory(), context);
+      replacement.require(step);
+      switch (step) {
+        case TRUST -> {
+          replacement.trust();
+          instructions.trustedNewCa();
+        }
+        case ISSUE -> instructions.issuedByNewCa(replacement.issue(validity));
+        case FINISH -> {
+          replacement.finish();
+          instructions.removedOldCa();
+        }
+      }
     }
   }
 }

@@ -4,17 +4,18 @@ import dev.evenkeel.config.SettingKeys;
 import dev.evenkeel.tools.cli.init.Machine.Role;
 import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.cli.shell.TextTable;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 
 /// Prints what was written and the commands to run next. Never prints a secret.
-record Instructions(ClusterDirectory directory, CommandContext context) {
+record Instructions(Path root, Inventory inventory, CommandContext context) {
   private static final int ZONES_MIN = 3;
 
-  void created() {
-    Inventory inventory = directory.inventory();
+  void created(Instant expiry) {
     written(inventory.all());
     print("Then connect:");
     print("  . " + path(ClusterDirectory.CLIENT));
@@ -23,7 +24,8 @@ record Instructions(ClusterDirectory directory, CommandContext context) {
     print("");
     print("The first access key is in " + path(ClusterDirectory.CLIENT) + ".");
     print("Keep " + path(ClusterDirectory.CA_KEY) + " secret, and do not copy it to the machines.");
-    print("The certificates expire on " + expiry() + ". Run 'evenkeel init renew' before then.");
+    print(
+        "The certificates expire on " + date(expiry) + ". Run 'evenkeel init renew' before then.");
     if (inventory.zones().size() < ZONES_MIN) {
       warn(
           "the cluster needs nodes in three zones to survive the loss of a zone, but has only "
@@ -42,37 +44,107 @@ record Instructions(ClusterDirectory directory, CommandContext context) {
   }
 
   void added(List<Machine> machines, boolean changedBalancer) {
+    if (!isLocal()) {
+      print(
+          "Settings that you changed only on the machines are not copied. Add them before you install.");
+    }
     written(machines);
     if (changedBalancer) {
-      Machine balancer = directory.inventory().all(Role.LOAD_BALANCER).getFirst();
+      Machine balancer = inventory.all(Role.LOAD_BALANCER).getFirst();
       print(isLocal() ? "Then restart the load balancer:" : "Then update the load balancer:");
       print("  " + command(balancer));
     } else if (machines.getLast().role() == Role.LOAD_BALANCER) {
-      String url = directory.inventory().endpoint();
+      String url = inventory.endpoint();
       print("Then point your clients at " + url + ".");
       print(
           "For the canaries, add load-balancer=" + url + " to the existing nodes' configuration.");
     }
   }
 
-  void renewed(List<Machine> machines) {
-    print("Renewed the certificates in " + directory.root() + " until " + expiry() + ".");
-    if (isLocal()) {
-      print("Running nodes and routers load them within ten seconds. HAProxy needs a restart.");
-    } else {
-      print("");
-      print("Install them, which does not restart the nodes:");
-      machines.forEach(machine -> print("  " + command(machine)));
+  void customized(Role role, CustomSettings custom) {
+    if (!custom.copied().isEmpty()) {
+      print(
+          "Copied these settings to each new "
+              + role.label
+              + ": "
+              + String.join(", ", custom.copied().keySet())
+              + ".");
     }
-    for (Machine machine : directory.inventory().all()) {
-      if (!machines.contains(machine)) {
-        warn("skipped " + machine.name() + ", because " + directory.of(machine) + " is missing");
-      }
+    custom
+        .copied()
+        .forEach((name, value) -> {
+          if (value.contains(CustomSettings.DIRECTORY)) {
+            warn(name + " refers to " + value + "; no such file was copied");
+          }
+        });
+    if (!custom.skipped().isEmpty()) {
+      warn(
+          "these settings vary by machine, so set them for each new "
+              + role.label
+              + " yourself: "
+              + String.join(", ", custom.skipped()));
     }
   }
 
+  void renewed(Instant expiry, List<Path> foreign) {
+    print(
+        "Renewed "
+            + (foreign.isEmpty() ? "" : "some of ")
+            + "the certificates in "
+            + root
+            + " until "
+            + date(expiry)
+            + ".");
+    install(foreign);
+  }
+
+  void trustedNewCa() {
+    print("Added a new CA to the CA files in " + root + ".");
+    install(List.of());
+    updateClients();
+    print("Only then run 'evenkeel init replace-ca issue'.");
+  }
+
+  void issuedByNewCa(List<Path> foreign) {
+    print(
+        "Replaced the old CA's certificates and their keys. The new CA's key is "
+            + path(ClusterDirectory.CA_KEY)
+            + ".");
+    install(foreign);
+    print("Only then run 'evenkeel init replace-ca finish'.");
+  }
+
+  void removedOldCa() {
+    print("Removed the old CA from the CA files in " + root + ".");
+    install(List.of());
+    updateClients();
+  }
+
+  private void updateClients() {
+    print(
+        "Restart all clients with "
+            + path(ClusterDirectory.CLIENT_BUNDLE)
+            + ", and pair any other regions again.");
+  }
+
+  private void install(List<Path> foreign) {
+    print(
+        isLocal()
+            ? "Running nodes and routers load them within ten seconds. HAProxy needs a restart."
+            : "\nInstall them, which does not restart the nodes:");
+    for (Machine machine : inventory.all()) {
+      Path home = root.resolve(machine.name());
+      if (!Files.exists(home)) {
+        warn("skipped " + machine.name() + ", because " + home + " is missing");
+      } else if (!isLocal()) {
+        print("  " + command(machine));
+      }
+    }
+    foreign.forEach(file -> warn("skipped " + file + ", because another CA issued it"));
+  }
+
   private void written(List<Machine> machines) {
-    print("Wrote these directories to " + directory.root() + ":");
+    print("Wrote these directories to " + root + ":");
     print("");
     TextTable table = new TextTable(Integer.MAX_VALUE);
     table.add(List.of("DIRECTORY", "ZONE", "CLIENT URL", "NODE ADDRESS"));
@@ -100,9 +172,7 @@ record Instructions(ClusterDirectory directory, CommandContext context) {
 
   private boolean sharesHost(List<Machine> machines) {
     List<Machine> servers =
-        directory.inventory().all().stream()
-            .filter(each -> each.role() != Role.LOAD_BALANCER)
-            .toList();
+        inventory.all().stream().filter(each -> each.role() != Role.LOAD_BALANCER).toList();
     return machines.stream()
         .filter(servers::contains)
         .anyMatch(
@@ -119,16 +189,16 @@ record Instructions(ClusterDirectory directory, CommandContext context) {
   }
 
   private boolean isLocal() {
-    return directory.inventory().all().getFirst().host().isLoopback();
+    return inventory.all().getFirst().host().isLoopback();
   }
 
   private String path(String name) {
-    Path file = directory.root().resolve(name);
+    Path file = root.resolve(name);
     return ConfigurationFiles.shellWord(file.toString());
   }
 
-  private LocalDate expiry() {
-    return LocalDate.ofInstant(directory.expiry(), ZoneOffset.UTC);
+  private static LocalDate date(Instant time) {
+    return LocalDate.ofInstant(time, ZoneOffset.UTC);
   }
 
   private void print(String line) {

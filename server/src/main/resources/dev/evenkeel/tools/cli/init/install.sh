@@ -28,6 +28,16 @@ install_tls() {
   done
 }
 
+# Prints each certificate in file $1 on one line.
+certificates() {
+  tr -d ' \t\r\n' <"$1" | grep -o 'BEGINCERTIFICATE-----[^-]*'
+}
+
+# Whether directory $1 belongs to this cluster. Each step of a CA replacement keeps one of the trusted CAs.
+shares_ca() {
+  [ -f "$1/ca.crt" ] && certificates "$here/tls/ca.crt" | grep -Fxq "$(certificates "$1/ca.crt")"
+}
+
 install_server() {
   config=$root/etc/evenkeel/evenkeel.properties
   tls=$root/etc/evenkeel/tls
@@ -36,7 +46,7 @@ install_server() {
   if grep -Eq '^[[:space:]]*(node|join)[[:space:]]*=' "$config"; then
     identity='^(node=|roles=router$)'
     if [ "$(grep -E "$identity" "$config")" != "$(grep -E "$identity" "$here/evenkeel.properties")" ] ||
-      ! cmp -s "$here/tls/ca.crt" "$tls/ca.crt"; then
+      ! shares_ca "$tls"; then
       fail "$config belongs to another node or cluster; nothing was changed"
     fi
     install_tls "$tls" evenkeel
@@ -65,7 +75,7 @@ install_balancer() {
   config=$root/etc/haproxy/haproxy.cfg
   tls=$root/etc/haproxy/evenkeel
   [ -f "$config" ] || fail "$config not found; install the haproxy package first"
-  if grep -Eq '^[[:space:]]*(frontend|listen)[[:space:]]' "$config" && ! cmp -s "$here/tls/ca.crt" "$tls/ca.crt"; then
+  if grep -Eq '^[[:space:]]*(frontend|listen)[[:space:]]' "$config" && ! shares_ca "$tls"; then
     fail "$config defines other proxies, so add the contents of haproxy.cfg yourself; nothing was changed"
   fi
   install_tls "$tls" root

@@ -12,11 +12,13 @@ import dev.evenkeel.config.SettingsReader;
 import dev.evenkeel.frontend.auth.AccessKey;
 import dev.evenkeel.node.NodeLauncher;
 import dev.evenkeel.platform.pem.OwnCertificate;
+import dev.evenkeel.platform.pem.PemCertificates;
 import dev.evenkeel.platform.runtime.ExternalCommand;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
@@ -243,8 +245,83 @@ class InitCommandTest {
     String foreign = Files.readString(other.resolve("node-1/tls/server.crt"));
     Files.writeString(root.resolve("load-balancer/tls/server.crt"), foreign);
     Files.move(root.resolve("node-2"), directory.resolve("moved"));
-    assertThat(init("renew").orFail()).contains("warning: skipped node-2");
+    assertThat(init("renew").orFail())
+        .contains("Renewed some of", "warning: skipped node-2", "server.crt, because another CA");
     assertThat(read("load-balancer/tls/server.crt")).isEqualTo(foreign);
+  }
+
+  @Test
+  void renewalAndAdditionFailIfAnotherCaHasTakenOver() throws Exception {
+    init("h1 --router h2").orFail();
+    Path other = directory.resolve("other");
+    InitRun.init(other, "h1 --router h2").orFail();
+    for (String name : files().keySet()) {
+      if (name.contains("/tls/")) {
+        Files.writeString(root.resolve(name), Files.readString(other.resolve(name)));
+      }
+    }
+    Map<String, String> before = files();
+
+    init("renew").assertFailed(FAILURE, "nothing was renewed");
+    init("add a@h3").assertFailed(FAILURE, "would reject the new certificates");
+    assertThat(files()).isEqualTo(before);
+  }
+
+  @Test
+  void replacingTheCaChangesEveryKeyWithoutNeedingTheOldOne() throws Exception {
+    init("h1 --router h2 --load-balancer db").orFail();
+    Map<String, String> before = files();
+    Files.delete(root.resolve("ca/ca.key"));
+
+    init("replace-ca issue").assertFailed(FAILURE, "replace-ca trust");
+    init("replace-ca trust").orFail();
+    init("replace-ca trust").orFail();
+    init("replace-ca finish").assertFailed(FAILURE, "replace-ca issue");
+    verifyAll();
+    init("replace-ca issue").orFail();
+    init("add b@h3 --router a@h4").orFail();
+    assertThat(PemCertificates.read(root.resolve("node-2/tls/ca.crt"))).hasSize(2);
+    init("replace-ca finish").orFail();
+    init("renew").orFail();
+
+    verifyAll();
+    for (String name : files().keySet()) {
+      if (name.endsWith("ca.crt")) {
+        assertThat(read(name)).isEqualTo(read("ca/ca.crt")).isNotEqualTo(before.get(name));
+      } else if (name.endsWith(".crt")) {
+        String key = name.replace(".crt", ".key");
+        assertThat(read(key)).isNotEqualTo(before.get(key));
+        OwnCertificate.read(root.resolve(name), root.resolve(key));
+      }
+    }
+  }
+
+  @Test
+  void addedProcessesGetTheCustomSettingsThatAllNodesShare() throws Exception {
+    init("h1 h2").orFail();
+    for (int node = 1; node <= 2; node++) {
+      Files.writeString(
+          root.resolve("node-" + node + "/evenkeel.properties"),
+          "PRIVATE_MONITORING = true\nregion=west\ndata-dir=/mnt/db\naudit-log=${config-dir}/my audit\nmemory=%dGB\nbind=10.0.0.1\n"
+              .formatted(node),
+          StandardOpenOption.APPEND);
+    }
+
+    assertThat(init("add c@h3 --router a@h4").orFail())
+        .contains(
+            "node: audit-log, data-dir, private-monitoring, region.",
+            "node yourself: bind, memory\n");
+
+    for (String name : List.of("node-3", "router-1")) {
+      Settings added = settings(root.resolve(name));
+      assertThat(added.region()).isEqualTo("west");
+      assertThat(added.access().isMonitoringPrivate()).isTrue();
+      assertThat(added.access().auditLog()).isEqualTo(root.resolve(name + "/my audit"));
+    }
+    assertThat(read("node-3/evenkeel.properties"))
+        .containsOnlyOnce("data-dir=")
+        .contains("\ndata-dir=/mnt/db\n");
+    assertThat(read("router-1/evenkeel.properties")).doesNotContain("data-dir");
   }
 
   @Test

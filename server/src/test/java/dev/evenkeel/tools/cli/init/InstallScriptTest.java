@@ -6,6 +6,7 @@ import dev.evenkeel.platform.runtime.ExternalCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -66,6 +67,22 @@ class InstallScriptTest {
     assertThat(config).content().endsWith("tables-max=7\n");
     assertThat(config.resolveSibling("tls/node.crt"))
         .hasSameTextualContentAs(cluster.resolve("node-1/tls/node.crt"));
+  }
+
+  @Test
+  void installsEachStepOfACaReplacement() throws Exception {
+    install("cluster/node-1").orFail();
+    install("cluster/load-balancer").orFail();
+    Files.writeString(cluster.resolve("node-1/install"), "exit 1 # from an earlier release");
+
+    for (String step : List.of("trust", "issue", "finish")) {
+      InitRun.init(cluster, "replace-ca " + step).orFail();
+      install("cluster/node-1").orFail();
+      install("cluster/load-balancer").orFail();
+    }
+
+    assertThat(config.resolveSibling("tls/ca.crt"))
+        .hasSameTextualContentAs(cluster.resolve("ca/ca.crt"));
   }
 
   @Test
