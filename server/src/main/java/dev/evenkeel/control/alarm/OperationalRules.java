@@ -63,7 +63,7 @@ public record OperationalRules(
     add(
         AlarmKind.ARCHIVE_PROBLEM,
         archive.get(),
-        "the archive is full, unreachable or damaged; check 'evenkeel archive status'",
+        "the archive is full, unreachable or damaged; check 'evenkeel status'",
         symptoms);
     region.peers().stable().forEach((node, status) -> addOfNode(node, status.disks(), symptoms));
     symptoms.addAll(replication.get());

@@ -115,6 +115,8 @@ class LauncherScriptTest {
     assertThat(run("start", "--config", file.toString()).out()).contains("-Xmx175m");
     assertThat(run("start", "--memory", "1GB", "--port", "0").out()).contains("-Xmx358m");
     assertThat(run("start", "--memory=1G", "--in-memory").out()).contains("-Xmx512m");
+    assertThat(run("restore", "region", "--memory", "1GB").out())
+        .contains("-Xmx358m -Devenkeel.memory=1024");
     assertThat(run("tables").out()).contains("-Xmx1g");
     variables.put("EVENKEEL_HEAP", "2g");
     assertThat(run("start").err()).contains("--memory sets the heap size");
