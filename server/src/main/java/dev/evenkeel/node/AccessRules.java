@@ -78,7 +78,7 @@ final class AccessRules {
         new Sessions(iam.credentials(), iam.signOuts(), needsSignature, clock),
         iam.dispatcher(),
         settings.access().isMonitoringPrivate() ? iam.authorizer() : null,
-        (origin, error) -> iam.authorizer().audit().denial(origin, "evenkeel:SignIn", "", error));
+        (origin, action, error) -> iam.authorizer().audit().denial(origin, action, "", error));
   }
 
   /// Waits for the cluster's keys if the node needs them, and adds the initial key if none arrive.

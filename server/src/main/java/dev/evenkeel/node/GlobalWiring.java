@@ -29,6 +29,7 @@ import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.service.globaltable.GlobalTables;
 import dev.evenkeel.service.globaltable.RegionContext;
 import dev.evenkeel.service.globaltable.peer.Fences;
+import dev.evenkeel.service.globaltable.peer.PairedRegion;
 import dev.evenkeel.service.globaltable.peer.Pairing;
 import dev.evenkeel.service.globaltable.peer.PeerClient;
 import dev.evenkeel.service.globaltable.peer.PeerHistories;
@@ -38,6 +39,8 @@ import dev.evenkeel.service.globaltable.send.Replicator;
 import dev.evenkeel.service.globaltable.send.SendContext;
 import dev.evenkeel.service.globaltable.send.SendOptions;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -109,6 +112,12 @@ public final class GlobalWiring {
 
   GlobalTables tables() {
     return tables;
+  }
+
+  /// Reads the ID of each pairing's cluster secret, by region.
+  Map<String, String> pairingSecrets() {
+    return tables.region().client().pairing().peers().stream()
+        .collect(Collectors.toMap(PairedRegion::region, PairedRegion::issuer));
   }
 
   ReplicationStatus status() {

@@ -60,6 +60,7 @@ import dev.evenkeel.frontend.api.table.TableService;
 import dev.evenkeel.frontend.api.transfer.TransferOperations;
 import dev.evenkeel.frontend.api.transfer.TransferRequests;
 import dev.evenkeel.frontend.iam.Iam;
+import dev.evenkeel.frontend.iam.PolicyWarnings;
 import dev.evenkeel.node.Database.Options;
 import dev.evenkeel.platform.environment.Bucket;
 import dev.evenkeel.platform.environment.Environment;
@@ -191,7 +192,7 @@ final class Wiring {
     transactions.start(runner);
     NodeRegistry nodeRegistry = followRegion();
     Upgrades upgrades = followVersion(nodeRegistry);
-    warnOfUnenforcedPolicies();
+    PolicyWarnings.of(catalogue).forEach(each -> LOGGER.log(System.Logger.Level.WARNING, each));
     Propagator propagator =
         new Propagator(
             environment,
@@ -317,14 +318,6 @@ final class Wiring {
     return service;
   }
 
-  private void warnOfUnenforcedPolicies() {
-    for (Table table : catalogue.tables()) {
-      if (table.policy() != null && !table.policy().isEnforced()) {
-        LOGGER.log(System.Logger.Level.WARNING, Iam.unenforced(table));
-      }
-    }
-  }
-
   /// Starts the tasks for global indexes, streams, autoadmin and TTL.
   private void startPartitionTasks(Propagator propagator, NodeRegistry nodeRegistry) {
     ChangeRetention retention = new ChangeRetention(nodes, environment);
@@ -407,7 +400,10 @@ final class Wiring {
             archives,
             new ScrubOperations(
                 scrubs, catalogue, startupState.version(), zones, nodes.peers().time()),
-            Stream.of(monitoring.operations(), iam.adminOperations(), global.adminOperations())
+            Stream.of(
+                    monitoring.operations(),
+                    iam.adminOperations(global::pairingSecrets),
+                    global.adminOperations())
                 .flatMap(List::stream)
                 .toList()));
     control.add(Operation.onVirtualThread(new ListHotKeys(catalogue, hotKeys(admission)), tasks));

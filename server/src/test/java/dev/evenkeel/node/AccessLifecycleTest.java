@@ -9,6 +9,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.config.SettingsFixture;
+import dev.evenkeel.platform.environment.PeerTransport;
+import dev.evenkeel.platform.telemetry.CapturedWarnings;
 import dev.evenkeel.tools.cli.server.Launcher;
 import java.net.URI;
 import java.net.http.HttpResponse;
@@ -53,6 +55,77 @@ class AccessLifecycleTest {
       assertThat(
               node.root().as(node.root().iam("CreateAccessKey", "UserName", "kept")).read("things"))
           .isEqualTo("OK");
+    }
+  }
+
+  @Test
+  void oldAndNewCredentialsOverlapDuringARotation() throws Exception {
+    try (KeyedNode node = new KeyedNode(directory)) {
+      AccessClient root = node.root();
+      AccessClient old = root.newUser("shop");
+      String trust = "{'Effect':'Allow','Principal':{'AWS':'*'},'Action':'sts:AssumeRole'}";
+      root.iam("CreateRole", "RoleName", "job", "AssumeRolePolicyDocument", policy(trust)).ok();
+      AccessClient session =
+          root.as(root.iam("AssumeRole", "RoleArn", IAM + "role/job", "RoleSessionName", "job"));
+      assertThat(node.run(root, "keys", "safe-to-revoke").status()).isOne();
+      assertThat(node.run(root, "keys", "revoke-iam", "--old", "--yes").status()).isOne();
+
+      assertThat(node.run(root, "keys", "rotate-iam").text()).startsWith("added");
+      assertThat(node.run(root, "keys", "rotate-iam").text()).contains("in progress");
+      await(
+          "the node has the secret",
+          () -> root.call("EvenkeelAdmin_1.ListOldCredentials", "{}").body().contains(old.id()));
+      AccessClient next = root.as(root.iam("CreateAccessKey", "UserName", "shop"));
+      List.of(old, session, next).forEach(each -> each.iam("GetCallerIdentity").ok());
+      assertThat(node.run(root, "keys", "safe-to-revoke").text())
+          .contains(old.id() + " of user shop", "role sessions")
+          .doesNotContain(next.id());
+
+      assertThat(node.run(root, "keys", "revoke-iam", "--old", "--yes").status()).isZero();
+      await("the old key is revoked", () -> old.iam("GetCallerIdentity").status() != 200);
+      assertThat(session.read("things")).isEqualTo("UnrecognizedClientException");
+      next.iam("GetCallerIdentity").ok();
+    }
+  }
+
+  @Test
+  void aFailedAuthenticationIsAuditedWithItsKeyIdButNoSecret() throws Exception {
+    try (KeyedNode node = new KeyedNode(directory, "private-monitoring=true")) {
+      AccessClient root = node.root();
+      root.as("swappedSecret0123456789", root.id()).call("ListTables", "{}");
+      root.as(root.id(), "wrong").read("things");
+      root.as("removed", "wrong").iam("ListUsers");
+      root.as("PEER0123456789ABCDEFA", "wrong").call(PeerTransport.SERVICE + ".Probe", "{}");
+      root.http("POST", "/console/session", "{\"id\":\"viewer\",\"secret\":\"wrong\"}");
+      root.http(
+          "GET",
+          "/metrics",
+          "",
+          "Authorization",
+          "Basic "
+              + Base64.getEncoder()
+                  .encodeToString("scraper:wrong".getBytes(StandardCharsets.UTF_8)));
+
+      await(
+          "all are recorded",
+          () -> Files.exists(directory.resolve("audit.log")) && node.auditLog().size() >= 6);
+      assertThat(node.auditLog())
+          .allMatch(line -> line.contains("\"principal\":\"anonymous\""))
+          .map(line -> new AccessClient.Result(200, line).get("accessKeyId"))
+          .containsExactlyInAnyOrder(
+              "", root.id(), "removed", "PEER0123456789ABCDEFA", "viewer", "scraper");
+    }
+  }
+
+  @Test
+  void aStoredPolicyIsCheckedAtStartup() throws Exception {
+    try (KeyedNode node = new KeyedNode(directory)) {
+      node.root().newUser("migrated", allow("*", "arn:aws:dynamodb:*:111122223333:table/wages"));
+      try (CapturedWarnings warnings = CapturedWarnings.ofPackage(Database.class)) {
+        node.restart();
+        assertThat(warnings.messages())
+            .anyMatch(each -> each.matches(".*user/migrated.*111122223333.*"));
+      }
     }
   }
 

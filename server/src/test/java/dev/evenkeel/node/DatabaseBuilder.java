@@ -48,6 +48,7 @@ public final class DatabaseBuilder {
   private final Duration indexWait;
   private final long partitionBytesMax;
   private int partitions;
+  private AccessKeys keys = initialKeys();
   private Affiliation affiliation = Affiliation.inMemory();
   private CapacityMode capacity = CapacityMode.COUNT;
   private ScrubOptions scrub =
@@ -111,6 +112,11 @@ public final class DatabaseBuilder {
     return this;
   }
 
+  public DatabaseBuilder withKeys(AccessKeys shared) {
+    keys = shared;
+    return this;
+  }
+
   public DatabaseBuilder withScrub(ScrubOptions options) {
     scrub = options;
     return this;
@@ -167,13 +173,17 @@ public final class DatabaseBuilder {
   }
 
   /// Every database has the same cluster secret, as if the nodes had shared it.
-  private static Iam.Options iam() {
+  public static AccessKeys initialKeys() {
     AccessKeys keys = AccessKeys.inMemory(RealEnvironment.CLOCK);
     try {
       keys.merge("iam.TEST 1 0 0123456789abcdef0123456789abcdef monitoring\n");
     } catch (IOException e) {
       throw new AssertionError(e);
     }
+    return keys;
+  }
+
+  private Iam.Options iam() {
     return new Iam.Options(
         keys,
         new Issuer(keys, null),

@@ -151,4 +151,29 @@ class WebIdentityTest {
             root.iam("AssumeRole", "RoleArn", IAM + "role/pods", "RoleSessionName", "pod").code())
         .isEqualTo("AccessDenied");
   }
+
+  @Test
+  void theAuthorizedPartyReplacesTheAudience() throws Exception {
+    assertThat(exchange(signed(key, claims().claim("azp", "other"))).code())
+        .isEqualTo("InvalidIdentityToken");
+    assertThat(
+            exchange(signed(key, claims().audience("other").claim("azp", "sts.amazonaws.com")))
+                .get("Audience"))
+        .isEqualTo("sts.amazonaws.com");
+  }
+
+  @Test
+  void rejectsARoleForEveryCustomerOfASharedIssuer() {
+    String trust =
+        policy(
+            "{'Effect':'Allow','Principal':{'Federated':'%soidc-provider/token.actions.githubusercontent.com'},'Action':'sts:*'}"
+                .formatted(IAM));
+
+    assertThat(
+            List.of(
+                root.iam("CreateRole", "RoleName", "open", "AssumeRolePolicyDocument", trust),
+                root.iam("UpdateAssumeRolePolicy", "RoleName", "pods", "PolicyDocument", trust)))
+        .allSatisfy(each ->
+            assertThat(each.body()).contains("MalformedPolicyDocument", "lets every customer"));
+  }
 }

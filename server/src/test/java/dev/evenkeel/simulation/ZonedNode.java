@@ -267,6 +267,7 @@ public final class ZonedNode {
                       region.partitionBytesMax())
                   .withCapacity(region.capacity())
                   .withScrub(region.scrub())
+                  .withKeys(region.keys())
                   .withMonitoring(region.monitoring())
                   .withAffiliation(affiliation)
                   .withGlobal(region.global(environment))

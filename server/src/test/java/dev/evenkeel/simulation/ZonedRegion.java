@@ -8,6 +8,7 @@ import dev.evenkeel.data.model.CapacityMode;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.paxos.Options;
 import dev.evenkeel.engine.wal.LogOptions;
+import dev.evenkeel.frontend.auth.AccessKeys;
 import dev.evenkeel.node.Database;
 import dev.evenkeel.node.DatabaseBuilder;
 import dev.evenkeel.node.GlobalWiring;
@@ -104,6 +105,11 @@ public final class ZonedRegion implements FaultTarget {
   public static final ScrubOptions DAILY_SCRUB =
       new ScrubOptions(Duration.ofDays(1), SCRUB.bytesPerSecond(), ScrubOptions.POLL_INTERVAL);
 
+  /// Returns the cluster secrets, which all processes share without a delay.
+  public AccessKeys keys() {
+    return keys;
+  }
+
   /// Returns the lease duration.
   public static long leaseNanos() {
     return STORAGE.protocol().lease().toNanos();
@@ -127,6 +133,7 @@ public final class ZonedRegion implements FaultTarget {
   private StorageOptions storage = STORAGE;
   private int partitions = 1;
   private ScrubOptions scrub = SCRUB;
+  private AccessKeys keys = DatabaseBuilder.initialKeys();
   private MonitoringOptions monitoring = DatabaseBuilder.monitoring(Duration.ZERO, null);
   private final List<OpenListener> openListeners = new ArrayList<>();
   private OptionalLong clockErrorMicros = OptionalLong.empty();
@@ -217,6 +224,7 @@ public final class ZonedRegion implements FaultTarget {
     other.storage = storage;
     other.archived = archived;
     other.scrub = scrub;
+    other.keys = keys;
     other.clockErrorMicros = clockErrorMicros;
     return other;
   }

@@ -27,7 +27,7 @@ import dev.evenkeel.data.monitoring.AlarmReceiver;
 import dev.evenkeel.data.monitoring.ClientEndpoint;
 import dev.evenkeel.data.monitoring.Symptom;
 import dev.evenkeel.frontend.api.Arns;
-import dev.evenkeel.frontend.api.admin.JsonOperation;
+import dev.evenkeel.frontend.api.admin.AdminOperation;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.Tasks;
@@ -205,9 +205,9 @@ public final class Monitoring implements AutoCloseable {
   }
 
   /// Returns the admin operations, which block.
-  public List<JsonOperation> operations() {
+  public List<AdminOperation> operations() {
     Clock time = region.peers().time();
-    List<JsonOperation> all = new ArrayList<>(new AlarmOperations(monitors, time).all());
+    List<AdminOperation> all = new ArrayList<>(new AlarmOperations(monitors, time).all());
     all.addAll(
         new AvailabilityOperations(
                 region,
@@ -219,7 +219,7 @@ public final class Monitoring implements AutoCloseable {
                 setup.options.rules())
             .all());
     all.add(new DescribeActivity(region, monitors).operation());
-    all.add(new ReportObservations(reporter, region.catalogue(), time).operation());
+    all.add(new ReportObservations(reporter, region.catalogue(), time));
     return all;
   }
 

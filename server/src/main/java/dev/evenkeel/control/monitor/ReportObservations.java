@@ -2,6 +2,7 @@ package dev.evenkeel.control.monitor;
 
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.InternalTable;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.monitoring.CanaryStatus;
 import dev.evenkeel.data.monitoring.DataOperations;
@@ -9,7 +10,9 @@ import dev.evenkeel.data.monitoring.PathCounts;
 import dev.evenkeel.data.monitoring.Series;
 import dev.evenkeel.data.monitoring.Source;
 import dev.evenkeel.engine.rpc.NodeIdentity;
-import dev.evenkeel.frontend.api.admin.JsonOperation;
+import dev.evenkeel.frontend.api.Needs;
+import dev.evenkeel.frontend.api.Permissions;
+import dev.evenkeel.frontend.api.admin.AdminOperation;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Members;
@@ -30,7 +33,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Accepts the outcomes that a canary or an application has observed. The format is described in
 /// `docs/reference/client-reports.md`.
-final class ReportObservations {
+///
+/// Reports raise alarms and move leaders, so they count only for the tables that their sender may
+/// use.
+final class ReportObservations implements AdminOperation.Filtered {
   private static final Structure.Builder EACH = Structure.of("Observation");
   private static final Member<String> KIND =
       EACH.required("Kind", Shape.enumeration("call", "attempt", "probe"));
@@ -84,11 +90,29 @@ final class ReportObservations {
     this.time = time;
   }
 
-  JsonOperation operation() {
-    return new JsonOperation("ReportObservations", INPUT, this::accept);
+  @Override
+  public String name() {
+    return "ReportObservations";
   }
 
-  private JsonOut accept(Members report) {
+  @Override
+  public Structure input() {
+    return INPUT;
+  }
+
+  @Override
+  public void needs(Members report, Needs needs) {
+    needs.unscoped();
+    if (report.has(CANARY)
+        || report.need(OBSERVATIONS).stream()
+            .anyMatch(each -> each.need(KIND).equals("probe") || each.get(LEADER, 0) != 0)) {
+      needs.table(
+          "evenkeel:UseInternalTable", InternalTable.CANARY.tableName(), null, Needs.Keys.NONE);
+    }
+  }
+
+  @Override
+  public JsonOut respond(Members report, Permissions permissions) {
     String canary = report.get(CANARY, "");
     String zone = report.get(ZONE, "");
     if (!canary.isEmpty()) {
@@ -99,7 +123,7 @@ final class ReportObservations {
     if (isNew(report.need(ID))) {
       report.need(OBSERVATIONS).stream()
           .filter(each -> each.get(AGE, 0) <= AGE_MAX.toSeconds())
-          .forEach(each -> count(each, canary, zone));
+          .forEach(each -> count(each, canary, zone, permissions));
     }
     return JsonOut.start();
   }
@@ -116,7 +140,7 @@ final class ReportObservations {
     }
   }
 
-  private void count(Members observation, String canary, String zone) {
+  private void count(Members observation, String canary, String zone, Permissions permissions) {
     Duration age = Duration.ofSeconds(observation.get(AGE, 0));
     long millis = time.wallMillis() - age.toMillis();
     String kind = observation.need(KIND);
@@ -127,6 +151,7 @@ final class ReportObservations {
     long nanos = 1_000 * Math.min(observation.need(MICROS), MICROS_MAX);
     Tally tally = Tally.of(observation.get(COUNT, 1), cause, isFailure, nanos);
     String operation = observation.get(OPERATION, "");
+    boolean isForRegion = !canary.isEmpty() || mayReport(permissions, operation, "*");
     if (!kind.equals("probe")) {
       if (!DataOperations.contains(operation)) {
         return;
@@ -136,14 +161,16 @@ final class ReportObservations {
               ? Source.ATTEMPT
               : canary.isEmpty() ? Source.CLIENT : Source.CANARY;
       boolean isWrite = DataOperations.isWrite(operation);
-      reporter.add(millis, new Series(Series.REGION, source, isWrite), tally);
+      if (isForRegion) {
+        reporter.add(millis, new Series(Series.REGION, source, isWrite), tally);
+      }
       @Nullable Table table = catalogue.find(observation.get(TABLE, ""));
-      if (table != null && !table.isInternal()) {
+      if (table != null && !table.isInternal() && mayReport(permissions, operation, table.name())) {
         reporter.add(millis, new Series(table.name(), source, isWrite), tally);
       }
     }
     String endpoint = observation.get(ENDPOINT, "");
-    if (!kind.equals("call") && URL.matcher(endpoint).matches()) {
+    if (isForRegion && !kind.equals("call") && URL.matcher(endpoint).matches()) {
       PathCounts.Key key = new PathCounts.Key(canary, zone, endpoint, observation.get(LEADER, 0));
       reporter
           .paths()
@@ -152,5 +179,12 @@ final class ReportObservations {
               new PathCounts(
                   key, tally.requests(), tally.failures(), isFailure ? cause : "", tally.nanos()));
     }
+  }
+
+  /// @param table a name, or `*` for all tables
+  private static boolean mayReport(Permissions permissions, String operation, String table) {
+    return permissions.allows("dynamodb:DescribeTable", table)
+        || (DataOperations.contains(operation)
+            && permissions.allows("dynamodb:" + operation, table));
   }
 }

@@ -25,6 +25,7 @@ public enum Feature {
   UNIQUE_EVENT_IDS(3, "globally unique IDs of stream records"),
   STREAM_METADATA(3, "tags and policies on streams"),
   REGION_HISTORY(4, "detecting clones and refilling a region that was put back"),
+  SECRET_ROTATION(4, "rotating the cluster secret"),
   BACKUP_POSITIONS(4, "backups at fixed log positions"),
   LOG_CUTS(4, "restores and exports up to a log position");
 

@@ -65,6 +65,10 @@ public interface Operation {
     default Response run(Members members, Caller caller) {
       return run(members);
     }
+
+    default Response run(Members members, Caller caller, Permissions permissions) {
+      return run(members, caller);
+    }
   }
 
   /// A blocking operation that needs its caller, for the memory budget of a large response or to
@@ -110,7 +114,8 @@ public interface Operation {
       @Override
       public void run(Members members, Reply reply) {
         tasks.fork(
-            operation.name(), () -> reply.complete(() -> operation.run(members, reply.caller())));
+            operation.name(),
+            () -> reply.complete(() -> operation.run(members, reply.caller(), reply::allows)));
       }
     };
   }

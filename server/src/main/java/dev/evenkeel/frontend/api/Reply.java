@@ -5,6 +5,7 @@ import dev.evenkeel.frontend.api.wire.ResponseBudget;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Delivers the outcome of one request. Must be completed exactly once, from any thread.
 public final class Reply {
@@ -52,6 +53,11 @@ public final class Reply {
 
   void authorize(Operation called, Members members) {
     authorizer.check(caller.origin(), action, needs -> called.needs(members, needs));
+  }
+
+  /// See [Permissions#allows].
+  boolean allows(String otherAction, @Nullable String table) {
+    return authorizer.allows(caller.origin(), otherAction, table);
   }
 
   /// Returns a reply to the same request that offers each failure to `interceptor` first. If that

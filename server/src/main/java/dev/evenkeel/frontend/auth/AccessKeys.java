@@ -127,10 +127,10 @@ public final class AccessKeys {
   }
 
   /// The built-in canary signs with a cluster secret if there is no root key, hence the grant.
-  void addClusterSecret() throws IOException {
+  void addClusterSecret(String idPrefix) throws IOException {
     AccessKey key =
         create(
-            Issuer.ID_PREFIX + random(ID_ALPHABET, ID_CHARS),
+            idPrefix + random(ID_ALPHABET, ID_CHARS),
             random(SECRET_ALPHABET, SECRET_CHARS),
             new AccessKey.Grant(BuiltInPolicy.MONITORING.policyName(), List.of()));
     change(all -> all.with(key, clock.wallMillis()));

@@ -8,6 +8,7 @@ import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -29,6 +30,10 @@ public final class Sessions implements Authenticator {
   private static final String COOKIE = "evenkeel-session=";
   private static final Duration SESSION_DURATION = Duration.ofHours(12);
   private static final String PURPOSE = "evenkeel console session\n";
+
+  /// Matches generated key IDs, and names that are shorter than any secret.
+  private static final Pattern NO_SECRET =
+      Pattern.compile("\\w{1,15}|(AKIA|ASIA|PEER|INVITE)[0-9A-Z]{16,17}");
 
   private final Credential.Source credentials;
   private final Revocations revocations;
@@ -109,6 +114,31 @@ public final class Sessions implements Authenticator {
     return found;
   }
 
+  /// Returns the caller to record for a rejected signature or session cookie.
+  public Principal claimant(RequestHead head) {
+    try {
+      return claimant(SignatureParser.read(head).keyId());
+    } catch (ApiException _) {
+      return claimant(cookieValue(head).split("\\.", 2)[0]);
+    }
+  }
+
+  /// Returns the caller to record for a rejected [#signIn].
+  public Principal claimant(byte[] body) {
+    try {
+      return claimant(Credentials.read(body).id());
+    } catch (ApiException _) {
+      return Principal.UNSIGNED;
+    }
+  }
+
+  /// Omits an unknown ID that could be a secret, because users sometimes swap the two.
+  public Principal claimant(String keyId) {
+    return NO_SECRET.matcher(keyId).matches() || credentials.find(keyId, null) != null
+        ? Principal.unverified(keyId)
+        : Principal.UNSIGNED;
+  }
+
   /// Revokes the request's session, if it has one. Blocks.
   public void signOut(RequestHead head) {
     @Nullable Session session = session(head);
@@ -134,15 +164,19 @@ public final class Sessions implements Authenticator {
     return session != null ? session.credential.key().id() : null;
   }
 
-  private @Nullable Session session(RequestHead head) {
+  private static String cookieValue(RequestHead head) {
     for (String header : head.headers("Cookie")) {
       for (String cookie : header.split("; ?", -1)) {
         if (cookie.startsWith(COOKIE)) {
-          return verified(cookie.substring(COOKIE.length()));
+          return cookie.substring(COOKIE.length());
         }
       }
     }
-    return null;
+    return "";
+  }
+
+  private @Nullable Session session(RequestHead head) {
+    return verified(cookieValue(head));
   }
 
   private @Nullable Session verified(String value) {

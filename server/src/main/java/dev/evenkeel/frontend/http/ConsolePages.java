@@ -91,7 +91,8 @@ final class ConsolePages {
         user = session.user();
         headers += "\r\nSet-Cookie: " + session.cookie() + cookieAttributes;
       } catch (ApiException error) {
-        gate.get().onFailedSignIn().accept(exchange.origin(), error);
+        exchange.setPrincipal(gate.get().sessions().claimant(body));
+        gate.get().rejections().record(exchange.origin(), "evenkeel:SignIn", error);
         exchange.respond(FORBIDDEN, MediaTypes.TEXT, utf8(error.getMessage() + "\n"));
         return;
       }

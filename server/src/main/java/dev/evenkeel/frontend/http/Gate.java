@@ -11,7 +11,6 @@ import dev.evenkeel.frontend.auth.Sessions;
 import dev.evenkeel.frontend.policy.Principal;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// The parts of a [Backend] that decide who may do what.
@@ -24,8 +23,14 @@ public record Gate(
     Sessions sessions,
     Dispatcher identities,
     @Nullable Authorizer monitoring,
-    BiConsumer<Origin, ApiException> onFailedSignIn) {
+    Rejections rejections) {
   private static final String BASIC = "Basic ";
+
+  /// Records failed authentication on the routes that have no dispatcher.
+  @FunctionalInterface
+  public interface Rejections {
+    void record(Origin origin, String action, ApiException error);
+  }
 
   /// Checks the reader of a monitoring page. Besides a signature, this accepts an access key ID and
   /// its secret by basic authentication, which is what Prometheus can send.
@@ -36,7 +41,7 @@ public record Gate(
       return;
     }
     try {
-      exchange.setPrincipal(reader(head));
+      exchange.setPrincipal(reader(exchange, head));
     } catch (ApiException error) {
       monitoring.audit().denial(exchange.origin(), action, "", error);
       throw error;
@@ -44,14 +49,17 @@ public record Gate(
     monitoring.check(exchange.origin(), action, Needs::unscoped);
   }
 
-  private Principal reader(RequestHead head) {
+  /// Leaves the claimed key in the exchange if authentication fails.
+  private Principal reader(Exchange exchange, RequestHead head) {
     @Nullable String header = head.header("authorization");
     if (header == null || !header.startsWith(BASIC) || !sessions.isSignInRequired()) {
+      exchange.setPrincipal(sessions.claimant(head));
       return authenticator.authenticate(head, new byte[0]);
     }
     try {
       byte[] decoded = Base64.getDecoder().decode(header.substring(BASIC.length()));
       String[] parts = new String(decoded, StandardCharsets.UTF_8).split(":", 2);
+      exchange.setPrincipal(sessions.claimant(parts[0]));
       return sessions.verify(parts[0], parts[parts.length - 1]).principal();
     } catch (IllegalArgumentException _) {
       throw ApiException.of(ApiException.Kind.INCOMPLETE_SIGNATURE, "Invalid basic authentication");

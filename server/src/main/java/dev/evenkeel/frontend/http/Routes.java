@@ -129,6 +129,7 @@ final class Routes {
     String operation = gate.identities().operation(target);
     if (admit(
         exchange,
+        head,
         gate.identities(),
         operation,
         () -> gate.authenticator().authenticate(head, body))) {
@@ -139,6 +140,7 @@ final class Routes {
   /// Starts counting a request, and authenticates it. Returns false if it has been rejected.
   private boolean admit(
       Exchange exchange,
+      ParsedHead head,
       Dispatcher dispatcher,
       String operation,
       Supplier<Principal> authentication) {
@@ -154,6 +156,7 @@ final class Routes {
       }
       return true;
     } catch (ApiException error) {
+      exchange.setPrincipal(loop.service().backend().gate().sessions().claimant(head));
       dispatcher.deny(operation, error, exchange);
       return false;
     }
@@ -173,6 +176,14 @@ final class Routes {
                   try {
                     byte[] response = backend.regions().servePeer(head, body);
                     exchange.accept(new Response(OK, response, response.length, ""));
+                  } catch (ApiException error) {
+                    // Only authentication throws. Other failures are responses.
+                    exchange.setPrincipal(backend.gate().sessions().claimant(head));
+                    backend
+                        .gate()
+                        .rejections()
+                        .record(exchange.origin(), "evenkeel:PeerRequest", error);
+                    throw error;
                   } catch (InterruptedException _) {
                     throw ApiException.internal("the node is shutting down");
                   }
@@ -205,7 +216,8 @@ final class Routes {
     }
 
     void serve(ParsedHead head, byte[] body, Authenticator authenticator) {
-      if (!admit(exchange, dispatcher, operation, () -> authenticator.authenticate(head, body))) {
+      if (!admit(
+          exchange, head, dispatcher, operation, () -> authenticator.authenticate(head, body))) {
         return;
       }
       String coding = head.header("content-encoding");

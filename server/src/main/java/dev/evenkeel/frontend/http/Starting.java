@@ -34,7 +34,7 @@ final class Starting {
             new Sessions((_, _) -> null, Sessions.Revocations.NONE, () -> true, clock),
             Dispatcher.NONE,
             null,
-            (_, _) -> {}),
+            (_, _, _) -> {}),
         telemetry,
         STATE,
         clock,

@@ -70,7 +70,7 @@ record CheckPolicy(Entities entities, Principals principals, Authorizer authoriz
           Needs.Keys.NONE);
       @Nullable Table found = authorizer.catalogue().find(table.group(1));
       if (found != null && found.policy() != null && !found.policy().isEnforced()) {
-        warnings.add(Iam.unenforced(found));
+        warnings.add(PolicyWarnings.unenforced(found));
       }
     } else if (role != null) {
       Policy trust =

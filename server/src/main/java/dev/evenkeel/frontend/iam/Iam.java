@@ -4,7 +4,6 @@ import dev.evenkeel.cluster.catalogue.IamEntity;
 import dev.evenkeel.cluster.catalogue.IamEntity.Kind;
 import dev.evenkeel.cluster.catalogue.IamStore;
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.Table;
 import dev.evenkeel.frontend.api.Arns;
 import dev.evenkeel.frontend.api.Authorizer;
 import dev.evenkeel.frontend.api.Operations;
@@ -23,7 +22,9 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Assembles this package for one process.
@@ -40,7 +41,6 @@ public final class Iam {
   private final Principals principals;
   private final Sessions.Revocations signOuts;
   private final QueryDispatcher dispatcher;
-  private final List<JsonOperation> adminOperations;
 
   /// Reads a small document over HTTPS.
   @FunctionalInterface
@@ -84,10 +84,6 @@ public final class Iam {
                 new WebIdentities(entities, options.fetcher))
             .all());
     this.dispatcher = new QueryDispatcher(all, entities, authorizer, environment.tasks(), faults);
-    this.adminOperations =
-        List.of(
-            new CheckPolicy(entities, principals, authorizer).operation(),
-            new JsonOperation("PutOidcKeys", KEYS_SHAPE, this::putKeys));
   }
 
   public Authorizer authorizer() {
@@ -106,8 +102,12 @@ public final class Iam {
     return dispatcher;
   }
 
-  public List<JsonOperation> adminOperations() {
-    return adminOperations;
+  /// @param pairings see [ListOldCredentials]
+  public List<JsonOperation> adminOperations(Supplier<Map<String, String>> pairings) {
+    return List.of(
+        new CheckPolicy(entities, principals, authorizer).operation(),
+        new ListOldCredentials(entities, issuer, pairings).operation(),
+        new JsonOperation("PutOidcKeys", KEYS_SHAPE, this::putKeys));
   }
 
   /// Creates the cluster secret ahead of its first use, because a router cannot create it, and
@@ -116,13 +116,6 @@ public final class Iam {
     if (entities.store().isEnabled()) {
       issuer.current();
     }
-  }
-
-  /// Describes a table whose policy was stored before policies were enforced.
-  public static String unenforced(Table table) {
-    return "the policy of table "
-        + table.name()
-        + " has no effect, because it was stored before policies were enforced; review it, and put it again";
   }
 
   /// Stores the keys of a provider that cannot be fetched. Without `Keys`, they are fetched again.

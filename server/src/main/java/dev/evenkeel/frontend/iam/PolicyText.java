@@ -5,6 +5,7 @@ import dev.evenkeel.frontend.api.wire.JsonTree;
 import dev.evenkeel.frontend.policy.InvalidPolicyException;
 import dev.evenkeel.frontend.policy.Policy;
 import java.util.List;
+import java.util.Optional;
 import tools.jackson.core.JacksonException;
 
 /// A validated policy document from a request.
@@ -27,6 +28,10 @@ record PolicyText(String document, Policy policy) {
       // Before the policy is parsed, which costs more.
       Entities.checkQuota(document.length(), charsMax, "PolicySize");
       Policy policy = Policy.parse(document, type);
+      Optional<String> openTrust = policy.openTrust();
+      if (openTrust.isPresent()) {
+        throw malformed(openTrust.get());
+      }
       policy
           .warnings()
           .forEach(warning ->

@@ -11,6 +11,7 @@ import dev.evenkeel.frontend.policy.ConditionKey;
 import dev.evenkeel.frontend.policy.Policy;
 import dev.evenkeel.frontend.policy.Principal;
 import dev.evenkeel.frontend.policy.StoredPolicies;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -116,7 +117,7 @@ record StsOperations(
             arns.stream().map(entities::reference).toList(),
             web == null ? "" : Arns.of(web.provider()),
             web == null ? Map.of() : web.claims());
-    Xml result = credentials(session.sign(issuer.current()));
+    Xml result = credentials(session.sign(issuer.forSession(Instant.ofEpochSecond(now))));
     return web == null
         ? result
         : result

@@ -25,6 +25,7 @@ import java.net.URI;
 import java.net.URL;
 import java.text.ParseException;
 import java.util.Date;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -89,9 +90,12 @@ final class WebIdentities {
       if (subject == null || subject.isEmpty() || subject.length() > SUBJECT_CHARS_MAX) {
         throw invalid("The token must have a subject of 1 to " + SUBJECT_CHARS_MAX + " characters");
       }
+      // As in AWS, the party that a token was issued to replaces its audience.
+      @Nullable String party = claims.getStringClaim("azp");
+      List<String> audiences = party == null ? claims.getAudience() : List.of(party);
       String audience =
           provider.provider().clientIds().stream()
-              .filter(claims.getAudience()::contains)
+              .filter(audiences::contains)
               .findFirst()
               .orElseThrow(() -> invalid("Incorrect token audience"));
       return new WebIdentity(provider, subject, audience);

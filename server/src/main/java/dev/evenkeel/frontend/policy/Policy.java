@@ -1,8 +1,8 @@
 package dev.evenkeel.frontend.policy;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -10,15 +10,6 @@ import org.jspecify.annotations.Nullable;
 
 /// A parsed policy document. Thread-safe.
 public final class Policy {
-  /// Actions that read items of any partition key, and so set no `dynamodb:LeadingKeys`.
-  private static final List<String> UNKEYED_READS =
-      List.of(
-          "dynamodb:Scan",
-          "dynamodb:PartiQLSelect",
-          "dynamodb:GetRecords",
-          "dynamodb:RestoreTableFromBackup",
-          "dynamodb:RestoreTableToPointInTime");
-
   /// More than the server has, but a bound on what `evenkeel policy check` can add.
   private static final int CACHED_ACTIONS_MAX = 512;
 
@@ -67,28 +58,15 @@ public final class Policy {
     return all;
   }
 
-  /// Describes statements that restrict partition keys, but let other reads pass.
+  /// Describes statements that are unlikely to do what their author intends.
   public List<String> warnings() {
-    List<String> warnings = new ArrayList<>();
-    for (Statement statement : statements) {
-      List<Condition> onKeys =
-          statement.conditions().stream()
-              .filter(each -> each.key().kind() == ConditionKey.Kind.LEADING_KEYS)
-              .toList();
-      List<String> open = UNKEYED_READS.stream().filter(statement::coversAction).toList();
-      if (!statement.isDeny()
-          && !onKeys.isEmpty()
-          && !open.isEmpty()
-          && onKeys.stream().allMatch(each -> each.holds(Context.EMPTY))) {
-        warnings.add(
-            statement.label()
-                + " allows reading every item with "
-                + String.join(", ", open)
-                + ", because its condition holds for requests without partition keys; add"
-                + " \"Null\": {\"dynamodb:LeadingKeys\": \"false\"}");
-      }
-    }
-    return warnings;
+    return statements.stream().flatMap(each -> new Pitfalls(each).all()).toList();
+  }
+
+  /// Describes a statement that trusts every customer of a shared identity provider, if there is
+  /// one.
+  public Optional<String> openTrust() {
+    return statements.stream().flatMap(each -> new Pitfalls(each).openTrust()).findFirst();
   }
 
   /// Returns the statements that apply to an action.

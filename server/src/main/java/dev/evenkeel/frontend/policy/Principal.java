@@ -31,8 +31,7 @@ public record Principal(
   public static final Principal ANONYMOUS_ROOT = root("");
 
   /// The caller of an operation that needs no credentials.
-  public static final Principal UNSIGNED =
-      new Principal("anonymous", null, "", "", List.of(), Context.EMPTY);
+  public static final Principal UNSIGNED = unverified("");
 
   /// The ways in which a policy can apply to an access.
   public enum Source {
@@ -55,6 +54,11 @@ public record Principal(
 
   /// A policy, and the name by which explanations refer to it.
   public record Attachment(Source source, String name, Policy policy) {}
+
+  /// Returns a caller without permissions that has named an access key.
+  public static Principal unverified(String accessKey) {
+    return new Principal("anonymous", null, "", accessKey, List.of(), Context.EMPTY);
+  }
 
   public static Principal root(String accessKey) {
     return new Principal(ROOT_ARN, null, ACCOUNT, accessKey, List.of(), ROOT_CONTEXT);

@@ -24,9 +24,11 @@ final class Template {
     }
   }
 
+  private final String source;
   private final List<Part> parts;
 
-  private Template(List<Part> parts) {
+  private Template(String source, List<Part> parts) {
+    this.source = source;
     this.parts = parts;
   }
 
@@ -54,7 +56,7 @@ final class Template {
     if (from < text.length() || parts.isEmpty()) {
       parts.add(pattern(text.substring(from)));
     }
-    return new Template(List.copyOf(parts));
+    return new Template(text, List.copyOf(parts));
   }
 
   private static Fixed pattern(String text) {
@@ -105,5 +107,10 @@ final class Template {
       }
     }
     return Glob.concat(globs);
+  }
+
+  /// Returns the text as written.
+  String source() {
+    return source;
   }
 }

@@ -271,7 +271,7 @@ class HttpEndpointTest {
             TestCredentials.sessions(_ -> null, () -> false, systemClock()),
             Dispatcher.NONE,
             null,
-            (_, _) -> {}),
+            (_, _, _) -> {}),
         telemetry,
         () -> Health.READY,
         systemClock(),

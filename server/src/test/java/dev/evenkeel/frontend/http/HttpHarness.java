@@ -55,7 +55,7 @@ final class HttpHarness implements Clock {
     Backend backend =
         new Backend(
             dispatcher,
-            new Gate(authenticator, sessions, Dispatcher.NONE, null, (_, _) -> {}),
+            new Gate(authenticator, sessions, Dispatcher.NONE, null, (_, _, _) -> {}),
             telemetry,
             new State(),
             this,

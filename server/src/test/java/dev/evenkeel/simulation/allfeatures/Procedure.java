@@ -21,6 +21,7 @@ public enum Procedure {
   CHANGE_ACCESS(cluster -> cluster.resources.change()),
   CHANGE_CAPACITY(cluster -> new CapacityChanges(cluster).run()),
   ROLL_OUT(cluster -> new NodeChanges(cluster).rollOut()),
+  ROTATE_SECRET(cluster -> new SecretRotation(cluster).run()),
   ROLLING_RESTART(cluster -> new NodeChanges(cluster).restartAll()),
   DRAIN(cluster -> new NodeChanges(cluster).drain()),
   REPLACE_NODE(cluster -> new NodeChanges(cluster).replace()),

@@ -13,6 +13,7 @@ import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.simulation.ZonedNode;
+import dev.evenkeel.simulation.control.MonitoringKey;
 import dev.evenkeel.simulation.fault.DamagedStores;
 import java.io.IOException;
 import java.time.Duration;
@@ -69,6 +70,9 @@ class ScrubTest {
 
     assertThat(findings(status)).containsExactly("replica resolved " + follower.number());
     assertThat(status).contains("\"keys\":[\"item item-3 / a\"]");
+    assertThat(MonitoringKey.call(calls.region(), "DescribeScrub", "{}"))
+        .contains("\"keys\":[]")
+        .doesNotContain("item-3");
     assertThat(calls.region().telemetry().probes().count("replica.restored"))
         .isEqualTo(rebuilt + 1);
     String evidence =

@@ -38,6 +38,7 @@ final class Tenant {
         .contains("\"allowed\":false");
     calls.until(
         "PutOidcKeys", "{'Issuer':'none'}", response -> response.body().contains("not found"));
+    assertThat(calls.ok("ListOldCredentials", "{}").body()).contains("\"rotating\":false");
 
     deleteKeys();
     expectEverywhere(first, UNKNOWN);

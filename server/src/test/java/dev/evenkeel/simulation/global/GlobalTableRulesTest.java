@@ -10,6 +10,7 @@ import dev.evenkeel.service.globaltable.peer.PeerCodec;
 import dev.evenkeel.service.globaltable.peer.PeerMessage;
 import dev.evenkeel.simulation.campaign.Silence;
 import dev.evenkeel.simulation.control.Calls;
+import dev.evenkeel.simulation.control.MonitoringKey;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -228,6 +229,9 @@ public class GlobalTableRulesTest extends ThreeRegions {
             "\"kind\":\"missing\",\"region\":\"west\",\"comparedWith\":\"east\",\"key\":{\"p\":{\"S\":\"removed\"}}")
         .contains(
             "\"kind\":\"missing\",\"region\":\"east\",\"comparedWith\":\"west\",\"key\":{\"p\":{\"S\":\"revived\"}}");
+    assertThat(MonitoringKey.call(east.calls.region, "DescribeReplicas", Site.NAMED))
+        .contains("\"key\":{}")
+        .doesNotContain("altered", "revived");
     east.calls.until("ListAlarms", "{}", response -> response.body().contains("ReplicaDamage"));
     assertThat(east.items())
         .as("damage does not spread")

@@ -50,6 +50,7 @@ public final class AdminOperations {
           Map.entry("/admin/v1/alarm-silence", SERVICE + ".SilenceAlarm"),
           Map.entry("/admin/v1/policy-check", SERVICE + ".CheckPolicy"),
           Map.entry("/admin/v1/oidc-keys", SERVICE + ".PutOidcKeys"),
+          Map.entry("/admin/v1/old-credentials", SERVICE + ".ListOldCredentials"),
           Map.entry("/admin/v1/peers", SERVICE + ".ListPeers"),
           Map.entry("/admin/v1/peer-invite", SERVICE + ".InvitePeer"),
           Map.entry("/admin/v1/peer-add", SERVICE + ".AddPeer"),
@@ -88,7 +89,7 @@ public final class AdminOperations {
       Upgrades upgrades,
       Archives archives,
       ScrubOperations scrub,
-      List<JsonOperation> others) {
+      List<? extends AdminOperation> others) {
     List<Operation.Blocking> all = new ArrayList<>(FleetOperation.all(fleet, upgrades));
     all.addAll(ArchiveOperations.all(archives));
     all.addAll(scrub.all());

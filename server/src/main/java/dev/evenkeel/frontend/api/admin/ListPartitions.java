@@ -5,18 +5,21 @@ import dev.evenkeel.cluster.message.DescriptionOutcome;
 import dev.evenkeel.cluster.message.Total;
 import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.cluster.routing.ReplicaLocations;
+import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.AttributeValue.Bytes;
 import dev.evenkeel.data.model.Partition;
-import dev.evenkeel.frontend.api.Response;
+import dev.evenkeel.frontend.api.Permissions;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
+import java.util.function.UnaryOperator;
 
 /// Lists the partitions of a table or global index, with each partition's key range, size and
 /// replica locations.
-final class ListPartitions implements AdminOperation {
+final class ListPartitions implements AdminOperation.Filtered {
   private static final Structure.Builder INPUT = Structure.of("ListPartitionsInput");
   private static final TableOrIndex.Names NAMES = TableOrIndex.Names.in(INPUT);
 
@@ -47,7 +50,7 @@ final class ListPartitions implements AdminOperation {
   }
 
   @Override
-  public Response run(Members request) {
+  public JsonOut respond(Members request, Permissions permissions) {
     boolean hasSizes = request.get(SIZES, true);
     try {
       // Describing a partition that has been split and dropped would wait for the whole deadline.
@@ -59,16 +62,22 @@ final class ListPartitions implements AdminOperation {
     }
     JsonOut out = JsonOut.start().array("Partitions");
     TableOrIndex target = NAMES.of(request, catalogue);
+    // After its hash, a bound may contain the key of an item.
+    UnaryOperator<Bytes> shown =
+        permissions.allowsKeysOf(target.table().name())
+            ? bound -> bound
+            : PartitionKeys::betweenKeys;
     target
         .partitioning()
         .all()
-        .forEach(each -> write(each, hasSizes && !target.table().isLoading(), out));
-    return Response.ok(out.endArray());
+        .forEach(each -> write(each, hasSizes && !target.table().isLoading(), shown, out));
+    return out.endArray();
   }
 
   /// @param hasSize false while the table is loading, because the partition may then have no leader
   ///   for a long time
-  private void write(Partition partition, boolean hasSize, JsonOut out) {
+  private void write(
+      Partition partition, boolean hasSize, UnaryOperator<Bytes> shown, JsonOut out) {
     Total items =
         hasSize
                 && router.describe(partition.group())
@@ -78,8 +87,8 @@ final class ListPartitions implements AdminOperation {
     ReplicaLocations locations = replicaLookup.of(partition.group());
     out.object()
         .string("partition", Long.toString(partition.group()))
-        .string("from", partition.from().toString())
-        .string("to", partition.to().toString())
+        .string("from", shown.apply(partition.from()).toString())
+        .string("to", shown.apply(partition.to()).toString())
         .number("items", items.count())
         .number("bytes", items.bytes())
         .number("leader", locations.leader())

@@ -10,6 +10,7 @@ import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.Table;
+import dev.evenkeel.frontend.api.Permissions;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Members;
@@ -46,7 +47,8 @@ public record ScrubOperations(
     return List.of(
         new JsonOperation("StartScrub", START_INPUT, this::start),
         new JsonOperation("RepairPartition", REPAIR_INPUT, this::repair),
-        new JsonOperation("DescribeScrub", DESCRIBE_INPUT, _ -> describe()));
+        new JsonOperation(
+            "DescribeScrub", DESCRIBE_INPUT, (_, permissions) -> describe(permissions)));
   }
 
   private JsonOut start(Members request) {
@@ -109,7 +111,7 @@ public record ScrubOperations(
   }
 
   /// Reads the runs first, so that the response has all findings of a run that has ended.
-  private JsonOut describe() {
+  private JsonOut describe(Permissions permissions) {
     version.require(Feature.SCRUB);
     ScrubRun request = store.request().read();
     ScrubRun cycle = store.cycle().read();
@@ -125,11 +127,20 @@ public record ScrubOperations(
     out.array("findings");
     for (ScrubFinding finding : store.findings().read()) {
       write(finding, out.object())
-          .strings("keys", finding.keys())
+          .strings(
+              "keys", permissions.allowsKeysOf(tableName(finding)) ? finding.keys() : List.of())
           .bool("inRequest", isPartOf(request, finding))
           .end();
     }
     return out.endArray();
+  }
+
+  private @Nullable String tableName(ScrubFinding finding) {
+    return catalogue.tables().stream()
+        .filter(table -> table.id() == finding.table())
+        .map(Table::name)
+        .findFirst()
+        .orElse(null);
   }
 
   /// Whether the finding is in the request's scope, and was made during it or is still unresolved.

@@ -5,6 +5,7 @@ import dev.evenkeel.data.model.AttributeValue.Bytes;
 import dev.evenkeel.data.model.GlobalDefinition;
 import dev.evenkeel.data.model.GlobalTable;
 import dev.evenkeel.data.model.Table;
+import dev.evenkeel.frontend.api.Permissions;
 import dev.evenkeel.frontend.api.admin.JsonOperation;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.frontend.api.wire.Member;
@@ -63,9 +64,8 @@ public record ReplicaOperations(GlobalTables tables) {
     return table;
   }
 
-  /// Names damaged items only in the description of one table, which needs a permission on that
-  /// table.
-  private JsonOut describe(Members request) {
+  /// Lists findings only in the description of one table.
+  private JsonOut describe(Members request, Permissions permissions) {
     tables.region().refresher().catchUp();
     @Nullable String name = request.get(DESCRIBED);
     JsonOut out =
@@ -76,23 +76,26 @@ public record ReplicaOperations(GlobalTables tables) {
       ReplicaHealth health = ReplicaHealth.of(table, tables.statuses().read(table));
       HealthJson.write(health, out.object());
       if (name != null) {
-        writeFindings(health, out);
+        writeFindings(health, permissions.allowsKeysOf(name), out);
       }
       out.end();
     }
     return out.endArray();
   }
 
-  private static void writeFindings(ReplicaHealth health, JsonOut out) {
+  private static void writeFindings(ReplicaHealth health, boolean showsKeys, JsonOut out) {
     out.array("findings");
     for (ReplicaHealth.Finding finding : health.findings()) {
       out.object()
           .string("kind", finding.damage().kind().name().toLowerCase(Locale.ROOT))
           .string("region", finding.region())
-          .string("comparedWith", finding.finder())
-          .name("key")
-          .item(finding.damage().key())
-          .end();
+          .string("comparedWith", finding.finder());
+      if (showsKeys) {
+        out.name("key").item(finding.damage().key());
+      } else {
+        out.object("key").end();
+      }
+      out.end();
     }
     out.endArray();
   }

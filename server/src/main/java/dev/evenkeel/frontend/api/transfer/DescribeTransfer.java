@@ -3,8 +3,10 @@ package dev.evenkeel.frontend.api.transfer;
 import dev.evenkeel.cluster.catalogue.Transfer;
 import dev.evenkeel.cluster.catalogue.TransferStore;
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.frontend.api.Caller;
 import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
+import dev.evenkeel.frontend.api.Permissions;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Members;
@@ -50,7 +52,16 @@ final class DescribeTransfer implements Operation.Blocking {
 
   @Override
   public Response run(Members request) {
-    return Response.ok(TransferJson.describe(find(request.need(arn))));
+    return Response.ok(TransferJson.describe(find(request.need(arn)), false));
+  }
+
+  @Override
+  public Response run(Members request, Caller caller, Permissions permissions) {
+    Transfer transfer = find(request.need(arn));
+    boolean showsData =
+        permissions.allows("evenkeel:ListImportErrors", null)
+            || permissions.allows("dynamodb:ImportTable", transfer.tableArn());
+    return Response.ok(TransferJson.describe(transfer, showsData));
   }
 
   Transfer find(String given) {

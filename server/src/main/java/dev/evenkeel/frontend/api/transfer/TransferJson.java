@@ -12,6 +12,11 @@ final class TransferJson {
   private TransferJson() {}
 
   static JsonOut describe(Transfer transfer) {
+    return describe(transfer, true);
+  }
+
+  /// @param showsData whether the failure may include an error that quotes a rejected line
+  static JsonOut describe(Transfer transfer, boolean showsData) {
     JsonOut out =
         JsonOut.start()
             .object(transfer.isExport() ? "ExportDescription" : "ImportTableDescription");
@@ -22,7 +27,13 @@ final class TransferJson {
     times(transfer, out);
     TransferState.@Nullable End end = transfer.state().end();
     if (end != null && !end.code().isEmpty()) {
-      out.string("FailureCode", end.code()).string("FailureMessage", end.message());
+      String quoted = transfer.state().counts().firstError();
+      out.string("FailureCode", end.code())
+          .string(
+              "FailureMessage",
+              showsData || quoted.isEmpty()
+                  ? end.message()
+                  : end.message().replace(quoted, "(needs evenkeel:ListImportErrors)"));
     }
     TransferState.Counts counts = transfer.state().counts();
     if (transfer.spec() instanceof Transfer.Export export) {

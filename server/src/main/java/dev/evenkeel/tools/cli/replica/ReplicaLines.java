@@ -96,9 +96,9 @@ record ReplicaLines(Map<String, AttributeValue> table) {
   private String finding(Map<String, AttributeValue> finding) {
     String region = ReplicaCommand.text(finding, "region");
     String other = ReplicaCommand.text(finding, "comparedWith");
+    AttributeValue key = Objects.requireNonNull(finding.get("key"));
     return name()
-        + ": item "
-        + JsonText.text(Objects.requireNonNull(finding.get("key")))
+        + (Responses.members(key).isEmpty() ? ": an item" : ": item " + JsonText.text(key))
         + switch (ReplicaCommand.text(finding, "kind")) {
           case "missing" -> " is in " + other + ", but not in " + region;
           case "outdated" ->

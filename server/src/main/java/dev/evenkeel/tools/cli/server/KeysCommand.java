@@ -7,6 +7,7 @@ import dev.evenkeel.config.Settings;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.frontend.auth.AccessKey;
 import dev.evenkeel.frontend.auth.AccessKeys;
+import dev.evenkeel.frontend.auth.Issuer;
 import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.cli.shell.SettingOptions;
 import java.io.IOException;
@@ -24,7 +25,7 @@ import picocli.CommandLine.Parameters;
 /// within seconds.
 @Command(
     name = "keys",
-    description = "Add, list and remove access keys.",
+    description = "Manage access keys, and rotate the cluster secret.",
     synopsisSubcommandLabel = "COMMAND",
     mixinStandardHelpOptions = true)
 public final class KeysCommand {
@@ -35,12 +36,14 @@ public final class KeysCommand {
         .addSubcommand(new Add(launcher, context))
         .addSubcommand(new ListAll(launcher, context))
         .addSubcommand(new Remove(launcher, context))
+        .addSubcommand(new RotateIam(launcher, context))
+        .addSubcommand(new SafeToRevokeCommand(context))
         .addSubcommand(new RevokeIam(launcher, context));
   }
 
   /// Base class of the subcommands; opens the keys of the configured data directory.
   private abstract static sealed class KeysSubcommand implements Callable<Integer>
-      permits Add, ListAll, Remove, RevokeIam {
+      permits Add, ListAll, Remove, RotateIam, RevokeIam {
     private final Launcher launcher;
     private final CommandContext context;
 
@@ -53,9 +56,9 @@ public final class KeysCommand {
 
     abstract void run(AccessKeys keys) throws IOException, CommandException;
 
-    /// Whether the command stores something that releases without access control cannot read.
-    boolean needsAccessControl() {
-      return false;
+    /// Returns the feature that the cluster version must allow, if any.
+    @Nullable Feature feature() {
+      return null;
     }
 
     void print(String line) {
@@ -66,8 +69,8 @@ public final class KeysCommand {
     public Integer call() throws CommandException {
       Settings settings = options.reader(context).read();
       try {
-        if (needsAccessControl()) {
-          launcher.require(Feature.ACCESS_CONTROL, settings);
+        if (feature() instanceof Feature needed) {
+          launcher.require(needed, settings);
         }
         run(launcher.accessKeys(settings));
       } catch (IOException e) {
@@ -119,8 +122,8 @@ public final class KeysCommand {
     }
 
     @Override
-    boolean needsAccessControl() {
-      return policy != null;
+    @Nullable Feature feature() {
+      return policy == null ? null : Feature.ACCESS_CONTROL;
     }
 
     @Override
@@ -200,6 +203,38 @@ public final class KeysCommand {
   }
 
   @Command(
+      name = "rotate-iam",
+      description =
+          "Add a new cluster secret for IAM keys, role sessions and pairings. The old one stays valid.",
+      mixinStandardHelpOptions = true)
+  private static final class RotateIam extends KeysSubcommand {
+    RotateIam(Launcher launcher, CommandContext context) {
+      super(launcher, context);
+    }
+
+    @Override
+    Feature feature() {
+      return Feature.SECRET_ROTATION;
+    }
+
+    @Override
+    void run(AccessKeys keys) throws IOException, CommandException {
+      Issuer issuer = new Issuer(keys, null);
+      if (keys.clusterSecrets().isEmpty()) {
+        throw CommandException.failure(
+            "nothing to rotate: this data directory has no secret for IAM keys");
+      }
+      if (!issuer.old().isEmpty()) {
+        throw CommandException.failure(
+            "a rotation is in progress; run 'evenkeel keys safe-to-revoke' to see what remains");
+      }
+      issuer.rotate();
+      print(
+          "added a new cluster secret; run 'evenkeel keys safe-to-revoke' to list the credentials to replace");
+    }
+  }
+
+  @Command(
       name = "revoke-iam",
       description = "Invalidate every access key and role session that IAM and STS have issued.",
       mixinStandardHelpOptions = true)
@@ -207,22 +242,31 @@ public final class KeysCommand {
     @Option(names = "--yes", required = true, description = "Confirm. This cannot be undone.")
     private boolean isConfirmed;
 
+    @Option(
+        names = "--old",
+        description = "Finish a rotation: revoke only the credentials of the old cluster secret.")
+    private boolean isOnlyOld;
+
     RevokeIam(Launcher launcher, CommandContext context) {
       super(launcher, context);
     }
 
     @Override
     void run(AccessKeys keys) throws IOException, CommandException {
-      List<AccessKey> secrets = keys.clusterSecrets();
+      List<AccessKey> secrets = isOnlyOld ? new Issuer(keys, null).old() : keys.clusterSecrets();
       if (!isConfirmed || secrets.isEmpty()) {
         throw CommandException.failure(
-            "nothing was revoked: this data directory has no secret for IAM keys");
+            "nothing was revoked: this data directory has no "
+                + (isOnlyOld ? "old " : "")
+                + "secret for IAM keys");
       }
       for (AccessKey secret : secrets) {
         keys.remove(secret.id());
       }
       print(
-          "revoked all IAM access keys and role sessions; users, roles and policies are unchanged");
+          isOnlyOld
+              ? "revoked the old cluster secret"
+              : "revoked all IAM access keys, role sessions and pairings; users, roles and policies are unchanged");
     }
   }
 }
