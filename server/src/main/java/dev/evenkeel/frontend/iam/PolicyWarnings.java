@@ -9,6 +9,7 @@ import dev.evenkeel.frontend.policy.InvalidPolicyException;
 import dev.evenkeel.frontend.policy.Policy;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Checks the stored policies, which an earlier release may have accepted without a warning.
 public final class PolicyWarnings {
@@ -33,7 +34,8 @@ public final class PolicyWarnings {
   }
 
   private void checkTable(Table table) {
-    if (table.policy() instanceof ResourcePolicy policy) {
+    @Nullable ResourcePolicy policy = table.policy();
+    if (policy != null) {
       if (policy.isEnforced()) {
         check("the policy of table " + table.name(), policy.document(), Policy.Type.RESOURCE);
       } else {
@@ -45,10 +47,10 @@ public final class PolicyWarnings {
         .streams()
         .metadata()
         .forEach((label, stream) -> {
-          if (stream.policy() instanceof ResourcePolicy policy) {
+          if (stream.policy() instanceof ResourcePolicy(var document, _, _)) {
             check(
                 "the policy of " + table.arn() + "/stream/" + label,
-                policy.document(),
+                document,
                 Policy.Type.RESOURCE);
           }
         });

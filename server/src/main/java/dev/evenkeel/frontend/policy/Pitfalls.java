@@ -112,8 +112,8 @@ record Pitfalls(Statement statement) {
   }
 
   private Stream<String> principals() {
-    return statement.principals() instanceof PrincipalSet set
-        ? set.names().stream().sorted()
+    return statement.principals() instanceof PrincipalSet(var names, _)
+        ? names.stream().sorted()
         : Stream.empty();
   }
 

@@ -3,6 +3,7 @@ package dev.evenkeel.platform.runtime;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
@@ -110,9 +111,8 @@ record AssumedRole(AwsCredentialsProvider source, SdkAutoCloseable client, Strin
           + Objects.requireNonNullElse(
               response.awsErrorDetails().errorCode(), "HTTP " + response.statusCode());
     }
-    return failure.getCause() instanceof Throwable cause
-        ? reason(cause)
-        : failure.getClass().getSimpleName();
+    @Nullable Throwable cause = failure.getCause();
+    return cause != null ? reason(cause) : failure.getClass().getSimpleName();
   }
 
   @Override

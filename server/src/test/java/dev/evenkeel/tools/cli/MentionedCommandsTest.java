@@ -110,10 +110,12 @@ class MentionedCommandsTest {
     int position = 0;
     while (!words.isEmpty()) {
       String word = words.remove();
-      if (position == 0 && command.subcommands().get(word) instanceof CommandLine subcommand) {
+      CommandLine subcommand = command.subcommands().get(word);
+      if (position == 0 && subcommand != null) {
         command = subcommand.getCommandSpec();
       } else if (word.matches("--?[a-z].*")) {
-        if (!(command.optionsMap().get(word.split("=", 2)[0]) instanceof OptionSpec option)) {
+        OptionSpec option = command.optionsMap().get(word.split("=", 2)[0]);
+        if (option == null) {
           return false;
         }
         if (option.arity().max() > 0

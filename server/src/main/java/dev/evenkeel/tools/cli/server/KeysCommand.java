@@ -69,7 +69,8 @@ public final class KeysCommand {
     public Integer call() throws CommandException {
       Settings settings = options.reader(context).read();
       try {
-        if (feature() instanceof Feature needed) {
+        @Nullable Feature needed = feature();
+        if (needed != null) {
           launcher.require(needed, settings);
         }
         run(launcher.accessKeys(settings));
