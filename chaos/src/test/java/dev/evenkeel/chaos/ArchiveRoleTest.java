@@ -22,7 +22,7 @@ class ArchiveRoleTest {
   @Test
   void backsUpAndRestoresWithARoleWhoseTokenIsReplaced(@TempDir Path directory) throws Exception {
     try (MockSts sts = new MockSts();
-        BucketServer s3 = BucketServer.start(directory);
+        BucketServer s3 = BucketServer.start(directory, true);
         SecureCluster cluster = new SecureCluster(directory, "east", 1)) {
       s3.createBucket("archive");
       Path token = Files.writeString(directory.resolve("token"), "first-token");

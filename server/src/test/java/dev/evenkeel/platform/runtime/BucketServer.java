@@ -34,6 +34,11 @@ public final class BucketServer implements AutoCloseable {
   ///
   /// @param directory a directory for the server's exclusive use
   public static BucketServer start(Path directory) throws IOException {
+    return start(directory, false);
+  }
+
+  /// @param allowsSessions whether to ignore unknown headers, one of which is the session token
+  public static BucketServer start(Path directory, boolean allowsSessions) throws IOException {
     // S3Proxy lists nothing if its base directory is a relative path.
     Path buckets = Files.createDirectories(directory.toAbsolutePath().resolve("buckets"));
     Path settings =
@@ -44,6 +49,7 @@ public final class BucketServer implements AutoCloseable {
                 "s3proxy.authorization=aws-v2-or-v4",
                 "s3proxy.identity=" + ACCESS_KEY,
                 "s3proxy.credential=" + SECRET,
+                "s3proxy.ignore-unknown-headers=" + allowsSessions,
                 "jclouds.provider=filesystem-nio2",
                 "jclouds.filesystem.basedir=" + buckets));
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
