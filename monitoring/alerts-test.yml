@@ -170,3 +170,14 @@ tests:
       - eval_time: 125m
         alertname: EvenkeelAlarm
         exp_alerts: [{exp_labels: {alarm: DiskFull, subject: node 1, severity: page}}]
+
+  - interval: 1m
+    input_series:
+      - series: 'evenkeel_starting{instance="a"}'
+        values: '1x5 0x5'
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: EvenkeelIsNotStarting
+        exp_alerts:
+          - exp_labels: {instance: a}
+      - {eval_time: 8m, alertname: EvenkeelIsNotStarting}

@@ -5,6 +5,9 @@ groups:
       - alert: EvenkeelIsDown
         expr: up{job="evenkeel"} == 0
         for: 1m
+      - alert: EvenkeelIsNotStarting # /status names the nodes that the process is waiting for
+        expr: evenkeel_starting == 1
+        for: 1m
       - alert: EvenkeelFailsRequests # more than 0.1% of requests fail with a server error
         expr: |
           sum(rate(evenkeel_request_errors_total{error=~"InternalServerError|ServiceUnavailable"}[5m]))

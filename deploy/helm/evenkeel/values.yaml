@@ -33,9 +33,11 @@ storage:
   # With OnDelete, `helm upgrade` does not restart storage pods.
   updateStrategy: RollingUpdate
   minReadySeconds: 15
-  # How long a terminated pod keeps serving while stopping it would make data unavailable.
+  # How long a terminated pod keeps serving while it waits for permission to stop.
   stopWaitSeconds: 120
-  # Keep the memory limit at twice the heap plus 100 MB, or higher.
+  # The memory of the whole process, such as 8GB. It replaces `heap`. Keep the memory limit at least as high.
+  memory: ""
+  # Without `memory`, keep the memory limit at twice the heap plus 100 MB, or higher.
   heap: 1g
   resources:
     requests: {cpu: "1", memory: 2304Mi}
@@ -46,6 +48,7 @@ storage:
 
 router:
   replicas: 3
+  memory: ""
   heap: 512m
   resources:
     requests: {cpu: 500m, memory: 1Gi}

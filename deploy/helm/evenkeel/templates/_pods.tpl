@@ -68,7 +68,12 @@ securityContext:
   readOnlyRootFilesystem: true
   capabilities: {drop: [ALL]}
 env:
+  {{- /* The server rejects a heap size beside the setting `memory`. */}}
+  {{- if $own.memory }}
+  - {name: EVENKEEL_MEMORY, value: {{ quote $own.memory }}}
+  {{- else if or (eq (last .) "canary") (not $.Values.settings.memory) }}
   - {name: EVENKEEL_HEAP, value: {{ quote $own.heap }}}
+  {{- end }}
   - name: EVENKEEL_ZONE
     {{- if $.Values.zones.single }}
     value: default
@@ -168,7 +173,7 @@ livenessProbe:
   failureThreshold: 6
   terminationGracePeriodSeconds: 10
 readinessProbe:
-  httpGet: {path: {{ last . }}, port: client, scheme: {{ $scheme }}}
+  httpGet: {path: {{ last . | quote }}, port: client, scheme: {{ $scheme }}}
   periodSeconds: 2
   timeoutSeconds: 5
 {{- end }}

@@ -20,9 +20,9 @@ spec:
       ports:
         - {name: client, containerPort: 8000}
         - {name: nodes, containerPort: 9000}
-      {{- /* No storage pod is ready while some node must not be stopped. This blocks evictions and rolling updates. */}}
-      {{- include "evenkeel.probes" (list . "/health/redundant") | nindent 6 }}
-        failureThreshold: 1
+      {{- /* Evictions and rolling updates wait until a restarted pod has caught up. The other pods stay ready. */}}
+      {{- include "evenkeel.probes" (list . "/health/redundant?scope=node") | nindent 6 }}
+        failureThreshold: 3
       volumeMounts:
         - {name: data, mountPath: /data}
         - {name: access-key, mountPath: /run/evenkeel/access-key, readOnly: true}
@@ -43,6 +43,16 @@ spec:
 {{- $isChanged := ne (dig "metadata" "annotations" "checksum/pod" "" $live) (sha256sum $pod) }}
 {{- if and $isChanged (lt (int (dig "status" "readyReplicas" 0 $live)) (int $live.spec.replicas)) }}
 {{- fail "not all storage pods are ready, so restarting one could make data unavailable; wait, or pass --set storage.updateStrategy=OnDelete and delete only the broken pods" }}
+{{- end }}
+{{- end }}
+{{- /* The pods of chart 0.3.0 become unready together, and Kubernetes may then delete all of them. */}}
+{{- if and $live (eq .Values.storage.updateStrategy "RollingUpdate") }}
+{{- range until (int $live.spec.replicas) }}
+{{- range dig "spec" "containers" list (lookup "v1" "Pod" $.Release.Namespace (printf "%s-%d" $name .)) }}
+{{- if eq (dig "readinessProbe" "httpGet" "path" "" .) "/health/redundant" }}
+{{- fail "a rolling update could stop all pods of the previous chart at once; pass --set storage.updateStrategy=OnDelete, and see 'Upgrade from 0.3.0' in docs/operate/kubernetes.md" }}
+{{- end }}
+{{- end }}
 {{- end }}
 {{- end }}
 apiVersion: apps/v1

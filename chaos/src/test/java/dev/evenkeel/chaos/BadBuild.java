@@ -45,6 +45,27 @@ record BadBuild(String name, String file, String original, String replacement) {
                 caller.deadline());
           """);
 
+  static final BadBuild REJECTS_IAM_KEYS =
+      new BadBuild(
+          "rejects-iam-keys",
+          "frontend/auth/SignatureV4.java",
+          "requireInTime(claim);",
+          "if (!credential.principal().isRoot()) throw AuthErrors.unknownKey();");
+
+  /// Stands for a machine whose clock is 20 minutes fast.
+  static final BadBuild FAST_CLOCK =
+      new BadBuild(
+          "fast-clock",
+          "platform/runtime/SystemClock.java",
+          "final class SystemClock implements Clock {",
+          """
+          final class SystemClock extends RightClock {
+            public long wallMicros() { return super.wallMicros() + 1_200_000_000L; }
+            public long wallMillis() { return wallMicros() / 1_000; }
+          }
+          class RightClock implements Clock {
+          """);
+
   static final BadBuild SKIPS_FSYNC =
       new BadBuild(
           "skips-fsync",

@@ -260,6 +260,11 @@ final class SecureCluster implements AutoCloseable {
             .get("Count"));
   }
 
+  /// Returns the variables of `client/env.sh`.
+  Map<String, String> environment() {
+    return environment;
+  }
+
   Executable.Result attempt(String... arguments) throws IOException, InterruptedException {
     return Executable.CURRENT.run(environment, arguments);
   }

@@ -73,6 +73,17 @@ public record MonitoringSettings(
     return url(trimmed);
   }
 
+  /// Like [#endpoint], but an IPv6 address before a port needs no brackets. A Kubernetes manifest
+  /// inserts a pod's address without knowing its family.
+  static URI clientUrl(SettingValue setting) throws CommandException {
+    String url =
+        setting
+            .value()
+            .strip()
+            .replaceFirst("//((?:\\p{XDigit}*:){2,8}\\p{XDigit}*)(:[0-9]+)$", "//[$1]$2");
+    return endpoint(new SettingValue(setting.source(), url));
+  }
+
   /// Returns a parser for a comma-separated list, which may be empty.
   static SettingKey.Parser<List<URI>> list(SettingKey.Parser<URI> element) {
     return setting -> {

@@ -315,7 +315,7 @@ public final class SettingKeys {
       optional(
           "client-url",
           "URL",
-          MonitoringSettings::endpoint,
+          MonitoringSettings::clientUrl,
           "URL at which canaries reach this process (default: derived from --bind and --port).");
 
   public static final SettingKey<List<URI>> LOAD_BALANCER =

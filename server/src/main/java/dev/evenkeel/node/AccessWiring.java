@@ -80,7 +80,8 @@ final class AccessWiring {
   }
 
   private static String fetch(URI url) throws IOException {
-    HttpURLConnection connection = Connections.open(url, Trust.of(System.getenv()), FETCH_TIMEOUT);
+    HttpURLConnection connection =
+        Connections.open(url, Trust.withPublic(System.getenv()), FETCH_TIMEOUT);
     try {
       if (connection.getResponseCode() != HttpURLConnection.HTTP_OK) {
         throw new IOException(

@@ -3,6 +3,7 @@ package dev.evenkeel.node;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.control.fleet.RegionFleet;
+import dev.evenkeel.control.health.UpdateReadiness;
 import dev.evenkeel.control.health.VerdictService;
 import dev.evenkeel.control.monitor.Monitoring;
 import dev.evenkeel.control.monitor.MonitoringOptions;
@@ -205,6 +206,10 @@ public final class Database implements AutoCloseable {
   /// Returns the operator's view of the region's nodes and jobs.
   RegionFleet fleet() {
     return fleet;
+  }
+
+  public UpdateReadiness updateReadiness() {
+    return fleet.updateReadiness();
   }
 
   /// Returns the source of the region's health verdict.

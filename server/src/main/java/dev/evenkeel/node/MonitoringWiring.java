@@ -12,6 +12,7 @@ import dev.evenkeel.data.monitoring.ClientEndpoint;
 import dev.evenkeel.data.monitoring.Symptom;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.frontend.auth.AccessKeys;
+import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.runtime.EndpointTls;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.task.BackgroundTask;
@@ -67,6 +68,20 @@ record MonitoringWiring(
             .toList());
   }
 
+  /// Returns null if no collector is configured.
+  static @Nullable OtlpExporter exporter(Settings settings, int node) {
+    @Nullable URI collector = settings.monitoring().otlpEndpoint();
+    List<String> resource =
+        List.of(
+            "service.name",
+            "evenkeel",
+            "service.instance.id",
+            settings.region() + "-" + node,
+            "cloud.region",
+            settings.region());
+    return collector == null ? null : new OtlpExporter(collector, resource, Instant.now());
+  }
+
   void start(Database database, TaskRunner runner, Telemetry telemetry) {
     Monitoring monitoring = database.monitoring();
     int node = NodeIdentity.node(database.nodes().self());
@@ -77,19 +92,8 @@ record MonitoringWiring(
       monitoring.addCheck(this::diskSpace);
     }
 
-    @Nullable URI collector = settings.monitoring().otlpEndpoint();
-    if (collector != null) {
-      OtlpExporter exporter =
-          new OtlpExporter(
-              collector,
-              List.of(
-                  "service.name",
-                  "evenkeel",
-                  "service.instance.id",
-                  settings.region() + "-" + node,
-                  "cloud.region",
-                  settings.region()),
-              Instant.now());
+    @Nullable OtlpExporter exporter = exporter(settings, node);
+    if (exporter != null) {
       runner.start(
           BackgroundTask.every(
               "otlp-exporter",
@@ -101,13 +105,13 @@ record MonitoringWiring(
   /// Starts the task that runs the zone's canary while it is this node's turn.
   ///
   /// @return stops the task
-  AutoCloseable startCanary(Monitoring monitoring, AccessKeys keys, TaskRunner runner) {
+  AutoCloseable startCanary(Monitoring monitoring, AccessKeys keys, Clock time, TaskRunner runner) {
     MemberSettings member = settings.member();
     if (member == null || !settings.monitoring().runsCanary()) {
       return () -> {};
     }
     Canary canary =
-        canary(Objects.requireNonNull(member.nodes().get(member.number())).zone(), keys);
+        canary(Objects.requireNonNull(member.nodes().get(member.number())).zone(), keys, time);
     BackgroundTask task =
         BackgroundTask.every(
             "canary",
@@ -123,7 +127,7 @@ record MonitoringWiring(
 
   /// The canary trusts the certificate that a node announces over the connections between nodes, so
   /// it needs no CA.
-  private Canary canary(String zone, AccessKeys keys) {
+  private Canary canary(String zone, AccessKeys keys, Clock time) {
     Map<String, Trust> trusted = new ConcurrentHashMap<>();
     Transport transport =
         new HttpTransport(endpoint ->
@@ -138,7 +142,8 @@ record MonitoringWiring(
                     .orElse(null),
                 trusted.computeIfAbsent(
                     endpoint.certificate().isEmpty() ? authorityVersion() : endpoint.certificate(),
-                    _ -> trust(endpoint.certificate()))));
+                    _ -> trust(endpoint.certificate())),
+                () -> Instant.ofEpochMilli(time.wallMillis())));
     return new Canary(
         new Canary.Setup(
             "zone-" + zone,
@@ -151,7 +156,7 @@ record MonitoringWiring(
                             .map(url -> new Transport.Endpoint(url.toString(), "")))
                     .toList(),
             transport,
-            environment.clock(),
+            time,
             probe -> environment.tasks().fork("canary-probe", probe)));
   }
 
@@ -169,8 +174,8 @@ record MonitoringWiring(
     MemberSettings.@Nullable Tls nodes = Objects.requireNonNull(settings.member()).tls();
     try {
       return nodes == null
-          ? Trust.of(System.getenv())
-          : Trust.including(nodes.authority(), System.getenv());
+          ? Trust.withPublic(System.getenv())
+          : Trust.withPublic(System.getenv(), nodes.authority());
     } catch (IOException _) {
       // The probes will fail if the endpoint needs the bundle.
       return Trust.DEFAULT;

@@ -21,11 +21,14 @@ import dev.evenkeel.frontend.http.Health;
 import dev.evenkeel.frontend.http.HttpEndpoint;
 import dev.evenkeel.frontend.http.HttpOptions;
 import dev.evenkeel.frontend.http.NodeState;
+import dev.evenkeel.frontend.http.Starting;
 import dev.evenkeel.frontend.iam.Iam;
+import dev.evenkeel.frontend.iam.Principals;
 import dev.evenkeel.node.directory.DataDirectory;
 import dev.evenkeel.node.topology.MultiProcessTopology;
 import dev.evenkeel.node.topology.SingleProcessTopology;
 import dev.evenkeel.node.topology.Topology;
+import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.runtime.EndpointTls;
 import dev.evenkeel.platform.runtime.MallocTrimmer;
@@ -150,18 +153,16 @@ final class Node implements Launcher.Running {
     AccessRules access = AccessRules.check(settings, bind.getAddress(), keyDirectory(directory));
     @Nullable ServerTls files = settings.tls();
     tls = files == null ? null : EndpointTls.open(files.certificate(), files.key());
+    AccessKeys accessKeys = openKeys(directory);
+    Topology topology = topology(directory);
+    StartupWatch watch = lifecycle.add(new StartupWatch(settings, topology, telemetry));
+    watch.start();
     // A cluster member may wait a long time for a quorum and must pass liveness probes meanwhile. A
     // single process opens its port last, because scripts wait for the port.
-    @Nullable HttpEndpoint early =
-        member == null
-            ? null
-            : lifecycle.add(
-                HttpEndpoint.openStarting(httpOptions(bind), telemetry, RealEnvironment.CLOCK));
+    @Nullable HttpEndpoint early = member == null ? null : openStarting(bind, topology, accessKeys);
     // Opened before all its users, so that it is closed after them.
     @Nullable ObjectStore archive = ArchiveWiring.open(settings, lifecycle);
-    AccessKeys accessKeys = openKeys(directory);
     @Nullable ArchivedKeys archivedKeys = KeyTasks.archived(settings, accessKeys, archive, isNew);
-    Topology topology = topology(directory);
     Rejoin rejoin = lifecycle.add(new Rejoin(topology));
     Topology.Opened opened =
         topology.open(locked == null ? _ -> Affiliation.inMemory() : locked::affiliation);
@@ -187,16 +188,18 @@ final class Node implements Launcher.Running {
     MallocTrimmer memory =
         MallocTrimmer.ofProcess(() -> database.nodes().forEach(StorageNode::requestFlush));
     runner.start(BackgroundTask.every("malloc-trimmer", MallocTrimmer.POLL_INTERVAL, memory::poll));
+    Clock time = agreedTime(opened);
     Backend started =
         new Backend(
             database.dispatcher(),
-            access.gate(accessKeys, database, environment.clock()),
+            access.gate(accessKeys, database, time),
             telemetry,
             state,
-            environment.clock(),
+            time,
             environment.tasks()::registerEventLoop,
-            new PeerGate(database.globalTables(), environment.clock(), neighbours));
+            new PeerGate(database.globalTables(), time, neighbours));
     serve(started, early, bind);
+    watch.started();
     new KeyTasks(settings, accessKeys, topology, database).start(runner, archivedKeys);
     MonitoringWiring monitoring = startMonitoring(database, environment, runner);
     if (archive instanceof S3ObjectStore bucket) {
@@ -205,7 +208,18 @@ final class Node implements Launcher.Running {
     // Added last so that they run first on shutdown, while the node still serves requests.
     AutoCloseable drainLeadership = database::drainLeadership;
     lifecycle.add(drainLeadership);
-    lifecycle.add(monitoring.startCanary(database.monitoring(), accessKeys, runner));
+    lifecycle.add(monitoring.startCanary(database.monitoring(), accessKeys, time, runner));
+  }
+
+  private HttpEndpoint openStarting(InetSocketAddress bind, Topology topology, AccessKeys readers)
+      throws IOException {
+    Starting state =
+        new Starting(
+            topology::waitingFor,
+            settings.access().isMonitoringPrivate(),
+            Principals.ofKeyFile(readers));
+    return lifecycle.add(
+        HttpEndpoint.openStarting(httpOptions(bind), state, telemetry, RealEnvironment.CLOCK));
   }
 
   private AccessKeys openKeys(Path directory) throws IOException {
@@ -345,11 +359,16 @@ final class Node implements Launcher.Running {
         opened.repairs(),
         MonitoringWiring.options(settings),
         iam,
-        globalOptions());
+        globalOptions(agreedTime(opened)));
   }
 
-  private GlobalWiring.Options globalOptions() {
-    HttpPeerTransport transport = lifecycle.add(new HttpPeerTransport());
+  private static Clock agreedTime(Topology.Opened opened) {
+    return opened.nodes().getFirst().peers().agreedTime();
+  }
+
+  private GlobalWiring.Options globalOptions(Clock time) {
+    HttpPeerTransport transport =
+        lifecycle.add(new HttpPeerTransport(() -> Instant.ofEpochMilli(time.wallMillis())));
     SendOptions sending = SendOptions.ofScrubRate(settings.scrubbedPerSecond());
     return neighbours == null
         ? new GlobalWiring.Options(transport, GlobalTables.Timing.DEFAULT, sending, null)
@@ -431,15 +450,15 @@ final class Node implements Launcher.Running {
     }
 
     @Override
-    public Health redundancy() {
-      return stopped.isDone()
-          ? stopping()
-          : database
-              .verdicts()
-              .recent()
-              .whyNotRedundant()
-              .map(reason -> new Health(false, Map.of("reason", reason)))
-              .orElse(Health.READY);
+    public Health redundancy(boolean isOfNode) {
+      if (stopped.isDone()) {
+        return stopping();
+      }
+      return (isOfNode
+              ? database.updateReadiness().obstacle()
+              : database.verdicts().recent().whyNotRedundant())
+          .map(reason -> new Health(false, Map.of("reason", reason)))
+          .orElse(Health.READY);
     }
 
     @Override
@@ -518,11 +537,12 @@ final class Node implements Launcher.Running {
   }
 
   @Override
-  public Optional<String> whyUnsafeToStop() {
+  public Optional<String> reserveStop() {
     MemberSettings member = settings.member();
     return member == null || member.isRouterOnly() || stopped.isDone()
         ? Optional.empty()
-        : Optional.ofNullable(Objects.requireNonNull(fleet).reasonUnsafeToStop(member.number()));
+        : Optional.ofNullable(
+            Objects.requireNonNull(fleet).reserveStop(member.number(), Launcher.STOP_PERMIT));
   }
 
   @Override

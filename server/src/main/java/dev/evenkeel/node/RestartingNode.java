@@ -89,8 +89,8 @@ final class RestartingNode implements Launcher.Running {
   }
 
   @Override
-  public Optional<String> whyUnsafeToStop() {
-    return node().whyUnsafeToStop();
+  public Optional<String> reserveStop() {
+    return node().reserveStop();
   }
 
   @Override

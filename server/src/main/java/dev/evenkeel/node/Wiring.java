@@ -63,6 +63,7 @@ import dev.evenkeel.frontend.iam.Iam;
 import dev.evenkeel.frontend.iam.PolicyWarnings;
 import dev.evenkeel.node.Database.Options;
 import dev.evenkeel.platform.environment.Bucket;
+import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.task.Lifecycle;
@@ -149,10 +150,11 @@ final class Wiring {
     this.refresher = new CatalogueRefresher(environment, catalogue);
     this.scrubs = new ScrubStore(system, catalogue);
     this.identities = new IamStore(system, catalogue.iam(), refresher, startupState.version());
+    Clock time = nodes.peers().agreedTime();
     Authorizer authorizer =
-        new Authorizer(
-            catalogue, arns, environment.clock(), new AuditLog(environment, options.iam().audit()));
-    this.iam = new Iam(environment, options.iam(), identities, authorizer, Wiring::unexpected);
+        new Authorizer(catalogue, arns, time, new AuditLog(environment, options.iam().audit()));
+    this.iam =
+        new Iam(environment, time, options.iam(), identities, authorizer, Wiring::unexpected);
     this.transfers = new TransferStore(system);
     this.archiving =
         options.archive() == null
@@ -239,6 +241,7 @@ final class Wiring {
             region,
             router,
             replicas,
+            system,
             nodeRegistry,
             autoadmin,
             List.of(

@@ -56,4 +56,18 @@ class ContainerSettingsTest {
         .isInstanceOf(CommandException.class)
         .hasMessageContaining(message);
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "fd00::a:1, [fd00::a:1]",
+    "[fd00::1], [fd00::1]",
+    "1:2:3:4:5:6:7:8, [1:2:3:4:5:6:7:8]",
+    "10.0.0.1, 10.0.0.1"
+  })
+  void clientUrlAcceptsAnyPodAddress(String address, String host) throws Exception {
+    Settings settings =
+        SettingsReader.ofFlags(Map.of("client-url", "https://" + address + ":8000")).read();
+
+    assertThat(settings.monitoring().clientUrl()).hasHost(host).hasPort(8000);
+  }
 }

@@ -51,6 +51,7 @@ final class SystemRecordSamples {
           Map.entry("transfer/*", "cluster.catalogue.TransferItem#CODEC"),
           Map.entry("transfer-token/*/*", "cluster.catalogue.TransferStore#TOKEN"),
           Map.entry("alarms", "control.alarm.AlarmBook#CODEC"),
+          Map.entry("stop-permit", "control.fleet.StopPermits#CODEC"),
           Map.entry("jobs", "cluster.catalogue.JobStore#CODEC"),
           Map.entry("region", "cluster.catalogue.RegionId#CODEC"),
           Map.entry("nodes", "control.membership.NodeRegistry#CODEC"),

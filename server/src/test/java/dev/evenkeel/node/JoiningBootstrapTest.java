@@ -43,12 +43,12 @@ class JoiningBootstrapTest {
   void firstNodeBootstrapsOnceAndRejoinsWithAnEmptyDirectory() throws Exception {
     List<Future<Launcher.Running>> first = List.of(start(1, "1"), start(2, "2"), start(3, "3"));
     awaitRedundancy(first.getFirst().get(), 200);
-    assertThat(first.getFirst().get().whyUnsafeToStop()).isEmpty();
+    assertThat(first.getFirst().get().reserveStop()).isEmpty();
     run(first.getFirst().get(), "create", "places", "city");
 
     first.getLast().get().close();
     awaitRedundancy(first.getFirst().get(), 503);
-    assertThat(first.getFirst().get().whyUnsafeToStop()).isPresent();
+    assertThat(first.getFirst().get().reserveStop()).isPresent();
     first.get(1).get().close();
     first.getFirst().get().close();
 

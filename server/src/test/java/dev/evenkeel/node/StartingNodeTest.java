@@ -76,6 +76,10 @@ class StartingNodeTest {
     }
   }
 
+  private String page(String path) throws Exception {
+    return client.send(request(path).build(), HttpResponse.BodyHandlers.ofString()).body();
+  }
+
   private void awaitStatus(String path, int status) throws Exception {
     while (status(path) != status) {
       LockSupport.parkNanos(POLL_NANOS);
@@ -96,18 +100,22 @@ class StartingNodeTest {
   void onlyLivenessPassesWithoutAQuorum() throws Exception {
     Future<Launcher.Running> first = start(1);
     awaitStatus("/health/live", 200);
-    for (String path :
-        List.of("/", "/health", "/health/ready", "/status", "/metrics", "/console/session")) {
+    for (String path : List.of("/", "/health", "/health/ready", "/status", "/console/session")) {
       assertThat(status(path)).as(path).isEqualTo(503);
     }
     assertThat(client.send(request("/status").build(), HttpResponse.BodyHandlers.ofString()).body())
         .startsWith("{\"nodes\":[],\"state\":\"unknown\",\"problems\":[\"the node is starting");
+    assertThat(page("/metrics")).contains("evenkeel_starting 1");
+    while (!page("/health/ready").matches("(?s).*node 2 at .*node 3 at .*")) {
+      LockSupport.parkNanos(POLL_NANOS);
+    }
     assertThat(listTables().statusCode()).isEqualTo(503);
     assertThat(listTables().body()).contains("#ServiceUnavailable", "waiting for a quorum");
     assertThat(first).as("startup, which the banner and the ready file wait for").isNotDone();
 
     List<Future<Launcher.Running>> others = List.of(start(2), start(3));
     first.get();
+    assertThat(page("/metrics")).contains("evenkeel_starting 0", "evenkeel_alarms_evaluating");
     assertThat(listTables().statusCode()).isEqualTo(200);
     awaitStatus("/health/ready", 200);
 

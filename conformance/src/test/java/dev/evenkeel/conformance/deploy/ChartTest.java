@@ -107,22 +107,24 @@ class ChartTest {
   }
 
   @Test
-  void podsGetTheArchiveAndItsCredentials() throws Exception {
+  void podsGetTheirArchiveMemoryAndAddress() throws Exception {
     helm(
             "install s3",
             "archive.bucket=s3://bucket/p,archive.accessKeyId=id,archive.secretAccessKey=secret,"
-                + "tls.enabled=false,nodeTls.enabled=false,zones.single=true")
+                + "tls.enabled=false,nodeTls.enabled=false,zones.single=true,settings.memory=2GB")
         .orFail();
     JsonNode pod =
         api.get("/apis/apps/v1/namespaces/db/deployments/s3-evenkeel-router").at("/spec/template");
     Engine.Sandbox sandbox =
-        new PodFiles(workspace, api, pod).sandbox(new Engine.Network("", "10.244.0.1"));
+        new PodFiles(workspace, api, pod).sandbox(new Engine.Network("", "fd00::1"));
     assertThat(sandbox.variables())
         .containsEntry("AWS_ACCESS_KEY_ID", "id")
-        .containsEntry("AWS_SECRET_ACCESS_KEY", "secret");
+        .containsEntry("AWS_SECRET_ACCESS_KEY", "secret")
+        .doesNotContainKey("EVENKEEL_HEAP");
     String file = workspace.directory().resolve("pods/config/router.properties").toString();
     Settings settings = SettingsReader.open(Map.of("config", file), sandbox.variables()).read();
     assertThat(settings.archive()).isEqualTo(new ArchiveLocation.Bucket("bucket", "p", null));
+    assertThat(settings.monitoring().clientUrl()).hasToString("http://[fd00::1]:8000");
   }
 
   @Test
@@ -157,6 +159,24 @@ class ChartTest {
         .isEqualTo("registry.example:5000/evenkeel:new");
     api.send("PATCH", pod + "/status", status.formatted(2));
     script.run(Workspace.TIMEOUT, command).orFail();
+  }
+
+  @Test
+  void rejectsARollingUpdateOfPodsThatBecomeUnreadyTogether() throws Exception {
+    helm("install old --namespace default", OWN_SECRETS).orFail();
+    api.apply(
+        """
+        apiVersion: v1
+        kind: Pod
+        metadata: {name: old-evenkeel-1, namespace: default}
+        spec:
+          serviceAccountName: old-evenkeel
+          containers: [{name: evenkeel, image: old, readinessProbe: {httpGet: {path: /health/redundant, port: 8000}}}]
+        """);
+
+    String upgrade = "upgrade old --namespace default";
+    assertThat(helm(upgrade, OWN_SECRETS).errors()).contains("could stop all pods");
+    helm(upgrade, "storage.updateStrategy=OnDelete," + OWN_SECRETS).orFail();
   }
 
   private Tool.Outcome helm(String command, String values) throws Exception {

@@ -64,18 +64,23 @@ final class ControlPlane implements AutoCloseable {
           --listen-peer-urls=%2$s --initial-advertise-peer-urls=%2$s --initial-cluster=default=%2$s
         """
             .formatted(store, peer));
-    // Kubernetes 1.35 enables the feature gate by default.
+    // Kubernetes 1.35 enables the first feature gate by default.
     start(
         """
         kube-apiserver --etcd-servers=%s --secure-port=%d --bind-address=127.0.0.1
-          --advertise-address=127.0.0.1 --endpoint-reconciler-type=none
+          --advertise-address=%s --endpoint-reconciler-type=none
           --tls-cert-file=api.crt --tls-private-key-file=api.key --token-auth-file=tokens.csv
-          --authorization-mode=RBAC --service-cluster-ip-range=10.96.0.0/24
+          --authorization-mode=RBAC --service-cluster-ip-range=%s
           --service-account-key-file=api.key --service-account-signing-key-file=api.key
           --service-account-issuer=%s --disable-admission-plugins=TaintNodesByCondition
-          --feature-gates=PodTopologyLabelsAdmission=true
+          --feature-gates=PodTopologyLabelsAdmission=true,MaxUnavailableStatefulSet=true
         """
-            .formatted(store, port, ISSUER));
+            .formatted(
+                store,
+                port,
+                Engine.IS_IPV6 ? "::1" : "127.0.0.1",
+                Engine.IS_IPV6 ? "fd00:96::/112" : "10.96.0.0/24",
+                ISSUER));
     Workspace.await("the API server is ready", this::isReady);
     apply(
         """
@@ -96,6 +101,7 @@ final class ControlPlane implements AutoCloseable {
     start(
         "kube-controller-manager"
             + options
+            + " --feature-gates=MaxUnavailableStatefulSet=true"
             + " --controllers=statefulset,deployment,replicaset,disruption,endpointslice"
             + ",persistentvolume-binder,pvc-protection");
   }

@@ -19,6 +19,9 @@ import java.util.stream.Stream;
 /// A substitute for a container engine. It runs the image from `make dist` on a private network
 /// that has no route to this machine. A shared hosts file takes the place of DNS.
 final class Engine implements AutoCloseable {
+  /// Whether containers have only IPv6 addresses.
+  static final boolean IS_IPV6 = Boolean.getBoolean("deploy.ipv6");
+
   private static final String SCRIPT =
       Path.of("src/test/deploy/container").toAbsolutePath().toString();
 
@@ -89,12 +92,17 @@ final class Engine implements AutoCloseable {
 
   Network connect() throws IOException, InterruptedException {
     int number = addresses.incrementAndGet();
-    Network network = new Network(hub + "-" + number, "10.244.0." + number);
+    Network network =
+        new Network(hub + "-" + number, (IS_IPV6 ? "fd00:244::" : "10.244.0.") + number);
     addNamespace(network.name);
     String inside = "ip -n " + network.name;
     workspace.run(inside + " link add eth0 type veth peer name port" + number + " netns " + hub);
     workspace.run("ip -n " + hub + " link set port" + number + " master hub up");
-    workspace.run(inside + " address add " + network.address + "/24 dev eth0");
+    workspace.run(
+        inside
+            + " address add "
+            + network.address
+            + (IS_IPV6 ? "/64 dev eth0 nodad" : "/24 dev eth0"));
     workspace.run(inside + " link set eth0 up");
     workspace.run(inside + " link set lo up");
     return network;

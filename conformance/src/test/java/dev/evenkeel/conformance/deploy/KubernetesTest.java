@@ -68,7 +68,8 @@ class KubernetesTest {
     workspace.run(
         "helm install evenkeel "
             + ControlPlane.CHART
-            + " --set router.replicas=2,archive.existingClaim=archive,storage.minReadySeconds=3");
+            + " --set router.replicas=2,archive.existingClaim=archive,storage.minReadySeconds=3"
+            + ",storage.memory=1GB,settings.memory=600MB");
     awaitRollout();
     cluster = clusterId();
     items.write(client);
@@ -137,9 +138,9 @@ class KubernetesTest {
     kubelet.hold("evenkeel-1");
     kubelet.await("the eviction is accepted", () -> evict("evenkeel-1") == 201);
     assertThat(evict("evenkeel-2")).isEqualTo(429);
-    kubelet.await("no pod is ready", () -> readyPods() == 0 && !first.isRunning());
+    kubelet.await("only that pod is unready", () -> readyPods() == 2 && !first.isRunning());
     assertThat(evict("evenkeel-2")).isEqualTo(429);
-    assertThat(workspace.attempt(UPGRADE + "--set storage.heap=900m").errors())
+    assertThat(workspace.attempt(UPGRADE + "--set storage.memory=900MB").errors())
         .contains("not all storage pods are ready");
 
     workspace.run("kubectl delete pod evenkeel-2 --wait=false");
@@ -193,7 +194,13 @@ class KubernetesTest {
           List.of(kubelet.pod("evenkeel-2"), kubelet.pod("evenkeel-1"), kubelet.pod("evenkeel-0"));
       workspace.run(command);
       for (PodRunner pod : old) {
-        awaitReplacement(pod);
+        kubelet.await(
+            pod.name() + " is replaced",
+            () -> {
+              // Kubernetes 1.37 would delete all unready pods of the old revision at once.
+              assertThat(readyPods()).isGreaterThanOrEqualTo(2);
+              return !kubelet.pod(pod.name()).equals(pod);
+            });
         // A node delays its shutdown if it is terminated while it is needed. On an overloaded
         // machine, it may also do so because the health check has timed out.
         assertThat(pod.log().lines().filter(line -> line.contains("delaying")))
@@ -227,6 +234,26 @@ class KubernetesTest {
 
   @Test
   @Order(8)
+  void podsThatAreDeletedTogetherStopOneAtATime() throws Exception {
+    List<String> names = List.of("evenkeel-0", "evenkeel-1", "evenkeel-2");
+    List<PodRunner> old = names.stream().map(kubelet::pod).toList();
+
+    workspace.run("kubectl delete pod --wait=false " + String.join(" ", names));
+
+    kubelet.await(
+        "all pods are replaced",
+        () -> {
+          List<PodRunner> current = names.stream().map(kubelet::pod).toList();
+          assertThat(current).filteredOn(PodRunner::isRunning).hasSizeGreaterThanOrEqualTo(2);
+          return current.stream().noneMatch(old::contains);
+        });
+    for (PodRunner pod : old) {
+      assertThat(pod.log()).doesNotContain("although it is not safe");
+    }
+  }
+
+  @Test
+  @Order(9)
   void scalesUpAndDownWithoutRestarts() throws Exception {
     int started = kubelet.history().size();
     workspace.run(UPGRADE + "--set storage.replicas=6");

@@ -173,7 +173,8 @@ final class PodRunner {
         port = named.path("name").equals(port) ? named.path("containerPort") : port;
       }
       String scheme = spec.at("/httpGet/scheme").asText().toLowerCase(Locale.ROOT);
-      url = scheme + "://" + network.address() + ":" + port + spec.at("/httpGet/path").asText();
+      String host = Engine.IS_IPV6 ? "[" + network.address() + "]" : network.address();
+      url = scheme + "://" + host + ":" + port + spec.at("/httpGet/path").asText();
     }
 
     /// Runs the probe if it is due. Returns false while its failures are at the threshold.

@@ -4,6 +4,7 @@ import dev.evenkeel.data.monitoring.ActivityView;
 import dev.evenkeel.data.monitoring.AlarmState;
 import dev.evenkeel.data.monitoring.MonitorView;
 import dev.evenkeel.data.monitoring.ProcessReport;
+import dev.evenkeel.data.monitoring.TestDelivery;
 import java.time.Duration;
 import java.util.List;
 
@@ -43,4 +44,10 @@ public sealed interface AvailabilityMessage extends NodeMessage {
   /// Makes the receiver transfer its leadership and lead nothing for a while. The response is
   /// [Received].
   record AvoidLeadership(Duration duration) implements AvailabilityMessage {}
+
+  /// Makes the node send a test page to its alarm receivers. Since cluster version 4.
+  record SendTestAlarm() implements AvailabilityMessage {}
+
+  /// The response to [SendTestAlarm].
+  record TestAlarmSent(int node, List<TestDelivery> deliveries) implements AvailabilityMessage {}
 }

@@ -4,6 +4,7 @@ import dev.evenkeel.data.codec.WireReader;
 import dev.evenkeel.data.codec.WireWriter;
 import dev.evenkeel.data.monitoring.ActivityCodec;
 import dev.evenkeel.data.monitoring.MonitoringCodec;
+import dev.evenkeel.data.monitoring.TestDelivery;
 import dev.evenkeel.engine.rpc.MessageInput;
 import dev.evenkeel.engine.rpc.MessageOutput;
 import java.io.IOException;
@@ -19,6 +20,8 @@ final class AvailabilityMessageCodec {
   static final int AVOID_LEADERSHIP = 63;
   static final int GET_ACTIVITY = 64;
   static final int RECENT_ACTIVITY = 65;
+  static final int SEND_TEST_ALARM = 80;
+  static final int TEST_ALARM_SENT = 81;
 
   private AvailabilityMessageCodec() {}
 
@@ -59,6 +62,13 @@ final class AvailabilityMessageCodec {
             ActivityCodec.write(view, body);
             yield RECENT_ACTIVITY;
           }
+          case AvailabilityMessage.SendTestAlarm() -> SEND_TEST_ALARM;
+          case AvailabilityMessage.TestAlarmSent(int node, var deliveries) -> {
+            body.int64(node);
+            MonitoringCodec.writeAll(
+                deliveries, body, (each, to) -> to.text(each.receiver()).text(each.error()));
+            yield TEST_ALARM_SENT;
+          }
         };
     MessageFields.kind(kind, body.finish(), out);
   }
@@ -78,6 +88,11 @@ final class AvailabilityMessageCodec {
           new AvailabilityMessage.AvoidLeadership(Duration.ofMillis(in.int64()));
       case GET_ACTIVITY -> new AvailabilityMessage.GetActivity(in.int64(), in.int64());
       case RECENT_ACTIVITY -> new AvailabilityMessage.RecentActivity(ActivityCodec.view(in));
+      case SEND_TEST_ALARM -> new AvailabilityMessage.SendTestAlarm();
+      case TEST_ALARM_SENT ->
+          new AvailabilityMessage.TestAlarmSent(
+              (int) in.int64(),
+              MonitoringCodec.readAll(in, from -> new TestDelivery(from.text(), from.text())));
       default -> throw MessageFields.unknownKind(kind);
     };
   }

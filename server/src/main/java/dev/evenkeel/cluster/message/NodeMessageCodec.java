@@ -96,6 +96,8 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
           AvailabilityMessageCodec.SHARE_ALARMS,
           AvailabilityMessageCodec.AVOID_LEADERSHIP,
           AvailabilityMessageCodec.GET_ACTIVITY,
+          AvailabilityMessageCodec.SEND_TEST_ALARM,
+          AvailabilityMessageCodec.TEST_ALARM_SENT,
           AvailabilityMessageCodec.RECENT_ACTIVITY ->
           AvailabilityMessageCodec.decode(kind, in);
       default -> throw MessageFields.unknownKind(kind);

@@ -5,6 +5,7 @@ import dev.evenkeel.cluster.catalogue.Job.Subject;
 import dev.evenkeel.cluster.catalogue.JobSource;
 import dev.evenkeel.cluster.catalogue.JobStatus;
 import dev.evenkeel.cluster.catalogue.JobStore;
+import dev.evenkeel.cluster.catalogue.SystemTable;
 import dev.evenkeel.cluster.message.HealthVerdict;
 import dev.evenkeel.cluster.message.ReplicaDistribution;
 import dev.evenkeel.cluster.message.Roster;
@@ -13,6 +14,7 @@ import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.cluster.routing.RouteMap;
 import dev.evenkeel.control.autoadmin.Autoadmin;
 import dev.evenkeel.control.health.HealthProblems;
+import dev.evenkeel.control.health.UpdateReadiness;
 import dev.evenkeel.control.health.VerdictService;
 import dev.evenkeel.control.membership.NodeRegistry;
 import dev.evenkeel.control.membership.RegionReplicas;
@@ -56,6 +58,8 @@ public final class RegionFleet implements Fleet {
   private final List<JobSource> jobSources;
   private final Surveyor surveyor;
   private final VerdictService verdicts;
+  private final StopPermits permits;
+  private final UpdateReadiness updateReadiness;
   private final @Nullable RegionRestorer restorer;
 
   /// Creates the fleet.
@@ -67,6 +71,7 @@ public final class RegionFleet implements Fleet {
       RegionView region,
       RequestRouter router,
       RegionReplicas replicas,
+      SystemTable items,
       NodeRegistry nodeRegistry,
       Autoadmin autoadmin,
       List<JobSource> jobSources,
@@ -80,6 +85,12 @@ public final class RegionFleet implements Fleet {
     this.jobSources = jobSources;
     this.surveyor = autoadmin.surveyor();
     this.verdicts = new VerdictService(environment, region, replicas, surveyor);
+    this.permits = new StopPermits(items, region, verdicts);
+    this.updateReadiness = new UpdateReadiness(region, verdicts);
+  }
+
+  public UpdateReadiness updateReadiness() {
+    return updateReadiness;
   }
 
   public VerdictService verdicts() {
@@ -93,13 +104,26 @@ public final class RegionFleet implements Fleet {
 
   @Override
   public @Nullable String reasonUnsafeToStop(int node) {
+    requireProcess(node);
+    return permits.check(node);
+  }
+
+  @Override
+  public @Nullable String reserveStop(int node, Duration duration) {
+    requireProcess(node);
+    return permits.acquire(node, duration);
+  }
+
+  @Override
+  public void cancelStop(int node) {
+    requireProcess(node);
+    permits.release(node);
+  }
+
+  private void requireProcess(int node) {
     if (region.connected().stream().noneMatch(each -> NodeIdentity.node(each) == node)) {
       requireKnown(node);
     }
-    HealthVerdict verdict = verdicts.fresh();
-    return verdict.state() == HealthVerdict.State.UNKNOWN
-        ? verdict.problems().getFirst().message()
-        : verdict.indispensable().get(node);
   }
 
   /// Whether this process is a router that stores no replicas.

@@ -13,6 +13,7 @@ import dev.evenkeel.data.monitoring.Alarm;
 import dev.evenkeel.data.monitoring.AlarmState;
 import dev.evenkeel.data.monitoring.MonitorView;
 import dev.evenkeel.data.monitoring.Series;
+import dev.evenkeel.data.monitoring.TestDelivery;
 import dev.evenkeel.data.monitoring.WindowSegment;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.platform.environment.Clock;
@@ -95,7 +96,7 @@ final class Monitor {
     return monitors.current().contains(nodes.self());
   }
 
-  /// Handles a request from a process, which may be this one. Does not block.
+  /// Handles a request from a process, which may be this one. Blocks only to send a test alarm.
   AvailabilityMessage respond(long from, AvailabilityMessage request) {
     switch (request) {
       case AvailabilityMessage.ReportCounts(var report) -> {
@@ -119,7 +120,15 @@ final class Monitor {
       }
       case AvailabilityMessage.AvoidLeadership(var duration) ->
           nodes.peers().avoidLeadership(duration);
+      case AvailabilityMessage.SendTestAlarm() -> {
+        int node = NodeIdentity.node(nodes.self());
+        return new AvailabilityMessage.TestAlarmSent(
+            node,
+            TestDelivery.toAll(
+                options.webhook(), options.alertmanagers(), "node " + node, time.wallMillis()));
+      }
       case AvailabilityMessage.Received _,
+          AvailabilityMessage.TestAlarmSent _,
           AvailabilityMessage.CurrentView _,
           AvailabilityMessage.RecentActivity _ ->
           throw new IllegalArgumentException("unexpected message: " + request);

@@ -218,6 +218,7 @@ public final class Monitoring implements AutoCloseable {
                 setup.version,
                 setup.options.rules())
             .all());
+    all.add(new TestAlarms(region, monitors).operation());
     all.add(new DescribeActivity(region, monitors).operation());
     all.add(new ReportObservations(reporter, region.catalogue(), time));
     return all;

@@ -23,7 +23,9 @@ public enum AlarmKind {
   TASK_FAILING("TaskFailing", false, 600),
   REPLICATION_STALLED("ReplicationStalled", true, 120),
   REPLICA_DAMAGE("ReplicaDamage", true, 0),
-  REPLICA_UNVERIFIED("ReplicaUnverified", false, 0);
+  REPLICA_UNVERIFIED("ReplicaUnverified", false, 0),
+  /// Raised only on request. It pages, so that it takes the route of a real page.
+  TEST_PAGE("TestPage", true, 0);
 
   private final String label;
   private final boolean pages;

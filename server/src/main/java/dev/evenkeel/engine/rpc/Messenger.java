@@ -55,6 +55,11 @@ public interface Messenger<M> extends AutoCloseable {
     return Feature.NEWEST;
   }
 
+  /// Returns how often a node's data directory has been started, or −1 if that is unknown.
+  default long startCount(long node) {
+    return -1;
+  }
+
   /// Whether the node is connected, and both it and this process support the feature.
   default boolean supports(long node, Feature feature) {
     return feature.isIn(Math.min(versionMax(self()), versionMax(node)));

@@ -209,9 +209,20 @@ public final class NetworkMessenger<M> implements Messenger<M> {
     if (node == self()) {
       return affiliation.versionMax();
     }
+    @Nullable Hello hello = helloOf(node);
+    return hello == null ? 0 : hello.versionMax();
+  }
+
+  @Override
+  public long startCount(long node) {
+    @Nullable Hello hello = node == self() ? hello(0) : helloOf(node);
+    return hello == null ? -1 : hello.sender().startCount();
+  }
+
+  private @Nullable Hello helloOf(long node) {
     @Nullable Link<M> link = link(node);
     @Nullable Hello hello = link == null ? null : link.hello();
-    return hello == null || hello.identity() != node ? 0 : hello.versionMax();
+    return hello == null || hello.identity() != node ? null : hello;
   }
 
   @Override

@@ -50,7 +50,7 @@ public record Gate(
   }
 
   /// Leaves the claimed key in the exchange if authentication fails.
-  private Principal reader(Exchange exchange, RequestHead head) {
+  Principal reader(Exchange exchange, RequestHead head) {
     @Nullable String header = head.header("authorization");
     if (header == null || !header.startsWith(BASIC) || !sessions.isSignInRequired()) {
       exchange.setPrincipal(sessions.claimant(head));

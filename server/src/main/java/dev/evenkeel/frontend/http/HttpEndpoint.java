@@ -107,13 +107,13 @@ public final class HttpEndpoint implements AutoCloseable {
     return new HttpEndpoint(options, backend);
   }
 
-  /// Starts listening for a node that cannot serve yet. Until [#serve] is called, `/health/live`
-  /// returns 200 and everything else 503.
+  /// Starts listening for a node that cannot serve yet. Until [#serve] is called, `state` responds
+  /// to all requests.
   ///
   /// @throws IOException with a message for the operator if the address cannot be bound
-  public static HttpEndpoint openStarting(HttpOptions options, Telemetry telemetry, Clock clock)
-      throws IOException {
-    return new HttpEndpoint(options, Starting.backend(telemetry, clock));
+  public static HttpEndpoint openStarting(
+      HttpOptions options, Starting state, Telemetry telemetry, Clock clock) throws IOException {
+    return new HttpEndpoint(options, state.backend(options.region(), telemetry, clock));
   }
 
   /// Starts serving requests after [#openStarting].

@@ -20,7 +20,9 @@ public interface NodeState {
 
   /// Serves `GET /health/redundant` by checking whether any one node can be stopped. Called off the
   /// event loop; blocks.
-  default Health redundancy() {
+  ///
+  /// @param isOfNode whether to fail only if a rolling update must wait for this node
+  default Health redundancy(boolean isOfNode) {
     return health();
   }
 

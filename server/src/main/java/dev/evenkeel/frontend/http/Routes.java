@@ -56,9 +56,9 @@ final class Routes {
     if (isFromForbiddenOrigin(request.headers(), backend)) {
       exchange.denyCors();
       exchange.respond(FORBIDDEN, MediaTypes.JSON, FORBIDDEN_ORIGIN);
-    } else if (Starting.is(backend)) {
-      if (!isRead(method) || !pages.serveHealth(exchange, head.path())) {
-        Starting.reject(exchange, method, head.path(), backend);
+    } else if (backend.state() instanceof Starting starting) {
+      if (!isRead(method) || !starting.servePage(exchange, head, backend.gate(), pages)) {
+        Starting.reject(exchange, method, backend);
       }
     } else if (method.equals(HttpMethod.POST)
         && isApiPath(head.path())

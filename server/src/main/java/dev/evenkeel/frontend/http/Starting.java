@@ -4,63 +4,95 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.frontend.api.Dispatcher;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.frontend.auth.Authenticator;
+import dev.evenkeel.frontend.auth.Credential;
+import dev.evenkeel.frontend.auth.RequestHead;
 import dev.evenkeel.frontend.auth.Sessions;
+import dev.evenkeel.frontend.policy.Access;
+import dev.evenkeel.frontend.policy.Context;
+import dev.evenkeel.frontend.policy.Decision;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import io.netty.handler.codec.http.HttpMethod;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 
-/// The responses of an endpoint that listens before its node can serve: the health pages, and
+/// The responses of an endpoint that listens before its node can serve: the monitoring pages, and
 /// status 503 for everything else.
-final class Starting {
+///
+/// @param waitingFor describes the processes that the node is waiting for
+/// @param isPrivate whether that description and the metrics require an access key
+/// @param readers the access keys that are known without a quorum
+public record Starting(
+    Supplier<Optional<String>> waitingFor, boolean isPrivate, Credential.Source readers)
+    implements NodeState {
   private static final String REASON = "the node is starting or waiting for a quorum";
   private static final String MESSAGE = REASON + "; retry later";
-  private static final NodeState STATE = () -> new Health(false, Map.of("reason", REASON));
+  private static final ApiException.Kind ERROR = ApiException.Kind.SERVICE_UNAVAILABLE;
 
-  private Starting() {}
-
-  /// Returns a backend that has no operations and rejects every caller.
-  static Backend backend(Telemetry telemetry, Clock clock) {
-    Authenticator nobody =
-        (_, _) -> {
-          throw error();
-        };
+  /// Returns a backend that has no operations.
+  Backend backend(String region, Telemetry telemetry, Clock clock) {
     return new Backend(
         Dispatcher.NONE,
         new Gate(
-            nobody,
-            new Sessions((_, _) -> null, Sessions.Revocations.NONE, () -> true, clock),
+            Authenticator.signatureV4(readers, region, clock),
+            new Sessions(readers, Sessions.Revocations.NONE, () -> true, clock),
             Dispatcher.NONE,
             null,
             (_, _, _) -> {}),
         telemetry,
-        STATE,
+        this,
         clock,
         _ -> {});
   }
 
-  static boolean is(Backend backend) {
-    return backend.state().equals(STATE);
+  @Override
+  public Health health() {
+    return new Health(false, Map.of("reason", reason(!isPrivate)));
   }
 
-  /// A POST gets the error that SDKs retry, `/status` gets JSON, and anything else gets text.
-  static void reject(Exchange exchange, HttpMethod method, String path, Backend backend) {
-    ApiException error = error();
-    if (method.equals(HttpMethod.POST)) {
-      exchange.accept(backend.dispatcher().error(error));
-    } else if (path.equals("/status")) {
-      JsonOut out = JsonOut.start().array("nodes").endArray();
-      out.string("state", "unknown").strings("problems", List.of(REASON));
-      exchange.respond(error.kind().status(), MediaTypes.JSON, out.toLine());
-    } else {
-      byte[] text = (MESSAGE + "\n").getBytes(StandardCharsets.UTF_8);
-      exchange.respond(error.kind().status(), MediaTypes.TEXT, text);
+  private String reason(boolean namesNodes) {
+    return REASON
+        + (namesNodes
+            ? waitingFor.get().map(text -> "; " + JsonOut.singleLine(text)).orElse("")
+            : "");
+  }
+
+  /// Serves a read-only page. Returns false if it is not available.
+  boolean servePage(Exchange exchange, RequestHead head, Gate gate, StatusPages pages) {
+    if (head.path().equals("/status")) {
+      JsonOut out = JsonOut.start().array("nodes").endArray().string("state", "unknown");
+      out.strings("problems", List.of(reason(allows(gate, head, "evenkeel:GetStatus"))));
+      exchange.respond(ERROR.status(), MediaTypes.JSON, out.toLine());
+      return true;
+    }
+    if (head.path().equals("/metrics") && allows(gate, head, "evenkeel:GetMetrics")) {
+      pages.metrics(exchange);
+      return true;
+    }
+    return pages.serveHealth(exchange, head);
+  }
+
+  private boolean allows(Gate gate, RequestHead head, String action) {
+    try {
+      return !isPrivate
+          || Decision.of(gate.reader(exchange, head), new Access(action, "*", null, Context.EMPTY))
+              .isAllowed();
+    } catch (ApiException _) {
+      // The key may be valid, but stored in the catalogue.
+      return false;
     }
   }
 
-  private static ApiException error() {
-    return ApiException.of(ApiException.Kind.SERVICE_UNAVAILABLE, MESSAGE);
+  /// A POST gets the error that SDKs retry, and anything else gets text.
+  static void reject(Exchange exchange, HttpMethod method, Backend backend) {
+    if (method.equals(HttpMethod.POST)) {
+      exchange.accept(backend.dispatcher().error(ApiException.of(ERROR, MESSAGE)));
+    } else {
+      exchange.respond(
+          ERROR.status(), MediaTypes.TEXT, (MESSAGE + "\n").getBytes(StandardCharsets.UTF_8));
+    }
   }
 }

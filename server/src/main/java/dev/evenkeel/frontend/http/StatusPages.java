@@ -49,7 +49,7 @@ final class StatusPages {
               () -> offloadExecutor.execute(() -> status(exchange)));
       case "/metrics" -> guarded(exchange, head, "evenkeel:GetMetrics", () -> metrics(exchange));
       default -> {
-        return serveHealth(exchange, head.path());
+        return serveHealth(exchange, head);
       }
     }
     return true;
@@ -72,17 +72,21 @@ final class StatusPages {
 
   /// Serves the health pages, which are also available during startup. Returns false for other
   /// paths.
-  boolean serveHealth(Exchange exchange, String path) {
+  boolean serveHealth(Exchange exchange, RequestHead head) {
     NodeState state = backend.get().state();
-    switch (path) {
+    switch (head.path()) {
       case "/health" ->
           offloadExecutor.execute(() -> health(exchange, state.health(), "ready", "starting"));
       case "/health/live" -> health(exchange, Health.READY, "live", "");
       case "/health/ready" ->
           state.checkReadiness(result -> health(exchange, result, "ready", "not ready"));
       case "/health/redundant" ->
-          offloadExecutor.execute(
-              () -> health(exchange, state.redundancy(), "redundant", "not redundant"));
+          offloadExecutor.execute(() ->
+              health(
+                  exchange,
+                  state.redundancy(head.query().equals("scope=node")),
+                  "redundant",
+                  "not redundant"));
       default -> {
         return false;
       }
@@ -129,7 +133,7 @@ final class StatusPages {
 
   /// Queues a metrics request. Rendering takes milliseconds, so it runs off the event loop. Because
   /// the page may be public, only one rendering runs at a time and all waiting requests share it.
-  private void metrics(Exchange exchange) {
+  void metrics(Exchange exchange) {
     waiting.add(exchange);
     if (rendering.compareAndSet(false, true)) {
       offloadExecutor.execute(this::render);

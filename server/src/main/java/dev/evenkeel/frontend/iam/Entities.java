@@ -58,9 +58,9 @@ final class Entities {
   /// Guards `random`.
   private final ReentrantLock lock = new ReentrantLock();
 
-  Entities(IamStore store, Environment environment) {
+  Entities(IamStore store, Environment environment, Clock clock) {
     this.store = store;
-    this.clock = environment.clock();
+    this.clock = clock;
     this.random = environment.entropy().stream("iam-ids");
   }
 

@@ -17,6 +17,7 @@ import dev.evenkeel.frontend.auth.AccessKeys;
 import dev.evenkeel.frontend.auth.Credential;
 import dev.evenkeel.frontend.auth.Issuer;
 import dev.evenkeel.frontend.auth.Sessions;
+import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Environment;
 import java.io.IOException;
 import java.net.URI;
@@ -55,13 +56,15 @@ public final class Iam {
   public record Options(
       AccessKeys keys, Issuer issuer, Fetcher fetcher, @Nullable Consumer<String> audit) {}
 
+  /// @param time the clock by which credentials expire
   public Iam(
       Environment environment,
+      Clock time,
       Options options,
       IamStore store,
       Authorizer authorizer,
       Operations.Faults faults) {
-    this.entities = new Entities(store, environment);
+    this.entities = new Entities(store, environment, time);
     this.authorizer = authorizer;
     this.issuer = options.issuer;
     this.principals = new Principals(options.keys, options.issuer, entities, authorizer.policies());

@@ -86,7 +86,7 @@ public final class Principals implements Credential.Source {
   private @Nullable Cached resolve(String keyId, @Nullable String token, long generation) {
     @Nullable AccessKey stored = keys.find(keyId);
     if (stored != null) {
-      return new Cached(new Credential(stored, of(stored)), generation, stored, null, 0);
+      return new Cached(new Credential(stored, of(stored, policies)), generation, stored, null, 0);
     }
     @Nullable IamEntity user = entities.view().owner(keyId);
     if (user != null) {
@@ -119,7 +119,16 @@ public final class Principals implements Credential.Source {
         credential, generation, signed.clusterSecret(), token, session.expirySeconds());
   }
 
-  private Principal of(AccessKey key) {
+  /// Returns the credentials that can be resolved without the catalogue.
+  public static Credential.Source ofKeyFile(AccessKeys keys) {
+    StoredPolicies policies = new StoredPolicies();
+    return (keyId, _) -> {
+      @Nullable AccessKey key = keys.find(keyId);
+      return key == null ? null : new Credential(key, of(key, policies));
+    };
+  }
+
+  private static Principal of(AccessKey key, StoredPolicies policies) {
     AccessKey.@Nullable Grant grant = key.grant();
     if (grant == null) {
       return Principal.root(key.id());

@@ -41,6 +41,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -74,7 +75,7 @@ public final class MultiProcessTopology implements Topology {
   /// This field and the next are set when the node opens.
   private @Nullable PeerDiscovery discovery;
 
-  private @Nullable StorageNode storage;
+  private volatile @Nullable StorageNode storage;
 
   /// Whether the system partition has responded.
   private volatile boolean isReady;
@@ -255,7 +256,13 @@ public final class MultiProcessTopology implements Topology {
   @Override
   public void ready() {
     isReady = true;
-    Objects.requireNonNull(discovery).ready();
+  }
+
+  @Override
+  public Optional<String> waitingFor() {
+    return isReady || storage == null
+        ? Optional.empty()
+        : Optional.of(Objects.requireNonNull(discovery).waitingFor());
   }
 
   /// Starts exchanging access keys with peers. A joining node has none yet and receives them

@@ -28,7 +28,6 @@ import org.jspecify.annotations.Nullable;
 /// region's node list rejects it.
 final class PeerDiscovery {
   private static final System.Logger LOGGER = System.getLogger(PeerDiscovery.class.getName());
-  private static final Duration POLL_INTERVAL = Duration.ofSeconds(3);
 
   /// Delay between attempts to contact a node of the region.
   private static final Duration JOIN_RETRY_DELAY = Duration.ofMillis(500);
@@ -49,8 +48,6 @@ final class PeerDiscovery {
 
   /// The nodes to which a connection is maintained.
   private final Set<Integer> peers = ConcurrentHashMap.newKeySet();
-
-  private volatile boolean ready;
 
   /// Creates the discovery service.
   ///
@@ -102,13 +99,7 @@ final class PeerDiscovery {
       Thread.currentThread().interrupt();
       throw new IOException("stopped before joining the cluster", e);
     }
-    environment.tasks().after(POLL_INTERVAL, () -> logStartupProgress(""));
     return bootstraps;
-  }
-
-  /// Signals that the region has responded, which ends the startup progress messages.
-  void ready() {
-    ready = true;
   }
 
   /// Handles a change of the region's nodes or their addresses. May run on the network thread, so
@@ -216,10 +207,18 @@ final class PeerDiscovery {
     }
   }
 
-  /// Logs what startup is waiting for whenever that changes, until the region responds.
-  private void logStartupProgress(String lastLogged) {
-    if (ready) {
-      return;
+  /// Describes what a starting process is waiting for.
+  String waitingFor() {
+    if (peers.isEmpty() && !member.joins().isEmpty()) {
+      String silent =
+          seeds().stream()
+              .filter(seed -> !messenger.isEmptySeed(seed))
+              .map(seed -> member.joins().get(seed - NodeIdentity.NODES_MAX))
+              .map(join -> new Roster.Location("", join.getHostString(), join.getPort()).address())
+              .collect(Collectors.joining(", "));
+      return silent.isEmpty()
+          ? "waiting for the cluster to be bootstrapped"
+          : "waiting for the region: no node list from " + silent;
     }
     String missing =
         messenger.unreachablePeers().stream()
@@ -234,14 +233,9 @@ final class PeerDiscovery {
                     + each.cause().message()
                     + ")")
             .collect(Collectors.joining(", "));
-    String message =
-        missing.isEmpty()
-            ? "waiting for the system partition to have a leader"
-            : "waiting for the region: not connected to " + missing;
-    if (!message.equals(lastLogged)) {
-      LOGGER.log(System.Logger.Level.INFO, message);
-    }
-    environment.tasks().after(POLL_INTERVAL, () -> logStartupProgress(message));
+    return missing.isEmpty()
+        ? "waiting for the system partition to have a leader"
+        : "waiting for the region: not connected to " + missing;
   }
 
   private String address(int number) {

@@ -11,6 +11,7 @@ import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.service.scrub.NodeRepair;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /// The part of a region that runs in this process.
@@ -43,6 +44,12 @@ public interface Topology extends AutoCloseable {
 
   /// Notifies the other nodes that the access keys changed locally. Blocks.
   default void keysChanged() throws IOException {}
+
+  /// Describes which other processes startup is waiting for. Empty while the local data is being
+  /// opened, and after [#ready]. Thread-safe, and does not block.
+  default Optional<String> waitingFor() {
+    return Optional.empty();
+  }
 
   /// Signals that the system partition has responded.
   default void ready() {}

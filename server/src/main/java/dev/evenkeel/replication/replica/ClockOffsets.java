@@ -39,6 +39,22 @@ public final class ClockOffsets implements Clock {
   /// The median clock; null until a peer has reported.
   private volatile @Nullable Reading median;
 
+  /// Like `median`, but the later of the middle two clocks if their number is even.
+  private volatile @Nullable Reading laterMedian;
+
+  private final Clock agreed =
+      new Clock() {
+        @Override
+        public long monotonicNanos() {
+          return clock.monotonicNanos();
+        }
+
+        @Override
+        public long wallMicros() {
+          return clamped(median, laterMedian);
+        }
+      };
+
   /// A wall clock reading.
   ///
   /// @param atNanos when it was recorded, on this node's monotonic clock
@@ -63,7 +79,9 @@ public final class ClockOffsets implements Clock {
     others.put(node, new Reading(wallMicros, now));
     @Nullable Reading known = median;
     if (known == null || now - known.atNanos >= REFRESH_INTERVAL.toNanos()) {
-      median = new Reading(clock.wallMicros() - TimeUnit.MICROSECONDS.convert(ahead()), now);
+      List<Long> ahead = aheadOfAll();
+      laterMedian = new Reading(clock.wallMicros() - ahead.get((ahead.size() - 1) / 2), now);
+      median = new Reading(clock.wallMicros() - ahead.get(ahead.size() / 2), now);
     }
   }
 
@@ -74,20 +92,38 @@ public final class ClockOffsets implements Clock {
 
   @Override
   public long wallMicros() {
-    long now = clock.monotonicNanos();
     @Nullable Reading known = median;
-    if (known == null || now - known.atNanos > READING_AGE_MAX.toNanos()) {
+    return clamped(known, known);
+  }
+
+  /// Returns a clock that corrects the local time only if most clocks differ from it. Unlike region
+  /// time, it does not follow the earlier clock in a tie, which may be the wrong one.
+  public Clock agreed() {
+    return agreed;
+  }
+
+  private long clamped(@Nullable Reading earliest, @Nullable Reading latest) {
+    long now = clock.monotonicNanos();
+    if (earliest == null || latest == null || now - earliest.atNanos > READING_AGE_MAX.toNanos()) {
       return clock.wallMicros();
     }
-    long medianMicros = known.at(now);
+    long from = earliest.at(now);
     return Math.clamp(
-        clock.wallMicros(), medianMicros - OFFSET_MICROS_MAX, medianMicros + OFFSET_MICROS_MAX);
+        clock.wallMicros(),
+        from - OFFSET_MICROS_MAX,
+        Math.max(from, latest.at(now)) + OFFSET_MICROS_MAX);
   }
 
   /// Returns how far the local wall clock is ahead of the median of all clocks, including its own;
   /// negative if it is behind. With an even number of clocks, the earlier of the middle two is
   /// used, which errs on the side of keeping data.
   public Duration ahead() {
+    List<Long> ahead = aheadOfAll();
+    return Duration.of(ahead.get(ahead.size() / 2), ChronoUnit.MICROS);
+  }
+
+  /// Returns how many microseconds the local clock is ahead of each clock, in ascending order.
+  private List<Long> aheadOfAll() {
     long now = clock.monotonicNanos();
     List<Long> ahead = new ArrayList<>(List.of(0L));
     for (Reading other : others.values()) {
@@ -96,7 +132,7 @@ public final class ClockOffsets implements Clock {
       }
     }
     ahead.sort(null);
-    return Duration.of(ahead.get(ahead.size() / 2), ChronoUnit.MICROS);
+    return ahead;
   }
 
   /// Returns how far a peer's clock is ahead of the median, or zero if the peer has not reported

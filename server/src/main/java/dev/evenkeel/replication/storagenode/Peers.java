@@ -133,6 +133,12 @@ public final class Peers {
     return node.clocks();
   }
 
+  /// Returns the clock for signatures, credentials and permissions, which stays right if a minority
+  /// of the processes have a wrong one.
+  public Clock agreedTime() {
+    return node.clocks().agreed();
+  }
+
   /// Returns the IDs of the global admission control servers. If no node with that role is
   /// connected, the MemDS servers stand in.
   public List<Long> admissionServers() {

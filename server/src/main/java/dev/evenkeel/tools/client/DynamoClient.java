@@ -10,7 +10,6 @@ import java.net.HttpURLConnection;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import javax.net.ssl.SSLException;
@@ -51,8 +50,7 @@ public final class DynamoClient {
     this.readTimeout = readTimeout;
     this.target = target;
     this.retryTimeout = retryTimeout;
-    this.signer =
-        new Signer(target.credentials(), target.region(), target.host(), InstantSource.system());
+    this.signer = new Signer(target.credentials(), target.region(), target.host(), target.time());
   }
 
   /// Returns the endpoint and credentials that this client uses.

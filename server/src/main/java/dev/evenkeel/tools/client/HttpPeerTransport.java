@@ -47,6 +47,13 @@ public final class HttpPeerTransport implements PeerTransport, AutoCloseable {
   /// starts a thread.
   private final Map<String, HttpClient> clients = new ConcurrentHashMap<>();
 
+  private final InstantSource time;
+
+  /// @param time the clock for signatures
+  public HttpPeerTransport(InstantSource time) {
+    this.time = time;
+  }
+
   @Override
   public byte[] call(Address to, String operation, byte[] body)
       throws IOException, InterruptedException {
@@ -79,7 +86,7 @@ public final class HttpPeerTransport implements PeerTransport, AutoCloseable {
     }
   }
 
-  private static HttpRequest request(Address to, String operation, byte[] body) {
+  private HttpRequest request(Address to, String operation, byte[] body) {
     Target target =
         new Target(
             URI.create(to.url()).resolve("/"),
@@ -90,8 +97,7 @@ public final class HttpPeerTransport implements PeerTransport, AutoCloseable {
     boolean isDefault = port < 0 || port == (to.url().startsWith("https") ? 443 : 80);
     String host = target.endpoint().getHost() + (isDefault ? "" : ":" + port);
     Signer.Signed signed =
-        new Signer(target.credentials(), to.region(), host, InstantSource.system())
-            .sign(SERVICE + operation, body);
+        new Signer(target.credentials(), to.region(), host, time).sign(SERVICE + operation, body);
     return HttpRequest.newBuilder(target.endpoint())
         .header("Content-Type", Signer.CONTENT_TYPE)
         .header("X-Amz-Target", SERVICE + operation)

@@ -1,6 +1,7 @@
 package dev.evenkeel.tools.client;
 
 import java.net.URI;
+import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 
 /// The endpoint to call and the credentials to use.
@@ -9,7 +10,18 @@ import org.jspecify.annotations.Nullable;
 /// @param region the region used in signatures
 /// @param credentials the credentials, or null for a server that does not authenticate
 /// @param trust the certificates to trust if the endpoint uses HTTPS
-public record Target(URI endpoint, String region, @Nullable Credentials credentials, Trust trust) {
+/// @param time the clock for signatures
+public record Target(
+    URI endpoint,
+    String region,
+    @Nullable Credentials credentials,
+    Trust trust,
+    InstantSource time) {
+  /// Creates a target that uses the system clock.
+  public Target(URI endpoint, String region, @Nullable Credentials credentials, Trust trust) {
+    this(endpoint, region, credentials, trust, InstantSource.system());
+  }
+
   /// Creates a target that uses the JDK's default trust store.
   public Target(URI endpoint, String region, @Nullable Credentials credentials) {
     this(endpoint, region, credentials, Trust.DEFAULT);

@@ -48,15 +48,24 @@ public final class Trust {
     return bundle.isEmpty() ? DEFAULT : new Trust(context(Path.of(bundle), BUNDLE + ": "), false);
   }
 
-  /// Trusts the CAs in a file in addition to those that [#of] trusts.
+  /// Trusts the public CAs, those in `AWS_CA_BUNDLE` and those in the given files. Use it for other
+  /// services than the one that the bundle was set for, such as a webhook.
   ///
-  /// @throws IOException if the file or the bundle is unusable
-  public static Trust including(Path authorities, Map<String, String> variables)
+  /// @throws IOException if a file or the bundle is unusable
+  public static Trust withPublic(Map<String, String> variables, Path... authorities)
       throws IOException {
     String bundle = variables.getOrDefault(BUNDLE, "");
+    if (bundle.isEmpty() && authorities.length == 0) {
+      return DEFAULT;
+    }
     try {
-      List<X509Certificate> all = new ArrayList<>(PemCertificates.read(authorities));
-      all.addAll(bundle.isEmpty() ? Authorities.ofJdk() : PemCertificates.read(Path.of(bundle)));
+      List<X509Certificate> all = new ArrayList<>(Authorities.ofJdk());
+      if (!bundle.isEmpty()) {
+        all.addAll(PemCertificates.read(Path.of(bundle)));
+      }
+      for (Path file : authorities) {
+        all.addAll(PemCertificates.read(file));
+      }
       return new Trust(context(all), false);
     } catch (GeneralSecurityException e) {
       throw new IOException(e.getMessage(), e);

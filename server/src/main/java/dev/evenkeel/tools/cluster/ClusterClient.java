@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,14 @@ import org.jspecify.annotations.Nullable;
 /// stops processes. A request may be executed more than once. Thread-safe.
 public final class ClusterClient {
   private static final String UNKNOWN_OPERATION = "UnknownOperationException";
+
+  /// The errors that another process may not return, because it runs another build.
+  private static final Set<String> LOCAL_ERRORS =
+      Set.of(
+          UNKNOWN_OPERATION,
+          "UnrecognizedClientException",
+          "InvalidSignatureException",
+          "AccessDeniedException");
 
   private final Transport transport;
   private final List<String> urls;
@@ -85,11 +94,16 @@ public final class ClusterClient {
         preferred = index;
         return response;
       } catch (ClientException e) {
-        // A process of an earlier release may not know the operation.
-        if (!e.isServerFailure() && !e.code().equals(UNKNOWN_OPERATION)) {
+        if (!e.isServerFailure() && !LOCAL_ERRORS.contains(e.code())) {
           throw e;
         }
-        failure = failure == null || failure.code().equals(UNKNOWN_OPERATION) ? e : failure;
+        // A rejection shows that the cluster responds, so it takes precedence over a server
+        // failure.
+        boolean isRejection = !e.isServerFailure() && !e.code().equals(UNKNOWN_OPERATION);
+        failure =
+            failure == null || isRejection || failure.code().equals(UNKNOWN_OPERATION)
+                ? e
+                : failure;
       }
     }
     throw Objects.requireNonNull(failure, "a client without URLs");

@@ -9,6 +9,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
+import javax.net.ssl.SSLException;
 
 /// Posts JSON to a URL. A user name and password in the URL are sent by basic authentication.
 record JsonPost(URI url) {
@@ -26,7 +27,8 @@ record JsonPost(URI url) {
     String host = url.getHost() + (url.getPort() < 0 ? "" : ":" + url.getPort());
     int status;
     try {
-      HttpURLConnection connection = Connections.open(url, Trust.of(System.getenv()), TIMEOUT);
+      HttpURLConnection connection =
+          Connections.open(url, Trust.withPublic(System.getenv()), TIMEOUT);
       connection.setDoOutput(true);
       connection.setRequestProperty("Content-Type", "application/json");
       if (url.getUserInfo() != null) {
@@ -41,6 +43,8 @@ record JsonPost(URI url) {
       }
       status = connection.getResponseCode();
       connection.disconnect();
+    } catch (SSLException e) {
+      throw new IOException("cannot reach " + host + " (" + Trust.reason(e) + ")", e);
     } catch (IOException e) {
       throw new IOException("cannot reach " + host + " (" + e + ")", e);
     }

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,12 +39,13 @@ final class Bake {
   /// After this time, the recent results of canaries no longer include the restart.
   private static final Duration CANARY_DELAY = Duration.ofSeconds(40);
 
-  /// The number of processes on each side whose endpoints and metrics are used.
+  /// The number of processes on each side whose endpoints are probed.
   private static final int WATCHED_MAX = 10;
 
   private final Rollout.Context context;
   private final Probes probes;
   private final RegressionRules rules;
+  private final TrafficRules trafficRules;
   private final SortedMap<String, Sample> earlier;
   private final Side upgraded;
   private final Side old;
@@ -54,9 +56,19 @@ final class Bake {
 
   private int turn;
   private boolean hasProbedLeader;
+  private long successfulProbes;
+  private Traffic traffic = Traffic.NONE;
 
   /// The processes that run one version, and their measurements by kind of request.
-  private record Side(List<Member> members, SortedMap<String, Sample> samples) {
+  private static final class Side {
+    private final List<Member> members;
+    private final SortedMap<String, Sample> samples = new TreeMap<>();
+    private Outcomes outcomes = Outcomes.NONE;
+
+    Side(List<Member> members) {
+      this.members = members;
+    }
+
     List<Member> watched() {
       return members.subList(0, Math.min(members.size(), WATCHED_MAX));
     }
@@ -85,12 +97,12 @@ final class Bake {
     this.context = context;
     this.probes = probes;
     this.rules = new RegressionRules(plan.limits().slowdownMax());
+    this.trafficRules = new TrafficRules(progress.baseline(), plan.limits().ignored());
     this.earlier = progress.reference();
-    this.upgraded = new Side(progress.changed().reversed(), new TreeMap<>());
+    this.upgraded = new Side(progress.changed().reversed());
     this.old =
         new Side(
-            plan.members().stream().filter(each -> !progress.changed().contains(each)).toList(),
-            new TreeMap<>());
+            plan.members().stream().filter(each -> !progress.changed().contains(each)).toList());
   }
 
   /// Returns the latest measurements of the old version.
@@ -109,11 +121,16 @@ final class Bake {
     BooleanSupplier isOver = timing.timer(length);
     BooleanSupplier isLate = timing.timer(length.plus(WARM_UP_MAX));
     readMetrics();
+    Supplier<Duration> elapsed = timing.stopwatch();
     for (boolean isLast = false; !isLast; ) {
       boolean wasWarm = isWarm.getAsBoolean();
       checkpoint.check();
       probe();
       readMetrics();
+      Outcomes all = upgraded.outcomes.plus(old.outcomes);
+      traffic =
+          new Traffic(
+              all, Math.max(0, all.dataSuccesses() - successfulProbes), elapsed.get().toMillis());
       if (!wasWarm) {
         Stream.of(upgraded, old)
             .forEach(side -> side.samples.replaceAll((_, each) -> each.withoutLatencies()));
@@ -133,6 +150,10 @@ final class Bake {
     return reference;
   }
 
+  Traffic traffic() {
+    return traffic;
+  }
+
   private boolean hasEvidence() {
     Side side = upgraded.members.isEmpty() ? old : upgraded;
     return side.samples.entrySet().stream()
@@ -150,9 +171,11 @@ final class Bake {
     String kind = kind("PutItem", hasProbedLeader);
     return String.format(
         Locale.ROOT,
-        "%d of %d requests failed; %s took %.1f ms, against %.1f ms with the old version%s",
+        "%d of %d requests failed, and %d had a client error; %s; %s took %.1f ms, against %.1f ms with the old version%s",
         all.failures(),
         all.requests(),
+        all.requests() - all.failures() - upgraded.outcomes.dataSuccesses(),
+        trafficRules.describeRate(traffic),
         kind,
         upgraded.samples.getOrDefault(kind, Sample.NONE).millis(0.5),
         reference(kind).millis(0.5),
@@ -175,7 +198,10 @@ final class Bake {
         probes.run(
             route.endpoint,
             route.target,
-            (operation, sample) -> side.add(kind(operation, route.isDirect()), sample));
+            (operation, sample) -> {
+              side.add(kind(operation, route.isDirect()), sample);
+              successfulProbes += sample.requests() - sample.failures();
+            });
       }
       context.timing().sleep(PROBE_PAUSE);
     }
@@ -211,7 +237,7 @@ final class Bake {
 
   /// Adds the requests that each process has served since the last call.
   private void readMetrics() throws RolloutException, InterruptedException {
-    for (Member member : watched()) {
+    for (Member member : Stream.concat(upgraded.members.stream(), old.members.stream()).toList()) {
       Side side = upgraded.members.contains(member) ? upgraded : old;
       @Nullable ProcessMetrics now = context.metrics(member);
       @Nullable ProcessMetrics before = now == null ? null : lastMetrics.put(member, now);
@@ -219,6 +245,7 @@ final class Bake {
         continue;
       }
       if (now.run().equals(before.run())) {
+        side.outcomes = side.outcomes.plus(now.outcomes().minus(before.outcomes()));
         now.operations()
             .forEach((operation, sample) ->
                 side.add(
@@ -238,15 +265,21 @@ final class Bake {
 
   /// Failures are also compared with the previous stage, because a faulty leader or follower fails
   /// the requests of old processes too.
-  private void compare(boolean includesLatency) throws RolloutException {
+  ///
+  /// @param isSettled whether latencies and rates have been measured for long enough
+  private void compare(boolean isSettled) throws RolloutException {
     for (Map.Entry<String, Sample> each : upgraded.samples.entrySet()) {
       String kind = each.getKey();
       Sample reference = reference(kind);
       reject(rules.failures(kind, each.getValue(), reference));
       reject(rules.failures(kind, each.getValue(), earlier.getOrDefault(kind, reference)));
-      if (includesLatency) {
+      if (isSettled) {
         reject(rules.latency(kind, each.getValue(), reference));
       }
+    }
+    reject(trafficRules.errors(upgraded.outcomes, old.outcomes));
+    if (isSettled) {
+      reject(trafficRules.successRate(traffic));
     }
   }
 

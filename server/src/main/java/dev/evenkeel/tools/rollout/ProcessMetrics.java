@@ -18,11 +18,16 @@ import org.jspecify.annotations.Nullable;
 /// @param run the start time, which changes with every restart
 /// @param node the node number, or 0 if the process is a router or still starting
 /// @param operations the requests that the process has served since its start, by operation
-record ProcessMetrics(String run, int node, SortedMap<String, Sample> operations) {
+/// @param outcomes also includes the operations that neither read nor write items
+record ProcessMetrics(
+    String run, int node, SortedMap<String, Sample> operations, Outcomes outcomes) {
   private static final Pattern LINE =
       Pattern.compile("(\\w+)(?:\\{(.*)})? ([0-9][0-9.]*(?:E-?[0-9]+)?)");
   private static final Pattern LABEL = Pattern.compile("(\\w+)=\"([^\"]*)\"");
   private static final Set<String> FAILURES = Set.of("InternalServerError", "ServiceUnavailable");
+
+  /// A rollout causes errors of this operation itself.
+  private static final String TRANSFER = "TransferPartition";
 
   /// The upper bound that stands for infinity.
   private static final long MICROS_MAX = 20_000_000;
@@ -32,7 +37,7 @@ record ProcessMetrics(String run, int node, SortedMap<String, Sample> operations
     String run = "";
     int node = 0;
     SortedMap<String, NavigableMap<Long, Long>> cumulative = new TreeMap<>();
-    Map<String, Long> failures = new HashMap<>();
+    SortedMap<String, SortedMap<String, Long>> outcomes = new TreeMap<>();
     for (Matcher line : page.lines().map(LINE::matcher).filter(Matcher::matches).toList()) {
       Map<String, String> labels = new HashMap<>();
       LABEL
@@ -49,20 +54,27 @@ record ProcessMetrics(String run, int node, SortedMap<String, Sample> operations
                 .computeIfAbsent(operation, _ -> new TreeMap<>())
                 .put(micros(labels.get("le")), value);
         case "evenkeel_request_errors_total" ->
-            failures.merge(
-                operation,
-                FAILURES.contains(labels.getOrDefault("error", "")) ? value : 0,
-                Long::sum);
+            outcomes
+                .computeIfAbsent(operation, _ -> new TreeMap<>())
+                .put(labels.getOrDefault("error", ""), value);
         default -> {}
       }
     }
     SortedMap<String, Sample> operations = new TreeMap<>();
     cumulative.forEach((operation, buckets) -> {
+      SortedMap<String, Long> counts = outcomes.computeIfAbsent(operation, _ -> new TreeMap<>());
+      Sample sample =
+          sample(
+              buckets, FAILURES.stream().mapToLong(error -> counts.getOrDefault(error, 0L)).sum());
+      counts.put(
+          Outcomes.SUCCESS,
+          sample.requests() - counts.values().stream().mapToLong(count -> count).sum());
       if (DataOperations.contains(operation)) {
-        operations.put(operation, sample(buckets, failures.getOrDefault(operation, 0L)));
+        operations.put(operation, sample);
       }
     });
-    return new ProcessMetrics(run, node, operations);
+    outcomes.remove(TRANSFER);
+    return new ProcessMetrics(run, node, operations, new Outcomes(outcomes));
   }
 
   private static long micros(@Nullable String bound) {

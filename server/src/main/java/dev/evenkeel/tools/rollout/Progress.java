@@ -16,16 +16,19 @@ import org.jspecify.annotations.Nullable;
 ///   started for them
 /// @param restart the restart that has begun but is not known to be complete
 /// @param reference the latest measurements of the old version, by kind of request
+/// @param baseline the traffic before the first restart
 public record Progress(
     Phase phase,
     String reason,
     int baked,
     List<Member> changed,
     @Nullable Restart restart,
-    SortedMap<String, Sample> reference) {
+    SortedMap<String, Sample> reference,
+    Traffic baseline) {
 
   public static final Progress START =
-      new Progress(Phase.UPGRADING, "", 0, List.of(), null, Collections.emptySortedMap());
+      new Progress(
+          Phase.UPGRADING, "", 0, List.of(), null, Collections.emptySortedMap(), Traffic.NONE);
 
   /// The names are stored in the state file.
   public enum Phase {
@@ -49,15 +52,16 @@ public record Progress(
   public record Restart(Member member, String version, String run) {}
 
   Progress in(Phase next, String why) {
-    return new Progress(next, why, baked, changed, restart, reference);
+    return new Progress(next, why, baked, changed, restart, reference, baseline);
   }
 
   Progress with(List<Member> nowChanged, @Nullable Restart pending) {
-    return new Progress(phase, reason, baked, nowChanged, pending, reference);
+    return new Progress(phase, reason, baked, nowChanged, pending, reference, baseline);
   }
 
-  Progress measured(int stages, SortedMap<String, Sample> samples) {
-    return new Progress(phase, reason, stages, changed, restart, samples);
+  Progress measured(int stages, SortedMap<String, Sample> samples, Traffic traffic) {
+    return new Progress(
+        phase, reason, stages, changed, restart, samples, stages == 0 ? traffic : baseline);
   }
 
   /// Whether the process has been restarted with the new version.

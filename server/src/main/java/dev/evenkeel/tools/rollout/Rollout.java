@@ -2,6 +2,7 @@ package dev.evenkeel.tools.rollout;
 
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.tools.client.ClientException;
+import dev.evenkeel.tools.client.Fields;
 import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.cluster.ClusterClient;
 import dev.evenkeel.tools.cluster.Member;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class Rollout {
 
   private static final Duration BASELINE_MAX = Duration.ofMinutes(1);
+  private static final Duration PERMIT_MAX = Duration.ofDays(1);
 
   private final Context context;
   private final RolloutPlan plan;
@@ -124,9 +126,8 @@ public final class Rollout {
     if (progress.reference().isEmpty()) {
       log("measuring the cluster with " + plan.from());
       Duration length = Collections.min(List.of(BASELINE_MAX, plan.limits().bake().dividedBy(2)));
-      save(
-          progress.measured(
-              0, new Bake(context, probes, plan, progress).run(length, this::checkpoint)));
+      Bake bake = new Bake(context, probes, plan, progress);
+      save(progress.measured(0, bake.run(length, this::checkpoint), bake.traffic()));
     }
     for (int stage = progress.baked(); stage < plan.stages().size(); stage++) {
       log(plan.describe(stage));
@@ -196,7 +197,7 @@ public final class Rollout {
             + (context.cluster.alarms().isPresent()
                 ? "; no page is firing"
                 : "; alarms could not be checked"));
-    save(progress.measured(stage + 1, reference));
+    save(progress.measured(stage + 1, reference, bake.traffic()));
   }
 
   /// Restores the old version, on the latest process first. A process that is down goes before it,
@@ -220,7 +221,7 @@ public final class Rollout {
     }
     Optional<String> reason = Optional.empty();
     for (Member member : progress.changed().reversed()) {
-      reason = context.reasonUnsafeToStop(member);
+      reason = reserveStop(member);
       if (reason.isEmpty()) {
         choice.accept(member);
         break;
@@ -254,6 +255,9 @@ public final class Rollout {
     // To serve requests, the process may need another one that is down.
     if (latestDown(remaining).isEmpty()) {
       haltIf(await(() -> reasonNotRestarted(started)));
+    }
+    if (!run.isEmpty() && run.equals(run(member))) {
+      cancelStop(member);
     }
     save(progress.with(remaining, null));
   }
@@ -350,12 +354,51 @@ public final class Rollout {
 
   private Optional<String> reasonNotToRestart(Member member) throws InterruptedException {
     if (progress.restart() != null) {
-      return isDown(member) ? Optional.empty() : context.reasonUnsafeToStop(member);
+      return isDown(member) ? Optional.empty() : reserveStop(member);
     }
     // Without the current process's start time, the restart could not be verified.
     return run(member).isEmpty()
         ? Optional.of(member + " does not respond at " + member.url())
-        : context.reasonUnsafeToStop(member);
+        : reserveStop(member);
+  }
+
+  /// Obtains the exclusive permission to stop the process, or returns the reason why it is denied.
+  private Optional<String> reserveStop(Member member) throws InterruptedException {
+    if (member.isRouter()) {
+      return Optional.empty();
+    }
+    try {
+      long seconds = Math.min(plan.limits().timeout().toSeconds(), PERMIT_MAX.toSeconds());
+      Fields response =
+          context.cluster.read("ReserveStop", "Node", member.node(), "Seconds", seconds);
+      return response.bool("safe") ? Optional.empty() : Optional.of(response.text("message"));
+    } catch (ClientException e) {
+      if (e.isServerFailure() && progress.phase() != Phase.ROLLING_BACK) {
+        return Optional.of("cannot check whether " + member + " is safe to stop: " + e.reason());
+      }
+      // Release 0.3.0 and its policies lack the operation, and a rollback must not depend on the
+      // new version.
+      Optional<String> reason = context.reasonUnsafeToStop(member);
+      if (reason.isEmpty()) {
+        log(
+            "the permission to stop "
+                + member
+                + " is not exclusive, so stop no other node: "
+                + e.reason());
+      }
+      return reason;
+    }
+  }
+
+  /// Ends the permission of a process that the restart command has left running.
+  private void cancelStop(Member member) throws InterruptedException {
+    try {
+      if (!member.isRouter()) {
+        context.cluster.admin("ReserveStop", "Node", member.node(), "Seconds", 0);
+      }
+    } catch (ClientException _) {
+      // The permission expires.
+    }
   }
 
   private Optional<String> reasonNotRestarted(Restart restart) throws InterruptedException {

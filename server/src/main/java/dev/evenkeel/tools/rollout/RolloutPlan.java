@@ -26,7 +26,10 @@ public record RolloutPlan(
   /// @param bake how long to watch the cluster after each stage
   /// @param timeout how long to wait for each step
   /// @param slowdownMax the factor by which upgraded processes may be slower than the others
-  public record Limits(Duration bake, Duration timeout, double slowdownMax) {}
+  /// @param ignored the names of client errors that are no reason to roll back, or [#SUCCESS_RATE]
+  public record Limits(Duration bake, Duration timeout, double slowdownMax, List<String> ignored) {
+    public static final String SUCCESS_RATE = "success-rate";
+  }
 
   /// Returns the stages: one node, the rest of its zone, each other zone, one router, and the other
   /// routers.

@@ -11,6 +11,7 @@ import dev.evenkeel.tools.cluster.Member;
 import dev.evenkeel.tools.cluster.Sample;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -59,6 +60,8 @@ public record SavedRollout(
         plan.limits().timeout().toSeconds(),
         "slowdownPercent",
         Math.round(100 * plan.limits().slowdownMax()),
+        "ignored",
+        plan.limits().ignored(),
         "stages",
         plan.stages().stream()
             .map(stage -> stage.stream().map(SavedRollout::toJson).toList())
@@ -82,8 +85,21 @@ public record SavedRollout(
                     "run",
                     each.run()))
             .toList(),
+        "baseline",
+        toJson(progress.baseline()),
         "reference",
         progress.reference().entrySet().stream().map(SavedRollout::toJson).toList());
+  }
+
+  private static AttributeValue toJson(Traffic traffic) {
+    List<AttributeValue> rows = new ArrayList<>();
+    traffic
+        .outcomes()
+        .counts()
+        .forEach((operation, counts) ->
+            counts.forEach((outcome, count) ->
+                rows.add(object("operation", operation, "outcome", outcome, "count", count))));
+    return object("outcomes", rows, "successes", traffic.successes(), "millis", traffic.millis());
   }
 
   private static AttributeValue toJson(Member member) {
@@ -135,7 +151,8 @@ public record SavedRollout(
         new RolloutPlan.Limits(
             Duration.ofSeconds(number(saved.get("bakeSeconds"))),
             Duration.ofSeconds(number(saved.get("timeoutSeconds"))),
-            number(saved.get("slowdownPercent")) / 100.0),
+            number(saved.get("slowdownPercent")) / 100.0,
+            Responses.elements(saved.get("ignored")).stream().map(Responses::text).toList()),
         Responses.elements(saved.get("stages")).stream()
             .map(stage -> Responses.objects(stage).stream().map(SavedRollout::member).toList())
             .toList());
@@ -175,6 +192,18 @@ public record SavedRollout(
                     text(each.get("run"))))
             .findFirst()
             .orElse(null),
-        reference);
+        reference,
+        traffic(Responses.members(saved.get("baseline"))));
+  }
+
+  private static Traffic traffic(Map<String, AttributeValue> saved) {
+    SortedMap<String, SortedMap<String, Long>> counts = new TreeMap<>();
+    for (Map<String, AttributeValue> row : Responses.objects(saved.get("outcomes"))) {
+      counts
+          .computeIfAbsent(text(row.get("operation")), _ -> new TreeMap<>())
+          .put(text(row.get("outcome")), number(row.get("count")));
+    }
+    return new Traffic(
+        new Outcomes(counts), number(saved.get("successes")), number(saved.get("millis")));
   }
 }

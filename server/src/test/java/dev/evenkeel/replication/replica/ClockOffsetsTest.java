@@ -102,4 +102,15 @@ class ClockOffsetsTest {
     clocks.record(2, 0);
     assertThat(clocks.isAhead()).isFalse();
   }
+
+  @Test
+  void agreedTimeFollowsOnlyAMajority() {
+    receive(2, DAY.negated());
+    assertThat(clocks.agreed().wallMicros()).isEqualTo(micros);
+
+    advance(Duration.ofSeconds(1));
+    receive(3, DAY.negated());
+    assertThat(clock.wallMillis() - clocks.agreed().wallMillis())
+        .isEqualTo(DAY.minus(ClockOffsets.OFFSET_MAX).toMillis());
+  }
 }

@@ -23,6 +23,7 @@ public enum Procedure {
   ROLL_OUT(cluster -> new NodeChanges(cluster).rollOut()),
   ROTATE_SECRET(cluster -> new SecretRotation(cluster).run()),
   ROLLING_RESTART(cluster -> new NodeChanges(cluster).restartAll()),
+  COMPETING_RESTARTS(cluster -> new CompetingRestarts(cluster).run()),
   DRAIN(cluster -> new NodeChanges(cluster).drain()),
   REPLACE_NODE(cluster -> new NodeChanges(cluster).replace()),
   SCRUB_REPAIR(cluster -> new ScrubRepair(cluster).run());

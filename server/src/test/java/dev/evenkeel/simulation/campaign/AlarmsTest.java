@@ -217,4 +217,19 @@ class AlarmsTest {
         .as("tickets")
         .allMatch(alarm -> alarm.symptom().is(AlarmKind.CLOCK_SKEW));
   }
+
+  @Test
+  void aTestPageComesFromEveryNodeAndReportsEachFailure() {
+    observed.nodes.get(1).stop();
+    observed.sleep(5 * SECOND);
+
+    assertThat(observed.calls.once(observed.router, "TestAlarms", "{}").body())
+        .contains("\"node\":2,\"receiver\":\"\",\"error\":\"the node is unreachable");
+    assertThat(deliveries("TestPage/node/1")).isEqualTo(2);
+    assertThat(deliveries("TestPage/node/3")).isEqualTo(2);
+
+    observed.isWebhookDown = true;
+    assertThat(observed.calls.once(observed.router, "TestAlarms", "{}").body())
+        .contains("the webhook is down");
+  }
 }

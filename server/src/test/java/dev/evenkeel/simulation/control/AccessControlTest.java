@@ -93,6 +93,23 @@ class AccessControlTest {
   }
 
   @Test
+  void aWrongClockNeitherEndsNorShortensASession() {
+    ZonedNode router = start();
+    Credentials alice = tenant.create();
+    createRole();
+    tenant.expectEverywhere(alice, "");
+    router.machine().jumpClock(-1_200_000_000);
+    region.nodes().iterator().next().machine().jumpClock(1_200_000_000);
+    calls.sleep(2 * Calls.SECOND);
+
+    Credentials session = Tenant.credentials(tenant.call(router, alice, "sts:AssumeRole", SESSION));
+
+    for (ZonedNode node : region.nodes()) {
+      assertThat(tenant.read(node, session, Tenant.TABLE, "bob")).isEmpty();
+    }
+  }
+
+  @Test
   void aLaggingRouterChecksTheKeysOfATableThatItDoesNotKnowYet() {
     ZonedNode router = start();
     Credentials alice = tenant.create();

@@ -7,6 +7,8 @@ import dev.evenkeel.node.Database;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.ZonedNode;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -54,6 +56,20 @@ public record Administration(Calls calls, RandomGenerator random) {
   public void awaitSafeToStop(ZonedNode node) {
     calls.until(
         "DescribeSafeToStop", number(node), response -> response.body().contains("\"safe\":true"));
+  }
+
+  /// Lets each node request permission to stop at the same time, and returns those that got it.
+  public List<ZonedNode> competeToStop(List<ZonedNode> nodes) {
+    Map<Integer, Boolean> granted = new TreeMap<>();
+    for (ZonedNode node : nodes) {
+      calls.send(
+          node,
+          "ReserveStop",
+          "{'Node':%d,'Seconds':30}".formatted(node.number()),
+          response -> granted.put(node.number(), response.body().contains("\"safe\":true")));
+    }
+    calls.await("all nodes have a response", () -> granted.size() == nodes.size());
+    return nodes.stream().filter(node -> granted.getOrDefault(node.number(), false)).toList();
   }
 
   public void replace(ZonedNode node) {

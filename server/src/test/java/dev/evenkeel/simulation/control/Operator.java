@@ -96,6 +96,7 @@ final class Operator {
             .formatted(Witness.TABLE);
     calls.until(() -> first, "ReportObservations", report, ClientResponse::isOk);
     calls.once(first, "ReportObservations", report);
+    calls.ok("TestAlarms", "{}");
     calls.ok("SilenceAlarm", "{'Alarm':'CanarySilent','Seconds':600}");
     for (ZonedNode process : region.nodes()) {
       calls.until(
@@ -138,6 +139,7 @@ final class Operator {
 
   private void restartWhenSafe(ZonedNode node) {
     admin.awaitSafeToStop(node);
+    admin.tryOnce("ReserveStop", "{'Node':%d,'Seconds':1}".formatted(node.number()));
     node.stop();
     witness.check();
     node.resume(false);

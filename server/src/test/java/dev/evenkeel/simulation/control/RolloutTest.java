@@ -205,6 +205,44 @@ class RolloutTest {
         rollout, BAKE, "did not return the value that was just written", "1 new", "1 old");
   }
 
+  @Test
+  @Tag("slow")
+  @Tag("long")
+  void rollsBackAVersionThatApplicationsCannotReach() throws Exception {
+    SimulatedRollout rollout =
+        new SimulatedRollout(calls) {
+          private long served;
+
+          @Override
+          public String metrics(Member member) throws IOException {
+            served += restarts.isEmpty() ? 1_000 : 0;
+            return super.metrics(member)
+                + "evenkeel_request_duration_seconds_bucket{operation=\"Query\",le=\"+Inf\"} "
+                + served;
+          }
+        };
+
+    assertRolledBack(
+        rollout, Duration.ofSeconds(30), "only 0 reads and writes per second", "1 new", "1 old");
+    assertThat(rollout.state().progress().toString()).contains("Query={success=");
+  }
+
+  @Test
+  void rollsBackAVersionThatRejectsTheRolloutsOwnKey() throws Exception {
+    SimulatedRollout rollout =
+        new Faulty() {
+          @Override
+          Map<String, AttributeValue> change(String operation, Map<String, AttributeValue> response)
+              throws ClientException {
+            throw new ClientException("UnrecognizedClientException", "", 400, false);
+          }
+        };
+
+    assertThat(rollout.plan(node(1), BAKE)).isEmpty();
+    assertThat(rollout.run().phase()).isEqualTo(Phase.ROLLED_BACK);
+    assertThat(rollout.restarts).containsExactly("1 new", "1 old");
+  }
+
   /// A version after whose deployment every process adds something to one admin response.
   private SimulatedRollout reporting(String admin, AttributeValue.M body) {
     return new SimulatedRollout(calls) {

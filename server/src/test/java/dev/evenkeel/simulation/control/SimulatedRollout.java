@@ -91,7 +91,7 @@ class SimulatedRollout implements Rollout.Machine, Transport {
               cluster.identity(),
               OLD,
               NEW,
-              new RolloutPlan.Limits(bake, Duration.ofSeconds(30), 3),
+              new RolloutPlan.Limits(bake, Duration.ofSeconds(30), 3, List.of()),
               RolloutPlan.stages(cluster.nodes(urls), List.of()));
       saved =
           new SavedRollout(Canaries.url(endpoint.number()), "", "", plan, Progress.START).toJson();

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.monitoring.Alarm;
+import dev.evenkeel.data.monitoring.AlarmKind;
+import dev.evenkeel.data.monitoring.Symptom;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.client.Transport;
+import dev.evenkeel.tools.push.OutageAlarm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -172,11 +175,11 @@ class CanaryTest implements Transport, Clock {
   @Test
   void aCanaryWithoutAnyEndpointRaisesItsOwnAlarmOnce() {
     List<Alarm> delivered = new ArrayList<>();
-    OutageAlarm alarm = new OutageAlarm("test");
-    alarm.addReceiver(delivered::addAll, false);
+    OutageAlarm alarm = new OutageAlarm(delivered::addAll, List.of(), _ -> {});
+    Symptom outage = new Symptom(AlarmKind.REGION_UNAVAILABLE, "canary test", "refused", "");
+
     for (long second = 1; second <= 200; second++) {
-      alarm.update(
-          second < 100 ? new ClientException("", "refused") : null, 1_000 * second, _ -> {});
+      alarm.update(second < 100 ? outage : null, 1_000 * second);
       assertThat(delivered).hasSize(second <= 30 ? 0 : second < 100 ? 1 : 2);
     }
 

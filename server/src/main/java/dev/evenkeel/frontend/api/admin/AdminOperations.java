@@ -29,6 +29,7 @@ public final class AdminOperations {
           Map.entry("/admin/v1/keep", SERVICE + ".KeepNode"),
           Map.entry("/admin/v1/decommission", SERVICE + ".DecommissionNode"),
           Map.entry("/admin/v1/safe-to-stop", SERVICE + ".DescribeSafeToStop"),
+          Map.entry("/admin/v1/reserve-stop", SERVICE + ".ReserveStop"),
           Map.entry("/admin/v1/health", SERVICE + ".DescribeHealth"),
           Map.entry("/admin/v1/jobs", SERVICE + ".ListJobs"),
           Map.entry("/admin/v1/move", SERVICE + ".MovePartition"),
@@ -48,6 +49,7 @@ public final class AdminOperations {
           Map.entry("/admin/v1/observations", SERVICE + ".ReportObservations"),
           Map.entry("/admin/v1/alarms", SERVICE + ".ListAlarms"),
           Map.entry("/admin/v1/alarm-silence", SERVICE + ".SilenceAlarm"),
+          Map.entry("/admin/v1/alarm-test", SERVICE + ".TestAlarms"),
           Map.entry("/admin/v1/policy-check", SERVICE + ".CheckPolicy"),
           Map.entry("/admin/v1/oidc-keys", SERVICE + ".PutOidcKeys"),
           Map.entry("/admin/v1/old-credentials", SERVICE + ".ListOldCredentials"),
@@ -100,6 +102,7 @@ public final class AdminOperations {
     all.add(new ListNodes(fleet));
     all.add(new ListJobs(fleet));
     all.add(new DescribeSafeToStop(fleet));
+    all.add(new ReserveStop(fleet));
     all.add(new DescribeHealth(fleet));
     return all.stream()
         .map(operation -> Operation.onVirtualThread(operation, environment.tasks()))

@@ -28,7 +28,11 @@ record DescribeSafeToStop(Fleet fleet) implements AdminOperation {
   @Override
   public Response run(Members request) {
     int node = request.need(NODE);
-    @Nullable String reason = fleet.reasonUnsafeToStop(node);
+    return response(node, fleet.reasonUnsafeToStop(node));
+  }
+
+  /// @param reason null if the node is safe to stop
+  static Response response(int node, @Nullable String reason) {
     String message =
         "node " + node + (reason == null ? " is safe to stop" : " is not safe to stop: " + reason);
     return Response.ok(

@@ -2,6 +2,7 @@ package dev.evenkeel.frontend.api.admin;
 
 import dev.evenkeel.cluster.catalogue.JobStatus;
 import dev.evenkeel.cluster.message.HealthVerdict;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,13 @@ public interface Fleet {
 
   /// Returns the reason why the node must not be stopped now, or null if it is safe to stop.
   @Nullable String reasonUnsafeToStop(int node);
+
+  /// Like [#reasonUnsafeToStop], but if the node is safe to stop, no other node is until this one
+  /// has restarted or the duration has passed.
+  @Nullable String reserveStop(int node, Duration duration);
+
+  /// Ends the node's permission to stop, if it has one.
+  void cancelStop(int node);
 
   /// Moves a node's replicas to other nodes.
   ///

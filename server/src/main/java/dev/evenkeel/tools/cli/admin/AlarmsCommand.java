@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
 /// `evenkeel alarms`: lists and silences alarms.
 @Command(
     name = "alarms",
-    description = "List the alarms that are firing, or silence them.",
+    description = "List the alarms that are firing, silence them, or test their delivery.",
     synopsisSubcommandLabel = "[COMMAND]",
     mixinStandardHelpOptions = true,
     sortOptions = false,
@@ -46,7 +46,9 @@ public final class AlarmsCommand extends ClientCommand {
   }
 
   public static CommandLine line(CommandContext context) {
-    return new CommandLine(new AlarmsCommand(context)).addSubcommand(new Silence(context));
+    return new CommandLine(new AlarmsCommand(context))
+        .addSubcommand(new Silence(context))
+        .addSubcommand(new TestAlarmsCommand(context));
   }
 
   @Override

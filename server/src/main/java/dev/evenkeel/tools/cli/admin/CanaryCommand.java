@@ -4,13 +4,12 @@ import static dev.evenkeel.tools.cli.admin.AvailabilityCommand.text;
 
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
-import dev.evenkeel.config.MonitoringSettings;
-import dev.evenkeel.config.SettingValue;
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.monitoring.AlarmKind;
 import dev.evenkeel.data.monitoring.PathCounts;
+import dev.evenkeel.data.monitoring.Symptom;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.tools.canary.Canary;
-import dev.evenkeel.tools.canary.OutageAlarm;
 import dev.evenkeel.tools.cli.shell.ClientCommand;
 import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.cli.shell.TextTable;
@@ -20,9 +19,7 @@ import dev.evenkeel.tools.client.HttpTransport;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.client.Transport;
-import dev.evenkeel.tools.push.Alertmanager;
-import dev.evenkeel.tools.push.Webhook;
-import java.util.ArrayList;
+import dev.evenkeel.tools.push.OutageAlarm;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +33,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// `evenkeel canary`: probes a cluster as an ordinary client, or shows the results of all canaries.
@@ -51,6 +49,7 @@ import picocli.CommandLine.Option;
       "  evenkeel canary status",
       "",
       "The canary finds the endpoints of all nodes and routers, and reports to the cluster.",
+      "If no endpoint is usable, it raises an alarm itself.",
     })
 public final class CanaryCommand extends ObserverCommand {
   @Option(
@@ -59,18 +58,7 @@ public final class CanaryCommand extends ObserverCommand {
       description = "A name that stays the same across restarts (default: client, or client-ZONE).")
   private @Nullable String name;
 
-  @Option(
-      names = "--alarm-webhook",
-      paramLabel = "URL",
-      description = "Post an alarm to this URL if no endpoint is usable.")
-  private @Nullable String webhook;
-
-  @Option(
-      names = "--alertmanager",
-      paramLabel = "URL",
-      split = ",",
-      description = "Send an alarm to these Alertmanager instances if no endpoint is usable.")
-  private List<String> alertmanagers = new ArrayList<>();
+  @Mixin private ReceiverOptions receivers = new ReceiverOptions();
 
   /// The last result of each endpoint.
   private final Map<String, String> errors = new HashMap<>();
@@ -88,7 +76,9 @@ public final class CanaryCommand extends ObserverCommand {
     String own =
         name("--name", name != null ? name : zone().isEmpty() ? "client" : "client-" + zone());
     List<Transport.Endpoint> endpoints = endpoints(client);
-    OutageAlarm outage = outageAlarm(own, client.target().region());
+    String region = client.target().region();
+    OutageAlarm alarm =
+        new OutageAlarm(receivers.webhook(region), receivers.alertmanagers(region), this::log);
     Canary canary =
         new Canary(
             new Canary.Setup(
@@ -104,26 +94,19 @@ public final class CanaryCommand extends ObserverCommand {
         () -> {
           Canary.Round round = canary.run();
           round.errors().forEach(this::onResult);
-          onReport(round.reportFailure());
-          outage.update(round.reportFailure(), System.currentTimeMillis(), this::log);
+          @Nullable ClientException failure = round.reportFailure();
+          onReport(failure);
+          alarm.update(failure == null ? null : outage(own, failure), System.currentTimeMillis());
         },
         canary::stop);
   }
 
-  private OutageAlarm outageAlarm(String canary, String region) throws CommandException {
-    OutageAlarm alarm = new OutageAlarm(canary);
-    alarm.addReceiver(alarms -> log(alarms.getFirst().text()), false);
-    if (webhook != null) {
-      alarm.addReceiver(
-          new Webhook(MonitoringSettings.url(new SettingValue("--alarm-webhook", webhook)), region),
-          false);
-    }
-    for (String url : alertmanagers) {
-      alarm.addReceiver(
-          new Alertmanager(MonitoringSettings.url(new SettingValue("--alertmanager", url)), region),
-          true);
-    }
-    return alarm;
+  private static Symptom outage(String canary, ClientException failure) {
+    return new Symptom(
+        AlarmKind.REGION_UNAVAILABLE,
+        "canary " + canary,
+        "canary " + canary + " cannot use any endpoint: " + failure.reason(),
+        "the cluster is down, or this canary is cut off from it");
   }
 
   private void onResult(String endpoint, String error) {

@@ -77,6 +77,14 @@ public final class RolloutCommand extends RolloutRunner {
   private double slowdownMax = 3;
 
   @Option(
+      names = "--ignore",
+      paramLabel = "NAME",
+      split = ",",
+      description =
+          "Do not compare these client errors, such as ConditionalCheckFailedException, or the success-rate.")
+  private List<String> ignored = new ArrayList<>();
+
+  @Option(
       names = "--router",
       paramLabel = "URL",
       split = ",",
@@ -154,7 +162,13 @@ public final class RolloutCommand extends RolloutRunner {
     if (!(slowdownMax > 1 && slowdownMax <= 1_000)) {
       throw CommandException.usage("--max-slowdown: must be above 1 and at most 1000");
     }
-    return new RolloutPlan.Limits(bakeTime, stepTime, slowdownMax);
+    for (String name : ignored) {
+      if (!name.matches("[A-Z][A-Za-z]+|" + RolloutPlan.Limits.SUCCESS_RATE)) {
+        throw CommandException.usage(
+            "--ignore: '" + name + "' is neither the name of an error nor success-rate");
+      }
+    }
+    return new RolloutPlan.Limits(bakeTime, stepTime, slowdownMax, ignored);
   }
 
   private RolloutPlan plan(Target target, RolloutPlan.Limits limits)

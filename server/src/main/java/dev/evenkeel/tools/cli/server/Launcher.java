@@ -6,6 +6,7 @@ import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.frontend.auth.AccessKeys;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -13,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /// The node operations that commands depend on.
 public interface Launcher {
+  /// How long the permission from [Running#reserveStop] lasts.
+  Duration STOP_PERMIT = Duration.ofMinutes(1);
+
   /// Starts a node and returns once it is serving requests.
   ///
   /// @param stopActionConsumer receives, before anything is opened, a thread-safe action that shuts
@@ -60,8 +64,8 @@ public interface Launcher {
     /// @return a message for the user that describes the restore
     String restore(String region, @Nullable Instant at) throws CommandException;
 
-    /// Returns why stopping the node now would make data unavailable, if it would. Blocks.
-    default Optional<String> whyUnsafeToStop() {
+    /// Requests the exclusive permission to stop. Returns the reason if it is denied. Blocks.
+    default Optional<String> reserveStop() {
       return Optional.empty();
     }
 

@@ -17,6 +17,9 @@ final class ShutdownHook {
 
   private static final Duration SAFETY_POLL_INTERVAL = Duration.ofMillis(500);
 
+  /// The process must have exited before its permission to stop expires.
+  private static final Duration EXTENSION_MAX = Launcher.STOP_PERMIT.minusSeconds(15);
+
   private final PrintStream err;
 
   /// Delays the shutdown, and returns the part of the allowed delay that it has not used.
@@ -44,7 +47,7 @@ final class ShutdownHook {
   }
 
   /// Delays the shutdown for up to `limit`, while `objection` returns a reason. The time that
-  /// remains is added to the shutdown's own timeout.
+  /// remains is added to the shutdown's own timeout, up to [#EXTENSION_MAX].
   void delayWhile(Supplier<Optional<String>> objection, Duration limit) {
     delay = () -> awaitSafety(objection, limit);
   }
@@ -61,7 +64,7 @@ final class ShutdownHook {
     }
     reason.ifPresent(
         text -> err.println("evenkeel: shutting down although it is not safe: " + text));
-    return Duration.ofNanos(Math.max(0, deadline - System.nanoTime()));
+    return Duration.ofNanos(Math.clamp(deadline - System.nanoTime(), 0, EXTENSION_MAX.toNanos()));
   }
 
   /// Unregisters a node that has stopped on its own, so that the process exits with its command's

@@ -73,7 +73,7 @@ public class StartCommand implements Callable<Integer> {
       throws CommandException, InterruptedException {
     Launcher.Running node = start(settings, shutdown, ready);
     if (!stopWait.isZero()) {
-      shutdown.delayWhile(node::whyUnsafeToStop, stopWait);
+      shutdown.delayWhile(node::reserveStop, stopWait);
     }
     if (ready != null) {
       ready.write(Banner.endpoint(node));

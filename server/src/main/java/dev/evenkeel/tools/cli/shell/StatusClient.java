@@ -3,8 +3,12 @@ package dev.evenkeel.tools.cli.shell;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.config.CommandException;
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.tools.client.Connections;
 import dev.evenkeel.tools.client.Credentials;
+import dev.evenkeel.tools.client.JsonText;
+import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.client.Signer;
 import dev.evenkeel.tools.client.Target;
 import dev.evenkeel.tools.client.Trust;
@@ -13,6 +17,7 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Objects;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +65,7 @@ public record StatusClient(String endpoint, Trust trust, @Nullable Credentials c
       int status = connection.getResponseCode();
       String body = new String(Connections.readBody(connection), UTF_8);
       if (status == HttpURLConnection.HTTP_UNAVAILABLE && path.equals("/status")) {
-        throw CommandException.failure("the node is starting or waiting for a quorum; retry later");
+        throw CommandException.failure(whyStarting(body) + "; retry later");
       }
       if (status == HttpURLConnection.HTTP_UNAUTHORIZED && credentials == null) {
         throw CommandException.failure(
@@ -80,6 +85,19 @@ public record StatusClient(String endpoint, Trust trust, @Nullable Credentials c
     } catch (IOException e) {
       throw CommandException.failure("cannot reach a node at " + endpoint);
     }
+  }
+
+  private static String whyStarting(String status) {
+    List<AttributeValue> problems;
+    try {
+      problems = Responses.elements(Responses.members(JsonText.parse(status)).get("problems"));
+    } catch (SyntaxException _) {
+      // A load balancer has responded.
+      problems = List.of();
+    }
+    return problems.isEmpty()
+        ? "the node is starting or waiting for a quorum"
+        : Responses.text(problems.getFirst());
   }
 
   private URI page(String path) throws CommandException {

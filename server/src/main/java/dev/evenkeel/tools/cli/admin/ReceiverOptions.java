@@ -1,0 +1,44 @@
+package dev.evenkeel.tools.cli.admin;
+
+import dev.evenkeel.config.CommandException;
+import dev.evenkeel.config.MonitoringSettings;
+import dev.evenkeel.config.SettingValue;
+import dev.evenkeel.data.monitoring.AlarmReceiver;
+import dev.evenkeel.tools.push.Alertmanager;
+import dev.evenkeel.tools.push.Webhook;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/// The options of commands that send an alarm from this machine.
+final class ReceiverOptions {
+  @Option(
+      names = "--alarm-webhook",
+      paramLabel = "URL",
+      description = "Post the alarm from this machine to this URL.")
+  private @Nullable String webhook;
+
+  @Option(
+      names = "--alertmanager",
+      paramLabel = "URL",
+      split = ",",
+      description = "Send the alarm from this machine to these Alertmanager instances.")
+  private List<String> alertmanagers = new ArrayList<>();
+
+  @Nullable AlarmReceiver webhook(String region) throws CommandException {
+    return webhook == null
+        ? null
+        : new Webhook(MonitoringSettings.url(new SettingValue("--alarm-webhook", webhook)), region);
+  }
+
+  List<AlarmReceiver> alertmanagers(String region) throws CommandException {
+    List<AlarmReceiver> all = new ArrayList<>();
+    for (String url : alertmanagers) {
+      all.add(
+          new Alertmanager(
+              MonitoringSettings.url(new SettingValue("--alertmanager", url)), region));
+    }
+    return all;
+  }
+}
