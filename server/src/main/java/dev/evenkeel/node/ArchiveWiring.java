@@ -34,6 +34,7 @@ import dev.evenkeel.platform.runtime.S3ObjectStore;
 import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.platform.telemetry.Telemetry;
+import dev.evenkeel.replication.replica.DiskReserve;
 import dev.evenkeel.replication.storagenode.ArchiveBacklog;
 import dev.evenkeel.replication.storagenode.StorageOptions;
 import dev.evenkeel.service.archive.ArchiveAuditor;
@@ -156,7 +157,13 @@ final class ArchiveWiring {
     return switch (settings.archive()) {
       case ArchiveLocation.None() -> null;
       case ArchiveLocation.Memory() -> new MemoryObjectStore();
-      case ArchiveLocation.Directory(var path) -> new FileObjectStore(path, bytesMax(settings));
+      case ArchiveLocation.Directory(var path) ->
+          new FileObjectStore(
+              path,
+              bytesMax(settings),
+              settings.isArchiveConfigured()
+                  ? 0
+                  : DiskReserve.LAST_UNITS * LogOptions.DEFAULT.reserveBytes());
       case ArchiveLocation.Bucket(var name, var prefix, var endpoint) ->
           lifecycle.add(new S3ObjectStore(new S3Bucket(name, prefix, endpoint)));
     };

@@ -61,5 +61,6 @@ record KeyTasks(Settings settings, AccessKeys accessKeys, Topology topology, Dat
     if (settings.member() != null && system != null && system.serves()) {
       database.iam().prepareSecret();
     }
+    accessKeys.save();
   }
 }

@@ -89,7 +89,7 @@ record MonitoringWiring(
     monitoring.watch(runner);
     monitoring.addCheck(this::certificates);
     if (settings.usesDisk()) {
-      monitoring.addCheck(this::diskSpace);
+      monitoring.addCheck(process -> diskSpace(process, database.storage().reserve().spareBytes()));
     }
 
     @Nullable OtlpExporter exporter = exporter(settings, node);
@@ -239,17 +239,17 @@ record MonitoringWiring(
         .toList();
   }
 
-  private List<Symptom> diskSpace(String process) {
+  private List<Symptom> diskSpace(String process, long spareBytes) {
     try {
       FileStore disk = Files.getFileStore(settings.dataDirectory());
-      long percent = 100 * disk.getUsableSpace() / Math.max(1, disk.getTotalSpace());
+      long percent = 100 * Math.max(0, spareBytes) / Math.max(1, disk.getTotalSpace());
       return percent >= FREE_PERCENT_MIN
           ? List.of()
           : List.of(
               new Symptom(
                   AlarmKind.DISK_SPACE_LOW,
                   process,
-                  "the disk of " + process + " has " + percent + "% free space",
+                  "the disk of " + process + " has " + percent + "% free space beyond its reserve",
                   "its data has grown, or other files use the disk"));
     } catch (IOException e) {
       return List.of(

@@ -517,7 +517,8 @@ final class Wiring {
     return nodes.stream().anyMatch(node -> !zones.of(node.self()).isEmpty());
   }
 
-  /// Returns the applied slot of the node's system partition replica, or −1 if it has none.
+  /// Returns the applied slot of the node's system partition replica, or −1 if it has none or that
+  /// replica is far behind.
   private static long applied(StorageNode node, Runnable listener) {
     StorageReplica system = node.replica(SystemPartition.ID);
     if (system != null) {
@@ -525,7 +526,9 @@ final class Wiring {
       // becomes leader.
       system.trackChangedItems(listener);
     }
-    return system != null && system.state().isServing() ? system.state().appliedSlot() : -1;
+    return system != null && system.state().isServing() && !system.lag().isFarBehind()
+        ? system.state().appliedSlot()
+        : -1;
   }
 
   private static void unexpected(String operation, Throwable cause) {

@@ -37,6 +37,7 @@ final class LivenessMessageCodec {
   private static final int SHED = 30;
   private static final int ARCHIVE_REPORT = 31;
   private static final int LOSSY = 40;
+  private static final int SPARE_BYTES = 50;
 
   private LivenessMessageCodec() {}
 
@@ -81,6 +82,9 @@ final class LivenessMessageCodec {
     if (report.lossy()) {
       out.flag(LOSSY, true);
     }
+    if (report.spareBytes() != 0) {
+      out.signed(SPARE_BYTES, report.spareBytes());
+    }
     if (report.map() != NodeReport.MapRole.LEGACY) {
       out.varint(ROLE, report.map().number());
     }
@@ -103,6 +107,7 @@ final class LivenessMessageCodec {
     boolean lossy = false;
     boolean admits = false;
     long bytes = 0;
+    long spareBytes = 0;
     int role = 0;
     int version = 0;
     String zone = "";
@@ -122,6 +127,7 @@ final class LivenessMessageCodec {
         case SHED -> shed = in.bytes();
         case ARCHIVE_REPORT -> archiveReport = ArchiveReport.decode(in.bytes());
         case LOSSY -> lossy = in.flag();
+        case SPARE_BYTES -> spareBytes = in.signed();
         default -> fields.read(in);
       }
     }
@@ -139,7 +145,8 @@ final class LivenessMessageCodec {
             admits,
             archiveReport,
             version,
-            lossy));
+            lossy,
+            spareBytes));
   }
 
   private static void pairs(int field, SortedMap<Long, Long> pairs, MessageOutput out) {

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 /// @param version [#VERSION], or 0 if the node has not reported yet
 /// @param lossy whether other nodes should lead, because the node's network is losing packets or
 ///   clients' failures point to it
+/// @param spareBytes the free disk space beyond the node's reserve; negative while the reserve is
+///   in use, and 0 if the node's release does not report it
 public record NodeReport(
     String zone,
     int replicas,
@@ -28,7 +30,8 @@ public record NodeReport(
     boolean admits,
     @Nullable ArchiveReport archiveReport,
     int version,
-    boolean lossy) {
+    boolean lossy,
+    long spareBytes) {
   /// The message version that release 0.2.0 expects from its peers. Later messages are negotiated
   /// in the handshake instead; see [dev.evenkeel.data.model.Feature].
   public static final int VERSION = 3;
@@ -39,11 +42,15 @@ public record NodeReport(
   /// The placeholder for a node that has not reported yet.
   public static final NodeReport EMPTY =
       new NodeReport(
-          "", 0, 0, new TreeMap<>(), new TreeMap<>(), MapRole.LEGACY, false, null, 0, false);
+          "", 0, 0, new TreeMap<>(), new TreeMap<>(), MapRole.LEGACY, false, null, 0, false, 0);
 
   /// Whether this is a node's own report and not the placeholder.
   public boolean isReported() {
     return version > 0;
+  }
+
+  public boolean hasReachedReserve() {
+    return spareBytes < 0;
   }
 
   /// How a node learns where partitions are. The numbers are the wire values.

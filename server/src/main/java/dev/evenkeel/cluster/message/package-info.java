@@ -40,7 +40,7 @@
 /// 30 shed (bytes: (table (8) ‖ thousandths (8))*)
 /// 31 archive (bytes: lag (8) ‖ verified at (8) ‖ compared (varint) ‖ problem (text)
 ///             ‖ (full (bool) ‖ snapshots up to (8))?)
-/// 40 lossy (varint)       41 peer (message)
+/// 40 lossy (varint)       41 peer (message)       50 spare bytes (signed)
 /// ```
 ///
 /// Fields 17 to 21, 23, 27 to 31 and 40 are omitted when they have their default value. Each kind
@@ -48,7 +48,8 @@
 ///
 /// ```
 ///  1 Heartbeat        body: support, number: wall clock (µs), flag: disk is full, stalled, slow,
-///                     replicas, bytes, zone, map role, busy, shed, admits, archive, version, lossy
+///                     replicas, bytes, zone, map role, busy, shed, admits, archive, version, lossy,
+///                     spare bytes
 ///  2 Supports         body: support
 ///  3 ShuttingDown
 ///  4 Protocol         group, body: message

@@ -7,6 +7,7 @@ import dev.evenkeel.data.monitoring.AlarmKind;
 import dev.evenkeel.data.monitoring.Symptom;
 import dev.evenkeel.engine.paxos.PeerDisks;
 import dev.evenkeel.engine.rpc.NodeIdentity;
+import dev.evenkeel.replication.storagenode.Peers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +66,7 @@ public record OperationalRules(
         archive.get(),
         "the archive is full, unreachable or damaged; check 'evenkeel status'",
         symptoms);
-    region.peers().stable().forEach((node, status) -> addOfNode(node, status.disks(), symptoms));
+    region.peers().stable().forEach((node, status) -> addOfNode(node, status, symptoms));
     symptoms.addAll(replication.get());
     return new Findings(symptoms, isKnown, outage);
   }
@@ -95,7 +96,8 @@ public record OperationalRules(
     return problems.getFirst().message();
   }
 
-  private void addOfNode(long identity, PeerDisks.State disks, List<Symptom> symptoms) {
+  private void addOfNode(long identity, Peers.NodeStatus status, List<Symptom> symptoms) {
+    PeerDisks.State disks = status.disks();
     String node = "node " + NodeIdentity.node(identity);
     if (disks.full() || disks.stalled()) {
       symptoms.add(
@@ -104,6 +106,13 @@ public record OperationalRules(
               node,
               node + " rejects writes",
               disks.full() ? "its disk is full" : "its disk is full or has failed"));
+    } else if (status.report().hasReachedReserve()) {
+      symptoms.add(
+          new Symptom(
+              AlarmKind.DISK_FULL,
+              node,
+              node + " has no space for more data",
+              "its disk has only its reserve left"));
     }
     Duration offset = region.peers().clockAhead(identity).abs();
     if (offset.compareTo(CLOCK_OFFSET_MAX) > 0) {

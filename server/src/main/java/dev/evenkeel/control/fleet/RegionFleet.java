@@ -193,7 +193,8 @@ public final class RegionFleet implements Fleet {
       return "leaving";
     }
     Peers.NodeStatus status = region.peers().status(identity);
-    return status.disks().full() ? "full" : status.disks().slow() ? "slow" : "here";
+    boolean isFull = status.disks().full() || status.report().hasReachedReserve();
+    return isFull ? "full" : status.disks().slow() ? "slow" : "here";
   }
 
   @Override

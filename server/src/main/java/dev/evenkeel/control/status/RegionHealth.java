@@ -149,6 +149,14 @@ public final class RegionHealth {
               "stalled",
               node + " cannot write to its store: check its disk and its free space",
               "node " + number + " writes to its store again"));
+    } else if (status.report().hasReachedReserve()) {
+      problems.add(
+          new Problem(
+              "disk of node " + number,
+              "full",
+              node
+                  + " has only its disk reserve left: delete data, add a node to each zone, or enlarge the disk",
+              "node " + number + " has free disk space again"));
     } else if (status.disks().slow()) {
       problems.add(
           new Problem(

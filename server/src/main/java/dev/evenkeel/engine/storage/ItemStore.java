@@ -57,6 +57,10 @@ public interface ItemStore extends AutoCloseable {
   /// Blocks until all earlier writes are durable.
   void flush() throws IOException;
 
+  /// Frees the disk space of deleted and replaced values. Blocks, for hours if the store is large,
+  /// but ends soon after [#retire].
+  default void compact() throws IOException {}
+
   /// Whether the store has a flush or compaction backlog. Background work should then wait, so that
   /// urgent writes are not stalled.
   default boolean isBusy() {

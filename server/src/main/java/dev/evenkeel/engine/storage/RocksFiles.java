@@ -171,7 +171,7 @@ record RocksFiles(RocksDB database, ReferenceCount references, RocksFailure fail
     return damaged;
   }
 
-  private List<TableFile> tables() throws IOException {
+  List<TableFile> tables() throws IOException {
     begin();
     try {
       return TableFile.all(database);

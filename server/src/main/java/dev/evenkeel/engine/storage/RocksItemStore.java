@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.Range;
 import org.rocksdb.ReadOptions;
@@ -25,6 +26,9 @@ public final class RocksItemStore implements ItemStore {
   /// The file that exists in every store's directory from the moment it is created.
   public static final String ROOT = "CURRENT";
 
+  /// The stores of a process usually share a disk, whose reserve has room for one compaction.
+  private static final ReentrantLock COMPACTING = new ReentrantLock(true);
+
   private final Path directory;
   private final RocksTuning tuning;
   private final RocksFailure failure;
@@ -38,6 +42,8 @@ public final class RocksItemStore implements ItemStore {
   private final WriteOptions blocking = new WriteOptions().setDisableWAL(true);
   private final FlushOptions flushAndWait =
       new FlushOptions().setWaitForFlush(true).setAllowWriteStall(true);
+  private final CompactRangeOptions compaction =
+      new CompactRangeOptions().setExclusiveManualCompaction(false);
   private final ReferenceCount references = new ReferenceCount();
   private final ReentrantLock closing = new ReentrantLock();
 
@@ -191,6 +197,39 @@ public final class RocksItemStore implements ItemStore {
     }
   }
 
+  /// Works through the last level file by file, so that each step needs little space.
+  @Override
+  public void compact() throws IOException {
+    flush();
+    List<TableFile> files = new RocksFiles(database, references, failure).tables();
+    int last = files.stream().mapToInt(TableFile::level).max().orElse(0);
+    byte[] from = RocksFiles.ALL_KEYS.from();
+    for (TableFile file : files) {
+      if (last > 0 && file.level() == last) {
+        compact(from, file.keys().to());
+        from = file.keys().to();
+      }
+    }
+    compact(from, RocksFiles.ALL_KEYS.to());
+  }
+
+  private void compact(byte[] from, byte[] to) throws IOException {
+    begin();
+    COMPACTING.lock();
+    try {
+      long pinned = gauge("rocksdb.total-sst-files-size") - gauge("rocksdb.live-sst-files-size");
+      if (pinned > RocksTuning.FILE_BYTES) {
+        throw new IOException("a backup, a scrub or a compaction is still reading replaced files");
+      }
+      database.compactRange(database.getDefaultColumnFamily(), from, to, compaction);
+    } catch (RocksDBException e) {
+      throw failure.ofWrite("compaction", e);
+    } finally {
+      COMPACTING.unlock();
+      references.release();
+    }
+  }
+
   @Override
   public long approximateBytes(byte[] from, byte[] to) {
     if (!references.acquire()) {
@@ -257,6 +296,10 @@ public final class RocksItemStore implements ItemStore {
 
   @Override
   public boolean retire() {
+    if (references.acquire()) {
+      compaction.setCanceled(true);
+      references.release();
+    }
     return references.close();
   }
 
@@ -273,6 +316,7 @@ public final class RocksItemStore implements ItemStore {
       }
       closed = true;
       database.close();
+      compaction.close();
       flushAndWait.close();
       blocking.close();
       nonBlocking.close();

@@ -43,7 +43,7 @@ final class RocksTuning implements AutoCloseable {
   /// Matches the size of level 0 when its compaction starts.
   private static final long BASE_LEVEL_BYTES = 512L << 20;
 
-  private static final long FILE_BYTES = 64L << 20;
+  static final long FILE_BYTES = 64L << 20;
 
   /// Dirty pages are written back in increments of this size instead of all at the end.
   private static final long WRITE_BACK_BYTES = 1 << 20;

@@ -256,7 +256,8 @@ public final class Log implements AutoCloseable {
     end().join();
   }
 
-  public boolean hasSpareSpace() throws IOException {
-    return hasSpace() && allocator.hasSpareSpace();
+  /// Returns the disk's free space, which is measured periodically and for each new segment.
+  public long freeDiskBytes() {
+    return allocator.freeDiskBytes();
   }
 }

@@ -74,11 +74,6 @@ public final class LogGroup {
     return log.hasSpace();
   }
 
-  /// Whether there is enough free disk space for non-urgent work. Queries the file system.
-  public boolean hasSpareSpace() throws IOException {
-    return log.hasSpareSpace();
-  }
-
   /// Allows the log to discard this group's records up to and including `slot`, because their
   /// contents are durable elsewhere. Thread-safe.
   public void release(long slot) {

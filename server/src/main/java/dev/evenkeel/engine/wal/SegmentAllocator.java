@@ -26,10 +26,6 @@ final class SegmentAllocator {
   /// sync on the device for 100 ms or more.
   private static final int CHUNK_BYTES = 8 << 20;
 
-  /// The multiple of the reserve that must be free for non-urgent work. Leaves space for the next
-  /// segments and for store flushes.
-  private static final int SPARE_RESERVES = 4;
-
   private final Disk disk;
   private final Tasks tasks;
   private final Executor executor;
@@ -59,6 +55,9 @@ final class SegmentAllocator {
 
   /// Whether free disk space is below the reserve.
   private volatile boolean spaceLow;
+
+  /// See [Log#freeDiskBytes].
+  private volatile long freeDiskBytes = Long.MAX_VALUE;
 
   /// Whether the requested segment could not be allocated. Read by appending threads.
   private volatile boolean starved;
@@ -93,9 +92,8 @@ final class SegmentAllocator {
     return spaceLow;
   }
 
-  /// See [LogGroup#hasSpareSpace]. Thread-safe.
-  boolean hasSpareSpace() throws IOException {
-    return disk.freeBytes() >= SPARE_RESERVES * options.reserveBytes();
+  long freeDiskBytes() {
+    return freeDiskBytes;
   }
 
   boolean isStarved() {
@@ -162,7 +160,8 @@ final class SegmentAllocator {
 
   private boolean hasFree(long bytes) {
     try {
-      return disk.freeBytes() >= options.reserveBytes() + bytes;
+      freeDiskBytes = disk.freeBytes();
+      return freeDiskBytes >= options.reserveBytes() + bytes;
     } catch (IOException e) {
       warn("cannot determine free disk space", e);
       return false;

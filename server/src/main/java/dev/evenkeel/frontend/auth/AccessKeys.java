@@ -35,7 +35,7 @@ public final class AccessKeys {
   private final SecureRandom random;
   private final ReentrantLock lock = new ReentrantLock();
 
-  /// The contents of the key file when it was last read.
+  /// The contents of the key file when it was last read, plus `unsaved`.
   private volatile KeyRing ring = KeyRing.NONE;
 
   /// The active keys in `ring`, by ID, in insertion order.
@@ -46,6 +46,9 @@ public final class AccessKeys {
 
   /// The version of the key file when it was last read. Guarded by `lock`.
   private @Nullable Object version;
+
+  /// Changes from other nodes that are in effect, but not in the key file yet. Guarded by `lock`.
+  private KeyRing unsaved = KeyRing.NONE;
 
   private AccessKeys(@Nullable KeyFiles files, Clock clock, SecureRandom random) {
     this.files = files;
@@ -187,7 +190,8 @@ public final class AccessKeys {
     return keys.get(id);
   }
 
-  /// Merges another node's keys into the local keys. Blocks on disk I/O.
+  /// Merges another node's keys into the local keys. They take effect before they are stored, so a
+  /// full disk does not delay a revocation. Blocks on disk I/O.
   ///
   /// @param others the other node's keys in the format this method returns; may be empty
   /// @return the merged keys
@@ -199,10 +203,29 @@ public final class AccessKeys {
     } catch (IllegalArgumentException e) {
       throw new IOException("received access keys in an unsupported format", e);
     }
-    if (!ring.merge(remote).equals(ring)) {
-      change(all -> all.merge(remote));
+    lock.lock();
+    try {
+      if (!ring.merge(remote).equals(ring)) {
+        load(ring.merge(remote));
+        unsaved = unsaved.merge(remote);
+        save();
+      }
+      return ring.toString();
+    } finally {
+      lock.unlock();
     }
-    return ring.toString();
+  }
+
+  /// Stores the changes that [#merge] could not store. Blocks on disk I/O.
+  public void save() throws IOException {
+    lock.lock();
+    try {
+      if (!unsaved.equals(KeyRing.NONE)) {
+        change(UnaryOperator.identity());
+      }
+    } finally {
+      lock.unlock();
+    }
   }
 
   /// Reloads the key file if it has been replaced, and returns whether it was. Blocks on disk I/O.
@@ -218,7 +241,7 @@ public final class AccessKeys {
       if (Objects.equals(current, version)) {
         return false;
       }
-      load(files.read());
+      load(files.read().merge(unsaved));
       version = current;
       return true;
     } finally {
@@ -246,8 +269,9 @@ public final class AccessKeys {
         refresh();
         KeyRing next = change.apply(ring);
         changed[0] = !next.equals(ring);
-        if (changed[0]) {
+        if (changed[0] || !unsaved.equals(KeyRing.NONE)) {
           files.write(next);
+          unsaved = KeyRing.NONE;
           refresh();
         }
       });

@@ -167,12 +167,17 @@ final class KeyFiles {
   }
 
   private void writeNew(Path file, byte[] content) throws IOException {
-    try (FileChannel channel = FileChannel.open(file, CREATE_NEW, permissions("rw-------"))) {
+    FileChannel channel = FileChannel.open(file, CREATE_NEW, permissions("rw-------"));
+    try (channel) {
       ByteBuffer bytes = ByteBuffer.wrap(content);
       while (bytes.hasRemaining()) {
         channel.write(bytes);
       }
       channel.force(true);
+    } catch (IOException e) {
+      // A full disk must not leave an empty master key.
+      Files.delete(file);
+      throw new IOException("cannot write " + file + ": " + e.getMessage(), e);
     }
     transferOwnership(file);
   }

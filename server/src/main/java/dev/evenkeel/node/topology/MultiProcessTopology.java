@@ -278,6 +278,13 @@ public final class MultiProcessTopology implements Topology {
       fetchKeys(peers, tasks);
     } else {
       peers.exchangeKeys(keys::merge);
+      try {
+        // The key file may be missing a revocation, if the node was down or its disk was full.
+        peers.fetchKeys();
+      } catch (IOException e) {
+        LOGGER.log(
+            System.Logger.Level.WARNING, "cannot store the access keys yet: " + e.getMessage());
+      }
     }
     runner.start(BackgroundTask.every("access-key-sender", KEY_RESEND_INTERVAL, peers::resendKeys));
   }

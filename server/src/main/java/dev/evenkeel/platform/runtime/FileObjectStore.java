@@ -26,10 +26,17 @@ public final class FileObjectStore implements ObjectStore {
 
   private final Path root;
   private final DirectoryQuota quota;
+  private final long freeBytesMin;
 
   /// @param root an absolute path; created by the first put
   /// @param bytesMax the maximum total size of all objects, or 0 for no limit
   public FileObjectStore(Path root, long bytesMax) {
+    this(root, bytesMax, 0);
+  }
+
+  /// @param freeBytesMin the disk space to leave for other users of the disk
+  public FileObjectStore(Path root, long bytesMax, long freeBytesMin) {
+    this.freeBytesMin = freeBytesMin;
     this.root = root;
     this.quota = new DirectoryQuota(root, bytesMax);
   }
@@ -45,6 +52,11 @@ public final class FileObjectStore implements ObjectStore {
   @Override
   public void put(String name, byte[] content) throws IOException {
     Path path = path(name);
+    if (freeBytesMin > 0
+        && Files.exists(root)
+        && root.toFile().getUsableSpace() < freeBytesMin + content.length) {
+      throw new StoreFullException("the disk of " + root + " is nearly full");
+    }
     quota.reserve(content.length);
     try {
       write(

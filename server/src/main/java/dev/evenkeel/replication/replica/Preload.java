@@ -200,7 +200,7 @@ public final class Preload implements AutoCloseable {
   ///
   /// @throws IOException if the disk is nearly full
   public void awaitCapacity() throws IOException, InterruptedException {
-    while (replica.log().hasSpareSpace()) {
+    while (node.reserve().hasSpareSpace()) {
       if (!isActive() || (!node.store().isBusy() && replica.limiter().mayLoad())) {
         return;
       }

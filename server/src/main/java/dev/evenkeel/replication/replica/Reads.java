@@ -255,7 +255,7 @@ final class Reads {
       O notLeader,
       Function<String, O> failed) {
     Lease lease = consistent ? replica.lease() : null;
-    if (consistent ? lease == null : !replica.state().isServing()) {
+    if (consistent ? lease == null : !replica.state().isServing() || passesReadsOn()) {
       return notLeader;
     }
     try {
@@ -266,8 +266,13 @@ final class Reads {
     }
   }
 
+  private boolean passesReadsOn() {
+    return replica.lag().substitute() != 0;
+  }
+
   private NotLeader notLeader() {
-    return replica.notLeader();
+    long substitute = replica.lag().substitute();
+    return substitute == 0 ? replica.notLeader() : new NotLeader(substitute);
   }
 
   /// Whether the requested range is outside this partition.
@@ -276,7 +281,7 @@ final class Reads {
   }
 
   private boolean cannotServe(boolean consistent, @Nullable Lease lease) {
-    return consistent ? lease == null : !replica.state().hasItems();
+    return consistent ? lease == null : !replica.state().hasItems() || passesReadsOn();
   }
 
   private ReadOutcome checked(ReadOutcome outcome, @Nullable Lease lease) {

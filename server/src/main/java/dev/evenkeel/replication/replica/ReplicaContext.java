@@ -31,6 +31,7 @@ public record ReplicaContext(
     SnapshotRateLimiter snapshotLimiter,
     boolean isArchived,
     NodeLimits limits,
+    DiskReserve reserve,
     ReplicaHost host) {
 
   /// Callbacks from replicas to the node that hosts them.

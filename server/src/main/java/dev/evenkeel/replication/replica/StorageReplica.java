@@ -91,6 +91,7 @@ public final class StorageReplica implements LocalReplica, LogListener {
   private final StoreProgress progress;
 
   private final Lineage lineage;
+  private final Lag lag;
   private final ScrubAccess scrub;
 
   /// @param recovered the state recovered from the log, or null for a new replica
@@ -105,6 +106,7 @@ public final class StorageReplica implements LocalReplica, LogListener {
     this.speculative = new SpeculativeState(store);
     this.quiescence = new Quiescence(this, node);
     this.lineage = new Lineage(this, node);
+    this.lag = new Lag(this, node);
     this.scrub = new ScrubAccess(this, node);
     this.applier = new Applier(store, speculative, state, lineage::onSplit, scrub::onDigest);
     this.applier.load();
@@ -186,6 +188,10 @@ public final class StorageReplica implements LocalReplica, LogListener {
   /// Returns the partition's split history. Thread-safe.
   public Lineage lineage() {
     return lineage;
+  }
+
+  public Lag lag() {
+    return lag;
   }
 
   NotLeader notLeader() {
@@ -419,6 +425,7 @@ public final class StorageReplica implements LocalReplica, LogListener {
   public void receive(long from, Message message) {
     step(now -> {
       participant.receive(from, message, now);
+      lag.onMessage(message);
       if (message instanceof Message.Prepare || message instanceof Message.LeaderProbe) {
         NonMembers.notify(this, node, from);
       }

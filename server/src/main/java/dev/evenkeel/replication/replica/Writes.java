@@ -47,6 +47,7 @@ final class Writes {
   private final AcceptorLog records;
   private final ReplicaContext.ReplicaHost host;
   private final CommitDelay commitDelay;
+  private final DiskReserve reserve;
   private final Reads reads;
   private final WriteEvaluator evaluator;
   private final SplitProposer splitProposer;
@@ -75,6 +76,7 @@ final class Writes {
     this.speculative = speculative;
     this.records = records;
     this.host = node.host();
+    this.reserve = node.reserve();
     this.commitDelay = node.limits().commitDelay();
     this.isMember = other -> replica.configuration().contains(other);
     this.evaluator =
@@ -86,6 +88,10 @@ final class Writes {
   /// The kind of change that a request makes.
   private enum Kind {
     ITEMS,
+    /// A transaction that only checks and deletes items.
+    DELETES,
+    /// Adds existing items to a new global index.
+    BACKFILL,
     /// Loads items into a table that is being restored.
     LOAD,
     /// Deletes an expired item, which consumes no table capacity.
@@ -97,7 +103,12 @@ final class Writes {
     static Kind of(Request.Change change) {
       return switch (change) {
         case Request.BatchWrite batch -> batch.isBulkLoad() ? LOAD : ITEMS;
+        case Request.Prepare prepare when Growth.storesNothing(prepare.actions()) -> DELETES;
+        case Request.Transact transact when Growth.storesNothing(transact.actions()) -> DELETES;
         case Request.Write _, Request.Prepare _, Request.Transact _ -> ITEMS;
+        case Request.ApplyIndexBatch(_, var batch)
+            when isBackfill(batch) && !batch.changes().isEmpty() ->
+            BACKFILL;
         case Request.Finish _, Request.RemoveMarkers _ -> FINISH;
         default -> OTHER;
       };
@@ -200,10 +211,14 @@ final class Writes {
     return replication != null && replication.mode() == Replication.Mode.FILLING;
   }
 
+  private static boolean isBackfill(IndexBatch batch) {
+    return !batch.from().filled().equals(batch.to().filled());
+  }
+
   /// Counts index updates as load, so that an index partition splits under its table's write
   /// traffic. Backfill batches do not count.
   private void countEntries(IndexBatch batch) {
-    if (replica.limiter().isLimited() && batch.from().filled().equals(batch.to().filled())) {
+    if (replica.limiter().isLimited() && !isBackfill(batch)) {
       for (IndexBatch.Change change : batch.changes()) {
         byte @Nullable [] entry = change.item();
         reads.sample(change.key().array());
@@ -250,7 +265,9 @@ final class Writes {
   private void process(
       WriteEvaluator.Evaluation request, Kind kind, Caller done, boolean mayTouchDisk) {
     WriteOutcome rejection =
-        kind == Kind.FINISH || kind == Kind.OTHER ? rejection() : itemWriteRejection();
+        kind == Kind.FINISH || kind == Kind.BACKFILL || kind == Kind.OTHER
+            ? rejection()
+            : itemWriteRejection();
     if (rejection == null && kind != Kind.FINISH && splitProposer.blocksWrites()) {
       rejection = new NotLeader(0);
     }
@@ -266,6 +283,11 @@ final class Writes {
           respond(outcome, dependsOn, done);
         }
         case Verdict.Propose(var entries, var outcome) -> {
+          @Nullable WriteOutcome noSpace = spaceRejection(kind, outcome);
+          if (noSpace != null) {
+            done.accept(noSpace);
+            return;
+          }
           count(kind, outcome);
           propose(entries, outcome, done);
         }
@@ -275,6 +297,23 @@ final class Writes {
     } catch (IOException e) {
       done.accept(failure(e));
     }
+  }
+
+  /// Returns the rejection of an evaluated change that must not use the disk reserve, or null.
+  private @Nullable WriteOutcome spaceRejection(Kind kind, WriteOutcome outcome) {
+    if (!reserve.stopsGrowth(replica.configuration())
+        || !replica.limiter().isClientTable()
+        || kind == Kind.FINISH
+        || kind == Kind.OTHER) {
+      return null;
+    }
+    if (kind == Kind.BACKFILL || (kind != Kind.DELETES && Growth.addsData(outcome))) {
+      return Growth.REJECTION;
+    }
+    // A change record holds the old item, so such a delete needs space before it frees any.
+    return reserve.isNearlySpent() && replica.schema().recordsChanges()
+        ? Growth.DELETE_REJECTION
+        : null;
   }
 
   private WriteOutcome failure(IOException cause) {
@@ -410,7 +449,7 @@ final class Writes {
     long halves = new WriteUnits(replica.schema().globalIndexes()).halves(outcome);
     if (kind == Kind.LOAD) {
       replica.limiter().recordLoad(halves);
-    } else if (kind == Kind.ITEMS && !isEmptyBatch(outcome)) {
+    } else if ((kind == Kind.ITEMS || kind == Kind.DELETES) && !isEmptyBatch(outcome)) {
       // A write that changes nothing still costs one unit.
       replica.limiter().recordWrite(Math.max(Capacity.HALVES, halves));
     }

@@ -32,6 +32,7 @@ final class LivenessHandler implements MessageHandler<LivenessMessage>, PeerList
         node.routeService().routePublisher().onHeartbeat(from, report);
         context.clocks().record(from, wallMicros);
         context.support().disks().onReport(from, disks);
+        context.reserve().onReport(from, report.spareBytes());
         // A peer with a failing disk must not throttle anyone, because its groups continue without
         // it.
         context

@@ -5,6 +5,7 @@ import dev.evenkeel.cluster.message.ArchiveReport;
 import dev.evenkeel.cluster.message.NodeReport;
 import dev.evenkeel.engine.wal.Log;
 import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.replication.replica.DiskReserve;
 import dev.evenkeel.replication.replica.ReplicaContext;
 import dev.evenkeel.replication.replica.StorageReplica;
 import java.time.Duration;
@@ -32,6 +33,7 @@ final class NodeReporter {
 
   private final Clock clock;
   private final Log log;
+  private final DiskReserve reserve;
   private final NodeLimits limits;
   private final ReplicaRegistry replicas;
   private final String zone;
@@ -62,6 +64,7 @@ final class NodeReporter {
       StorageOptions options) {
     this.clock = node.environment().clock();
     this.log = node.log();
+    this.reserve = node.reserve();
     this.limits = node.limits();
     this.replicas = replicas;
     this.zone = zone;
@@ -97,7 +100,8 @@ final class NodeReporter {
         admits,
         archiveReportSource.get(),
         NodeReport.VERSION,
-        avoidsLeadership());
+        avoidsLeadership(),
+        reserve.spareBytes());
   }
 
   /// See [Peers#setArchiveReportSource].

@@ -18,6 +18,7 @@ import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.replica.ClockOffsets;
+import dev.evenkeel.replication.replica.DiskReserve;
 import dev.evenkeel.replication.replica.GroupRecovery;
 import dev.evenkeel.replication.replica.ReplicaContext;
 import dev.evenkeel.replication.replica.SnapshotRateLimiter;
@@ -119,11 +120,22 @@ public final class StorageNode implements AutoCloseable {
             new SnapshotRateLimiter(setup.environment, setup.storage.copiedPerSecond()),
             setup.storage.backlog().isEnabled(),
             new NodeLimits(setup.environment.clock()::monotonicNanos, this::pressure),
+            new DiskReserve(
+                setup.environment,
+                log,
+                setup.store,
+                support,
+                setup.messenger.self(),
+                setup.log.reserveBytes()),
             new NodeReplicaHost(this, conditions, changes));
     setup.telemetry.gauge(
         "clock.ahead.seconds",
         "How far this node's wall clock is ahead of the median of all nodes.",
         () -> context.clocks().ahead().toMillis() / MILLIS_PER_SECOND);
+    setup.telemetry.gauge(
+        "disk.spare.bytes",
+        "Free disk space beyond the reserve; negative while the reserve is in use.",
+        context.reserve()::spareBytes);
     String zone = setup.zones.of(setup.messenger.self());
     this.reporter =
         new NodeReporter(
@@ -199,7 +211,13 @@ public final class StorageNode implements AutoCloseable {
       routeService.keepMap();
     }
     this.ticker =
-        new Ticker(context, replicas.view(), healer, reporter, routeService.routePublisher());
+        new Ticker(
+            context,
+            replicas.view(),
+            healer,
+            reporter,
+            routeService.routePublisher(),
+            new SpaceReclaimer(context, checkpointer));
     this.dispatcher = new MessageDispatcher(new ReplicaHandler(this, context));
   }
 
@@ -430,6 +448,10 @@ public final class StorageNode implements AutoCloseable {
 
   public ItemStore store() {
     return context.store();
+  }
+
+  public DiskReserve reserve() {
+    return context.reserve();
   }
 
   public Log log() {

@@ -1,6 +1,6 @@
 package dev.evenkeel.replication.storagenode;
 
-import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.LivenessMessage;
 import dev.evenkeel.engine.paxos.Member;
 import dev.evenkeel.engine.paxos.Support;
 import dev.evenkeel.platform.environment.Environment;
@@ -38,6 +38,7 @@ final class Ticker implements AutoCloseable {
   private final RoutePublisher routePublisher;
   private final SuspendDetector suspendDetector;
   private final TickSchedule schedule;
+  private final SpaceReclaimer reclaimer;
 
   /// The replicas to tick. Busy replicas add themselves at every step, so insertion must be cheap.
   private final Map<Long, StorageReplica> watched = new ConcurrentHashMap<>();
@@ -68,7 +69,9 @@ final class Ticker implements AutoCloseable {
       Map<Long, StorageReplica> replicas,
       Healer healer,
       NodeReporter reporter,
-      RoutePublisher routePublisher) {
+      RoutePublisher routePublisher,
+      SpaceReclaimer reclaimer) {
+    this.reclaimer = reclaimer;
     this.reporter = reporter;
     this.routePublisher = routePublisher;
     this.environment = context.environment();
@@ -226,13 +229,15 @@ final class Ticker implements AutoCloseable {
     if (now - nextHeartbeatAt >= 0 || support.isInDoubt()) {
       nextHeartbeatAt = now + context.protocol().heartbeat().toNanos();
       context.limits().poll();
+      context.reserve().poll();
       if (reporter.poll()) {
         healer.onConditionChanged();
       }
-      NodeMessage heartbeat = context.heartbeat();
+      LivenessMessage.Heartbeat heartbeat = context.heartbeat();
       context.messenger().connected().forEach(peer -> context.messenger().send(peer, heartbeat));
       routePublisher.republish(now);
       wakeLeadersOnFullDisk(now);
+      reclaimer.poll(heartbeat.report().bytes(), now);
     }
   }
 

@@ -101,7 +101,7 @@ public final class BackupPositioner {
   private boolean isTooCostly(Backup backup) throws IOException {
     return backup.isStalled()
         && (context.time().wallMillis() - backup.createdMillis() > STALLED_AGE_MAX.toMillis()
-            || !context.localNodes().first().log().hasSpareSpace());
+            || !context.localNodes().first().reserve().hasSpareSpace());
   }
 
   private boolean hasEnded(String id) {

@@ -39,7 +39,8 @@ class AdmissionServersTest {
                         about.admits() && zones.contains(about.zone()),
                         about.archiveReport(),
                         about.version(),
-                        false))
+                        false,
+                        about.spareBytes()))
                 : message);
     region.sleep(RegionCalls.SECOND);
     return Objects.requireNonNull(List.copyOf(region.region().nodes()).getLast().storage()).peers();

@@ -5,6 +5,7 @@ import dev.evenkeel.engine.paxos.Member;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 /// A node's load is its replica count and, above a threshold, its stored bytes and client usage,
 /// each relative to the zone's mean. As a result, the children of a hot partition move to nodes
 /// with spare capacity.
+///
+/// A replica moves only to a disk that has room for it. A node that has reached its disk reserve
+/// gives up replicas even if the load is balanced, because disks may differ in size.
 final class BalancePlanner {
   /// Stored bytes are ignored while the mean per node is below this.
   private static final long BYTES_MIN = 64L << 20;
@@ -45,6 +49,7 @@ final class BalancePlanner {
   private final SortedMap<Integer, String> zones;
 
   private final Map<Integer, Long> bytes;
+  private final Map<Integer, Long> spare;
 
   /// The table ID of each group.
   private final Map<Long, Long> tables = new HashMap<>();
@@ -63,6 +68,7 @@ final class BalancePlanner {
   ///
   /// @param routes the routes of the existing groups
   /// @param bytes bytes stored by each node
+  /// @param spare the free disk space beyond the reserve, for each node that reports it
   /// @param tables maps a group to the ID of its table or index
   /// @param sizes returns the size of a group's partition; may block
   /// @param usageByGroup client usage of busy groups, in half capacity units per second
@@ -70,12 +76,14 @@ final class BalancePlanner {
       SortedMap<Long, Route> routes,
       SortedMap<Integer, String> zones,
       Map<Integer, Long> bytes,
+      Map<Integer, Long> spare,
       LongUnaryOperator tables,
       LongUnaryOperator sizes,
       Map<Long, Long> usageByGroup) {
     this.routes = routes;
     this.zones = zones;
     this.bytes = new HashMap<>(bytes);
+    this.spare = spare;
     this.sizes = sizes;
     this.usageByGroup = usageByGroup;
     routes.keySet().forEach(group -> this.tables.put(group, tables.applyAsLong(group)));
@@ -94,6 +102,10 @@ final class BalancePlanner {
     private final int node;
     private final Set<Long> groups = new TreeSet<>();
     private final Map<Long, Integer> byTable = new HashMap<>();
+
+    /// The groups that are moving to the node.
+    private final List<Long> incoming = new ArrayList<>(0);
+
     private long bytes;
     private long usage;
 
@@ -176,6 +188,7 @@ final class BalancePlanner {
         load.bytes -= size;
       } else if (load.node == move.to) {
         load.add(move.group);
+        load.incoming.add(move.group);
         load.bytes += size;
       }
     }
@@ -227,16 +240,48 @@ final class BalancePlanner {
       }
       for (long group : candidates(from, to, busy)) {
         double gained = mean.gain(from, to, table(group), size(group, mean), usage(group));
-        if (gained > gain) {
+        if (gained > gain && fits(group, to, loads)) {
           best = new Move(group, from.node, to.node);
           gain = gained;
         }
       }
     }
+    if (best == null) {
+      best = relief(loads, busy);
+    }
     if (best != null) {
       shift(best, size(best.group, mean), loads);
     }
     return best;
+  }
+
+  /// Returns a move off the fullest disk of a zone, if that disk has reached its reserve. Such
+  /// moves happen one at a time, because their effect is known only afterwards.
+  private @Nullable Move relief(List<Load> loads, Set<Long> busy) {
+    Load from = Collections.min(loads, Comparator.comparingLong(this::spare));
+    Load to = Collections.max(loads, Comparator.comparingLong(this::spare));
+    if (spare(from) >= 0
+        || spare(to) < 0
+        || loads.stream().anyMatch(load -> !load.incoming.isEmpty())) {
+      return null;
+    }
+    return candidates(from, to, busy).stream()
+        .filter(group -> fits(group, to, loads))
+        .max(Comparator.comparingLong(this::size))
+        .map(group -> new Move(group, from.node, to.node))
+        .orElse(null);
+  }
+
+  private long spare(Load load) {
+    return spare.getOrDefault(load.node, Long.MAX_VALUE);
+  }
+
+  /// Whether a disk has room for twice a group's size, since the reserve grows with the data. Sizes
+  /// are not fetched if all data of the zone would fit.
+  private boolean fits(long group, Load to, List<Load> loads) {
+    long room = spare(to) / 2;
+    return room > loads.stream().mapToLong(load -> load.bytes).sum()
+        || (room > 0 && room > size(group) + to.incoming.stream().mapToLong(this::size).sum());
   }
 
   /// Returns orderings of nodes by total replicas, by replicas of each table and, if significant,
@@ -261,9 +306,11 @@ final class BalancePlanner {
 
   /// Returns a group's size, fetched at most once. Returns 0 if bytes are ignored.
   private long size(long group, Mean mean) {
-    return Double.isInfinite(mean.bytes)
-        ? 0
-        : sizeCache.computeIfAbsent(group, each -> sizes.applyAsLong(each));
+    return Double.isInfinite(mean.bytes) ? 0 : size(group);
+  }
+
+  private long size(long group) {
+    return sizeCache.computeIfAbsent(group, each -> sizes.applyAsLong(each));
   }
 
   /// Returns the groups that could move, busiest first. Ties prefer groups that the source node

@@ -180,6 +180,7 @@ public final class Rebalancer {
     SortedMap<Long, Peers.NodeStatus> steady = region.peers().stable();
     SortedMap<Integer, String> zones = new TreeMap<>();
     Map<Integer, Long> bytes = new HashMap<>();
+    Map<Integer, Long> spare = new HashMap<>();
     Set<Integer> eligible = new HashSet<>();
     Set<Long> warm = region.peers().warm();
     steady.forEach((identity, status) -> {
@@ -188,6 +189,9 @@ public final class Rebalancer {
       if (!zone.isEmpty() && !region.zones().isLeaving(identity)) {
         zones.put(node, zone);
         bytes.put(node, status.report().bytes());
+        if (status.report().spareBytes() != 0) {
+          spare.put(node, status.report().spareBytes());
+        }
         if (status.disks().equals(PeerDisks.State.HEALTHY)
             && !status.report().lossy()
             && warm.contains(identity)) {
@@ -202,7 +206,7 @@ public final class Rebalancer {
             status.report().busy().forEach((group, units) -> used.merge(group, units, Long::sum)));
     BalancePlanner planner =
         new BalancePlanner(
-            routes, zones, bytes, tables(), router::bytes, smoothedLoad.update(used));
+            routes, zones, bytes, spare, tables(), router::bytes, smoothedLoad.update(used));
     List<BalancePlanner.Move> inProgress =
         jobs.latest().stream()
             .filter(job -> job.kind() == Kind.MOVE && job.state().isOpen())

@@ -15,13 +15,21 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Splits locally led partitions that exceed the size limit.
+/// Splits locally led partitions that exceed the size limit. While the disks are nearly full, also
+/// splits a partition that holds much of a node's data, so that a part of it can move to a new
+/// node.
 public final class SizeSplitter {
   private static final System.Logger LOGGER = System.getLogger(SizeSplitter.class.getName());
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
   /// A failed split is retried once the partition has grown by its size divided by this number.
   private static final int GROWTH_DIVISOR = 8;
+
+  /// On nearly full disks, a partition may hold the node's data divided by this number.
+  private static final int SHARE_DIVISOR = 3;
+
+  /// Smaller partitions are not split because of full disks.
+  private static final long SHARE_BYTES_MIN = 64L << 20;
 
   private final LocalNodes localNodes;
   private final Catalogue catalogue;
@@ -59,10 +67,19 @@ public final class SizeSplitter {
     failedAtBytes.keySet().removeIf(group -> localNodes.leader(group) == null);
     for (StorageReplica replica : localNodes.replicas()) {
       long bytes = replica.state().items().bytes();
-      if (bytes > bytesMax && replica.serves() && !task.isStopped()) {
+      if ((bytes > bytesMax || fillsDisks(replica, bytes))
+          && replica.serves()
+          && !task.isStopped()) {
         splitIfGrown(replica.partition().table(), replica.group(), bytes);
       }
     }
+  }
+
+  private boolean fillsDisks(StorageReplica replica, long bytes) {
+    return bytes > SHARE_BYTES_MIN
+        && localNodes.size() == 1
+        && localNodes.first().reserve().stopsGrowth(replica.configuration())
+        && bytes > localNodes.peers().status(localNodes.self()).report().bytes() / SHARE_DIVISOR;
   }
 
   private void splitIfGrown(long number, long group, long bytes) {

@@ -30,6 +30,7 @@ class BalancePlannerTest {
   private final SortedMap<Long, Route> routes = new TreeMap<>();
   private final Map<Long, Long> sizes = new HashMap<>();
   private final Map<Long, Long> usage = new HashMap<>();
+  private final Map<Integer, Long> capacities = new HashMap<>();
   private final SortedMap<Integer, String> zones = new TreeMap<>();
 
   private static long node(int number) {
@@ -71,6 +72,12 @@ class BalancePlannerTest {
     return bytes;
   }
 
+  private Map<Integer, Long> spare() {
+    Map<Integer, Long> spare = new HashMap<>(capacities);
+    spare.replaceAll((node, capacity) -> capacity - bytes().getOrDefault(node, 0L));
+    return spare;
+  }
+
   private Route route(long group) {
     return Objects.requireNonNull(routes.get(group));
   }
@@ -80,6 +87,7 @@ class BalancePlannerTest {
         routes,
         zones,
         bytes(),
+        spare(),
         group -> group % TABLES,
         group -> sizes.getOrDefault(group, 0L),
         usage);
@@ -120,6 +128,15 @@ class BalancePlannerTest {
             routes.values().stream()
                 .filter(route -> route.configuration().contains(node(node)))
                 .count());
+  }
+
+  @Test
+  void relievesASmallDiskAndDoesNotFillAnother() {
+    begin(30, 100 * MEGABYTE);
+    capacities.put(1, 100 * MEGABYTE);
+    capacities.put(4, 100 * MEGABYTE);
+    rebalance();
+    assertThat(spare().values()).allMatch(bytes -> bytes >= 0);
   }
 
   @Test
