@@ -44,6 +44,7 @@ final class SecureCluster implements AutoCloseable {
   private final Map<String, String> environment = new HashMap<>();
   private final Map<Integer, Process> processes = new HashMap<>();
   private final Map<Integer, DynamoClient> clients = new ConcurrentHashMap<>();
+  private boolean hasDamagedFiles;
   private Executable build = Executable.CURRENT.shortLived();
 
   SecureCluster(Path parent, String region) throws Exception {
@@ -182,7 +183,7 @@ final class SecureCluster implements AutoCloseable {
     }
   }
 
-  private static void copy(Path from, Path to) throws IOException {
+  static void copy(Path from, Path to) throws IOException {
     try (Stream<Path> paths = Files.walk(from)) {
       for (Path path : paths.toList()) {
         Files.copy(path, to.resolve(from.relativize(path)), StandardCopyOption.COPY_ATTRIBUTES);
@@ -302,12 +303,17 @@ final class SecureCluster implements AutoCloseable {
     Await.until(LIMIT, "a complete scrub", () -> attempt("scrub").status() == 0);
   }
 
+  /// Allows scrub to report damaged files.
+  void expectDamagedFiles() {
+    hasDamagedFiles = true;
+  }
+
   /// Kills the processes, and checks the logs of all their runs with [ServerLog].
   @Override
   public void close() throws IOException {
     processes.values().forEach(process -> process.destroyForcibly().onExit().join());
     for (int node = 0; node <= nodes; node++) {
-      ServerLog.assertClean(output(node), false);
+      ServerLog.assertClean(output(node), hasDamagedFiles);
     }
   }
 }

@@ -1,10 +1,12 @@
 package dev.evenkeel.chaos;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import org.opentest4j.TestAbortedException;
 
 /// A small file system, partly filled by a ballast file that can be deleted to free space.
@@ -47,6 +49,25 @@ final class SmallDisk implements AutoCloseable {
         file.write(block);
       }
     }
+  }
+
+  /// Grows the ballast file until this many bytes are free.
+  void fillUpTo(long freeBytes) throws IOException {
+    try (OutputStream out =
+        Files.newOutputStream(ballast(), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+      byte[] block = new byte[MEGABYTE];
+      for (long left = freeBytes() - freeBytes; left > 0; left = freeBytes() - freeBytes) {
+        out.write(block, 0, (int) Math.min(left, MEGABYTE));
+      }
+    } catch (IOException e) {
+      if (freeBytes() > freeBytes) {
+        throw e;
+      }
+    }
+  }
+
+  private long freeBytes() {
+    return root.toFile().getUsableSpace();
   }
 
   private Path ballast() {

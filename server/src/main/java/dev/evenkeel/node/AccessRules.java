@@ -33,7 +33,11 @@ final class AccessRules {
   private final Settings settings;
   private final boolean isLoopback;
 
-  private AccessRules(Settings settings, boolean isLoopback) {
+  /// A node that has lost its key file must not start to accept any credentials.
+  private final boolean hasLostKeys;
+
+  private AccessRules(Settings settings, boolean isLoopback, boolean hasLostKeys) {
+    this.hasLostKeys = hasLostKeys;
     this.settings = settings;
     this.isLoopback = isLoopback;
   }
@@ -42,7 +46,11 @@ final class AccessRules {
   /// opened, so that this error is the only output.
   static AccessRules check(Settings settings, InetAddress bind, Path directory)
       throws IOException, CommandException {
-    AccessRules rules = new AccessRules(settings, bind.isLoopbackAddress());
+    AccessRules rules =
+        new AccessRules(
+            settings,
+            bind.isLoopbackAddress(),
+            AccessKeys.areLostIn(directory.resolve(DataDirectory.KEYS)));
     AccessSettings.@Nullable InitialKey initial = rules.initialKey();
     if (initial != null) {
       try {
@@ -67,7 +75,7 @@ final class AccessRules {
 
   /// Whether requests must be signed even if there are no keys.
   private boolean requiresKeys() {
-    return !isLoopback && !settings.access().allowsAnonymous();
+    return hasLostKeys || (!isLoopback && !settings.access().allowsAnonymous());
   }
 
   Gate gate(AccessKeys keys, Database database, Clock clock) {
@@ -140,6 +148,10 @@ final class AccessRules {
   }
 
   private CommandException missingKeys() {
+    if (hasLostKeys) {
+      return CommandException.failure(
+          "keys/access-keys.json is missing from the data directory; put it back, or run 'evenkeel keys add'");
+    }
     return CommandException.failure(
         "without access keys, anyone could use a node that listens on "
             + settings.bind()

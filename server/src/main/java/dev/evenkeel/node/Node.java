@@ -163,6 +163,7 @@ final class Node implements Launcher.Running {
     // Opened before all its users, so that it is closed after them.
     @Nullable ObjectStore archive = ArchiveWiring.open(settings, lifecycle);
     @Nullable ArchivedKeys archivedKeys = KeyTasks.archived(settings, accessKeys, archive, isNew);
+    Iam.Options iam = AccessWiring.options(settings, directory, accessKeys, topology);
     Rejoin rejoin = lifecycle.add(new Rejoin(topology));
     Topology.Opened opened =
         topology.open(locked == null ? _ -> Affiliation.inMemory() : locked::affiliation);
@@ -172,7 +173,6 @@ final class Node implements Launcher.Running {
     // Keys may have been added while the node waited for its peers.
     accessKeys.refresh();
     keys = accessKeys;
-    Iam.Options iam = AccessWiring.options(settings, directory, accessKeys, topology);
     Database database = openDatabase(topology, opened, options(archive, opened, iam));
     RealEnvironment environment = opened.environment();
 

@@ -6,6 +6,7 @@ import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.frontend.auth.AccessKeys;
 import dev.evenkeel.frontend.auth.ArchivedKeys;
 import dev.evenkeel.node.directory.DataDirectory;
+import dev.evenkeel.node.dump.Dump;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.task.Lifecycle;
@@ -17,7 +18,9 @@ import io.netty.util.internal.logging.JdkLoggerFactory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.logging.Level;
@@ -44,6 +47,18 @@ public final class NodeLauncher implements Launcher {
       return AccessKeys.open(directory.resolve(DataDirectory.KEYS), environment.clock());
     } catch (IOException e) {
       throw CommandException.failure(String.valueOf(e.getMessage()));
+    }
+  }
+
+  @Override
+  public boolean dump(List<Path> directories, Path output, Consumer<String> report)
+      throws CommandException {
+    try {
+      return Dump.run(directories, output, report);
+    } catch (AccessDeniedException e) {
+      throw CommandException.failure("permission denied: " + e.getFile());
+    } catch (IOException e) {
+      throw CommandException.failure("cannot dump to " + output + ": " + e.getMessage());
     }
   }
 

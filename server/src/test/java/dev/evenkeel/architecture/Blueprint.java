@@ -178,6 +178,7 @@ final class Blueprint {
         "tools.bench");
 
     allow("node.directory", "service.scrub", "platform.runtime", "config");
+    allow("node.dump", "node.directory", "frontend.format");
     allow("node.topology", "node.directory", "frontend.auth");
     ARROWS.put("node", Set.copyOf(ARROWS.keySet()));
 

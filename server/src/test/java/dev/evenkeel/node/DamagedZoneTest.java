@@ -78,6 +78,15 @@ class DamagedZoneTest {
     assertThat(run()).as("another restart changes nothing").isEqualTo(after);
   }
 
+  @Test
+  void zoneThatLostAFileRejoinsUnderNewIdentity() throws Exception {
+    for (String file : List.of("node", "store/CURRENT")) {
+      long before = run().get(1);
+      Files.delete(directory.resolve("zone-b").resolve(file));
+      assertThat(run()).hasSize(3).doesNotContain(before);
+    }
+  }
+
   /// The remaining zone may not have every acknowledged write.
   @Test
   void twoDamagedZonesAreLeftUntouched() throws Exception {

@@ -68,7 +68,18 @@ public final class RocksItemStore implements ItemStore {
   public static RocksItemStore open(
       RocksSettings settings, StoreMemory memory, Consumer<IOException> onFailure)
       throws IOException {
-    RocksTuning tuning = new RocksTuning(settings, memory);
+    return open(settings, new RocksTuning(settings, memory), onFailure);
+  }
+
+  /// Opens an existing store that may have unreadable files. It never compacts.
+  public static RocksItemStore openLeniently(RocksSettings settings, StoreMemory memory)
+      throws IOException {
+    return open(settings, new RocksTuning(settings, memory).lenient(), _ -> {});
+  }
+
+  private static RocksItemStore open(
+      RocksSettings settings, RocksTuning tuning, Consumer<IOException> onFailure)
+      throws IOException {
     try {
       RocksDB database = RocksDB.open(tuning.options(), settings.directory().toString());
       RocksBulk.deleteLeftovers(settings.directory());

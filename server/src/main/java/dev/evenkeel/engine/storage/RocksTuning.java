@@ -77,6 +77,13 @@ final class RocksTuning implements AutoCloseable {
     return options;
   }
 
+  /// Changes the options to open a store that has unreadable files, and keep compactions away from
+  /// them.
+  RocksTuning lenient() {
+    options.setCreateIfMissing(false).setParanoidChecks(false).setDisableAutoCompactions(true);
+    return this;
+  }
+
   /// Evicts a file's blocks from the cache when a compaction deletes it. They would otherwise fill
   /// the whole cache, however small the data. RocksDB's Java API has no setter for this option.
   private static Options evictingDeletedFiles() {

@@ -55,7 +55,7 @@ public final class StoreSalvage {
       throws IOException {
     RocksFailure failure = new RocksFailure(directory, _ -> {});
     try (RocksTuning tuning = new RocksTuning(RocksSettings.of(directory), memory);
-        RocksDB original = RocksDB.open(lenient(tuning), directory.toString())) {
+        RocksDB original = RocksDB.open(tuning.lenient().options(), directory.toString())) {
       List<TableFile> damaged = RocksFiles.damaged(TableFile.all(original), message);
       StoreSalvage salvage = new StoreSalvage(original, failure);
       if (!damaged.isEmpty()) {
@@ -70,15 +70,6 @@ public final class StoreSalvage {
     } catch (RocksDBException e) {
       throw failure.of("salvage", e);
     }
-  }
-
-  /// These options open a store that has unreadable files, and keep compactions away from them.
-  private static Options lenient(RocksTuning tuning) {
-    return tuning
-        .options()
-        .setCreateIfMissing(false)
-        .setParanoidChecks(false)
-        .setDisableAutoCompactions(true);
   }
 
   private void requireUsable(Loss loss) throws CorruptStoreException {

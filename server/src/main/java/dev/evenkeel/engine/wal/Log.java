@@ -84,6 +84,19 @@ public final class Log implements AutoCloseable {
     return open(environment, new Telemetry(), options, ExpectedContents.NOTHING, replay);
   }
 
+  /// Replays a closed log without changing any file.
+  ///
+  /// @throws IOException if the log is damaged, after replaying the records before the damage
+  public static void replay(Disk disk, LogOptions options, LogReplay replay) throws IOException {
+    new LogRecovery(
+            disk,
+            options,
+            ExpectedContents.RANGE,
+            new LogMetrics(new Telemetry()),
+            new RecordLocator())
+        .inspect(replay);
+  }
+
   private void start(RecoveredLog recovered) throws IOException {
     @Nullable Segment tail = recovered.active();
     if (tail == null) {

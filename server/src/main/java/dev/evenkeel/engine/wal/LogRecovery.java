@@ -55,7 +55,7 @@ final class LogRecovery {
     requireNoGap(numbers);
     try {
       for (long number : numbers) {
-        segments.add(open(number));
+        segments.add(open(number, directory.disk().open(directory.segment(number))));
       }
       if (!segments.isEmpty()) {
         replayAll(replay);
@@ -67,6 +67,29 @@ final class LogRecovery {
     } catch (IOException e) {
       closeAfter(e);
       throw e;
+    }
+  }
+
+  /// See [Log#replay].
+  void inspect(LogReplay replay) throws IOException {
+    List<Long> numbers = directory.segments();
+    try {
+      try {
+        for (long number : numbers) {
+          segments.add(open(number, directory.disk().openUncached(directory.segment(number))));
+        }
+      } finally {
+        replayAll(replay);
+      }
+      requireExpected(numbers, SegmentRange.find(directory));
+      requireNoGap(numbers);
+      if (!segments.isEmpty()) {
+        checkTail();
+      }
+    } finally {
+      for (Segment segment : segments) {
+        segment.close();
+      }
     }
   }
 
@@ -83,7 +106,9 @@ final class LogRecovery {
       }
       case RANGE -> {
         if (range == null) {
-          throw missing();
+          throw numbers.isEmpty()
+              ? missing()
+              : new CorruptLogException(options.directory(), 0, "the range file is missing");
         }
         range.requireAllOf(numbers);
       }
@@ -111,9 +136,8 @@ final class LogRecovery {
     }
   }
 
-  private Segment open(long number) throws IOException {
+  private Segment open(long number, Disk.File file) throws IOException {
     String name = directory.segment(number);
-    Disk.File file = directory.disk().open(name);
     try {
       ByteBuffer block = ByteBuffer.allocate(SegmentFormat.BLOCK_BYTES);
       file.read(0, block);

@@ -80,6 +80,11 @@ public final class AccessKeys {
         .read().keys().keySet().stream().anyMatch(AccessKeys::isListed);
   }
 
+  /// Whether `directory` had a key file, which is now missing.
+  public static boolean areLostIn(Path directory) {
+    return new KeyFiles(directory, new SecureRandom()).isLost();
+  }
+
   /// Adds a key with a random ID (`AKIA` plus 16 characters) and a random 40-character secret.
   public AccessKey add() throws IOException {
     return add(null);

@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -36,12 +37,14 @@ final class KeyFiles {
   private final Path directory;
   private final Path keys;
   private final Path master;
+  private final Path lockFile;
   private final SecureRandom random;
 
   KeyFiles(Path directory, SecureRandom random) {
     this.directory = directory;
     this.keys = directory.resolve("access-keys.json");
     this.master = directory.resolve("master.key");
+    this.lockFile = directory.resolve("access-keys.lock");
     this.random = random;
   }
 
@@ -64,6 +67,8 @@ final class KeyFiles {
       content = Files.readAllBytes(keys);
     } catch (NoSuchFileException e) {
       return KeyRing.NONE;
+    } catch (IOException e) {
+      throw unreadable(keys, e);
     }
     if (!Files.exists(master)) {
       throw new IOException(
@@ -74,6 +79,21 @@ final class KeyFiles {
     } catch (IOException e) {
       throw new IOException(keys + " cannot be used: " + e.getMessage(), e);
     }
+  }
+
+  private static IOException unreadable(Path file, IOException cause) {
+    String reason =
+        switch (cause) {
+          case AccessDeniedException _ -> "permission denied";
+          case NoSuchFileException _ -> "no such file";
+          default -> String.valueOf(cause.getMessage());
+        };
+    return new IOException("cannot read " + file + ": " + reason, cause);
+  }
+
+  /// Whether keys were stored here, but their file is gone.
+  boolean isLost() {
+    return Files.exists(lockFile) && Files.exists(master) && !Files.exists(keys);
   }
 
   /// Replaces the file atomically and durably.
@@ -91,7 +111,7 @@ final class KeyFiles {
   /// Runs `change` under a lock that excludes writers in other processes.
   void exclusively(Change change) throws IOException {
     createKeyDirectory();
-    Path lockFile = directory.resolve("access-keys.lock");
+
     try (FileChannel channel =
             FileChannel.open(lockFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         FileLock lock = channel.lock()) {
@@ -138,6 +158,8 @@ final class KeyFiles {
     String text;
     try (InputStream in = Files.newInputStream(master)) {
       text = DecodedText.of(in.readNBytes(MASTER_BYTES_MAX)).text().strip();
+    } catch (IOException e) {
+      throw unreadable(master, e);
     }
     byte[] key;
     try {

@@ -64,18 +64,18 @@ public record Starting(
   boolean servePage(Exchange exchange, RequestHead head, Gate gate, StatusPages pages) {
     if (head.path().equals("/status")) {
       JsonOut out = JsonOut.start().array("nodes").endArray().string("state", "unknown");
-      out.strings("problems", List.of(reason(allows(gate, head, "evenkeel:GetStatus"))));
+      out.strings("problems", List.of(reason(allows(gate, exchange, head, "evenkeel:GetStatus"))));
       exchange.respond(ERROR.status(), MediaTypes.JSON, out.toLine());
       return true;
     }
-    if (head.path().equals("/metrics") && allows(gate, head, "evenkeel:GetMetrics")) {
+    if (head.path().equals("/metrics") && allows(gate, exchange, head, "evenkeel:GetMetrics")) {
       pages.metrics(exchange);
       return true;
     }
     return pages.serveHealth(exchange, head);
   }
 
-  private boolean allows(Gate gate, RequestHead head, String action) {
+  private boolean allows(Gate gate, Exchange exchange, RequestHead head, String action) {
     try {
       return !isPrivate
           || Decision.of(gate.reader(exchange, head), new Access(action, "*", null, Context.EMPTY))

@@ -6,6 +6,7 @@ import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.rpc.Affiliation;
 import dev.evenkeel.engine.rpc.ClusterIdentity;
 import dev.evenkeel.platform.runtime.DurableDirectories;
+import dev.evenkeel.platform.task.Lifecycle;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -138,6 +139,28 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
+  /// Keeps servers out of a directory without changing it. The directory may have lost files.
+  ///
+  /// @param lifecycle takes ownership of the lock
+  /// @throws CommandException if the directory is in use or has a newer format
+  public static void lockForReading(Path path, Lifecycle lifecycle)
+      throws IOException, CommandException {
+    if (Files.isRegularFile(path.resolve(LOCK))) {
+      FileChannel file = lifecycle.add(FileChannel.open(path.resolve(LOCK)));
+      if (tryLock(file, true) == null) {
+        throw inUse(path, holder(file));
+      }
+    }
+    if (Files.isRegularFile(path.resolve(MARKER)) && Files.size(path.resolve(MARKER)) > 0) {
+      readFormat(path);
+    }
+  }
+
+  private static CommandException inUse(Path path, String holder) {
+    return CommandException.failure(
+        "data directory " + path + " is in use by another process" + holder);
+  }
+
   /// Whether no node has started in a directory yet.
   public static boolean isNew(Path path) {
     return !Files.exists(path.resolve(MARKER));
@@ -155,17 +178,20 @@ public final class DataDirectory implements AutoCloseable {
     if (!hasData) {
       save(ClusterIdentity.NEW);
     }
-    return new Affiliation(readCluster().requiring(readFormat(path)), Feature.NEWEST, this::save);
+    return new Affiliation(
+        readCluster(path).requiring(readFormat(path)), Feature.NEWEST, this::save);
   }
 
-  private ClusterIdentity readCluster() throws IOException {
+  public static ClusterIdentity readCluster(Path path) throws IOException {
     Path file = path.resolve(CLUSTER);
     if (!Files.exists(file)) {
       return ClusterIdentity.UNIDENTIFIED;
     }
     Matcher text = CLUSTER_TEXT.matcher(read(file));
     if (!text.matches()) {
-      throw new IOException(file + " is damaged; copy it from another node of the cluster");
+      throw new IOException(
+          file
+              + " is damaged; copy it from another node of the cluster, or delete it if there is no other node");
     }
     return text.group(1) != null
         ? ClusterIdentity.NEW
@@ -200,6 +226,9 @@ public final class DataDirectory implements AutoCloseable {
       files.forEach(file -> names.add(file.getFileName().toString()));
     }
     names.removeAll(ALLOWED_WHEN_NEW);
+    if (names.contains(CLUSTER) && Files.exists(path.resolve(LOCK))) {
+      throw lostMarker(path, "missing");
+    }
     if (!names.isEmpty()) {
       throw CommandException.failure(
           path
@@ -216,20 +245,19 @@ public final class DataDirectory implements AutoCloseable {
             StandardOpenOption.CREATE,
             StandardOpenOption.READ,
             StandardOpenOption.WRITE);
-    if (tryLock(file) == null) {
+    if (tryLock(file, false) == null) {
       String holder = holder(file);
       file.close();
-      throw CommandException.failure(
-          "data directory " + path + " is in use by another process" + holder);
+      throw inUse(path, holder);
     }
     file.truncate(0);
     file.write(bytes(Long.toString(ProcessHandle.current().pid())), 0);
     return file;
   }
 
-  private static @Nullable FileLock tryLock(FileChannel file) throws IOException {
+  private static @Nullable FileLock tryLock(FileChannel file, boolean isShared) throws IOException {
     try {
-      return file.tryLock();
+      return file.tryLock(0, Long.MAX_VALUE, isShared);
     } catch (OverlappingFileLockException e) {
       // This process already holds the lock.
       return null;
@@ -245,6 +273,9 @@ public final class DataDirectory implements AutoCloseable {
 
   private static int readFormat(Path path) throws IOException, CommandException {
     String text = read(path.resolve(MARKER));
+    if (text.isEmpty()) {
+      throw lostMarker(path, "empty");
+    }
     Matcher format = MARKER_TEXT.matcher(text);
     if (!format.matches() || Integer.parseInt(format.group(1)) > Feature.NEWEST) {
       throw CommandException.failure(
@@ -259,8 +290,24 @@ public final class DataDirectory implements AutoCloseable {
     return Integer.parseInt(format.group(1));
   }
 
+  /// The marker is not replaced automatically, because only it keeps an older release away.
+  private static CommandException lostMarker(Path path, String state) {
+    return CommandException.failure(
+        path.resolve(MARKER)
+            + " is "
+            + state
+            + "; if no newer release has used this directory, write the line '"
+            + FORMAT
+            + FIRST_FORMAT
+            + "' to that file");
+  }
+
   private static String read(Path file) throws IOException {
-    return new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip();
+    try {
+      return new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip();
+    } catch (IOException e) {
+      throw new IOException("cannot read " + file + ": " + reason(e), e);
+    }
   }
 
   /// Replaces a file atomically and durably, unless it already has this content.
@@ -287,7 +334,15 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   private static CommandException unusable(Path path, IOException failure) {
-    return CommandException.failure("cannot use data directory " + path + ": " + reason(failure));
+    boolean isOfLock =
+        failure instanceof FileSystemException e
+            && path.resolve(LOCK).toString().equals(e.getFile());
+    return CommandException.failure(
+        "cannot use data directory "
+            + path
+            + ": "
+            + reason(failure)
+            + (isOfLock ? " (file " + LOCK + ")" : ""));
   }
 
   private static String reason(IOException failure) {

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -265,6 +266,21 @@ public final class Quarantine implements NodeRepair {
 
   /// Opens the node, and salvages its store as often as that reveals further damaged blocks.
   public <T> T openSalvaging(StoreMemory memory, Opener<T> opener) throws IOException {
+    try {
+      return openWithRetries(memory, opener);
+    } catch (IdentityLostException e) {
+      throw e;
+    } catch (IOException e) {
+      @Nullable String lost = hasPeers ? LostFiles.find(directory, e) : null;
+      if (lost == null) {
+        throw e;
+      }
+      mark(lost);
+      throw new IdentityLostException(lost);
+    }
+  }
+
+  private <T> T openWithRetries(StoreMemory memory, Opener<T> opener) throws IOException {
     for (int attempt = 1; ; attempt++) {
       salvageIfMarked(memory);
       if (isMarked()) {
@@ -276,7 +292,11 @@ public final class Quarantine implements NodeRepair {
         if (!hasPeers) {
           throw e;
         }
-        if (attempt < SALVAGES_MAX) {
+        // A salvage needs all files.
+        @Nullable String lost = LostFiles.find(directory, e);
+        if (lost != null) {
+          mark(lost);
+        } else if (attempt < SALVAGES_MAX) {
           markDamaged(e);
         } else {
           mark(String.valueOf(e.getMessage()));
@@ -321,7 +341,7 @@ public final class Quarantine implements NodeRepair {
     Path quarantineDirectory = quarantineDirectory();
     for (String name : CONTENTS) {
       Path from = directory.resolve(name);
-      if (Files.exists(from)) {
+      if (Files.exists(from, LinkOption.NOFOLLOW_LINKS)) {
         DurableDirectories.create(quarantineDirectory);
         Files.move(from, quarantineDirectory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
         DurableDirectories.sync(quarantineDirectory);
@@ -347,7 +367,13 @@ public final class Quarantine implements NodeRepair {
   private Path quarantineDirectory() throws IOException {
     int count = count();
     Path newest = directory.resolve(QUARANTINE_PREFIX + count);
-    boolean isUnfinished = count > 0 && !Files.exists(newest.resolve(NodeFile.NAME));
+    // A finished one has no identity file either, if that file was the one that was lost.
+    boolean isUnfinished =
+        count > 0
+            && !Files.exists(newest.resolve(NodeFile.NAME))
+            && CONTENTS.stream()
+                .noneMatch(name ->
+                    Files.exists(newest.resolve(name)) && Files.exists(directory.resolve(name)));
     return isUnfinished ? newest : directory.resolve(QUARANTINE_PREFIX + (count + 1));
   }
 

@@ -4,7 +4,6 @@ import dev.evenkeel.cluster.message.Roster;
 import dev.evenkeel.platform.runtime.DurableDirectories;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -21,12 +20,12 @@ public record RosterFile(Path directory) {
   private static final String NAME = "nodes";
 
   /// Returns the stored list, or [Roster#NONE] if the file is missing or damaged.
-  public Roster read() throws IOException {
+  public Roster read() {
     try {
       return Roster.parse(Files.readString(directory.resolve(NAME)));
     } catch (NoSuchFileException _) {
       return Roster.NONE;
-    } catch (CharacterCodingException | IllegalArgumentException _) {
+    } catch (IOException | IllegalArgumentException _) {
       LOGGER.log(System.Logger.Level.WARNING, "ignoring the damaged file '" + NAME + "'");
       return Roster.NONE;
     }

@@ -1,11 +1,11 @@
 package dev.evenkeel.replication.replica;
 
 import dev.evenkeel.cluster.message.ItemWrite;
-/// Decides which writes a partition rejects to protect the [DiskReserve].
 import dev.evenkeel.cluster.message.TransactionAction;
 import dev.evenkeel.cluster.message.WriteOutcome;
 import java.util.List;
 
+/// Decides which writes a partition rejects to protect the [DiskReserve].
 final class Growth {
   static final WriteOutcome REJECTION =
       new WriteOutcome.Unavailable(

@@ -8,6 +8,7 @@ import dev.evenkeel.engine.wal.Log;
 import dev.evenkeel.engine.wal.LogPins;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.task.BackgroundTask;
+import dev.evenkeel.replication.replica.DiskReserve;
 import dev.evenkeel.replication.replica.ReplicaContext;
 import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.replica.StoreProgress;
@@ -32,6 +33,7 @@ final class Checkpointer implements AutoCloseable {
   private final Environment environment;
   private final ItemStore store;
   private final Log log;
+  private final DiskReserve reserve;
   private final Messenger<NodeMessage> messenger;
   private final Collection<StorageReplica> replicas;
   private final Set<Long> dropped;
@@ -63,6 +65,7 @@ final class Checkpointer implements AutoCloseable {
     this.environment = node.environment();
     this.store = node.store();
     this.log = node.log();
+    this.reserve = node.reserve();
     this.messenger = node.messenger();
     this.replicas = replicas;
     this.dropped = dropped;
@@ -96,9 +99,14 @@ final class Checkpointer implements AutoCloseable {
     }
   }
 
+  /// Within the disk reserve, the log must reuse its segments instead of growing.
+  private int segmentsMax() {
+    return reserve.isReached() && log.hasSpace() ? 1 : options.logSegmentsMax();
+  }
+
   private void poll() {
     int segments = log.liveSegments();
-    boolean isLong = segments > options.logSegmentsMax();
+    boolean isLong = segments > segmentsMax();
     ArchiveBacklog backlog = options.backlog();
     waitsForArchive = backlog.rejectsWrites() && backlog.isFull(segments);
     // While writes are rejected the log cannot grow, so keep checkpointing as the archive catches
@@ -139,7 +147,7 @@ final class Checkpointer implements AutoCloseable {
   /// Takes a checkpoint. Everything applied before the flush starts is durable when it finishes.
   private void checkpoint() {
     record Prepared(StoreProgress progress, CompletableFuture<StoreProgress.Saved> saved) {}
-    LogPins pins = log.pins(options.logSegmentsMax()).join();
+    LogPins pins = log.pins(segmentsMax()).join();
     Set<Long> pinning = new HashSet<>(pins.groups());
     List<Prepared> prepared = new ArrayList<>();
     List<Long> droppedBefore = new ArrayList<>(dropped);
@@ -153,7 +161,7 @@ final class Checkpointer implements AutoCloseable {
     if (!flush()) {
       return;
     }
-    boolean mustShrink = log.liveSegments() > LAGGING_FACTOR * options.logSegmentsMax();
+    boolean mustShrink = log.liveSegments() > LAGGING_FACTOR * segmentsMax();
     if (mustShrink) {
       messenger.connected().forEach(peer -> messenger.send(peer, new ReplicaMessage.Flush()));
     }

@@ -1,14 +1,14 @@
 package dev.evenkeel.replication.storagenode;
 
 import dev.evenkeel.replication.replica.ReplicaContext;
-/// Returns the space of deleted data to the file system while a node has reached its disk reserve.
-/// The store normally does that as a side effect of new writes, which have stopped. Only the ticker
-/// may call [#poll].
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
+/// Returns the space of deleted data to the file system while a node has reached its disk reserve.
+/// The store normally does that as a side effect of new writes, which have stopped. Only the ticker
+/// may call [#poll].
 final class SpaceReclaimer {
   private static final System.Logger LOGGER = System.getLogger(SpaceReclaimer.class.getName());
 

@@ -46,6 +46,7 @@ import dev.evenkeel.tools.cli.replica.LinkCommand;
 import dev.evenkeel.tools.cli.replica.PeersCommand;
 import dev.evenkeel.tools.cli.replica.ReplicasCommand;
 import dev.evenkeel.tools.cli.rollout.RolloutCommand;
+import dev.evenkeel.tools.cli.server.DumpCommand;
 import dev.evenkeel.tools.cli.server.KeysCommand;
 import dev.evenkeel.tools.cli.server.Launcher;
 import dev.evenkeel.tools.cli.server.RestoreCommand;
@@ -123,6 +124,7 @@ public final class RootCommand implements Runnable {
     commands.add("sql", () -> new SqlCommand(context));
     commands.add("import", () -> new ImportCommand(context));
     commands.add("export", () -> new ExportCommand(context));
+    commands.add("dump", () -> new DumpCommand(launcher, context));
     commands.add("import-errors", () -> new ImportErrorsCommand(context));
     commands.group("Cluster commands");
     commands.add("nodes", () -> new NodesCommand(context));

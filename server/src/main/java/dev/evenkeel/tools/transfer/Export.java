@@ -53,6 +53,7 @@ public final class Export {
   private final TableShape table;
   private final Duration retryTimeout;
   private final Form form;
+  private final boolean isConsistent;
   private final TransferProgress progress;
 
   /// Guards the fields below.
@@ -80,11 +81,13 @@ public final class Export {
       DynamoClient client,
       TableShape table,
       Form form,
+      boolean isConsistent,
       Duration retryTimeout,
       TransferProgress progress) {
     this.client = client;
     this.table = table;
     this.form = form;
+    this.isConsistent = isConsistent;
     this.retryTimeout = retryTimeout;
     this.progress = progress;
     progress.totalBytes().set(0);
@@ -114,7 +117,13 @@ public final class Export {
   public void run(Path file, LongConsumer onResume)
       throws IOException, ClientException, InterruptedException {
     Path part = file.resolveSibling(file.getFileName() + ".part");
-    String job = form + " of " + table.name() + " at " + client.target().endpoint();
+    String job =
+        form
+            + " of "
+            + table.name()
+            + " at "
+            + client.target().endpoint()
+            + (isConsistent ? "" : ", eventual");
     ResumePoint resumePoint = new ResumePoint(file, job);
     Map<String, AttributeValue> before = Files.exists(part) ? resumePoint.read() : Map.of();
     positions.putAll(before);
@@ -213,7 +222,7 @@ public final class Export {
     DynamoClient segmentClient = client.withRetryTimeout(retryTimeout);
     Map<String, AttributeValue> request = new LinkedHashMap<>();
     request.put("TableName", new AttributeValue.S(table.name()));
-    request.put("ConsistentRead", new AttributeValue.Bool(true));
+    request.put("ConsistentRead", new AttributeValue.Bool(isConsistent));
     request.put("Segment", AttributeValue.N.of(segment));
     request.put("TotalSegments", AttributeValue.N.of(SEGMENTS));
     AttributeValue position = positions.get(segment);

@@ -47,6 +47,23 @@ class AccessKeysTest {
   }
 
   @Test
+  void appliesARevocationThatCannotBeStoredYet() throws IOException {
+    AccessKeys keys = AccessKeys.open(directory, CLOCK);
+    keys.add("ROOT", SECRET);
+    AccessKeys peer = AccessKeys.inMemory(CLOCK);
+    peer.merge(keys.merge(""));
+    peer.remove("ROOT");
+    Path obstacle = Files.createDirectories(directory.resolve("access-keys.json.new/obstacle"));
+
+    assertThatThrownBy(() -> keys.merge(peer.merge(""))).isInstanceOf(IOException.class);
+    assertThat(keys.find("ROOT")).isNull();
+
+    Files.delete(obstacle);
+    keys.save();
+    assertThat(AccessKeys.open(directory, CLOCK).find("ROOT")).isNull();
+  }
+
+  @Test
   void missingDirectoryHasNoKeysAndIsNotCreated() throws IOException {
     AccessKeys keys = AccessKeys.open(directory, CLOCK);
     assertThat(keys.isEmpty()).isTrue();

@@ -37,7 +37,7 @@ final class Cluster {
   static final String PLAIN = "plain";
 
   /// Small segments are reused within a run, so a replica keeps only the log that it must.
-  private static final LogOptions LOG =
+  static final LogOptions LOG =
       new LogOptions(
           "log", 256 << 10, 128 << 10, 64 << 10, 1 << 20, 1 << 20, 2, Duration.ofMillis(100));
 

@@ -26,6 +26,7 @@ public enum Procedure {
   COMPETING_RESTARTS(cluster -> new CompetingRestarts(cluster).run()),
   DRAIN(cluster -> new NodeChanges(cluster).drain()),
   REPLACE_NODE(cluster -> new NodeChanges(cluster).replace()),
+  FREE_DISK_SPACE(FullDisks::run),
   SCRUB_REPAIR(cluster -> new ScrubRepair(cluster).run());
 
   @SuppressWarnings("ImmutableEnumChecker") // The lambdas have no state.

@@ -11,6 +11,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,11 @@ public final class FakeLauncher implements Launcher {
       throw bug;
     }
     return new Stopped(failure, whileRunning);
+  }
+
+  @Override
+  public boolean dump(List<Path> directories, Path output, Consumer<String> report) {
+    return true;
   }
 
   @Override

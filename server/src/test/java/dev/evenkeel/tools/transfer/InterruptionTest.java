@@ -151,7 +151,7 @@ class InterruptionTest {
 
   private Export export(Form form, Duration retryTimeout) {
     return new Export(
-        table.client(), FakeTable.shape(), form, retryTimeout, new TransferProgress());
+        table.client(), FakeTable.shape(), form, true, retryTimeout, new TransferProgress());
   }
 
   /// A listener that ignores all events.

@@ -62,6 +62,12 @@ public final class ExportCommand extends ClientCommand {
       })
   private @Nullable String format;
 
+  @Option(
+      names = "--eventual",
+      description =
+          "Use eventually consistent reads, which need no quorum but may miss recent writes.")
+  private boolean isEventual;
+
   public ExportCommand(CommandContext context) {
     super(context);
   }
@@ -77,7 +83,7 @@ public final class ExportCommand extends ClientCommand {
     Form form = form();
     TableShape shape = TableShape.describe(client, table);
     TransferProgress transferProgress = new TransferProgress();
-    Export export = new Export(client, shape, form, RETRY_TIMEOUT, transferProgress);
+    Export export = new Export(client, shape, form, !isEventual, RETRY_TIMEOUT, transferProgress);
     try (ProgressLine progress = new ProgressLine(context(), transferProgress)) {
       if (file == null || file.equals("-")) {
         export.run(context().out());

@@ -8,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,13 @@ public interface Launcher {
   ///
   /// @throws CommandException if the keys cannot be read
   AccessKeys accessKeys(Settings settings) throws CommandException;
+
+  /// Writes the tables in the data directories of stopped nodes to files.
+  ///
+  /// @param report receives a line for each table and each problem
+  /// @return whether the dump is complete
+  boolean dump(List<Path> directories, Path output, Consumer<String> report)
+      throws CommandException;
 
   /// Fails if the data directory belongs to a cluster that has not enabled the feature yet.
   default void require(Feature feature, Settings settings) throws CommandException {}

@@ -1,0 +1,244 @@
+package dev.evenkeel.node.dump;
+
+import dev.evenkeel.cluster.catalogue.ReservedGroups;
+import dev.evenkeel.cluster.catalogue.SystemPartition;
+import dev.evenkeel.cluster.catalogue.SystemTableSnapshot;
+import dev.evenkeel.cluster.catalogue.Transfer;
+import dev.evenkeel.cluster.message.Transaction;
+import dev.evenkeel.config.CommandException;
+import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.codec.PartitionKeys;
+import dev.evenkeel.data.codec.StoredKeys;
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.KeySchema;
+import dev.evenkeel.data.model.Partition;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.frontend.format.TextFormats;
+import dev.evenkeel.node.directory.DataDirectory;
+import dev.evenkeel.node.directory.StoreDirectory;
+import dev.evenkeel.platform.runtime.DirectoryTrees;
+import dev.evenkeel.platform.runtime.DurableDirectories;
+import dev.evenkeel.platform.task.Lifecycle;
+import dev.evenkeel.replication.partition.OrphanedLocks;
+import dev.evenkeel.service.transaction.LedgerOutcome;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Writes the tables in the directories of stopped nodes to files of DynamoDB JSON.
+public final class Dump {
+  /// Table names can be longer than file names.
+  private static final int NAME_CHARS_MAX = 200;
+
+  private final StoppedReplicas replicas;
+  private final Path output;
+  private final Consumer<String> report;
+  private final TextFormats formats = new TextFormats();
+  private boolean isComplete = true;
+
+  private Dump(StoppedReplicas replicas, Path output, Consumer<String> report) {
+    this.replicas = replicas;
+    this.output = output;
+    this.report = report;
+  }
+
+  /// @param report receives a line for each table and each problem
+  /// @return false if a problem was reported
+  public static boolean run(List<Path> directories, Path output, Consumer<String> report)
+      throws IOException, CommandException {
+    try (Lifecycle lifecycle = new Lifecycle()) {
+      List<Path> homes = new ArrayList<>();
+      for (Path directory : directories) {
+        homes.addAll(homes(directory));
+      }
+      for (Path root : homes.stream().map(Dump::dataDirectory).distinct().toList()) {
+        if (output.toFile().getCanonicalFile().toPath().startsWith(root)) {
+          throw CommandException.usage("--output must be outside the data directory " + root);
+        }
+        DataDirectory.lockForReading(root, lifecycle);
+      }
+      if (!list(Files.createDirectories(output)).isEmpty()) {
+        throw CommandException.failure(output + " is not empty; choose another --output");
+      }
+      Path copies = Files.createTempDirectory(output, ".stores");
+      AutoCloseable deleteCopies = () -> DirectoryTrees.delete(copies);
+      lifecycle.add(deleteCopies);
+      Dump dump = new Dump(new StoppedReplicas(lifecycle), output, report);
+      for (Path home : homes) {
+        dump.add(home, Files.createTempDirectory(copies, ""));
+      }
+      dump.writeTables();
+      return dump.isComplete;
+    }
+  }
+
+  /// Returns the directory of a node, or those of a single process's zones.
+  private static List<Path> homes(Path given) throws IOException, CommandException {
+    if (!Files.isDirectory(given)) {
+      throw CommandException.failure("directory not found: " + given);
+    }
+    Path directory = given.toRealPath();
+    List<Path> homes =
+        Files.exists(directory.resolve(StoreDirectory.NAME))
+            ? List.of(directory)
+            : list(directory).stream().filter(Dump::isZone).toList();
+    if (homes.isEmpty()) {
+      throw CommandException.failure(given + " holds no store; pass the data directory of a node");
+    }
+    return homes;
+  }
+
+  private static boolean isZone(Path path) {
+    return String.valueOf(path.getFileName()).matches("zone-[a-c]");
+  }
+
+  private static Path dataDirectory(Path home) {
+    return isZone(home) && DataDirectory.isNew(home)
+        ? Objects.requireNonNull(home.getParent())
+        : home;
+  }
+
+  private static List<Path> list(Path directory) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
+      return files.sorted().toList();
+    }
+  }
+
+  private void add(Path home, Path copy) throws CommandException {
+    try {
+      replicas.add(
+          home,
+          copy,
+          damage ->
+              problem("recent writes of " + home + " may be missing: " + damage.getMessage()));
+    } catch (IOException e) {
+      problem(
+          "cannot read "
+              + home
+              + ": "
+              + String.valueOf(e.getMessage())
+                  .replace(copy.toString(), home.resolve(StoreDirectory.NAME).toString()));
+    }
+  }
+
+  private void problem(String text) {
+    isComplete = false;
+    report.accept("INCOMPLETE: " + text);
+  }
+
+  private void writeTables() throws IOException, CommandException {
+    if (replicas.tables().isEmpty()) {
+      throw CommandException.failure("no readable replica was found");
+    }
+    List<BinaryItem> catalogue = new ArrayList<>();
+    Set<String> problems = new TreeSet<>();
+    replicas.read(SystemPartition.ID, items(SystemPartition.ID), catalogue::add, problems);
+    if (problems.isEmpty()) {
+      for (Table table : new SystemTableSnapshot(catalogue).tables()) {
+        write(table);
+      }
+      return;
+    }
+    problem(
+        "tables and indexes are named by their IDs, because the catalogue cannot be read: "
+            + String.join("; ", problems));
+    for (long id : replicas.tables()) {
+      if (!ReservedGroups.has(id)) {
+        write(id, "id-" + id, "");
+      }
+    }
+  }
+
+  private void write(Table table) throws IOException {
+    if (table.status() == Table.Status.DELETING) {
+      return;
+    }
+    String name = table.name();
+    if (!table.servesClients()) {
+      problem(name + ": the table was still being created");
+    }
+    KeySchema keys = table.schema().keys();
+    write(
+        table.id(),
+        name.length() <= NAME_CHARS_MAX
+            ? name
+            : name.substring(0, NAME_CHARS_MAX) + "~" + table.id(),
+        Stream.concat(Stream.of(keys.partition()), Stream.ofNullable(keys.sort()))
+            .map(key -> key.name() + ":" + key.type())
+            .collect(Collectors.joining(" ", ", key ", "")));
+  }
+
+  private void write(long table, String name, String keys) throws IOException {
+    Set<String> problems = new TreeSet<>();
+    for (StoppedReplicas.Replica replica : replicas.of(table)) {
+      settleTransactions(replica, problems);
+    }
+    Path part = output.resolve(name + ".part");
+    long[] count = new long[1];
+    try (FileChannel file =
+            FileChannel.open(part, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+        OutputStream out = new BufferedOutputStream(Channels.newOutputStream(file))) {
+      replicas.read(
+          table,
+          items(table),
+          item -> {
+            out.write(formats.line(Transfer.Format.DYNAMODB_JSON, item));
+            count[0]++;
+          },
+          problems);
+      out.flush();
+      file.force(true);
+    }
+    Path file =
+        Files.move(
+            part, output.resolve(name + (problems.isEmpty() ? ".jsonl" : "~incomplete.jsonl")));
+    DurableDirectories.sync(output);
+    report.accept(file + ": " + count[0] + (count[0] == 1 ? " item" : " items") + keys);
+    problems.forEach(text -> problem(name + ": " + text));
+  }
+
+  private static StoredKeys.Range items(long table) {
+    return PartitionKeys.items(Partition.whole(table));
+  }
+
+  /// Applies the prepared writes of the transactions that the ledger shows as committed.
+  private void settleTransactions(StoppedReplicas.Replica replica, Set<String> problems) {
+    Partition partition = replica.state().partition();
+    Set<Transaction> committed = new HashSet<>();
+    Set<String> ofLedger = new TreeSet<>();
+    try {
+      for (Transaction transaction : OrphanedLocks.transactions(replica.store(), partition)) {
+        byte[] key =
+            StoredKeys.item(
+                ReservedGroups.LEDGER, new AttributeValue.S(transaction.ledgerKey()), null);
+        replicas.read(
+            ReservedGroups.LEDGER,
+            new StoredKeys.Range(key, StoredKeys.successor(key)),
+            entry -> {
+              if (LedgerOutcome.isCommittedBy(Long.MAX_VALUE, transaction, entry)) {
+                committed.add(transaction);
+              }
+            },
+            ofLedger);
+      }
+      OrphanedLocks.resolve(replica.store(), partition, committed::contains);
+    } catch (IOException _) {
+      problems.add("open transactions may be missing, because a file is damaged");
+    }
+    ofLedger.forEach(text -> problems.add("the outcome of open transactions is unknown: " + text));
+  }
+}

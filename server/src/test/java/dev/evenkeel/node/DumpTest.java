@@ -1,0 +1,49 @@
+package dev.evenkeel.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.config.ExitCodes;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("extended")
+class DumpTest {
+  @TempDir private Path directory;
+
+  private int dump(StoppedServer server, String zone, String output) {
+    return server.shell.run(
+        "dump",
+        server.data.resolve(zone).toString(),
+        "--output",
+        directory.resolve(output).toString());
+  }
+
+  @Test
+  void readsAroundDamageAndReportsWhatIsMissing() throws Exception {
+    StoppedServer server = new StoppedServer(directory);
+    assertThat(dump(server, "zone-a", "data/inside")).isEqualTo(ExitCodes.USAGE);
+    Path file = server.sortedFile("zone-a");
+    byte[] bytes = Files.readAllBytes(file);
+    bytes[bytes.length / 2] ^= 1;
+    Files.write(file, bytes);
+
+    assertThat(dump(server, "zone-a", "one")).isEqualTo(ExitCodes.INCOMPLETE);
+    assertThat(Files.readAllLines(directory.resolve("one/things~incomplete.jsonl")).size())
+        .isBetween(StoppedServer.ITEMS - 20, StoppedServer.ITEMS - 1);
+
+    assertThat(dump(server, "", "all")).as(server.shell::out).isZero();
+    assertThat(server.shell.out()).endsWith("things.jsonl: 200 items, key p:N\n");
+    assertThat(dump(server, "", "all")).as("the output exists").isEqualTo(ExitCodes.FAILURE);
+
+    Files.write(StoppedServer.files(server.data.resolve("zone-b/log")).getLast(), new byte[1]);
+    assertThat(dump(server, "zone-b", "log")).isEqualTo(ExitCodes.INCOMPLETE);
+    assertThat(directory.resolve("log/things.jsonl"))
+        .hasSameTextualContentAs(directory.resolve("all/things.jsonl"));
+
+    Files.delete(server.sortedFile("zone-c"));
+    assertThat(dump(server, "zone-c", "none")).as(server.shell::out).isEqualTo(ExitCodes.FAILURE);
+  }
+}
