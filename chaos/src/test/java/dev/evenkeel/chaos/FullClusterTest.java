@@ -14,7 +14,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -116,13 +115,6 @@ class FullClusterTest {
         Await.sleep(Duration.ofSeconds(1));
       }
     }
-    System.out.println(
-        "filled "
-            + items
-            + " "
-            + Instant.now()
-            + " "
-            + (disks.getFirst().root().toFile().getUsableSpace() >> 20));
     return items;
   }
 

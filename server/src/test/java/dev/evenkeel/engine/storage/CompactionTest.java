@@ -26,8 +26,8 @@ class CompactionTest {
       store.write(batch);
       store.flush();
       batch.clear();
-      for (byte key = 0; key < KEYS; key += 2) {
-        batch.delete(new byte[] {key});
+      for (int key = 0; key < KEYS; key += 2) {
+        batch.delete(new byte[] {(byte) key});
       }
       store.write(batch);
       store.compact();
