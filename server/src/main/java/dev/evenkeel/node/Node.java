@@ -9,7 +9,6 @@ import dev.evenkeel.control.status.HealthMonitor;
 import dev.evenkeel.control.status.RegionHealth;
 import dev.evenkeel.control.status.RegionStatus;
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.engine.rpc.Affiliation;
 import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.frontend.api.Origin;
 import dev.evenkeel.frontend.api.table.TableOperations;
@@ -153,6 +152,7 @@ final class Node implements Launcher.Running {
     AccessRules access = AccessRules.check(settings, bind.getAddress(), keyDirectory(directory));
     @Nullable ServerTls files = settings.tls();
     tls = files == null ? null : EndpointTls.open(files.certificate(), files.key());
+    RecoveryFence fence = new RecoveryFence(locked, this::mustStop);
     AccessKeys accessKeys = openKeys(directory);
     Topology topology = topology(directory);
     StartupWatch watch = lifecycle.add(new StartupWatch(settings, topology, telemetry));
@@ -161,12 +161,12 @@ final class Node implements Launcher.Running {
     // single process opens its port last, because scripts wait for the port.
     @Nullable HttpEndpoint early = member == null ? null : openStarting(bind, topology, accessKeys);
     // Opened before all its users, so that it is closed after them.
-    @Nullable ObjectStore archive = ArchiveWiring.open(settings, lifecycle);
+    @Nullable ObjectStore objects = ArchiveWiring.open(settings, lifecycle);
+    @Nullable ObjectStore archive = fence.guard(objects, settings);
     @Nullable ArchivedKeys archivedKeys = KeyTasks.archived(settings, accessKeys, archive, isNew);
     Iam.Options iam = AccessWiring.options(settings, directory, accessKeys, topology);
     Rejoin rejoin = lifecycle.add(new Rejoin(topology));
-    Topology.Opened opened =
-        topology.open(locked == null ? _ -> Affiliation.inMemory() : locked::affiliation);
+    Topology.Opened opened = topology.open(fence);
     // By now, a node with join addresses has the identity of any existing cluster.
     boolean isNewCluster =
         member != null && !member.joins().isEmpty() && opened.affiliation().identity().isEmpty();
@@ -202,7 +202,7 @@ final class Node implements Launcher.Running {
     watch.started();
     new KeyTasks(settings, accessKeys, topology, database).start(runner, archivedKeys);
     MonitoringWiring monitoring = startMonitoring(database, environment, runner);
-    if (archive instanceof S3ObjectStore bucket) {
+    if (objects instanceof S3ObjectStore bucket) {
       environment.tasks().fork("archive-check", () -> ArchiveWiring.probe(bucket, environment));
     }
     // Added last so that they run first on shutdown, while the node still serves requests.

@@ -13,6 +13,7 @@ import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.platform.telemetry.JsonLines;
 import dev.evenkeel.platform.telemetry.Logs;
 import dev.evenkeel.tools.cli.server.Launcher;
+import dev.evenkeel.tools.cli.server.Survivor;
 import io.netty.util.internal.logging.InternalLoggerFactory;
 import io.netty.util.internal.logging.JdkLoggerFactory;
 import java.io.IOException;
@@ -89,7 +90,12 @@ public final class NodeLauncher implements Launcher {
     }
   }
 
-  private static void report(Throwable bug) {
+  @Override
+  public Survivor survivor(Settings settings) throws IOException, CommandException {
+    return NodeRecovery.open(settings);
+  }
+
+  static void report(Throwable bug) {
     System.getLogger(NodeLauncher.class.getName())
         .log(System.Logger.Level.ERROR, "this is a bug", bug);
   }

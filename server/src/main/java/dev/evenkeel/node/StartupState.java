@@ -11,6 +11,7 @@ import dev.evenkeel.control.autoadmin.table.Bootstrap;
 import dev.evenkeel.control.autoadmin.table.CapacityDecision;
 import dev.evenkeel.control.autoadmin.table.LedgerBootstrap;
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.engine.rpc.ClusterId;
 import dev.evenkeel.engine.rpc.ClusterIdentity;
 import dev.evenkeel.node.Database.Options;
 import dev.evenkeel.platform.environment.Clock;
@@ -54,9 +55,9 @@ record StartupState(
     if (cluster.stage() == ClusterIdentity.Stage.BOOTSTRAPPING) {
       version.raise(new ClusterVersion.State(cluster.versionMin(), cluster.versionMin()));
     }
-    String region =
-        RegionId.of(system, () -> cluster.hasId() ? cluster.id() : RegionId.random(random));
-    options.affiliation().confirm(region);
+    String id = RegionId.of(system, () -> cluster.hasId() ? cluster.id() : RegionId.random(random));
+    options.affiliation().confirm(id);
+    String region = ClusterId.parse(id).region();
     version.refresh();
     Tombstones tombstones = new Tombstones(system);
     tombstones.initialize();

@@ -134,6 +134,11 @@ final class Blueprint {
         "control.health",
         "frontend.api.admin",
         "service.archive");
+    allow(
+        "control.recovery",
+        "control.autoadmin.table",
+        "service.archive",
+        "service.globaltable.peer");
     allow("control.availability", "frontend.api");
     allow("control.alarm", "control.availability", "control.membership");
     allow("control.activity", "control.availability", "control.membership");

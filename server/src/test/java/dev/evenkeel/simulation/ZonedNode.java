@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.evenkeel.cluster.message.HealthVerdict;
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.routing.Zones;
+import dev.evenkeel.control.recovery.FencedArchive;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.rpc.Affiliation;
@@ -22,6 +23,7 @@ import dev.evenkeel.frontend.auth.Credential;
 import dev.evenkeel.node.Database;
 import dev.evenkeel.node.DatabaseBuilder;
 import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.telemetry.MeteredRequest;
 import dev.evenkeel.replication.storagenode.NodeFile;
 import dev.evenkeel.replication.storagenode.StorageNode;
@@ -62,6 +64,9 @@ public final class ZonedNode {
 
   /// Null unless the region is [ZonedRegion#growing].
   private @Nullable Membership membership;
+
+  /// Set by a recovery, so that other runs count only their own requests to the archive.
+  boolean checksFence;
 
   /// The time until which the machine has no power.
   private long offUntilNanos;
@@ -220,6 +225,15 @@ public final class ZonedNode {
             environment.entropy().stream("process").nextLong(),
             zone().isEmpty());
     Affiliation affiliation = affiliation();
+    Runnable fence = () -> region.simulator().after(0, "replaced", this::stop);
+    affiliation.onReplaced(fence);
+    ObjectStore archive =
+        checksFence
+            ? new FencedArchive(region.archive(), affiliation::identity, environment.clock(), fence)
+            : region.archive();
+    if (archive instanceof FencedArchive fenced) {
+      environment.tasks().fork("fence-check", fenced::checkAtStart);
+    }
     NetworkMessenger<NodeMessage> messenger =
         new NetworkMessenger<>(
             environment,
@@ -271,7 +285,7 @@ public final class ZonedNode {
                   .withMonitoring(region.monitoring())
                   .withAffiliation(affiliation)
                   .withGlobal(region.global(environment))
-                  .withArchive(region.archive(), region.archived(), ScratchStore::inMemory)
+                  .withArchive(archive, region.archived(), ScratchStore::inMemory)
                   .options());
       region.opened(this, environment, database);
       return database;
@@ -416,6 +430,10 @@ public final class ZonedNode {
     }
     stopped = true;
     restartGracefully();
+  }
+
+  boolean isStopped() {
+    return stopped;
   }
 
   RegionCopy.Directory copyDirectory() {

@@ -76,9 +76,19 @@ public final class RegionHistory {
 
   public RegionHistory(SystemTable items, Catalogue catalogue, String regionId, Run own) {
     this.record = new CachedRecord<>(items, catalogue, KEY, CODEC, State.NONE);
-    this.timeline = new SystemRecord<>(items, "archive-timeline", TIMELINE);
+    this.timeline = timelineIn(items);
     this.first = new Timeline(regionId, 0, List.of());
     this.own = own;
+  }
+
+  public static SystemRecord<Timeline> timelineIn(SystemTable items) {
+    return new SystemRecord<>(items, "archive-timeline", TIMELINE);
+  }
+
+  /// Begins a new history in the system table of a stopped region.
+  public static void begin(SystemTable items, Timeline next) {
+    new SystemRecord<>(items, KEY, CODEC).update(State.NONE, _ -> State.NONE);
+    timelineIn(items).replace(timelineIn(items).read(), next);
   }
 
   /// Returns the run of this process, which may not have been recorded yet. Does not block.

@@ -7,7 +7,8 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /// The region's unique ID, which is independent of its name and stored in the system item `region`.
-/// The region's archive objects are stored under this ID.
+/// The region's archive objects are stored under this ID. After a recovery, the item holds a longer
+/// [dev.evenkeel.engine.rpc.ClusterId].
 public final class RegionId {
   private static final Codec<String> CODEC = Codec.text("id", id -> id);
 
@@ -33,6 +34,10 @@ public final class RegionId {
   ///
   /// @param generator generates an ID if the region has none yet
   public static String of(SystemTable items, Supplier<String> generator) {
-    return new SystemRecord<>(items, KEY, CODEC).createIfAbsent(generator);
+    return in(items).createIfAbsent(generator);
+  }
+
+  public static SystemRecord<String> in(SystemTable items) {
+    return new SystemRecord<>(items, KEY, CODEC);
   }
 }

@@ -112,7 +112,7 @@ public final class SystemPartition implements SystemTable {
     return new Updates(updates.slot(), updates.isComplete(), changed, gone);
   }
 
-  static byte[] storedKey(String key) {
+  public static byte[] storedKey(String key) {
     return StoredKeys.item(ID, new AttributeValue.S(key), null);
   }
 

@@ -29,6 +29,7 @@ import dev.evenkeel.frontend.api.admin.Fleet;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.replication.storagenode.Peers;
 import dev.evenkeel.replication.storagenode.StorageNode;
+import dev.evenkeel.simulation.allfeatures.Plan;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -298,7 +299,7 @@ public final class RegionFleet implements Fleet {
     if (!stopped.isEmpty()) {
       throw ApiException.validation(
           HealthProblems.text(stopped)
-              + " would lose quorum: first bring nodes back with their data directories");
+              + " would lose quorum: first bring nodes back with their data directories, or see 'evenkeel recover --help'");
     }
     if (!isDryRun) {
       nodeRegistry.change(roster -> roster.without(node));

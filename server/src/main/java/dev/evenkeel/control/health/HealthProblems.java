@@ -20,7 +20,8 @@ public final class HealthProblems {
         "unavailable",
         text(groups)
             + " can be neither written nor read consistently: bring back the nodes that are"
-            + " unreachable, with their data directories, and free space on full disks",
+            + " unreachable, with their data directories, and free space on full disks; if their data is"
+            + " lost, see 'evenkeel recover --help'",
         "every group is available again");
   }
 

@@ -31,10 +31,14 @@ public final class NodeRegistry {
   /// @param readJobs refreshes the cached job list for callers that cannot block
   public NodeRegistry(SystemTable items, Zones zones, int node, Runnable readJobs) {
     this.readJobs = readJobs;
-    this.record = new SystemRecord<>(items, "nodes", CODEC);
+    this.record = in(items);
     this.zones = zones;
     this.node = node;
     this.task = BackgroundTask.every("node-registry", POLL_INTERVAL, this::runOnce);
+  }
+
+  public static SystemRecord<Roster> in(SystemTable items) {
+    return new SystemRecord<>(items, "nodes", CODEC);
   }
 
   public BackgroundTask task() {

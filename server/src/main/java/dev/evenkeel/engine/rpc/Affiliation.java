@@ -28,6 +28,7 @@ public final class Affiliation {
 
   private volatile Runnable changeListener = () -> {};
   private volatile Runnable claimListener = () -> {};
+  private volatile Runnable replacementListener = () -> {};
 
   /// @param versionMax the highest cluster version that this process supports
   public Affiliation(ClusterIdentity saved, int versionMax, Store store) {
@@ -115,5 +116,15 @@ public final class Affiliation {
 
   void claimed() {
     claimListener.run();
+  }
+
+  /// Sets the listener that is called whenever a peer shows that a recovery has replaced this
+  /// process's cluster. The listener must not block.
+  public void onReplaced(Runnable listener) {
+    replacementListener = listener;
+  }
+
+  void replaced() {
+    replacementListener.run();
   }
 }

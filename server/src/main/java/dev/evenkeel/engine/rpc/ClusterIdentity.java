@@ -57,6 +57,15 @@ public record ClusterIdentity(Stage stage, String id, int versionMin) {
     return hasId() && other.hasId() && !id.equals(other.id);
   }
 
+  boolean replaces(ClusterIdentity other) {
+    return ClusterId.parse(id).replaces(ClusterId.parse(other.id));
+  }
+
+  /// Whether `evenkeel recover` has formed this cluster.
+  public boolean isRecovered() {
+    return ClusterId.parse(id).recoveries() > 0;
+  }
+
   public ClusterIdentity requiring(int version) {
     return new ClusterIdentity(stage, id, Math.max(versionMin, version));
   }

@@ -32,7 +32,10 @@ final class Handshake {
   @Nullable HandshakeRejection evaluate(Hello theirs, int expected, Network.Connection connection) {
     @Nullable String foreign = whyForeign(theirs);
     if (foreign != null) {
-      return rejection(Reason.OTHER_REGION, foreign);
+      return ours.cluster().replaces(theirs.cluster())
+              && Feature.QUORUM_RECOVERY.isIn(theirs.versionMax())
+          ? rejection(Reason.REPLACED, belongs(theirs) + ", which 'evenkeel recover' has replaced")
+          : rejection(Reason.OTHER_REGION, foreign);
     }
     if (!sharesVersion(theirs)) {
       return rejection(

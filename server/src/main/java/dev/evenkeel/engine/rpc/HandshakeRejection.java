@@ -23,7 +23,9 @@ public record HandshakeRejection(Reason reason, boolean byPeer, String message) 
     /// The nodes have no cluster version in common.
     UNKNOWN_VERSION(6),
     /// The address or the certificate belongs to a different node.
-    OTHER_NODE(7);
+    OTHER_NODE(7),
+    /// A recovery has replaced the cluster of the rejected node. Since cluster version 4.
+    REPLACED(8);
 
     private final int number;
 

@@ -300,7 +300,11 @@ public final class NetworkMessenger<M> implements Messenger<M> {
       } else if (theirs.cluster().conflictsWith(affiliation.identity())
           && theirs.sender().region().equals(sender.region())
           && connection.mayBe(theirs.node())) {
-        affiliation.claimed();
+        if (theirs.cluster().replaces(affiliation.identity())) {
+          affiliation.replaced();
+        } else {
+          affiliation.claimed();
+        }
       }
     }
     return rejection;
@@ -367,6 +371,9 @@ public final class NetworkMessenger<M> implements Messenger<M> {
 
   void onRejected(HandshakeRejection rejection) {
     metrics.hit(RpcMetrics.REJECTED);
+    if (rejection.byPeer() && rejection.reason() == HandshakeRejection.Reason.REPLACED) {
+      affiliation.replaced();
+    }
     listener.rejected(rejection);
     observer.accept(rejection);
   }

@@ -91,6 +91,23 @@ public final class RocksItemStore implements ItemStore {
     }
   }
 
+  /// Opens a store without changing its files. A damaged file fails only the reads that need it.
+  public static RocksItemStore openReadOnly(Path directory, StoreMemory memory) throws IOException {
+    RocksTuning tuning = new RocksTuning(RocksSettings.of(directory), memory);
+    RocksFailure failure = new RocksFailure(directory, _ -> {});
+    try {
+      return new RocksItemStore(
+          failure,
+          tuning,
+          RocksDB.openReadOnly(
+              tuning.options().setCreateIfMissing(false).setParanoidChecks(false),
+              directory.toString()));
+    } catch (RocksDBException e) {
+      tuning.close();
+      throw failure.of("open", e);
+    }
+  }
+
   @Override
   public byte @Nullable [] get(byte[] key) throws IOException {
     begin();

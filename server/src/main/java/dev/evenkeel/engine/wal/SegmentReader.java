@@ -133,7 +133,7 @@ final class SegmentReader {
     void record(long batch, int ordinal, int end) throws IOException;
   }
 
-  private boolean isRecord(int position) throws IOException {
+  boolean isRecord(int position) throws IOException {
     if (!mayBegin(position)) {
       return false;
     }
@@ -141,7 +141,8 @@ final class SegmentReader {
     return segment.records().verifies(window, at, position);
   }
 
-  private int wholeRecord(int position) throws IOException {
+  /// Loads the record at `position`, and returns its offset in the [#window].
+  int wholeRecord(int position) throws IOException {
     int at = at(position, RecordFormat.HEADER_BYTES);
     return at(position, RecordFormat.bytes(RecordFormat.length(window, at)));
   }

@@ -48,7 +48,7 @@ public final class DataDirectory implements AutoCloseable {
   /// Name of the directory that holds one data directory for each region of `--regions`.
   public static final String REGIONS = "regions";
 
-  private static final String CLUSTER = "cluster";
+  static final String CLUSTER = "cluster";
   private static final String NEW = ".new";
   private static final String FORMAT = "evenkeel data directory, format ";
   private static final int FIRST_FORMAT = 1;
@@ -202,7 +202,7 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /// Writes the marker first, so that an ID is never read with too low a version.
-  private void save(ClusterIdentity cluster) throws IOException {
+  void save(ClusterIdentity cluster) throws IOException {
     int format = cluster.versionMin() == Feature.OLDEST ? FIRST_FORMAT : cluster.versionMin();
     write(path, MARKER, FORMAT + format);
     if (cluster.stage() != ClusterIdentity.Stage.UNIDENTIFIED) {
@@ -302,7 +302,7 @@ public final class DataDirectory implements AutoCloseable {
             + "' to that file");
   }
 
-  private static String read(Path file) throws IOException {
+  static String read(Path file) throws IOException {
     try {
       return new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip();
     } catch (IOException e) {
@@ -311,7 +311,7 @@ public final class DataDirectory implements AutoCloseable {
   }
 
   /// Replaces a file atomically and durably, unless it already has this content.
-  private static void write(Path path, String name, String line) throws IOException {
+  static void write(Path path, String name, String line) throws IOException {
     Path target = path.resolve(name);
     if (!Files.exists(target) || !read(target).equals(line)) {
       Path fresh = path.resolve(name + NEW);

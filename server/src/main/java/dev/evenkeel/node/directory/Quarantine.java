@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 /// A node without enough peers to heal it is left untouched.
 public final class Quarantine implements NodeRepair {
   private static final System.Logger LOGGER = System.getLogger(Quarantine.class.getName());
-  private static final String MARKER = "damaged";
+  static final String MARKER = "damaged";
   private static final String MARKER_NEW = "damaged.new";
 
   /// Starts the reason in the marker if a salvage may suffice. Earlier releases do not know it, and
@@ -56,7 +56,7 @@ public final class Quarantine implements NodeRepair {
 
   /// The files to move, in order. The identity file goes last, because while it exists the node
   /// detects that the others are missing.
-  private static final List<String> CONTENTS =
+  static final List<String> CONTENTS =
       List.of(LogOptions.DEFAULT.directory(), StoreDirectory.NAME, NodeFile.NAME);
 
   /// The minimum number of nodes that can tolerate losing one.

@@ -188,7 +188,11 @@ public final class MultiProcessTopology implements Topology {
     NetworkMessenger<NodeMessage> messenger = messenger(environment, file, affiliation);
     SelfFencing fencing =
         new SelfFencing(
-            environment.clock(), messenger::connected, this::isEstablished, stopHandlers.stop());
+            environment.clock(),
+            messenger::connected,
+            () ->
+                isEstablished() || (!member.isRouterOnly() && affiliation.identity().isRecovered()),
+            stopHandlers.stop());
     messenger.onRejection(fencing::onRejected);
     LogThrottle logThrottle = new LogThrottle();
     messenger.onUnidentifiedFailure(failure -> {

@@ -92,7 +92,7 @@ final class PeerDiscovery {
         bootstraps = !hasOwnQuorum && joinUnlessAllEmpty(affiliation);
       } else if (!member.joins().isEmpty()) {
         join();
-      } else if (hasOwnQuorum && !peers.isEmpty()) {
+      } else if (hasOwnQuorum && !peers.isEmpty() && !affiliation.identity().isRecovered()) {
         awaitAnyPeer();
       }
     } catch (InterruptedException e) {

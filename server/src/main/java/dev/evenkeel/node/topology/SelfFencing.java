@@ -70,6 +70,8 @@ final class SelfFencing {
   private boolean concernsThisNode(HandshakeRejection rejection) {
     return switch (rejection.reason()) {
       case OTHER_REGION, UNKNOWN_VERSION -> rejection.byPeer() && !isEstablished.getAsBoolean();
+      // The affiliation reports this to the node that was replaced.
+      case REPLACED -> false;
       default -> true;
     };
   }

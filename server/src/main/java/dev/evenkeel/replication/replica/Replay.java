@@ -13,6 +13,7 @@ import dev.evenkeel.replication.partition.SplitEntry;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Rebuilds a partition outside its group from an archived snapshot and the entries after it.
@@ -72,6 +73,19 @@ public final class Replay {
 
   public ReplicaState state() {
     return state;
+  }
+
+  /// Returns the members as of the last applied slot.
+  public Configuration configuration() {
+    return state.membership().configuration();
+  }
+
+  /// Whether entries that end with the last applied slot can be the ones that led to the state.
+  public boolean isResultOf(List<Entry> entries) {
+    return entries.reversed().stream()
+        .flatMap(entry -> Stream.ofNullable(accepted(entry)))
+        .limit(1)
+        .allMatch(command -> command.commitMicros() == state.newestCommit());
   }
 
   /// Returns the last applied slot.

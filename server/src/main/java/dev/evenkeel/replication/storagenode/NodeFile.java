@@ -96,6 +96,26 @@ public record NodeFile(
     return new NodeFile(region, identity, startCount, !wasAlone, expected);
   }
 
+  /// Creates the file for a node that has a store, and no log or votes yet.
+  public static void create(Disk disk, String region, long identity) throws IOException {
+    Map<String, String> values = new LinkedHashMap<>();
+    values.put("region", region);
+    values.put("identity", Long.toString(identity));
+    values.put("life", "0");
+    values.put("alone", "false");
+    values.put(BEGUN, "false");
+    write(disk, values);
+  }
+
+  /// Returns the identity in the file without changing it, or 0 if the file is missing or damaged.
+  public static long identity(Disk disk) {
+    try {
+      return disk.exists(NAME) ? number(read(disk), "identity") : 0;
+    } catch (IOException _) {
+      return 0;
+    }
+  }
+
   /// Returns a copy for a node that is reopened while the other nodes in its process keep running.
   public NodeFile forReopen() {
     return new NodeFile(region, identity, startCount, true, expected);

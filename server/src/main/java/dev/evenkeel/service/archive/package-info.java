@@ -11,6 +11,7 @@
 /// ```
 /// backups/<id>/<group>-<nonce>/000000 …                     items of one partition
 /// keys/…                                                    see ArchivedKeys
+/// recoveries/<region>                                       see FencedArchive
 /// regions/<timeline>/
 ///   writers/<node>-<nonce>                                  see WriterClaim; empty
 ///   journal/<node>/<time>-<bytes>-<has watermarks>          recent batches of many groups

@@ -2,7 +2,10 @@ package dev.evenkeel.service.transaction;
 
 import dev.evenkeel.cluster.message.Transaction;
 import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.model.AttributeValue;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Determines a transaction's outcome from a historical ledger entry.
@@ -35,5 +38,26 @@ public final class LedgerOutcome {
     return entry.state() == LedgerEntry.State.COMMITTED
         ? new Commit(entry.transaction(), entry.groups(), entry.commitMicros())
         : null;
+  }
+
+  /// A transaction in several groups, in any state.
+  ///
+  /// @param commitMicros 0 unless the ledger records a commit
+  public record Recorded(Transaction transaction, List<Long> groups, long commitMicros) {}
+
+  /// Returns null if the item records a transaction that takes no locks.
+  public static @Nullable Recorded recorded(BinaryItem item) {
+    LedgerEntry entry = LedgerEntry.of(item);
+    return entry.isSingleEntry()
+        ? null
+        : new Recorded(entry.transaction(), entry.groups(), entry.commitMicros());
+  }
+
+  /// Returns a ledger item with its transaction committed.
+  public static BinaryItem committed(BinaryItem item, long micros) {
+    Map<String, AttributeValue> next = new LinkedHashMap<>(item.toMap());
+    next.put("s", LedgerEntry.State.COMMITTED.value());
+    next.put("c", AttributeValue.N.of(micros));
+    return BinaryItem.of(next);
   }
 }

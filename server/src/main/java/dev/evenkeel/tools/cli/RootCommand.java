@@ -49,6 +49,7 @@ import dev.evenkeel.tools.cli.rollout.RolloutCommand;
 import dev.evenkeel.tools.cli.server.DumpCommand;
 import dev.evenkeel.tools.cli.server.KeysCommand;
 import dev.evenkeel.tools.cli.server.Launcher;
+import dev.evenkeel.tools.cli.server.RecoverCommand;
 import dev.evenkeel.tools.cli.server.RestoreCommand;
 import dev.evenkeel.tools.cli.server.StartCommand;
 import dev.evenkeel.tools.cli.shell.CommandContext;
@@ -111,6 +112,7 @@ public final class RootCommand implements Runnable {
     commands.add("start", () -> new StartCommand(launcher, context));
     commands.add("init", () -> InitCommand.line(launcher, context));
     commands.add("restore", () -> RestoreCommand.line(launcher, context));
+    commands.add("recover", () -> new RecoverCommand(launcher, context));
     commands.add("rehearse", () -> new RehearseCommand(launcher));
     commands.group("Data commands");
     commands.add("tables", () -> new TablesCommand(context));

@@ -1,7 +1,11 @@
 package dev.evenkeel.service.archive;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.evenkeel.control.recovery.FencedArchive;
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.engine.paxos.Entry;
+import dev.evenkeel.engine.rpc.ClusterId;
 import dev.evenkeel.engine.storage.Cursor;
 import dev.evenkeel.formats.Decoded;
 import dev.evenkeel.formats.Sample;
@@ -51,6 +55,11 @@ public final class ArchiveSamples {
   private Decoded decode(String pattern) throws IOException {
     return switch (pattern) {
       case "backups/#-#/#-#/#" -> chunk(records().stream().map(BinaryItem::wrap).toList());
+      case "recoveries/#" -> {
+        ClusterId cluster = ClusterId.parse(new String(content, UTF_8));
+        FencedArchive.fence(written, cluster);
+        yield new Decoded(cluster).writes(content, () -> Objects.requireNonNull(written.get(name)));
+      }
       case "keys/#" -> KeySamples.archived(name, content);
       case "regions/#/log/#/#-#-#-#-#", "regions/#/log/#/#-#-#-#-#-#-#-#" -> logBatch();
       case "regions/#/snapshots/#/#-#-#",

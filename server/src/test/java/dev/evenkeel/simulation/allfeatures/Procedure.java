@@ -27,6 +27,7 @@ public enum Procedure {
   DRAIN(cluster -> new NodeChanges(cluster).drain()),
   REPLACE_NODE(cluster -> new NodeChanges(cluster).replace()),
   FREE_DISK_SPACE(FullDisks::run),
+  RECOVER(cluster -> new QuorumLoss(cluster).run()),
   SCRUB_REPAIR(cluster -> new ScrubRepair(cluster).run());
 
   @SuppressWarnings("ImmutableEnumChecker") // The lambdas have no state.

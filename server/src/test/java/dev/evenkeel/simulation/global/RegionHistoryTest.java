@@ -8,7 +8,9 @@ import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.RegionCopy;
 import dev.evenkeel.simulation.SimulatedNode;
+import dev.evenkeel.simulation.SimulatedRecovery;
 import dev.evenkeel.simulation.Simulator;
+import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.simulation.campaign.Silence;
 import dev.evenkeel.simulation.control.Calls;
@@ -144,6 +146,34 @@ public class RegionHistoryTest {
 
   private long generation() {
     return Objects.requireNonNull(east.table().global()).definition().generation();
+  }
+
+  @Test
+  void recoveredRegionIsRefilledWithWhatOnlyItsLostNodesHad() {
+    Site north = connect("north", 3);
+    List<ZonedNode> nodes = List.copyOf(north.calls.region.nodes());
+    world.sites().forEach(site -> site.calls.startRegion());
+    world.pairAll();
+    north.calls.create(Site.TABLE, "");
+    put(north, "deleted", "old");
+    sleep(1);
+    north.addReplica(west);
+    nodes.getFirst().stop();
+    put(north, "own", "new");
+    put(west, "received", "new");
+    delete(north, "deleted");
+    sleep(5);
+    nodes.forEach(ZonedNode::stop);
+    SimulatedRecovery recovery = new SimulatedRecovery(north.calls, nodes.subList(0, 1));
+    recovery.confirm(null);
+    recovery.startSurvivors();
+    recovery.bringBack(nodes.subList(1, 3));
+    put(north, "later", "new");
+    north.awaitValue("deleted", null);
+    for (Site site : List.of(north, west)) {
+      expected.forEach(site::awaitValue);
+      assertThat(site.items()).isEqualTo(expected);
+    }
   }
 
   @Test

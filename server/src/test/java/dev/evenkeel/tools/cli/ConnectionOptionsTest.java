@@ -37,6 +37,7 @@ class ConnectionOptionsTest {
           "init",
           "keys",
           "restore region",
+          "recover",
           "rehearse",
           "rollout status",
           "rollout pause",

@@ -5,6 +5,7 @@ import dev.evenkeel.config.Settings;
 import dev.evenkeel.frontend.auth.AccessKeys;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.tools.cli.server.Launcher;
+import dev.evenkeel.tools.cli.server.Survivor;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -103,5 +104,10 @@ public final class FakeLauncher implements Launcher {
     if (masterKey != null) {
       throw CommandException.failure("there is no archive");
     }
+  }
+
+  @Override
+  public Survivor survivor(Settings settings) {
+    throw new UnsupportedOperationException();
   }
 }

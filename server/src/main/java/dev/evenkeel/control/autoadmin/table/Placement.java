@@ -39,7 +39,7 @@ public record Placement(List<List<Long>> byZone, String attribute) {
   private static final String PRELOADED = "preloaded";
   private static final Codec<Placement> CODEC = new Codec<>(Placement::encode, Placement::decode);
 
-  static SystemRecord<Placement> record(Partitioning table, SystemTable items) {
+  public static SystemRecord<Placement> record(Partitioning table, SystemTable items) {
     return new SystemRecord<>(items, PREFIX + table.table(), CODEC);
   }
 

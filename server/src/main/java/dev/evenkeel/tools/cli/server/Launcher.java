@@ -4,6 +4,7 @@ import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.frontend.auth.AccessKeys;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,6 +46,9 @@ public interface Launcher {
   /// @param masterKey a copy of the lost node's master key, or null to use this node's own
   /// @throws CommandException if the keys cannot be restored
   void restoreKeys(Settings settings, @Nullable Path masterKey) throws CommandException;
+
+  /// Reads the data directory of a stopped node for a recovery.
+  Survivor survivor(Settings settings) throws IOException, CommandException;
 
   /// A node that is serving requests.
   interface Running extends AutoCloseable {

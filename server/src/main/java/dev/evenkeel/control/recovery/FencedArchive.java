@@ -1,0 +1,137 @@
+package dev.evenkeel.control.recovery;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.evenkeel.engine.rpc.ClusterId;
+import dev.evenkeel.engine.rpc.ClusterIdentity;
+import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.environment.ObjectStore;
+import dev.evenkeel.platform.environment.StoreFullException;
+import dev.evenkeel.service.archive.ArchivedCopies;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// An archive that rejects the changes of a cluster that a recovery has replaced. The former
+/// members may form a quorum among themselves, and would then delete backups that the new cluster
+/// still lists.
+///
+/// The object `recoveries/<region ID>` holds the ID of the region's current cluster.
+public final class FencedArchive implements ObjectStore {
+  /// How long a check is valid for new objects, which the recovered cluster does not depend on.
+  private static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
+
+  private final ObjectStore objects;
+  private final Supplier<ClusterIdentity> identity;
+  private final Clock clock;
+  private final Runnable onReplaced;
+
+  /// On the monotonic clock.
+  private volatile long checkedUntil;
+
+  public FencedArchive(
+      ObjectStore objects, Supplier<ClusterIdentity> identity, Clock clock, Runnable onReplaced) {
+    this.objects = objects;
+    this.identity = identity;
+    this.clock = clock;
+    this.onReplaced = onReplaced;
+    this.checkedUntil = clock.monotonicNanos();
+  }
+
+  /// Records that a cluster replaces all others of its region.
+  public static void fence(ObjectStore objects, ClusterId cluster) throws IOException {
+    objects.put(name(cluster), cluster.toString().getBytes(UTF_8));
+  }
+
+  /// Fails if the cluster of another plan has already run.
+  static void requireNoRival(ObjectStore objects, ClusterId planned) throws IOException {
+    ClusterId current = current(objects, planned);
+    if (excludes(current, planned) && ArchivedCopies.isClaimed(objects, current.plan())) {
+      throw new IOException(
+          "the archive shows that the cluster has already been recovered, with plan "
+              + current.plan()
+              + "; pass the same reports as for that plan, or let this node join with an empty directory");
+    }
+  }
+
+  private static boolean excludes(ClusterId current, ClusterId own) {
+    return current.region().equals(own.region()) && !current.equals(own) && !own.replaces(current);
+  }
+
+  private static ClusterId current(ObjectStore objects, ClusterId own) throws IOException {
+    byte @Nullable [] stored = objects.get(name(own));
+    return ClusterId.parse(stored == null ? own.region() : new String(stored, UTF_8));
+  }
+
+  private static String name(ClusterId cluster) {
+    return "recoveries/" + cluster.region();
+  }
+
+  /// Checks the fence when a process starts. Blocks, and does not fail.
+  public void checkAtStart() {
+    try {
+      check();
+    } catch (IOException _) {
+      // The process must start without its archive. The first write repeats the check.
+    }
+  }
+
+  /// Fails if this process's cluster has been replaced. Also records a recovery that could not
+  /// reach the archive.
+  private void check() throws IOException {
+    if (!identity.get().hasId()) {
+      return;
+    }
+    long now = clock.monotonicNanos();
+    ClusterId own = ClusterId.parse(identity.get().id());
+    ClusterId current = current(objects, own);
+    if (excludes(current, own)) {
+      checkedUntil = now;
+      onReplaced.run();
+      throw new IOException("cluster " + current + " has replaced this cluster");
+    }
+    if (!current.equals(own)) {
+      try {
+        fence(objects, own);
+      } catch (StoreFullException _) {
+        // Deletions must continue, so that a later check finds space.
+        return;
+      }
+    }
+    checkedUntil = now + CHECK_INTERVAL.toNanos();
+  }
+
+  @Override
+  public void put(String name, byte[] content) throws IOException {
+    if (clock.monotonicNanos() - checkedUntil >= 0) {
+      check();
+    }
+    objects.put(name, content);
+  }
+
+  @Override
+  public byte @Nullable [] get(String name) throws IOException {
+    return objects.get(name);
+  }
+
+  @Override
+  public List<String> list(String prefix, String after) throws IOException {
+    return objects.list(prefix, after);
+  }
+
+  @Override
+  public void delete(List<String> names) throws IOException {
+    if (!names.isEmpty()) {
+      check();
+    }
+    objects.delete(names);
+  }
+
+  @Override
+  public void deleteAll(String prefix) throws IOException {
+    check();
+    objects.deleteAll(prefix);
+  }
+}

@@ -1,0 +1,84 @@
+package dev.evenkeel.control.recovery;
+
+import dev.evenkeel.cluster.catalogue.ReservedGroups;
+import dev.evenkeel.cluster.message.Request;
+import dev.evenkeel.data.model.PartitionSchema;
+import dev.evenkeel.data.model.Replication;
+import dev.evenkeel.engine.paxos.Configuration;
+import dev.evenkeel.engine.paxos.Member;
+import dev.evenkeel.engine.rpc.ClusterId;
+import dev.evenkeel.engine.rpc.NodeIdentity;
+import dev.evenkeel.replication.replica.OfflinePartition;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Turns the salvaged states in the new store into replicas of new groups. Methods block.
+///
+/// @param cluster the ID of the recovered cluster
+/// @param micros the commit time of the first change in an empty partition
+record NewGroups(
+    Workspace work, Reports reports, ClusterId cluster, Settlement settlement, long micros) {
+  /// Each recovery continues all logs at the next multiple of this. Stream readers and backups may
+  /// hold positions that the lost nodes had reached, so those must not get another meaning.
+  private static final long SLOTS_PER_HISTORY = 1L << 44;
+
+  long identity(int node) {
+    return NodeIdentity.of(
+        node, NodeIdentity.incarnation(reports.fingerprint(cluster + "/" + node)) | 1);
+  }
+
+  void form(TableSalvage.Salvaged table) throws IOException {
+    for (SalvagedGroup group : table.partitions().groups) {
+      if (!work.isMember(group.members())) {
+        work.discard(group);
+        continue;
+      }
+      OfflinePartition partition = new OfflinePartition(work.store(), group.state());
+      partition.skipTo(cluster.recoveries() * SLOTS_PER_HISTORY);
+      if (ReservedGroups.has(group.group())) {
+        partition.recount();
+      }
+      if (table.schema() != null && !group.state().isSplit()) {
+        configure(group, partition, table.schema());
+      }
+      for (Request.Finish finish :
+          group.schema().isRetired() ? List.<Request.Finish>of() : settlement.finishes(group)) {
+        partition.change(finish, 0);
+      }
+      partition.formGroup(
+          Configuration.first(
+              group.members().stream()
+                  .map(node -> new Member(identity(node), Member.Kind.STORAGE))
+                  .toList()));
+    }
+  }
+
+  private void configure(SalvagedGroup group, OfflinePartition partition, PartitionSchema schema)
+      throws IOException {
+    // An empty partition has no time of its own.
+    long time = group.state().newestCommit() == 0 ? micros : 0;
+    @Nullable Replication global = schema.replication();
+    if (global != null) {
+      // A partition that begins as a filling one has no floor, so it accepts items of any age.
+      Replication filling =
+          new Replication(
+              global.id(),
+              global.self(),
+              global.membership(),
+              global.peers(),
+              Replication.Mode.FILLING);
+      partition.change(
+          new Request.Configure(
+              group.group(),
+              new PartitionSchema(
+                  schema.generation() - 1,
+                  schema.globalIndexes(),
+                  schema.stream(),
+                  schema.expiryAttribute(),
+                  filling)),
+          time);
+    }
+    partition.change(new Request.Configure(group.group(), schema), time);
+  }
+}

@@ -1,0 +1,145 @@
+package dev.evenkeel.tools.cli.server;
+
+import dev.evenkeel.config.CommandException;
+import dev.evenkeel.config.ExitCodes;
+import dev.evenkeel.config.SettingKeys;
+import dev.evenkeel.tools.cli.shell.CommandContext;
+import dev.evenkeel.tools.cli.shell.SettingOptions;
+import dev.evenkeel.tools.cli.shell.TextTable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `evenkeel recover`: forms a new cluster from the nodes that have survived the loss of a quorum.
+@Command(
+    name = "recover",
+    description = "Recover a cluster that has lost a quorum for good, from its stopped survivors.",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    footer = {
+      "",
+      "Run it on each surviving node, with the same settings as 'start'.",
+      "Without --confirm or --report, it shows the plan and changes nothing."
+    })
+public final class RecoverCommand implements Callable<Integer> {
+  private final Launcher launcher;
+  private final CommandContext context;
+
+  @Parameters(
+      paramLabel = "REPORT",
+      description = "The reports of all survivors, if there are several.")
+  private List<Path> reports = List.of();
+
+  @Option(
+      names = "--report",
+      paramLabel = "FILE",
+      description = "Write this node's report for the other survivors.")
+  private @Nullable Path report;
+
+  @Option(
+      names = "--confirm",
+      paramLabel = "PLAN",
+      description = "Apply the plan with this ID, and accept its losses.")
+  private @Nullable String confirmed;
+
+  @Option(
+      names = "--without-archive",
+      description = "Ignore an unavailable archive, and give up the writes that only it has.")
+  private boolean ignoresArchive;
+
+  @Mixin private SettingOptions options = new SettingOptions(SettingKeys.all());
+
+  public RecoverCommand(Launcher launcher, CommandContext context) {
+    this.launcher = launcher;
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() throws CommandException {
+    if (report != null && (confirmed != null || !reports.isEmpty())) {
+      throw CommandException.usage("--report cannot be combined with --confirm or other reports");
+    }
+    try (Survivor node = launcher.survivor(options.reader(context).read())) {
+      for (Path each : reports) {
+        read(each, node);
+      }
+      if (report != null) {
+        write(report, node);
+        context
+            .out()
+            .println(
+                "Wrote "
+                    + report
+                    + ". Copy it to the other survivors. This node cannot start until you confirm a plan.");
+      } else if (confirmed != null) {
+        node.confirm(confirmed, !ignoresArchive);
+        context
+            .out()
+            .println(
+                "Confirmed plan "
+                    + confirmed
+                    + ". Once every survivor has confirmed it, start them all. Then replace the lost nodes with empty ones.");
+      } else {
+        print(node.plan(!ignoresArchive));
+      }
+      return ExitCodes.OK;
+    } catch (IOException e) {
+      throw CommandException.failure("cannot recover: " + reason(e));
+    }
+  }
+
+  private static void read(Path file, Survivor node) throws CommandException {
+    try (InputStream in = Files.newInputStream(file)) {
+      node.addReport(in);
+    } catch (IOException e) {
+      throw CommandException.failure("cannot use the report " + file + ": " + reason(e));
+    }
+  }
+
+  /// A report contains the catalogue and recent writes. Only its owner can read a temporary file.
+  private static void write(Path file, Survivor node) throws IOException {
+    Path next = Files.createTempFile(file.toAbsolutePath().resolveSibling("."), "report", null);
+    try {
+      try (OutputStream out = Files.newOutputStream(next)) {
+        node.writeReport(out);
+      }
+      Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+    } finally {
+      Files.deleteIfExists(next);
+    }
+  }
+
+  private static String reason(IOException failure) {
+    return switch (failure) {
+      case NoSuchFileException _ -> failure.getMessage() + " not found";
+      case AccessDeniedException _ -> "permission denied for " + failure.getMessage();
+      default -> String.valueOf(failure.getMessage());
+    };
+  }
+
+  private void print(Survivor.Plan plan) {
+    TextTable table = new TextTable(Integer.MAX_VALUE);
+    plan.rows().forEach(table::add);
+    table.lines().forEach(context.out()::println);
+    context.out().println();
+    plan.notes().forEach(context.out()::println);
+    context.out().println();
+    context
+        .out()
+        .println(
+            "Nothing was changed. To apply this plan, repeat the command on every survivor with --confirm "
+                + plan.id());
+  }
+}

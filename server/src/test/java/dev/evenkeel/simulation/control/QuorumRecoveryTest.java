@@ -1,0 +1,158 @@
+package dev.evenkeel.simulation.control;
+
+import static dev.evenkeel.simulation.control.Calls.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.evenkeel.cluster.catalogue.ReservedGroups;
+import dev.evenkeel.control.recovery.Recovery;
+import dev.evenkeel.simulation.campaign.Silence;
+import java.io.IOException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/// Tests `evenkeel recover` against what clients have written and what the plan has promised.
+@ExtendWith(Silence.class)
+@Tag("extended")
+public class QuorumRecoveryTest {
+  @Test
+  void archiveSuppliesWhatTheSurvivorHasMissed() {
+    LostQuorum run = new LostQuorum(1, 3);
+    run.write(10);
+    run.node(1).stop();
+    run.split("left");
+    run.write(10);
+    run.calls.sleep(SECOND);
+    Recovery.Plan plan = run.recover(true, 1);
+    assertThat(plan.rows().toString()).contains("archive");
+    run.checkNothingIsLost();
+    run.checkReturnOfLostNodes();
+  }
+
+  @Test
+  void damagedLogsCompleteEachOther() throws IOException {
+    LostQuorum run = new LostQuorum(2, 3);
+    run.node(1).stop();
+    run.write(10);
+    run.damageLog(2, "key-3");
+    run.damageLog(3, "key-7");
+    assertThat(run.recover(false, 1, 2, 3).notes().toString())
+        .contains("On node 2, the log is damaged", "On node 3, the log is damaged");
+    run.checkNothingIsLost();
+  }
+
+  @Test
+  void transactionWhoseCommitRecordIsLostIsCompleted() {
+    LostQuorum run = new LostQuorum(3, 3);
+    run.withhold(1, (group, _) -> group >= ReservedGroups.LEDGER);
+    run.withholdFinishes(1, "right");
+    run.write(1);
+    assertThat(run.recover(false, 1).notes())
+        .contains("Open transactions: 1 to complete, 0 to cancel.");
+    run.checkNothingIsLost();
+  }
+
+  @Test
+  void committedTransactionWithALostPartIsCancelled() {
+    LostQuorum run = new LostQuorum(4, 3);
+    run.withholdAll(1, "left");
+    run.withholdFinishes(1, "right");
+    run.write(1);
+    assertThat(run.recover(false, 1).notes())
+        .contains("Open transactions: 0 to complete, 1 to cancel.");
+    assertThat(run.calls.scan("right")).isEmpty();
+    run.calls.ok("TransactWriteItems", LostQuorum.transaction("key-0"));
+    run.checkNothingIsLost();
+  }
+
+  @Test
+  void planNamesATransactionThatCannotBeMadeWhole() {
+    LostQuorum run = new LostQuorum(5, 3);
+    run.withholdAll(1, "left");
+    run.write(1);
+    assertThat(run.recover(false, 1).notes().toString()).contains("only in part: 1", "key-0,");
+    run.checkPromises();
+  }
+
+  @Test
+  void largerClusterLosesOnlyWhatThePlanLists() {
+    LostQuorum run = new LostQuorum(6, 6);
+    run.write(10);
+    run.calls.sleep(SECOND);
+    assertThat(run.recover(true, run.nodesWithout("left")).rows().toString())
+        .contains(", archive,", "nothing");
+    run.checkNothingIsLost();
+  }
+
+  @Test
+  void partitionWithoutAnyCopyIsReportedAndStartsEmpty() {
+    LostQuorum run = new LostQuorum(7, 6);
+    run.calls.ok("SplitPartition", "{'TableName':'left','At':'1000'}");
+    run.write(10);
+    assertThat(run.recover(false, run.nodesWithout("left")).notes().toString())
+        .contains("partitions of left start EMPTY");
+    run.checkPromises();
+  }
+
+  @Test
+  void archiveStopsFormerMembersThatReachNoSurvivor() {
+    LostQuorum run = new LostQuorum(8, 3);
+    run.write(1);
+    run.recover(true, 1);
+    run.checkNothingIsLost();
+    run.calls.region.network().isolate(1);
+    run.bringBackLostNodes();
+    assertThatThrownBy(() -> run.recover(true, 2, 3))
+        .rootCause()
+        .hasMessageContaining("already been recovered");
+  }
+
+  @Test
+  void interruptedRestoresEnd() {
+    LostQuorum run = new LostQuorum(9, 3);
+    Calls calls = run.calls;
+    String backup = run.backUp();
+    calls.sleep(3 * SECOND);
+    run.archive.isFull = true;
+    run.write(1);
+    calls.send(
+        run.node(1),
+        "RestoreTableToPointInTime",
+        "{'SourceTableName':'right','TargetTableName':'other0','UseLatestRestorableTime':true}",
+        _ -> {});
+    calls.until("ListTables", "{}", tables -> tables.body().contains("other0"));
+    calls.send(
+        run.node(1),
+        "RestoreTableFromBackup",
+        "{'BackupArn':'%s','TargetTableName':'other1'}".formatted(backup),
+        _ -> {});
+    calls.until("ListTables", "{}", tables -> tables.body().contains("other1"));
+    assertThat(run.recover(true, 1, 2).notes().toString())
+        .contains("other0 is cancelled", "other1 starts again");
+    run.checkJobsEnd();
+    assertThat(calls.scan("other1")).containsExactly("key-0", "new");
+  }
+
+  /// Splits, transactions and delays of single groups meet the loss of random nodes.
+  @Test
+  @Tag("slow")
+  @Tag("long")
+  void randomLossesKeepThePromisesOfThePlan() {
+    int first = Integer.getInteger("recovery.seed", 0);
+    for (int seed = first; seed < first + Integer.getInteger("recovery.seeds", 30); seed++) {
+      LostQuorum run = new LostQuorum(seed, 3 + seed % 4);
+      try {
+        run.loseAtRandom();
+        run.checkPromises();
+        run.checkReturnOfLostNodes();
+        if (seed % 3 == 0) {
+          run.loseAtRandom();
+          run.checkPromises();
+        }
+      } catch (AssertionError | RuntimeException e) {
+        throw new AssertionError("-Drecovery.seed=" + seed + " fails after " + run, e);
+      }
+    }
+  }
+}
