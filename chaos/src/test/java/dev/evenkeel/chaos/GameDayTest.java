@@ -62,6 +62,12 @@ class GameDayTest {
   }
 
   @Test
+  void recoveringTheLastNodeTwiceLosesNothing() throws Exception {
+    assertThat(run(0, "lose-quorum:2", "--hold", "3s", "--rate", "60"))
+        .contains("formed a new cluster", "The game day passed");
+  }
+
+  @Test
   void powerOffsLoseNothing() throws Exception {
     assertThat(run(0, POWER_OFFS, "--hold", "2s")).containsPattern("unsynced: [1-9]");
   }

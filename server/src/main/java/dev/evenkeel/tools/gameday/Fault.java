@@ -25,7 +25,10 @@ public record Fault(Kind kind, List<Member> nodes) {
     FILL_DISK,
     /// One table receives far more requests than its capacity allows.
     OVERLOAD,
-    LOSE_ARCHIVE;
+    LOSE_ARCHIVE,
+
+    /// Two of three nodes lose their disks, one after the other. `evenkeel recover` ends the outage.
+    LOSE_QUORUM;
 
     public String label() {
       return name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -58,6 +61,7 @@ public record Fault(Kind kind, List<Member> nodes) {
                       .filter(each -> !each.zone().equals(first.zone()))
                       .findFirst()
                       .orElseThrow());
+          case LOSE_QUORUM -> shuffled.subList(0, 2);
           case OVERLOAD, LOSE_ARCHIVE -> List.of();
         };
     return new Fault(kind, nodes);
@@ -84,6 +88,7 @@ public record Fault(Kind kind, List<Member> nodes) {
       case FILL_DISK -> "fill the disk of " + names;
       case OVERLOAD -> "overload one table";
       case LOSE_ARCHIVE -> "lose the archive";
+      case LOSE_QUORUM -> "lose the disks of " + names;
     };
   }
 }

@@ -1,5 +1,7 @@
 package dev.evenkeel.tools.gameday;
 
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import dev.evenkeel.tools.cluster.Member;
 import dev.evenkeel.tools.gameday.disk.VolatileDisk;
 import java.io.IOException;
@@ -39,6 +41,7 @@ public final class LocalCluster implements Site, AutoCloseable {
   private final Random random;
   private final List<LocalNode> nodes = new ArrayList<>();
   private final List<LinkProxy> proxies = new ArrayList<>();
+  private List<Integer> peerPorts = List.of();
 
   /// The numbers of the sender and the receiver whose link is cut, or empty.
   private volatile List<Integer> cutLink = List.of();
@@ -65,23 +68,18 @@ public final class LocalCluster implements Site, AutoCloseable {
             .limit(2L * count)
             .boxed()
             .toList();
+    peerPorts = ports.subList(0, count);
     for (int node = 1; node <= count; node++) {
       String port = ports.get(count + node - 1).toString();
-      List<String> command = new ArrayList<>(executable);
-      command.addAll(
-          List.of(
-              "start",
-              "--exit-with-parent",
-              "--node",
-              Integer.toString(node),
-              "--nodes",
-              nodeList(node, ports.subList(0, count)),
-              "--port",
-              port,
-              "--archive",
-              "file:" + directory.resolve("archive")));
+      List<String> settings =
+          List.of("--node", Integer.toString(node), "--port", port, "--archive", "file:" + directory.resolve("archive"));
       Member member = new Member(node, zone(node), HOST, "http://" + HOST + ":" + port);
-      nodes.add(new LocalNode(member, command, directory.resolve("node-" + node), library));
+      nodes.add(
+          new LocalNode(
+              member,
+              new LocalNode.Launch(executable, settings, nodeList(proxied(node, peerPorts))),
+              directory.resolve("node-" + node),
+              library));
       nodes.getLast().start();
     }
   }
@@ -98,9 +96,16 @@ public final class LocalCluster implements Site, AutoCloseable {
     }
   }
 
-  /// Returns one node's `--nodes`, in which every other node has the address of a proxy.
-  private String nodeList(int self, List<Integer> ports) throws IOException {
-    List<String> entries = new ArrayList<>();
+  /// Returns a value for `--nodes`.
+  private static String nodeList(List<Integer> ports) {
+    return IntStream.rangeClosed(1, ports.size())
+        .mapToObj(node -> node + "=" + zone(node) + "@" + HOST + ":" + ports.get(node - 1))
+        .collect(Collectors.joining(","));
+  }
+
+  /// Replaces the port of every other node with that of a new proxy.
+  private List<Integer> proxied(int self, List<Integer> ports) throws IOException {
+    List<Integer> result = new ArrayList<>();
     for (int node = 1; node <= ports.size(); node++) {
       int port = ports.get(node - 1);
       if (node != self) {
@@ -110,9 +115,9 @@ public final class LocalCluster implements Site, AutoCloseable {
             new LinkProxy(port, () -> cutLink.equals(outbound), () -> cutLink.equals(inbound)));
         port = proxies.getLast().start();
       }
-      entries.add(node + "=" + zone(node) + "@" + HOST + ":" + port);
+      result.add(port);
     }
-    return String.join(",", entries);
+    return result;
   }
 
   @Override
@@ -142,6 +147,7 @@ public final class LocalCluster implements Site, AutoCloseable {
     return switch (fault.kind()) {
       case POWER_OFF, LOSE_ZONE -> stop(victims, true);
       case CRASH -> stop(victims, false);
+      case LOSE_QUORUM -> loseQuorum(victims);
       case FREEZE ->
           GuardedCommand.start(
               "[ $EVENKEEL_FAULT_ACTION = start ] && signal=STOP || signal=CONT; kill -s $signal "
@@ -189,6 +195,24 @@ public final class LocalCluster implements Site, AutoCloseable {
         node.start();
       }
       return note;
+    };
+  }
+
+  /// Stops the first victim. The undo stops all nodes, empties the victims and recovers the survivor.
+  private Undo loseQuorum(List<LocalNode> victims) {
+    victims.getFirst().kill().join();
+    return () -> {
+      Undo restart = stop(nodes, false);
+      for (LocalNode node : nodes) {
+        if (victims.contains(node)) {
+          node.deleteData();
+        } else {
+          // A proxy accepts connections, and so would look like a node that still runs.
+          node.recover(nodeList(peerPorts));
+        }
+      }
+      restart.undo();
+      return "'evenkeel recover' formed a new cluster from the last node";
     };
   }
 

@@ -1,5 +1,7 @@
 package dev.evenkeel.tools.gameday;
 
+import dev.evenkeel.platform.runtime.DirectoryTrees;
+import java.util.ArrayList;
 import dev.evenkeel.tools.cluster.Member;
 import dev.evenkeel.tools.gameday.disk.VolatileDisk;
 import java.io.IOException;
@@ -16,32 +18,42 @@ import org.jspecify.annotations.Nullable;
 /// One process of a [LocalCluster].
 final class LocalNode {
   private final Member member;
-  private final ProcessBuilder builder;
+  private final Launch launch;
+  private final Path directory;
+  private final Path data;
   private final Path log;
   private final @Nullable VolatileDisk disk;
 
   /// Null while a fault keeps the node off.
   private volatile @Nullable Process process;
 
-  /// @param command starts the node, except for its data directory
+  /// @param executable the command that runs Evenkeel
+  /// @param settings the node's options, except for `--nodes` and `--data-dir`
+  record Launch(List<String> executable, List<String> settings, String nodeList) {}
+
   /// @param library see [VolatileDisk#in]; null for an ordinary disk
-  LocalNode(Member member, List<String> command, Path directory, @Nullable Path library)
-      throws IOException {
+  LocalNode(Member member, Launch launch, Path directory, @Nullable Path library) throws IOException {
     this.member = member;
-    this.log = Files.createDirectories(directory).resolve("log.txt");
+    this.launch = launch;
+    this.directory = Files.createDirectories(directory);
+    this.log = directory.resolve("log.txt");
     this.disk = library == null ? null : VolatileDisk.in(directory, library);
-    Path data = (disk == null ? directory : disk.root()).resolve("data");
-    this.builder =
-        new ProcessBuilder(
-                Stream.concat(command.stream(), Stream.of("--data-dir", data.toString())).toList())
+    this.data = (disk == null ? directory : disk.root()).resolve("data");
+  }
+
+  private ProcessBuilder command(String nodeList, String... arguments) {
+    List<String> command = new ArrayList<>(launch.executable);
+    command.addAll(List.of(arguments));
+    command.addAll(launch.settings);
+    command.addAll(List.of("--nodes", nodeList, "--data-dir", data.toString()));
+    ProcessBuilder builder =
+        new ProcessBuilder(command)
             .directory(directory.toFile())
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
     // The settings of the operator's real servers must not apply here.
     builder.environment().keySet().removeIf(name -> name.startsWith("EVENKEEL_"));
-    if (disk != null) {
-      builder.environment().putAll(disk.environment());
-    }
+    return builder;
   }
 
   Member member() {
@@ -58,7 +70,29 @@ final class LocalNode {
   }
 
   void start() throws IOException {
+    ProcessBuilder builder = command(launch.nodeList, "start", "--exit-with-parent");
+    if (disk != null) {
+      builder.environment().putAll(disk.environment());
+    }
     process = builder.start();
+  }
+
+  void deleteData() throws IOException {
+    DirectoryTrees.delete(data);
+  }
+
+  /// Plans and confirms a recovery with this stopped node as the only survivor.
+  void recover(String nodeList) throws IOException {
+    String line = run(command(nodeList, "recover"));
+    var _ = run(command(nodeList, "recover", "--confirm", line.substring(line.lastIndexOf(' ') + 1)));
+  }
+
+  /// Waits for a command, and returns the last line that it printed.
+  private String run(ProcessBuilder command) throws IOException {
+    if (command.start().onExit().join().exitValue() != 0) {
+      throw new IOException(lastLine());
+    }
+    return lastLine();
   }
 
   /// Sends SIGKILL, and returns a future that completes when the process has exited.
@@ -81,12 +115,14 @@ final class LocalNode {
     if (running == null || running.isAlive()) {
       return Optional.empty();
     }
-    String last;
+    return Optional.of(member + " exited with status " + running.exitValue() + ": " + lastLine());
+  }
+
+  private String lastLine() {
     try (Stream<String> lines = Files.lines(log)) {
-      last = lines.reduce("", (_, line) -> line);
+      return lines.reduce("", (_, line) -> line);
     } catch (IOException | UncheckedIOException e) {
-      last = e.toString();
+      return e.toString();
     }
-    return Optional.of(member + " exited with status " + running.exitValue() + ": " + last);
   }
 }

@@ -1,5 +1,6 @@
 package dev.evenkeel.tools.cli.gameday;
 
+import java.util.EnumSet;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.tools.gameday.Fault;
 import java.util.ArrayList;
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
 /// Parses the faults on the command line.
 final class FaultList {
   static final List<Fault.Kind> DEFAULT =
-      Stream.of(Fault.Kind.values()).filter(kind -> kind != Fault.Kind.CRASH).toList();
+      List.copyOf(EnumSet.complementOf(EnumSet.of(Fault.Kind.CRASH, Fault.Kind.LOSE_QUORUM)));
 
   /// A scenario of its own, which cannot be combined with faults.
   static final String LOSE_REGION = "lose-region";

@@ -60,7 +60,7 @@ public final class GameDayCommand extends ClientCommand {
   @Parameters(
       paramLabel = "FAULT[:COUNT]",
       description =
-          "power-off, crash, lose-zone, freeze, cut-link, fill-disk, overload or lose-archive (default: each once, except crash), or lose-region alone.")
+          "power-off, crash, lose-zone, freeze, cut-link, fill-disk, overload, lose-archive or lose-quorum (default: each once, except crash and lose-quorum), or lose-region alone.")
   private List<String> faults = new ArrayList<>();
 
   @Option(
@@ -119,6 +119,9 @@ public final class GameDayCommand extends ClientCommand {
       }
       if (real.isSelected()) {
         local.requireUnused();
+        if (kinds.contains(Fault.Kind.LOSE_QUORUM)) {
+          throw CommandException.usage("lose-quorum runs only on a disposable local cluster");
+        }
         if (kinds.isEmpty()) {
           throw CommandException.usage(
               "name the faults that your --fault-command can inject, such as 'crash freeze'");

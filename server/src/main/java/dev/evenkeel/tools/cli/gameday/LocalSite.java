@@ -1,5 +1,6 @@
 package dev.evenkeel.tools.cli.gameday;
 
+import java.util.Collections;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.platform.runtime.DirectoryTrees;
@@ -69,6 +70,11 @@ final class LocalSite {
     if (nodes < NODES_DEFAULT || nodes > NODES_MAX) {
       throw CommandException.usage("--nodes: must be from " + NODES_DEFAULT + " to " + NODES_MAX);
     }
+    // The library cannot follow the renames with which a recovered node switches its files.
+    boolean recovers = scenario.faults().contains(Fault.Kind.LOSE_QUORUM);
+    if (recovers && (nodes != NODES_DEFAULT || !Collections.disjoint(scenario.faults(), NEED_LIBRARY))) {
+      throw CommandException.usage("lose-quorum cannot be combined with --nodes, power-off or fill-disk");
+    }
     List<String> command = command();
     Path directory = Files.createTempDirectory("evenkeel-gameday-").toRealPath();
     boolean isEvidence = false;
@@ -76,7 +82,7 @@ final class LocalSite {
       @Nullable Path library = null;
       Scenario adapted = scenario;
       try {
-        library = PreloadLibrary.build(directory);
+        library = recovers ? null : PreloadLibrary.build(directory);
       } catch (IOException e) {
         adapted = withoutLibrary(scenario, mayAdapt, String.valueOf(e.getMessage()), log);
       }
@@ -152,7 +158,7 @@ final class LocalSite {
     }
     log.accept("running crash instead: " + problem);
     List<Fault.Kind> possible =
-        Stream.of(Fault.Kind.values()).filter(kind -> !NEED_LIBRARY.contains(kind)).toList();
+        Stream.concat(Stream.of(Fault.Kind.CRASH), scenario.faults().stream()).filter(kind -> !NEED_LIBRARY.contains(kind)).toList();
     return new Scenario(
         possible, scenario.seed(), scenario.hold(), scenario.timeout(), scenario.rate());
   }
