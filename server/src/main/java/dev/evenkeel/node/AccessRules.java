@@ -80,7 +80,7 @@ final class AccessRules {
 
   Gate gate(AccessKeys keys, Database database, Clock clock) {
     Iam iam = database.iam();
-    BooleanSupplier needsSignature = () -> requiresKeys() || !keys.isEmpty();
+    BooleanSupplier needsSignature = () -> requiresKeys() || keys.areConfigured();
     return new Gate(
         Authenticator.whenConfigured(needsSignature, iam.credentials(), settings.region(), clock),
         new Sessions(iam.credentials(), iam.signOuts(), needsSignature, clock),

@@ -50,6 +50,9 @@ public final class AccessKeys {
   /// Changes from other nodes that are in effect, but not in the key file yet. Guarded by `lock`.
   private KeyRing unsaved = KeyRing.NONE;
 
+  /// Whether the keys have disappeared with their file, and none has been added since.
+  private volatile boolean isFileLost;
+
   private AccessKeys(@Nullable KeyFiles files, Clock clock, SecureRandom random) {
     this.files = files;
     this.clock = clock;
@@ -177,6 +180,11 @@ public final class AccessKeys {
     return change(all -> all.keys().containsKey(id) ? all.without(id, clock.wallMillis()) : all);
   }
 
+  /// Whether there are keys, or there were until their file was lost.
+  public boolean areConfigured() {
+    return !isEmpty() || isFileLost;
+  }
+
   public boolean isEmpty() {
     return listed.isEmpty();
   }
@@ -246,7 +254,9 @@ public final class AccessKeys {
       if (Objects.equals(current, version)) {
         return false;
       }
+      isFileLost |= current == null && !isEmpty();
       load(files.read().merge(unsaved));
+      isFileLost &= isEmpty();
       version = current;
       return true;
     } finally {

@@ -64,6 +64,20 @@ class AccessKeysTest {
   }
 
   @Test
+  void keysStayRequiredWhenTheirFileIsLost() throws IOException {
+    AccessKeys keys = AccessKeys.open(directory, CLOCK);
+    keys.add("ROOT", SECRET);
+    Files.delete(directory.resolve("access-keys.json"));
+    keys.refresh();
+
+    assertThat(keys.find("ROOT")).isNull();
+    assertThat(keys.areConfigured()).isTrue();
+
+    keys.remove(keys.add().id());
+    assertThat(keys.areConfigured()).isFalse();
+  }
+
+  @Test
   void missingDirectoryHasNoKeysAndIsNotCreated() throws IOException {
     AccessKeys keys = AccessKeys.open(directory, CLOCK);
     assertThat(keys.isEmpty()).isTrue();
