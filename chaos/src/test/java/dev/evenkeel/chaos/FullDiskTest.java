@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("chaos")
 class FullDiskTest {
   /// The size of the disk, which holds all three nodes of the region.
-  private static final int DISK_MEGABYTES = 1_024;
+  private static final int DISK_MEGABYTES = 1_536;
 
   /// The space freed for recovery. On startup, each node rewrites its log into new segments.
   private static final int BALLAST_MEGABYTES = 512;

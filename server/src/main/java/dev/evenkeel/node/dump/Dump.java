@@ -44,13 +44,13 @@ public final class Dump {
   /// Table names can be longer than file names.
   private static final int NAME_CHARS_MAX = 200;
 
-  private final StoppedReplicas replicas;
+  private final DumpedReplicas replicas;
   private final Path output;
   private final Consumer<String> report;
   private final TextFormats formats = new TextFormats();
   private boolean isComplete = true;
 
-  private Dump(StoppedReplicas replicas, Path output, Consumer<String> report) {
+  private Dump(DumpedReplicas replicas, Path output, Consumer<String> report) {
     this.replicas = replicas;
     this.output = output;
     this.report = report;
@@ -77,7 +77,7 @@ public final class Dump {
       Path copies = Files.createTempDirectory(output, ".stores");
       AutoCloseable deleteCopies = () -> DirectoryTrees.delete(copies);
       lifecycle.add(deleteCopies);
-      Dump dump = new Dump(new StoppedReplicas(lifecycle), output, report);
+      Dump dump = new Dump(new DumpedReplicas(lifecycle), output, report);
       for (Path home : homes) {
         dump.add(home, Files.createTempDirectory(copies, ""));
       }
@@ -184,7 +184,7 @@ public final class Dump {
 
   private void write(long table, String name, String keys) throws IOException {
     Set<String> problems = new TreeSet<>();
-    for (StoppedReplicas.Replica replica : replicas.of(table)) {
+    for (DumpedReplicas.Replica replica : replicas.of(table)) {
       settleTransactions(replica, problems);
     }
     Path part = output.resolve(name + ".part");
@@ -216,7 +216,7 @@ public final class Dump {
   }
 
   /// Applies the prepared writes of the transactions that the ledger shows as committed.
-  private void settleTransactions(StoppedReplicas.Replica replica, Set<String> problems) {
+  private void settleTransactions(DumpedReplicas.Replica replica, Set<String> problems) {
     Partition partition = replica.state().partition();
     Set<Transaction> committed = new HashSet<>();
     Set<String> ofLedger = new TreeSet<>();

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param replicas the replicas that hold the whole range, the most recent first
 
 record RangeReader(
-    List<StoppedReplicas.Replica> replicas, StoppedReplicas.Sink sink, Set<String> problems) {
+    List<DumpedReplicas.Replica> replicas, DumpedReplicas.Sink sink, Set<String> problems) {
   /// @param next the first key that has not been read
   @SuppressWarnings("ArrayRecordComponent")
   private record Failure(byte[] next, IOException cause) {}

@@ -86,7 +86,7 @@ final class GossipHandler implements MessageHandler<GossipMessage> {
             } catch (IOException e) {
               LOGGER.log(
                   System.Logger.Level.WARNING,
-                  "cannot store the access keys from a peer:  " + e.getMessage());
+                  "cannot store the access keys from a peer: " + e.getMessage());
             }
           });
     }

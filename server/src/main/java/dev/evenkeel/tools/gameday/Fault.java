@@ -27,7 +27,8 @@ public record Fault(Kind kind, List<Member> nodes) {
     OVERLOAD,
     LOSE_ARCHIVE,
 
-    /// Two of three nodes lose their disks, one after the other. `evenkeel recover` ends the outage.
+    /// Two of three nodes lose their disks, one after the other. `evenkeel recover` ends the
+    /// outage.
     LOSE_QUORUM;
 
     public String label() {

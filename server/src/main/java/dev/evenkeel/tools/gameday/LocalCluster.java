@@ -1,7 +1,5 @@
 package dev.evenkeel.tools.gameday;
 
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import dev.evenkeel.tools.cluster.Member;
 import dev.evenkeel.tools.gameday.disk.VolatileDisk;
 import java.io.IOException;
@@ -19,6 +17,8 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// A disposable cluster of processes on this machine, in three zones. No fault needs privileges or
@@ -72,7 +72,13 @@ public final class LocalCluster implements Site, AutoCloseable {
     for (int node = 1; node <= count; node++) {
       String port = ports.get(count + node - 1).toString();
       List<String> settings =
-          List.of("--node", Integer.toString(node), "--port", port, "--archive", "file:" + directory.resolve("archive"));
+          List.of(
+              "--node",
+              Integer.toString(node),
+              "--port",
+              port,
+              "--archive",
+              "file:" + directory.resolve("archive"));
       Member member = new Member(node, zone(node), HOST, "http://" + HOST + ":" + port);
       nodes.add(
           new LocalNode(
@@ -198,7 +204,8 @@ public final class LocalCluster implements Site, AutoCloseable {
     };
   }
 
-  /// Stops the first victim. The undo stops all nodes, empties the victims and recovers the survivor.
+  /// Stops the first victim. The undo stops all nodes, empties the victims and recovers the
+  /// survivor.
   private Undo loseQuorum(List<LocalNode> victims) {
     victims.getFirst().kill().join();
     return () -> {

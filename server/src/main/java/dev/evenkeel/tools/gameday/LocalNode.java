@@ -1,13 +1,13 @@
 package dev.evenkeel.tools.gameday;
 
 import dev.evenkeel.platform.runtime.DirectoryTrees;
-import java.util.ArrayList;
 import dev.evenkeel.tools.cluster.Member;
 import dev.evenkeel.tools.gameday.disk.VolatileDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -32,7 +32,8 @@ final class LocalNode {
   record Launch(List<String> executable, List<String> settings, String nodeList) {}
 
   /// @param library see [VolatileDisk#in]; null for an ordinary disk
-  LocalNode(Member member, Launch launch, Path directory, @Nullable Path library) throws IOException {
+  LocalNode(Member member, Launch launch, Path directory, @Nullable Path library)
+      throws IOException {
     this.member = member;
     this.launch = launch;
     this.directory = Files.createDirectories(directory);
@@ -84,7 +85,8 @@ final class LocalNode {
   /// Plans and confirms a recovery with this stopped node as the only survivor.
   void recover(String nodeList) throws IOException {
     String line = run(command(nodeList, "recover"));
-    var _ = run(command(nodeList, "recover", "--confirm", line.substring(line.lastIndexOf(' ') + 1)));
+    var _ =
+        run(command(nodeList, "recover", "--confirm", line.substring(line.lastIndexOf(' ') + 1)));
   }
 
   /// Waits for a command, and returns the last line that it printed.

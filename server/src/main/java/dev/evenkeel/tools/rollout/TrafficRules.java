@@ -1,8 +1,6 @@
 package dev.evenkeel.tools.rollout;
 
 import dev.evenkeel.tools.cluster.Sample;
-// I/O.
-// therefore
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,7 +1,6 @@
 package dev.evenkeel.frontend.api.admin;
 
 import dev.evenkeel.frontend.api.Response;
-// permission.
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Members;

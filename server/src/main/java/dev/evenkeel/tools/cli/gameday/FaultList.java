@@ -1,10 +1,10 @@
 package dev.evenkeel.tools.cli.gameday;
 
-import java.util.EnumSet;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.tools.gameday.Fault;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;

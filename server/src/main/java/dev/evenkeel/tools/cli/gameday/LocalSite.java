@@ -1,6 +1,5 @@
 package dev.evenkeel.tools.cli.gameday;
 
-import java.util.Collections;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.platform.runtime.DirectoryTrees;
@@ -21,6 +20,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -72,8 +72,10 @@ final class LocalSite {
     }
     // The library cannot follow the renames with which a recovered node switches its files.
     boolean recovers = scenario.faults().contains(Fault.Kind.LOSE_QUORUM);
-    if (recovers && (nodes != NODES_DEFAULT || !Collections.disjoint(scenario.faults(), NEED_LIBRARY))) {
-      throw CommandException.usage("lose-quorum cannot be combined with --nodes, power-off or fill-disk");
+    if (recovers
+        && (nodes != NODES_DEFAULT || !Collections.disjoint(scenario.faults(), NEED_LIBRARY))) {
+      throw CommandException.usage(
+          "lose-quorum cannot be combined with --nodes, power-off or fill-disk");
     }
     List<String> command = command();
     Path directory = Files.createTempDirectory("evenkeel-gameday-").toRealPath();
@@ -158,7 +160,9 @@ final class LocalSite {
     }
     log.accept("running crash instead: " + problem);
     List<Fault.Kind> possible =
-        Stream.concat(Stream.of(Fault.Kind.CRASH), scenario.faults().stream()).filter(kind -> !NEED_LIBRARY.contains(kind)).toList();
+        Stream.concat(Stream.of(Fault.Kind.CRASH), scenario.faults().stream())
+            .filter(kind -> !NEED_LIBRARY.contains(kind))
+            .toList();
     return new Scenario(
         possible, scenario.seed(), scenario.hold(), scenario.timeout(), scenario.rate());
   }

@@ -18,7 +18,8 @@ final class ShutdownHook {
   private static final Duration SAFETY_POLL_INTERVAL = Duration.ofMillis(500);
 
   /// The process must have exited before its permission to stop expires.
-  private static final Duration EXTENSION_MAX = Launcher.STOP_PERMIT.minusSeconds(15);
+  private static final Duration EXTENSION_MAX =
+      Launcher.STOP_PERMIT.minus(SHUTDOWN_TIMEOUT).minusSeconds(10);
 
   private final PrintStream err;
 

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The replicas in the directories of stopped nodes, which are only read. Each store is opened as a
 /// temporary copy, whose sorted files are symbolic links to the originals.
-final class StoppedReplicas {
+final class DumpedReplicas {
   private final Lifecycle lifecycle;
   private final StoreMemory memory;
 
@@ -52,7 +52,7 @@ final class StoppedReplicas {
   }
 
   /// @param lifecycle takes ownership of the stores
-  StoppedReplicas(Lifecycle lifecycle) {
+  DumpedReplicas(Lifecycle lifecycle) {
     this.lifecycle = lifecycle;
     this.memory = lifecycle.add(StoreDirectory.memory());
   }
