@@ -29,7 +29,6 @@ import dev.evenkeel.frontend.api.admin.Fleet;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.replication.storagenode.Peers;
 import dev.evenkeel.replication.storagenode.StorageNode;
-import dev.evenkeel.simulation.allfeatures.Plan;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
