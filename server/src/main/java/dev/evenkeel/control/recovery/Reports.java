@@ -35,7 +35,7 @@ import java.util.zip.ZipException;
 /// must compute the same plan.
 public final class Reports {
   private static final byte[] HEADING =
-      ("evenkeel recovery report " + Release.CURRENT.number() + "\n").getBytes(UTF_8);
+      ("Evenkeel recovery report " + Release.CURRENT.number() + "\n").getBytes(UTF_8);
 
   private final ItemStore store;
   private final int self;

@@ -38,6 +38,7 @@ class ConnectionOptionsTest {
           "keys",
           "restore region",
           "recover",
+          "dump",
           "rehearse",
           "rollout status",
           "rollout pause",
