@@ -46,6 +46,8 @@ class RolloutAndGameDayCommandsTest extends NodeCommands {
           gameday --endpoint http://127.0.0.1:1                  | 2 | needs --fault-command and --confirm
           gameday --confirm abc                                  | 2 | needs --fault-command and --confirm
           gameday --fault-command true                           | 2 | name the faults
+          gameday lose-quorum --fault-command true               | 2 | only on a disposable local cluster
+          gameday lose-quorum power-off                          | 2 | cannot be combined
           gameday crash --fault-command true --nodes 6           | 2 | only for a local cluster
           gameday crash --fault-command true                     | 1 | single-process mode
           """)
