@@ -57,7 +57,7 @@ record RangeReader(
     }
   }
 
-  /// Returns the key at which to try again, or the limit if there is none before it.
+  /// Returns the key at which to retry, or the limit if there is none before it.
   private static byte[] endOfDamage(ItemStore store, Failure failure, byte[] limit) {
     try {
       List<KeyRange> gaps =
