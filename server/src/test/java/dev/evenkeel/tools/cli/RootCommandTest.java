@@ -256,6 +256,15 @@ class RootCommandTest {
   }
 
   @Test
+  void warnsThatANewDirectoryIsNotTheEndpoint() {
+    variables.put("AWS_ENDPOINT_URL_DYNAMODB", "https://localhost:8000");
+    run("keys", "add", "--data-dir", directory.toString());
+    assertThat(err()).isEmpty();
+    run("keys", "add", "--data-dir", directory.resolve("new").toString());
+    assertThat(err()).contains("not the endpoint");
+  }
+
+  @Test
   void addsKeyWithGivenIdAndSecret() throws IOException {
     assertThat(run("keys", "add", "--id", "builder", "--secret-env", "SECRET"))
         .isEqualTo(ExitCodes.OK);

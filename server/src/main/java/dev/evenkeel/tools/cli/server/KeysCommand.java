@@ -11,6 +11,7 @@ import dev.evenkeel.frontend.auth.Issuer;
 import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.cli.shell.SettingOptions;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -73,7 +74,18 @@ public final class KeysCommand {
         if (needed != null) {
           launcher.require(needed, settings);
         }
+        boolean isNew = !Files.exists(settings.dataDirectory());
         run(launcher.accessKeys(settings));
+        if (isNew
+            && context.variables().keySet().stream()
+                .anyMatch(name -> name.startsWith("AWS_ENDPOINT_URL"))) {
+          context
+              .err()
+              .println(
+                  "This command used the new data directory "
+                      + settings.dataDirectory()
+                      + ", not the endpoint. For a cluster, run it on a node with --config.");
+        }
       } catch (IOException e) {
         throw CommandException.failure(String.valueOf(e.getMessage()));
       } catch (IllegalArgumentException e) {
