@@ -26,7 +26,9 @@ class FaultTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"CUT_LINK", "LOSE_QUORUM"}, mode = EnumSource.Mode.EXCLUDE)
+  @EnumSource(
+      names = {"CUT_LINK", "LOSE_QUORUM"},
+      mode = EnumSource.Mode.EXCLUDE)
   void aFaultInARealClusterAffectsAtMostOneZone(Fault.Kind kind) {
     assertThat(draw(kind, false))
         .allMatch(fault -> fault.nodes().stream().map(Member::zone).distinct().count() <= 1);
