@@ -108,6 +108,9 @@ class QuorumLossTest {
       start(cluster);
       cluster.run("status", "--wait");
       List.of(1, 2, 0, SecureCluster.ROUTER).forEach(cluster::kill);
+      Path unusable = Files.createFile(directory.resolve("unusable"));
+      assertThat(attempt(cluster, 0, "--archive", "file:" + unusable).output())
+          .contains("pass --without-archive");
       String plan = recover(cluster, 0);
       assertThat(plan).contains("The cluster version rises");
       recover(cluster, 0, "--confirm", id(plan));

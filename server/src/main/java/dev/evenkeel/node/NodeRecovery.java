@@ -204,11 +204,23 @@ final class NodeRecovery implements Survivor {
 
   private Recovery recovery(boolean usesArchive) throws IOException {
     requireOthersStopped();
-    return new Recovery(
-        environment(home),
-        reports,
-        usesArchive ? ArchiveWiring.open(settings, lifecycle) : null,
-        scratch);
+    return new Recovery(environment(home), reports, usesArchive ? openArchive() : null, scratch);
+  }
+
+  private @Nullable ObjectStore openArchive() throws IOException {
+    @Nullable ObjectStore archive = ArchiveWiring.open(settings, lifecycle);
+    try {
+      if (archive != null) {
+        var _ = archive.get("recoveries/probe");
+      }
+      return archive;
+    } catch (IOException e) {
+      throw new IOException(
+          "the archive is unavailable ("
+              + e.getMessage()
+              + "); wait for it, or pass --without-archive",
+          e);
+    }
   }
 
   /// A running node is not lost, and its data must not be given up by accident.
