@@ -169,4 +169,12 @@ final class QueryIndexTest {
                 "'IndexName':'all','ProjectionExpression':'r','ExclusiveStartKey':{'h':{'S':'a'},'r':{'N':'2'},'s':{'S':'y'}}"))
         .isEqualTo("{'Items':[{'r':{'N':'1'}}],'Count':1,'ScannedCount':1}");
   }
+
+  @Test
+  void filterNeedsAttributesThatAreProjectedOrFetched() {
+    String filter = ",'FilterExpression':'x <> y'";
+    assertThat(database.rejection("Query", "'IndexName':'some'," + ALL + filter))
+        .endsWith("Secondary index some does not project one or more filter attributes: [y]");
+    assertThat(query("some", filter + ",'Select':'ALL_ATTRIBUTES'")).contains("'Count':2");
+  }
 }

@@ -12,6 +12,7 @@ import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.Capacity;
 import dev.evenkeel.data.model.GlobalIndex;
 import dev.evenkeel.data.model.KeySchema.KeyAttribute;
+import dev.evenkeel.data.model.LocalIndex;
 import dev.evenkeel.data.model.Partitioning;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -69,8 +70,15 @@ public record GlobalRange(GlobalIndex index) implements SearchRange {
 
   /// Returns null: a global index never fetches from the base item, which is in another partition.
   @Override
+  public boolean projects(String attribute) {
+    return index.projection() == LocalIndex.Projection.ALL
+        || index.nonKeyAttributes().contains(attribute)
+        || keyAttributes().stream().anyMatch(key -> key.name().equals(attribute));
+  }
+
+  @Override
   public PageRead.@Nullable Fetch fetch(Selection selection) {
-    selection.requireProjectedBy(index);
+    selection.requireProjectedBy(this);
     return null;
   }
 

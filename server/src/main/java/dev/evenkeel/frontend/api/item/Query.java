@@ -162,6 +162,9 @@ public final class Query implements Operation {
             Limits.PAGE_BYTES_MAX,
             parameters.filter(),
             query.fetch(selection));
+    if (in.has(INDEX_NAME) && read.filter() != null && read.fetch() == null) {
+      query.requireFilterProjected(in.need(INDEX_NAME), read.filter().attributes());
+    }
     boolean consistent = in.get(CONSISTENT_READ, false);
     PageResponse response =
         new PageResponse(tableName, query, selection, consistent, in.get(RETURN_CONSUMED_CAPACITY));

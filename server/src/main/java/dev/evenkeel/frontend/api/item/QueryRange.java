@@ -115,8 +115,16 @@ public record QueryRange(TableSchema table, @Nullable LocalIndex index) implemen
   }
 
   @Override
+  public boolean projects(String attribute) {
+    return index == null
+        || index.projection() == LocalIndex.Projection.ALL
+        || index.nonKeyAttributes().contains(attribute)
+        || keyAttributes().stream().anyMatch(key -> key.name().equals(attribute));
+  }
+
+  @Override
   public PageRead.@Nullable Fetch fetch(Selection selection) {
-    return selection.fetch(table, index);
+    return selection.fetch(this);
   }
 
   @Override

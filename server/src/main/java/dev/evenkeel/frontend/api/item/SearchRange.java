@@ -9,7 +9,9 @@ import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.KeySchema.KeyAttribute;
 import dev.evenkeel.data.model.Partitioning;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedCollection;
@@ -38,6 +40,23 @@ public sealed interface SearchRange permits QueryRange, GlobalRange {
 
   /// Returns how to fetch the base item of an index entry, or null if no fetch is needed.
   PageRead.@Nullable Fetch fetch(Selection selection);
+
+  /// Whether the stored entries include this attribute of an item.
+  boolean projects(String attribute);
+
+  /// Checks the filter of a query by index key. A scan has no such restriction.
+  ///
+  /// @throws ApiException a ValidationException unless the index projects all the attributes
+  default void requireFilterProjected(String index, Collection<String> filtered) {
+    List<String> missing = filtered.stream().filter(name -> !projects(name)).toList();
+    if (!missing.isEmpty()) {
+      throw ApiException.validation(
+          "One or more parameter values were invalid: Secondary index "
+              + index
+              + " does not project one or more filter attributes: "
+              + missing);
+    }
+  }
 
   /// Returns the capacity consumed by reading a page.
   ConsumedCapacity consumed(String tableName, Page page, boolean consistent);

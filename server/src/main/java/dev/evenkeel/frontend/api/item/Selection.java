@@ -5,13 +5,9 @@ import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.expression.Projection;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.GlobalIndex;
-import dev.evenkeel.data.model.KeySchema.KeyAttribute;
 import dev.evenkeel.data.model.LocalIndex;
 import dev.evenkeel.data.model.TableSchema;
-import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The attributes that a Query or Scan returns, according to the request's Select and projection.
@@ -50,18 +46,23 @@ public record Selection(boolean countOnly, @Nullable Projection projection, bool
 
   /// Returns how to fetch the base item if the index does not project all requested attributes,
   /// otherwise null.
-  PageRead.@Nullable Fetch fetch(TableSchema table, @Nullable LocalIndex index) {
+  PageRead.@Nullable Fetch fetch(QueryRange range) {
+    TableSchema table = range.table();
+    @Nullable LocalIndex index = range.index();
     if (index == null || index.projection() == LocalIndex.Projection.ALL) {
       return null;
     }
     boolean needsFetch =
-        all || (projection != null && !projects(table, index, projection.topLevelNames()));
+        all
+            || (projection != null
+                && !projection.topLevelNames().stream().allMatch(range::projects));
     return needsFetch ? new PageRead.Fetch(table.id(), table.keys()) : null;
   }
 
   /// @throws ApiException a ValidationException if the index does not project all requested
   ///   attributes
-  void requireProjectedBy(GlobalIndex index) {
+  void requireProjectedBy(GlobalRange range) {
+    GlobalIndex index = range.index();
     if (index.projection() == LocalIndex.Projection.ALL) {
       return;
     }
@@ -73,11 +74,8 @@ public record Selection(boolean countOnly, @Nullable Projection projection, bool
               + " because its projection type is not ALL");
     }
     if (projection != null) {
-      Set<String> projected = new HashSet<>(index.nonKeyAttributes());
-      index.keys().table().attributes().forEach(attribute -> projected.add(attribute.name()));
-      index.keys().own().forEach(attribute -> projected.add(attribute.name()));
       List<String> missing =
-          projection.topLevelNames().stream().filter(name -> !projected.contains(name)).toList();
+          projection.topLevelNames().stream().filter(name -> !range.projects(name)).toList();
       if (!missing.isEmpty()) {
         throw ApiException.validation(
             INVALID + "Global secondary index " + index.name() + " does not project " + missing);
@@ -87,13 +85,5 @@ public record Selection(boolean countOnly, @Nullable Projection projection, bool
 
   BinaryItem apply(BinaryItem item) {
     return projection == null ? item : projection.apply(item);
-  }
-
-  private static boolean projects(TableSchema table, LocalIndex index, Collection<String> names) {
-    Set<String> projected = new HashSet<>(index.nonKeyAttributes());
-    for (List<KeyAttribute> keys : List.of(table.keys().attributes(), index.keys().attributes())) {
-      keys.forEach(attribute -> projected.add(attribute.name()));
-    }
-    return projected.containsAll(names);
   }
 }

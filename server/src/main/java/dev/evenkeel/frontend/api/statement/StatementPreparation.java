@@ -18,13 +18,12 @@ import dev.evenkeel.frontend.api.item.ItemKeys;
 import dev.evenkeel.frontend.api.item.ItemService;
 import dev.evenkeel.frontend.api.item.ItemWrites;
 import dev.evenkeel.frontend.api.item.QueryRange;
+import dev.evenkeel.frontend.api.item.SearchRange;
 import dev.evenkeel.frontend.api.item.WriteResponse;
 import dev.evenkeel.frontend.api.wire.Shape;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Resolves a statement against its table and translates it into a native request.
@@ -120,22 +119,14 @@ final class StatementPreparation {
             "Strongly consistent read is not supported on Global Secondary Indexes");
       }
       ReadPlan plan = plan(select, global);
-      if (global.projection() != LocalIndex.Projection.ALL) {
-        Set<String> projected = new HashSet<>(global.nonKeyAttributes());
-        global.keys().own().forEach(key -> projected.add(key.name()));
-        requireProjected(select, plan, table, projected);
-      }
-      return new PreparedStatement.Search(
-          select.table(), table, new GlobalRange(global), plan, select.columns());
+      GlobalRange entries = new GlobalRange(global);
+      requireProjected(select, plan, entries);
+      return new PreparedStatement.Search(select.table(), table, entries, plan, select.columns());
     }
     @Nullable LocalIndex local = index(table, select.index());
     QueryRange range = new QueryRange(table, local);
     ReadPlan plan = select.plan(range.keys());
-    if (local != null && local.projection() != LocalIndex.Projection.ALL) {
-      Set<String> projected = new HashSet<>(local.nonKeyAttributes());
-      range.keys().attributes().forEach(key -> projected.add(key.name()));
-      requireProjected(select, plan, table, projected);
-    }
+    requireProjected(select, plan, range);
     if (plan instanceof ReadPlan.Item(AttributeValue partition, @Nullable AttributeValue sort)) {
       ItemKeys.Key key = ItemKeys.ofKey(table.keys(), key(table.keys(), partition, sort));
       return new PreparedStatement.ItemRead(select.table(), table, key, select.columns());
@@ -143,22 +134,10 @@ final class StatementPreparation {
     return new PreparedStatement.Search(select.table(), table, range, plan, select.columns());
   }
 
-  /// Checks that a query by index key filters only on projected attributes. A full index scan has
-  /// no such restriction.
-  ///
-  /// @param projected the projected attributes other than the table's keys
   private static void requireProjected(
-      BoundStatement.Select select, ReadPlan plan, TableSchema table, Set<String> projected) {
-    List<String> missing =
-        select.filtered().stream()
-            .filter(name -> !projected.contains(name) && !table.keys().contains(name))
-            .toList();
-    if (plan instanceof ReadPlan.Ranges && !missing.isEmpty()) {
-      throw ApiException.validation(
-          "One or more parameter values were invalid: Secondary index "
-              + select.index()
-              + " does not project one or more filter attributes: "
-              + missing);
+      BoundStatement.Select select, ReadPlan plan, SearchRange range) {
+    if (plan instanceof ReadPlan.Ranges && select.index() != null) {
+      range.requireFilterProjected(select.index(), select.filtered());
     }
   }
 
