@@ -161,7 +161,10 @@ final class OperandChecks {
       throw kind.invalid(
           "Invalid attribute type name found; type: "
               + name
-              + ", valid types: {B,NULL,SS,BOOL,L,BS,N,NS,S,M}");
+              + ", valid types: "
+              + (kind == ExpressionKind.STATEMENT
+                  ? "{N,BS,L,B,NULL,M,S,SS,NS,BOOL}"
+                  : "{B,NULL,SS,BOOL,L,BS,N,NS,S,M}"));
     }
   }
 

@@ -351,6 +351,10 @@ final class StatementParser {
   private void rejectUnsupportedClause() {
     Token token = tokens.peek();
     if (token.type() == Token.Type.KEYWORD && UNSUPPORTED_CLAUSES.contains(token.text())) {
+      if (tokens.acceptKeyword("limit")) {
+        // AWS reports the position of the operand.
+        throw StatementErrors.at("Unsupported clause: LIMIT", tokens.peek());
+      }
       throw unsupportedClause(token);
     }
   }

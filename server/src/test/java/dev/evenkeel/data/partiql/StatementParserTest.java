@@ -213,7 +213,7 @@ class StatementParserTest {
           SELECT * FROM T, U                     │ Only select from a single table or index is supported.
           SELECT * FROM T JOIN U                 │ Only select from a single table or index is supported.
           SELECT * FROM a.b.c                    │ A path may contain at most 2 components in the FROM clause
-          SELECT * FROM T LIMIT 3                │ Unsupported clause: LIMIT at 1:17:5
+          SELECT * FROM T LIMIT 3                │ Unsupported clause: LIMIT at 1:23:1
           SELECT * FROM T WHERE a=1 GROUP BY a   │ Unsupported clause: GROUP at 1:27:5
           SELECT DISTINCT a FROM T               │ Unsupported clause: DISTINCT at 1:8:8
           UPDATE T.i SET a = 1                   │ This operation is not supported on an index

@@ -82,4 +82,20 @@ final class ExecuteStatementIndexTest {
             "ValidationException: One or more parameter values were invalid: Secondary index by-g does not project one or more filter attributes: [v, w]");
     assertThat(run("SELECT p FROM Tab.\"by-g\" WHERE v = 1")).isEqualTo("{'Items':[]}");
   }
+
+  @Test
+  void queryAndScanFollowTheSameRuleForFilters() {
+    String filter =
+        "'IndexName':'by-g','FilterExpression':'v = :x','ExpressionAttributeValues':{':x':{'S':'x'}}";
+    assertThat(database.rejection("Query", filter + ",'KeyConditionExpression':'g = :x'"))
+        .isEqualTo(
+            "ValidationException: One or more parameter values were invalid: Secondary index by-g does not project one or more filter attributes: [v]");
+    assertThat(database.ok("Scan", filter)).contains("'Count':0,'ScannedCount':4");
+  }
+
+  @Test
+  void listsTheValidTypesInPartiqlsOrder() {
+    assertThat(rejection("SELECT p FROM Tab WHERE attribute_type(v, 'TEXT')"))
+        .endsWith("valid types: {N,BS,L,B,NULL,M,S,SS,NS,BOOL}");
+  }
 }

@@ -140,6 +140,11 @@ final class ModelConstraintsTest {
   private static List<ModelCases.Case> constraints(ModelCases of) {
     return of.constraints().stream()
         .filter(each -> !InputsTest.isIntentional(each.path() + " " + each.problem()))
+        // This error has its own message; see ValidationMessagesTest.
+        .filter(each ->
+            !(each.isAbsence()
+                && each.operation().equals("CreateTable")
+                && each.member().equals("TableName")))
         .toList();
   }
 

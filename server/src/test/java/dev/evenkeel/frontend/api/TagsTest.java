@@ -206,4 +206,14 @@ final class TagsTest {
     assertThat(tables.rejection("TagResource", tagging(0, 1).replace("k0", "AWS:foo")))
         .isEqualTo("ValidationException: Tag Key cannot be prefixed with aws:, Key: AWS:foo");
   }
+
+  @Test
+  void rejectsRemovingAReservedKey() {
+    tables.create("reserved");
+    assertThat(
+            tables.rejection(
+                "UntagResource",
+                "{\"ResourceArn\":\"arn:aws:dynamodb:local:000000000000:table/reserved\",\"TagKeys\":[\"aws:foo\"]}"))
+        .endsWith("Tag Key cannot be prefixed with aws:, Key: aws:foo");
+  }
 }

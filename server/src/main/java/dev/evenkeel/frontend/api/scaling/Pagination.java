@@ -29,7 +29,7 @@ record Pagination(Member<Integer> results, Member<String> token, int maxResults)
   /// Writes the requested page.
   ///
   /// @param list the name of the response member that holds the results
-  /// @param all all results, ordered by their unique `sortKey`
+  /// @param all all results, ordered by their unique `sortKey`, which contains a resource ID
   <T> JsonOut writePage(
       Members request,
       String list,
@@ -70,10 +70,14 @@ record Pagination(Member<Integer> results, Member<String> token, int maxResults)
 
   private static String read(String token) {
     try {
-      return new String(Base64.getDecoder().decode(token), UTF_8);
+      String key = new String(Base64.getDecoder().decode(token), UTF_8);
+      if (key.contains("table/")) {
+        return key;
+      }
     } catch (IllegalArgumentException _) {
-      throw ApiException.of(
-          ApiException.Kind.INVALID_NEXT_TOKEN, "The next token supplied was invalid");
+      // Rejected below.
     }
+    throw ApiException.of(
+        ApiException.Kind.INVALID_NEXT_TOKEN, "The next token supplied was invalid");
   }
 }

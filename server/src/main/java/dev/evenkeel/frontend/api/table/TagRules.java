@@ -29,9 +29,6 @@ final class TagRules {
     SortedMap<String, String> tags = new TreeMap<>();
     for (Members tag : requested) {
       String key = key(tag.get(Tag.KEY));
-      if (key.regionMatches(true, 0, RESERVED, 0, RESERVED.length())) {
-        throw ApiException.validation("Tag Key cannot be prefixed with aws:, Key: " + key);
-      }
       if (tags.put(key, value(tag.get(Tag.VALUE))) != null) {
         throw ApiException.validation(
             "Duplicate Tag Keys provided as input: Duplicate Tag Key found " + key);
@@ -55,6 +52,9 @@ final class TagRules {
   static String key(@Nullable String key) {
     if (key == null || key.isEmpty() || !isAllowed(key, Limits.TAG_KEY_CHARS_MAX)) {
       throw ApiException.validation("The Tag Key provided is invalid, Key: " + key);
+    }
+    if (key.regionMatches(true, 0, RESERVED, 0, RESERVED.length())) {
+      throw ApiException.validation("Tag Key cannot be prefixed with aws:, Key: " + key);
     }
     return key;
   }

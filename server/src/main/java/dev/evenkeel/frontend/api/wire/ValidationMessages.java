@@ -68,6 +68,12 @@ public final class ValidationMessages {
   /// Item operations check some members before the service model's constraints, and report such an
   /// error on its own. Only a missing required member takes precedence over it.
   ApiException ofConstraints(List<Violation> violations) {
+    if (operation.equals("CreateTable")
+        && violations.stream()
+            .anyMatch(each -> each.isAbsence() && each.member().equals("TableName"))) {
+      return ApiException.validation(
+          "The parameter 'TableName' is required but was not present in the request");
+    }
     if (isItemOperation && violations.stream().noneMatch(Violation::isAbsence)) {
       for (Violation violation : violations) {
         @Nullable String seenFirst = earlyCheckMessage(violation);

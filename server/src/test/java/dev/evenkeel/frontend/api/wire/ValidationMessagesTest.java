@@ -1,6 +1,7 @@
 package dev.evenkeel.frontend.api.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.evenkeel.data.model.ApiException;
@@ -105,5 +106,14 @@ final class ValidationMessagesTest {
         .hasMessage(
             "1 validation error detected: Value '7' at 'indexes.2.member.keySchema' failed to satisfy"
                 + " constraint: Member must be odd");
+  }
+
+  @Test
+  void createTableReportsAMissingNameOnItsOwn() {
+    Structure.Builder input = Structure.of("CreateTableInput");
+    input.required("TableName", Shape.tableName());
+    input.required("Other", Shape.string());
+    assertThatThrownBy(() -> input.build().read(new byte[] {'{', '}'}))
+        .hasMessage("The parameter 'TableName' is required but was not present in the request");
   }
 }
