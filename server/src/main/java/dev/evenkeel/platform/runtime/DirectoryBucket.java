@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /// A bucket whose objects are the files in a directory. No key can reach outside it, because
-/// symbolic links below the directory are never followed.
+/// symbolic links below the directory are never followed. As in a file path, leading and repeated
+/// slashes in a key are ignored.
 ///
 /// @param root an absolute path; created by the first put
 public record DirectoryBucket(Path root) implements Bucket {
@@ -30,9 +31,8 @@ public record DirectoryBucket(Path root) implements Bucket {
       throw new RejectedException(
           "S3NoSuchBucket", "The bucket's directory does not exist: " + root);
     }
-    int slash = prefix.lastIndexOf('/');
-    Path base = root.toRealPath();
-    Path start = slash < 0 ? base : path(base, prefix.substring(0, slash));
+    String directory = prefix.substring(0, prefix.lastIndexOf('/') + 1);
+    Path start = path(root.toRealPath(), directory);
     if (!Files.isDirectory(start)) {
       return List.of();
     }
@@ -42,25 +42,21 @@ public record DirectoryBucket(Path root) implements Bucket {
             Integer.MAX_VALUE,
             (file, attributes) ->
                 attributes.isRegularFile()
-                    && key(base, file).startsWith(prefix)
+                    && (directory + start.relativize(file)).startsWith(prefix)
                     && !String.valueOf(file.getFileName()).startsWith(PART))) {
       return files
           .limit(max)
-          .map(file -> new Entry(key(base, file), file.toFile().length()))
+          .map(file -> new Entry(directory + start.relativize(file), file.toFile().length()))
           .toList();
     } catch (UncheckedIOException e) {
       throw new IOException("cannot list " + start, e);
     }
   }
 
-  private static String key(Path base, Path file) {
-    return base.relativize(file).toString();
-  }
-
   @Override
   public InputStream open(String key) throws IOException {
     try {
-      return Files.newInputStream(path(root, key));
+      return Files.newInputStream(file(key));
     } catch (NoSuchFileException _) {
       throw new RejectedException("S3NoSuchKey", "The object was deleted: " + key);
     }
@@ -68,7 +64,7 @@ public record DirectoryBucket(Path root) implements Bucket {
 
   @Override
   public String put(String key, byte[] content) throws IOException {
-    Path path = path(root, key);
+    Path path = file(key);
     // Readers such as Spark ignore names that start with a dot.
     FileObjectStore.write(path, path.resolveSibling(PART + UUID.randomUUID()), content);
     CRC32C sum = new CRC32C();
@@ -76,13 +72,20 @@ public record DirectoryBucket(Path root) implements Bucket {
     return HexFormat.of().toHexDigits((int) sum.getValue());
   }
 
+  private Path file(String key) throws RejectedException {
+    if (key.isEmpty() || key.endsWith("/")) {
+      throw invalid(key);
+    }
+    return path(root, key);
+  }
+
   private static Path path(Path base, String key) throws RejectedException {
     Path path = base;
     for (String name : key.split("/", -1)) {
-      if (name.isEmpty()
-          || name.equals(".")
-          || name.equals("..")
-          || name.getBytes(UTF_8).length > NAME_BYTES_MAX) {
+      if (name.isEmpty()) {
+        continue;
+      }
+      if (name.equals(".") || name.equals("..") || name.getBytes(UTF_8).length > NAME_BYTES_MAX) {
         throw invalid(key);
       }
       try {
@@ -100,7 +103,7 @@ public record DirectoryBucket(Path root) implements Bucket {
   private static RejectedException invalid(String key) {
     return new RejectedException(
         "S3AccessDenied",
-        "A bucket in a directory cannot have this key, because a part is empty, '.', '..', too long or a symbolic link: "
+        "A bucket in a directory cannot have this key, because it names a directory, or a part is '.', '..', too long or a symbolic link: "
             + key);
   }
 }

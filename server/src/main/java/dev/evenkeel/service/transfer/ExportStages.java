@@ -133,8 +133,8 @@ record ExportStages(Share share, Transfer.Export spec) {
     summary.put("outputFormat", spec.format().name());
     if (spec.isIncremental()) {
       summary.put("outputView", spec.hasOldImages() ? "NEW_AND_OLD_IMAGES" : "NEW_IMAGE");
-      summary.put("exportType", "INCREMENTAL_EXPORT");
     }
+    summary.put("exportType", spec.isIncremental() ? "INCREMENTAL_EXPORT" : "FULL_EXPORT");
     return summary;
   }
 

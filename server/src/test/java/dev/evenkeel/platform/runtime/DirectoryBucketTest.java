@@ -46,7 +46,7 @@ class DirectoryBucketTest {
       strings = {
         "../private/secret",
         "data/../../private/secret",
-        "/etc/secret",
+        "/../private/secret",
         "link/secret",
         "data/link",
         "a\0/b"
@@ -58,5 +58,14 @@ class DirectoryBucketTest {
     assertThatThrownBy(() -> bucket.list(key + "/", 1))
         .isInstanceOf(Bucket.RejectedException.class);
     assertThat(parent.resolve("private/secret")).hasContent("secret");
+  }
+
+  @Test
+  void ignoresLeadingAndRepeatedSlashes() throws IOException {
+    bucket.put("/daily//a", new byte[] {1});
+    assertThat(parent.resolve("bucket/daily/a")).exists();
+    assertThat(bucket.list("/daily//", 10)).containsExactly(new Bucket.Entry("/daily//a", 1));
+    assertThatThrownBy(() -> bucket.put("/", new byte[0]))
+        .isInstanceOf(Bucket.RejectedException.class);
   }
 }

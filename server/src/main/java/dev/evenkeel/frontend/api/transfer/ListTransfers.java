@@ -5,10 +5,11 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import dev.evenkeel.cluster.catalogue.Transfer;
 import dev.evenkeel.cluster.catalogue.TransferStore;
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.frontend.api.Arns;
+import dev.evenkeel.data.model.Table;
 import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
+import dev.evenkeel.frontend.api.table.TableResolver;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Members;
@@ -27,16 +28,16 @@ final class ListTransfers implements Operation.Blocking {
   private static final int TOKEN_BYTES = 56;
 
   private final TransferStore transfers;
-  private final Arns arns;
+  private final TableResolver tables;
   private final boolean isExport;
   private final Member<String> table;
   private final Member<Integer> limit;
   private final Member<String> token;
   private final Structure input;
 
-  ListTransfers(TransferStore transfers, Arns arns, boolean isExport) {
+  ListTransfers(TransferStore transfers, TableResolver tables, boolean isExport) {
     this.transfers = transfers;
-    this.arns = arns;
+    this.tables = tables;
     this.isExport = isExport;
     Structure.Builder builder = Structure.of(isExport ? "ListExportsInput" : "ListImportsInput");
     this.table = builder.optional("TableArn", Shape.tableName());
@@ -64,7 +65,10 @@ final class ListTransfers implements Operation.Blocking {
 
   @Override
   public Response run(Members request) {
-    @Nullable String name = request.has(table) ? arns.tableName(request.need(table)) : null;
+    @Nullable String name =
+        request.has(table) ? tables.arns().tableName(request.need(table)) : null;
+    // A table does not inherit the exports of an earlier table of its name.
+    @Nullable Table owner = isExport && name != null ? tables.find(name) : null;
     @Nullable String after = request.get(token);
     if (after != null && !after.matches("[0-9a-f]{" + 2 * TOKEN_BYTES + "}")) {
       throw ApiException.validation("Invalid NextToken");
@@ -73,6 +77,7 @@ final class ListTransfers implements Operation.Blocking {
         transfers.all().reversed().stream()
             .filter(each ->
                 each.isExport() == isExport && (name == null || each.tableName().equals(name)))
+            .filter(each -> owner == null || each.tableUuid().equals(owner.identity().uuid()))
             .filter(each -> after == null || token(each).compareTo(after) < 0)
             .toList();
     List<Transfer> page = rest.subList(0, Math.min(rest.size(), request.get(limit, PAGE_MAX)));

@@ -23,10 +23,10 @@ public final class TransferOperations {
     return Stream.of(
             new ExportTableToPointInTime(service.tables(), requests),
             new DescribeTransfer(requests.transfers(), "Export"),
-            new ListTransfers(requests.transfers(), service.tables().arns(), true),
+            new ListTransfers(requests.transfers(), service.tables(), true),
             new ImportTable(new ImportedTables(service, policies), requests),
             imports,
-            new ListTransfers(requests.transfers(), service.tables().arns(), false),
+            new ListTransfers(requests.transfers(), service.tables(), false),
             new ListImportErrors(imports, errors))
         .map(operation -> Operation.onVirtualThread(operation, service.environment().tasks()))
         .toList();
