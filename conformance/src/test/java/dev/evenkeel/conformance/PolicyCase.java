@@ -231,7 +231,13 @@ final class PolicyCase {
     Decision decision =
         Decision.of(
             new Principal(
-                isSession ? SESSION : USER, isSession ? ROLE : null, "id", "", policies, context),
+                isSession ? SESSION : USER,
+                isSession ? ROLE : null,
+                "id",
+                "",
+                policies,
+                context,
+                List.of()),
             new Access(
                 action,
                 resource,

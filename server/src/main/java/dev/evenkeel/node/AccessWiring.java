@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +33,12 @@ final class AccessWiring {
 
   private AccessWiring() {}
 
-  static Iam.Options options(Settings settings, Path directory, AccessKeys keys, Topology topology)
+  static Iam.Options options(
+      Settings settings,
+      Path directory,
+      AccessKeys keys,
+      Topology topology,
+      @Nullable LocalRegions neighbours)
       throws CommandException {
     // A server in memory reads its access keys from disk, but must not write there.
     AccessKeys secrets = settings.inMemory() ? AccessKeys.inMemory(RealEnvironment.CLOCK) : keys;
@@ -40,7 +46,8 @@ final class AccessWiring {
         keys,
         new Issuer(secrets, settings.isRouterOnly() ? null : topology::keysChanged),
         AccessWiring::fetch,
-        auditLog(settings, directory));
+        auditLog(settings, directory),
+        () -> neighbours == null ? Optional.empty() : neighbours.homeIam(settings.region()));
   }
 
   private static @Nullable Consumer<String> auditLog(Settings settings, Path directory)

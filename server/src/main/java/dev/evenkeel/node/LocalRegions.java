@@ -9,6 +9,7 @@ import dev.evenkeel.frontend.auth.AccessKeys;
 import dev.evenkeel.frontend.auth.Authenticator;
 import dev.evenkeel.frontend.auth.RequestHead;
 import dev.evenkeel.frontend.http.Backend;
+import dev.evenkeel.frontend.iam.Iam;
 import dev.evenkeel.node.directory.DataDirectory;
 import dev.evenkeel.platform.environment.PeerTransport;
 import dev.evenkeel.platform.runtime.RealEnvironment;
@@ -137,6 +138,14 @@ final class LocalRegions implements Launcher.Running {
 
   AccessKeys keys() {
     return keys;
+  }
+
+  /// Returns the first region's IAM to each other region. IAM is global in AWS, and the first port
+  /// serves all regions, so its identities are valid in all of them.
+  Optional<Iam> homeIam(String region) {
+    return region.equals(settings.region())
+        ? Optional.empty()
+        : Optional.ofNullable(nodes.get(settings.region())).map(Node::iam);
   }
 
   LinkFaults faults() {

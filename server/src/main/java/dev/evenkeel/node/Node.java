@@ -94,6 +94,7 @@ final class Node implements Launcher.Running {
   private volatile @Nullable HttpEndpoint endpoint;
 
   private volatile @Nullable GlobalTables globalTables;
+  private volatile @Nullable Iam identities;
   private volatile @Nullable Backend backend;
 
   private Node(Settings settings, @Nullable LocalRegions neighbours) {
@@ -164,7 +165,7 @@ final class Node implements Launcher.Running {
     @Nullable ObjectStore objects = ArchiveWiring.open(settings, lifecycle);
     @Nullable ObjectStore archive = fence.guard(objects, settings);
     @Nullable ArchivedKeys archivedKeys = KeyTasks.archived(settings, accessKeys, archive, isNew);
-    Iam.Options iam = AccessWiring.options(settings, directory, accessKeys, topology);
+    Iam.Options iam = AccessWiring.options(settings, directory, accessKeys, topology, neighbours);
     Rejoin rejoin = lifecycle.add(new Rejoin(topology));
     Topology.Opened opened = topology.open(fence);
     // By now, a node with join addresses has the identity of any existing cluster.
@@ -238,6 +239,7 @@ final class Node implements Launcher.Running {
     lifecycle.add(topology);
     fleet = database.fleet();
     globalTables = database.globalTables();
+    identities = database.iam();
     if (settings.member() == null && !settings.keepsVersion()) {
       finalizeUpgrade(database);
     }
@@ -386,6 +388,10 @@ final class Node implements Launcher.Running {
 
   GlobalTables globalTables() {
     return Objects.requireNonNull(globalTables);
+  }
+
+  Iam iam() {
+    return Objects.requireNonNull(identities);
   }
 
   Backend backend() {

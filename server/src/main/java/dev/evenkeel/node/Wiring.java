@@ -53,6 +53,7 @@ import dev.evenkeel.frontend.api.replica.ReplicaAutoScaling;
 import dev.evenkeel.frontend.api.scaling.ScalingOperations;
 import dev.evenkeel.frontend.api.statement.StatementOperations;
 import dev.evenkeel.frontend.api.stream.StreamOperations;
+import dev.evenkeel.frontend.api.table.DescribeKey;
 import dev.evenkeel.frontend.api.table.PolicyRules;
 import dev.evenkeel.frontend.api.table.TableOperations;
 import dev.evenkeel.frontend.api.table.TableResolver;
@@ -152,7 +153,12 @@ final class Wiring {
     this.identities = new IamStore(system, catalogue.iam(), refresher, startupState.version());
     Clock time = nodes.peers().agreedTime();
     Authorizer authorizer =
-        new Authorizer(catalogue, arns, time, new AuditLog(environment, options.iam().audit()));
+        new Authorizer(
+            catalogue,
+            arns,
+            time,
+            new AuditLog(environment, options.iam().audit()),
+            () -> options.iam().home().get().map(Iam::authorizer));
     this.iam =
         new Iam(environment, time, options.iam(), identities, authorizer, Wiring::unexpected);
     this.transfers = new TransferStore(system);
@@ -415,6 +421,7 @@ final class Wiring {
       control.replaceAll(each -> StaleCatalogueRetry.ofControlPlane(each, tasks, refresher));
     }
     all.addAll(control);
+    all.add(new DescribeKey(arns));
     return new MeteredDispatcher(
         new Operations(all, iam.authorizer(), ErrorMembers::write, Wiring::unexpected),
         admission.meters());

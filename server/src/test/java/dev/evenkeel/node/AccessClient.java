@@ -27,7 +27,8 @@ import software.amazon.awssdk.identity.spi.AwsSessionCredentialsIdentity;
 ///
 /// @param id empty to send unsigned requests
 /// @param token the session token, or empty
-public record AccessClient(URI endpoint, String id, String secret, String token) {
+/// @param region the region to sign for
+public record AccessClient(URI endpoint, String id, String secret, String token, String region) {
   public static final String IAM = "arn:aws:iam::000000000000:";
   public static final String TABLE = "arn:aws:dynamodb:local:000000000000:table/";
 
@@ -35,6 +36,10 @@ public record AccessClient(URI endpoint, String id, String secret, String token)
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private static final Pattern ERROR =
       Pattern.compile("(?:<Code>|\"__type\":\"(?:[^\"#]*#)?)(\\w+)");
+
+  public AccessClient(URI endpoint, String id, String secret, String token) {
+    this(endpoint, id, secret, token, "local");
+  }
 
   /// A response.
   public record Result(int status, String body) {
@@ -74,11 +79,15 @@ public record AccessClient(URI endpoint, String id, String secret, String token)
   }
 
   public AccessClient as(String otherId, String otherSecret) {
-    return new AccessClient(endpoint, otherId, otherSecret, "");
+    return new AccessClient(endpoint, otherId, otherSecret, "", region);
   }
 
   public AccessClient at(URI other) {
-    return new AccessClient(other, id, secret, token);
+    return new AccessClient(other, id, secret, token, region);
+  }
+
+  public AccessClient in(String other) {
+    return new AccessClient(endpoint, id, secret, token, other);
   }
 
   /// Returns a client with the credentials in an IAM or STS response.
@@ -87,7 +96,8 @@ public record AccessClient(URI endpoint, String id, String secret, String token)
         endpoint,
         issued.ok().get("AccessKeyId"),
         issued.get("SecretAccessKey"),
-        String.join("", issued.all("SessionToken")));
+        String.join("", issued.all("SessionToken")),
+        region);
   }
 
   /// Creates a user with an inline policy and an access key.
@@ -125,7 +135,9 @@ public record AccessClient(URI endpoint, String id, String secret, String token)
   /// @param target an operation of DynamoDB, or a whole `X-Amz-Target`
   public Result call(String target, String json) {
     return send(
-        target.startsWith("AnyScale") ? "application-autoscaling" : "dynamodb",
+        target.startsWith("AnyScale")
+            ? "application-autoscaling"
+            : target.startsWith("Trent") ? "kms" : "dynamodb",
         Map.of(
             "Content-Type",
             "application/x-amz-json-1.0",
@@ -172,7 +184,9 @@ public record AccessClient(URI endpoint, String id, String secret, String token)
                         .putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, service)
                         .putProperty(
                             AwsV4HttpSigner.REGION_NAME,
-                            service.length() == 3 ? "us-east-1" : "local"))
+                            service.matches("iam|sts") && region.equals("local")
+                                ? "us-east-1"
+                                : region))
                 .request();
     HttpRequest.Builder request =
         HttpRequest.newBuilder(endpoint.resolve("/"))

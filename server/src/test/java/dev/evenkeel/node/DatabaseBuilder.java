@@ -33,6 +33,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -190,7 +191,8 @@ public final class DatabaseBuilder {
         url -> {
           throw new IOException("cannot reach " + url);
         },
-        null);
+        null,
+        Optional::empty);
   }
 
   /// Opens a single-zone region on one disk, recovering the state of any previous run. Blocks.

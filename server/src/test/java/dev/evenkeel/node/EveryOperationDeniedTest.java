@@ -89,7 +89,7 @@ class EveryOperationDeniedTest {
       'Url':'https://peer','Token':'token','Region':'other','Regions':['other'],'TableArn':'$T','S3Bucket':'bucket',
       'S3BucketSource':{'S3Bucket':'bucket'},'InputFormat':'CSV','TableCreationParameters':{'TableName':'things',
         'AttributeDefinitions':[{'AttributeName':'p','AttributeType':'S'}],'KeySchema':[{'AttributeName':'p','KeyType':'HASH'}]},
-      'Alarm':'DiskFull','Seconds':1,'Id':'id','Observations':[]
+      'KeyId':'alias/aws/dynamodb','Alarm':'DiskFull','Seconds':1,'Id':'id','Observations':[]
       """
           .replace("$T", TABLE + "things");
 
@@ -138,7 +138,7 @@ class EveryOperationDeniedTest {
   };
 
   @Test
-  void deniesEveryOperationThatAwsDoesNotLeaveOpen() throws Exception {
+  void deniesEveryOperationThatNeedsAPermission() throws Exception {
     AccessClient nobody = root.newUser("nobody");
     Map<String, String> outcomes = new TreeMap<>();
     for (boolean hasTable : List.of(false, true)) {
@@ -150,7 +150,7 @@ class EveryOperationDeniedTest {
             nobody.call(target, "{" + SPECIAL.getOrDefault(target, REQUEST) + "}");
         outcomes.put(
             target + " " + hasTable,
-            result.code().equals("AccessDeniedException") ? "denied" : result.body());
+            result.code().equals("AccessDeniedException") ? "denied" : result.code());
       }
     }
     assertThat(targets)
@@ -171,7 +171,14 @@ class EveryOperationDeniedTest {
     assertThat(outcomes)
         .isEqualTo(
             Map.of(
-                "sts:GetCallerIdentity", "OK", "sts:AssumeRoleWithWebIdentity", "ValidationError"));
+                "TrentService.DescribeKey false",
+                "OK",
+                "TrentService.DescribeKey true",
+                "OK",
+                "sts:GetCallerIdentity",
+                "OK",
+                "sts:AssumeRoleWithWebIdentity",
+                "ValidationError"));
   }
 
   private static AccessClient withPolicy(String user, String policy) {

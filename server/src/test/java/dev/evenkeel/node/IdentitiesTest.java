@@ -7,6 +7,7 @@ import static dev.evenkeel.node.AccessClient.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
@@ -171,8 +172,8 @@ class IdentitiesTest {
           .isEqualTo(UNKNOWN);
     }
     assertThat(assume(root, role, "DurationSeconds", "3601").body()).contains("MaxSessionDuration");
-    assertThat(assume(root, role, "Tags.member.1.Key", "k").body())
-        .contains("Tags is not supported");
+    assertThat(assume(root, role, "SourceIdentity", "me").body())
+        .contains("SourceIdentity is not supported");
   }
 
   @Test
@@ -300,5 +301,126 @@ class IdentitiesTest {
                 .body())
         .contains("MalformedPolicyDocument", "Unknown field &#60;x&#62;?");
     assertThat(root.iam("CreateGroup").code()).isEqualTo("InvalidAction");
+  }
+
+  private static String[] tag(String key, String value, String... more) {
+    return Stream.concat(
+            Stream.of("Tags.member.1.Key", key, "Tags.member.1.Value", value), Stream.of(more))
+        .toArray(String[]::new);
+  }
+
+  /// Creates a role that can read the partition key in its tag `tenant`, and assume itself.
+  private static String tenantRole(String name) {
+    String trust =
+        policy(
+            "{'Effect':'Allow','Principal':{'AWS':'000000000000'},'Action':['sts:AssumeRole','sts:TagSession'],'Condition':{'StringNotEquals':{'aws:RequestTag/tenant':'banned'}}}");
+    String own =
+        "{'Effect':'Allow','Action':'dynamodb:GetItem','Resource':'*','Condition':{'StringEquals':{'dynamodb:LeadingKeys':'${aws:PrincipalTag/tenant}'}}}";
+    root.iam(
+            "CreateRole",
+            tag("Tenant", "none", "RoleName", name, "AssumeRolePolicyDocument", trust))
+        .ok();
+    root.iam(
+            "PutRolePolicy",
+            "RoleName",
+            name,
+            "PolicyName",
+            "own",
+            "PolicyDocument",
+            policy(own, allow("sts:*", "*")))
+        .ok();
+    return IAM + "role/" + name;
+  }
+
+  @Test
+  void sessionTagsOverrideTheTagsOfTheRole() {
+    String role = tenantRole("tenants");
+    assertThat(root.as(assume(root, role, tag("tenant", "a"))).read("first")).isEqualTo("OK");
+    assertThat(root.as(assume(root, role, tag("tenant", "b"))).read("first")).isEqualTo(DENIED);
+  }
+
+  @Test
+  void sessionTagsNeedPermission() {
+    String role = tenantRole("guarded");
+    assertThat(assume(root, role, tag("tenant", "banned")).code()).isEqualTo("AccessDenied");
+    assertThat(
+            List.of(
+                assume(root, newRole("untagged", trust("000000000000")), tag("tenant", "a")),
+                assume(
+                    root.newUser("untagged", allow("sts:AssumeRole", "*")),
+                    role,
+                    tag("tenant", "a"))))
+        .allMatch(each -> each.body().contains("not authorized to perform: sts:TagSession"));
+  }
+
+  @Test
+  void onlyTransitiveTagsAreInheritedAndTheyCannotChange() {
+    String role = tenantRole("chained");
+    AccessClient plain = root.as(assume(root, role, tag("tenant", "a")));
+    assertThat(root.as(assume(plain, role)).read("first")).isEqualTo(DENIED);
+    AccessClient first =
+        root.as(assume(root, role, tag("tenant", "a", "TransitiveTagKeys.member.1", "tenant")));
+    AccessClient second = root.as(assume(first, role));
+    assertThat(second.read("first")).isEqualTo("OK");
+    assertThat(assume(second, role, tag("TENANT", "b")).body()).contains("is inherited");
+  }
+
+  @Test
+  void theLargestSessionFitsInARequest() {
+    String role = tenantRole("largest");
+    List<String> parameters =
+        new ArrayList<>(List.of("Policy", policy(allow("*", "arn:" + "é".repeat(1_950)))));
+    for (int i = 1; i <= 16; i++) {
+      parameters.addAll(
+          List.of(
+              "Tags.member." + i + ".Key",
+              "k" + (10 + i),
+              "Tags.member." + i + ".Value",
+              "v".repeat(253)));
+    }
+    root.as(assume(root, role, parameters.toArray(String[]::new))).iam("GetCallerIdentity").ok();
+    parameters.add(parameters.removeLast() + "v");
+    assertThat(assume(root, role, parameters.toArray(String[]::new)).code())
+        .isEqualTo("PackedPolicyTooLarge");
+  }
+
+  @Test
+  void attachesAwsPoliciesForDynamoDb() {
+    AccessClient user = root.newUser("managed");
+    String aws = "arn:aws:iam::aws:policy/";
+    root.iam(
+            "AttachUserPolicy",
+            "UserName",
+            "managed",
+            "PolicyArn",
+            aws + "service-role/AWSLambdaDynamoDBExecutionRole")
+        .ok();
+    user.call("DynamoDBStreams_20120810.ListStreams", "{}").ok();
+    assertThat(user.read("first")).isEqualTo(DENIED);
+    root.iam(
+            "AttachUserPolicy",
+            "UserName",
+            "managed",
+            "PolicyArn",
+            aws + "AmazonDynamoDBFullAccess_v2")
+        .ok();
+    assertThat(user.read("first")).isEqualTo("OK");
+  }
+
+  @Test
+  void autoScalingSetsItsConditionKeys() {
+    AccessClient user =
+        root.newUser(
+            "scaler",
+            allow("dynamodb:*", "*"),
+            "{'Effect':'Allow','Action':'*','Resource':'*','Condition':{'StringLike':{'application-autoscaling:service-namespace':'dynamodb','application-autoscaling:scalable-dimension':'*Read*'}}}");
+    assertThat(List.of("Read", "Write"))
+        .map(kind ->
+            user.call(
+                    "AnyScaleFrontendService.DeregisterScalableTarget",
+                    "{'ServiceNamespace':'dynamodb','ResourceId':'table/first','ScalableDimension':'dynamodb:table:%sCapacityUnits'}"
+                        .formatted(kind))
+                .code())
+        .containsExactly("ObjectNotFoundException", DENIED);
   }
 }

@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -88,11 +89,15 @@ class WebIdentityTest {
   }
 
   private static AccessClient.Result exchange(String token) {
+    return exchange("pods", token);
+  }
+
+  private static AccessClient.Result exchange(String role, String token) {
     return root.as("", "")
         .iam(
             "AssumeRoleWithWebIdentity",
             "RoleArn",
-            IAM + "role/pods",
+            IAM + "role/" + role,
             "RoleSessionName",
             "pod",
             "WebIdentityToken",
@@ -175,5 +180,45 @@ class WebIdentityTest {
                 root.iam("UpdateAssumeRolePolicy", "RoleName", "pods", "PolicyDocument", trust)))
         .allSatisfy(each ->
             assertThat(each.body()).contains("MalformedPolicyDocument", "lets every customer"));
+  }
+
+  @Test
+  void aTokensTagsBecomeSessionTags() throws Exception {
+    root.iam(
+            "CreateRole",
+            "RoleName",
+            "tagged",
+            "AssumeRolePolicyDocument",
+            policy(
+                "{'Effect':'Allow','Principal':{'Federated':'%soidc-provider/%s'},'Action':'sts:*'}"
+                    .formatted(IAM, CLAIM)))
+        .ok();
+    root.iam(
+            "PutRolePolicy",
+            "RoleName",
+            "tagged",
+            "PolicyName",
+            "own",
+            "PolicyDocument",
+            policy(AccessClient.allow("*", AccessClient.TABLE + "${aws:PrincipalTag/table}")))
+        .ok();
+    String tags = "https://aws.amazon.com/tags";
+    for (String token :
+        List.of(
+            signed(
+                key,
+                claims().claim(tags, Map.of("principal_tags", Map.of("table", List.of("pods"))))),
+            signed(key, claims().claim(tags + "/principal_tags/table", "pods")))) {
+      assertThat(root.as(exchange("tagged", token)).read("pods")).isEqualTo("OK");
+      assertThat(exchange(token).body()).contains("not authorized to perform: sts:TagSession");
+    }
+  }
+
+  @Test
+  void rejectsASourceIdentity() throws Exception {
+    assertThat(
+            exchange(signed(key, claims().claim("https://aws.amazon.com/source_identity", "me")))
+                .body())
+        .contains("is not supported");
   }
 }

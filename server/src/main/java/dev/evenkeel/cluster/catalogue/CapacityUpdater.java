@@ -54,6 +54,7 @@ public final class CapacityUpdater {
     for (Step step : steps) {
       Activity activity = new Activity(step.units().units(), step.to(), step.cause(), start, end);
       scalingStore.change(step.units(), scaling -> scaling.plus(activity));
+      scalingStore.confirmBounds(step.units(), step.to());
     }
     return true;
   }

@@ -25,6 +25,10 @@ public final class IamStore {
     return view;
   }
 
+  public ClusterVersion version() {
+    return version;
+  }
+
   /// Whether the cluster version allows these records. Does not block.
   public boolean isEnabled() {
     return version.allows(Feature.ACCESS_CONTROL);

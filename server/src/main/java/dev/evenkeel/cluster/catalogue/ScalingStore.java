@@ -13,6 +13,7 @@ import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.AttributeValue.Bool;
 import dev.evenkeel.data.model.AttributeValue.N;
 import dev.evenkeel.data.model.AttributeValue.S;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.ProvisionedUnits;
 import dev.evenkeel.data.model.ScalableTarget;
 import dev.evenkeel.data.model.ScalableTarget.Suspended;
@@ -30,19 +31,22 @@ import org.jspecify.annotations.Nullable;
 /// have their own system item `scaling/<meter>`; see [Usage#meter]. All methods block.
 ///
 /// Attributes: `key`, `version`, `activities` [[from, to, cause, start, end]…]. While a target is
-/// registered, also `least`, `most`, `created`, `role`?, `suspended` [in, out, scheduled], `tags`
-/// {…}, `policy` {`name`, `created`, `percent`, `out`?, `in`?, `onlyOut`}?, `actions` [{`name`,
-/// `created`, `schedule`, `zone`?, `start`?, `end`?, `least`?, `most`?, `done`}…].
+/// registered, also `least`, `most`, `applied`?, `created`, `role`?, `suspended` [in, out,
+/// scheduled], `tags` {…}, `policy` {`name`, `created`, `percent`, `out`?, `in`?, `onlyOut`}?,
+/// `actions` [{`name`, `created`, `schedule`, `zone`?, `start`?, `end`?, `least`?, `most`?,
+/// `done`}…].
 public final class ScalingStore {
   private static final String PREFIX = "scaling/";
   private static final Codec<Scaling> CODEC =
       new Codec<>(ScalingStore::encode, ScalingStore::decode);
 
   private final SystemTable items;
+  private final ClusterVersion version;
   private final PrefixCache<Scaling> cache;
 
   public ScalingStore(SystemTable items) {
     this.items = items;
+    this.version = new ClusterVersion(items);
     this.cache = new PrefixCache<>(items, List.of(PREFIX), CODEC::decode, _ -> {});
   }
 
@@ -71,6 +75,14 @@ public final class ScalingStore {
     return record(meter).update(Scaling.NONE, change);
   }
 
+  /// Marks the target's bounds as applied if the capacity is within them. Until the cluster version
+  /// allows the mark, the bounds apply continuously.
+  public void confirmBounds(ProvisionedUnits units, long capacity) {
+    if (version.allowsNow(Feature.APPLIED_BOUNDS)) {
+      change(units, scaling -> scaling.atCapacity(capacity));
+    }
+  }
+
   /// Removes the settings of a meter whose table or index was deleted.
   public void remove(long meter) {
     @Nullable Stored<Scaling> seen = record(meter).read();
@@ -89,6 +101,9 @@ public final class ScalingStore {
     @Nullable ScalableTarget target = scaling.target();
     if (target == null) {
       return item;
+    }
+    if (scaling.areBoundsApplied()) {
+      item.put("applied", true);
     }
     Suspended suspended = target.suspended();
     return item.put("least", target.min())
@@ -142,7 +157,7 @@ public final class ScalingStore {
 
   private static Scaling decode(ItemFields item) {
     List<Activity> activities = item.list("activities", each -> activity(asList(each)));
-    return new Scaling(item.has("least") ? target(item) : null, activities);
+    return new Scaling(item.has("least") ? target(item) : null, activities, item.has("applied"));
   }
 
   private static Activity activity(List<AttributeValue> stored) {

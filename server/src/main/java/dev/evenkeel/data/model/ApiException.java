@@ -84,7 +84,10 @@ public final class ApiException extends ExpectedException {
     IAM_LIMIT_EXCEEDED("LimitExceeded", "", 409),
     MALFORMED_POLICY_DOCUMENT("MalformedPolicyDocument", "", 400),
     INVALID_IDENTITY_TOKEN("InvalidIdentityToken", "", 400),
-    IDP_COMMUNICATION_ERROR("IDPCommunicationError", "", 400);
+    IDP_COMMUNICATION_ERROR("IDPCommunicationError", "", 400),
+    PACKED_POLICY_TOO_LARGE("PackedPolicyTooLarge", "", 400),
+    // A KMS error.
+    KEY_NOT_FOUND("NotFoundException", "", 400);
 
     private final String shape;
     private final String prefix;

@@ -29,7 +29,10 @@ public enum Feature {
   ALARM_TESTS(4, "testing the delivery of alarms"),
   QUORUM_RECOVERY(4, "recovery from the loss of a quorum"),
   BACKUP_POSITIONS(4, "backups at fixed log positions"),
-  LOG_CUTS(4, "restores and exports up to a log position");
+  LOG_CUTS(4, "restores and exports up to a log position"),
+  EXTENDED_POLICIES(4, "the condition keys and AWS managed policies that release 0.4.0 adds"),
+  SESSION_TAGS(4, "session tags"),
+  APPLIED_BOUNDS(4, "capacity outside the bounds of a scalable target");
 
   /// The version of a cluster that has never been finalized, and the oldest that this release
   /// supports.

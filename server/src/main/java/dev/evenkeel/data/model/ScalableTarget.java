@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// @param role the role ARN given by the client, or null; stored but not used
 /// @param suspended which scaling activities are suspended
 /// @param tags the tags by key
-/// @param policy the target tracking policy; if null, capacity is only kept within the bounds
+/// @param policy the target tracking policy, or null
 /// @param actions the scheduled actions that change the bounds, sorted by name
 public record ScalableTarget(
     long min,

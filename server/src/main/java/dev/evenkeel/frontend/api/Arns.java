@@ -6,6 +6,7 @@ import dev.evenkeel.cluster.catalogue.IamEntity;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.policy.Principal;
+import java.util.List;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param region the configured region name, such as `local`
 public record Arns(String region) {
+  public static final String TABLE_KEY_ALIAS = "alias/aws/dynamodb";
+
   static final String ACCOUNT = Principal.ACCOUNT;
   private static final String INVALID = "One or more parameter values were invalid: ";
   private static final String ARN = "arn:";
@@ -29,8 +32,23 @@ public record Arns(String region) {
 
   /// Returns the ARN of the region's AWS managed KMS key for tables.
   public String tableKey() {
-    UUID id = UUID.nameUUIDFromBytes(("aws/dynamodb in " + region).getBytes(UTF_8));
-    return "arn:aws:kms:" + region + ":" + ACCOUNT + ":key/" + id;
+    return of("kms", "key/" + tableKeyId());
+  }
+
+  public String tableKeyId() {
+    return UUID.nameUUIDFromBytes(("aws/dynamodb in " + region).getBytes(UTF_8)).toString();
+  }
+
+  /// Whether the value is the ID or the alias of [#tableKey], or the ARN of either.
+  public boolean isTableKey(String key) {
+    return List.of(tableKeyId(), tableKey(), TABLE_KEY_ALIAS, of("kms", TABLE_KEY_ALIAS))
+        .contains(key);
+  }
+
+  /// Whether the value is the ARN of a DynamoDB resource in another region.
+  public boolean isInOtherRegion(String nameOrArn) {
+    Matcher arn = DYNAMODB.matcher(nameOrArn);
+    return arn.matches() && !arn.group(2).equals(region);
   }
 
   /// Returns the ARN of a resource in a related service.

@@ -16,8 +16,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Decides whether a caller may perform an action, and records denials. It uses only this process's
@@ -27,10 +29,18 @@ public final class Authorizer {
   private final Arns arns;
   private final Clock clock;
   private final AuditLog audit;
+  private final Supplier<Optional<Authorizer>> home;
   private final StoredPolicies policies = new StoredPolicies();
   private final TableSelection tablesWithPolicies;
 
-  public Authorizer(Catalogue catalogue, Arns arns, Clock clock, AuditLog audit) {
+  /// @param home another region of this process, whose users and roles are also valid in this one
+  public Authorizer(
+      Catalogue catalogue,
+      Arns arns,
+      Clock clock,
+      AuditLog audit,
+      Supplier<Optional<Authorizer>> home) {
+    this.home = home;
     this.catalogue = catalogue;
     this.arns = arns;
     this.clock = clock;
@@ -112,6 +122,7 @@ public final class Authorizer {
   /// Returns the unique IDs of the existing users and roles that a policy names, by ARN.
   public Map<String, String> principalIds(Policy policy) {
     Map<String, String> ids = new TreeMap<>();
+    home.get().ifPresent(other -> ids.putAll(other.principalIds(policy)));
     for (String arn : policy.principals()) {
       for (IamEntity.Kind kind : List.of(IamEntity.Kind.USER, IamEntity.Kind.ROLE)) {
         @Nullable IamEntity entity =

@@ -46,8 +46,13 @@ public final class Needs {
   }
 
   /// Requires an action on a resource of a related service.
-  public void resource(String service, String resource) {
-    resource(authorizer.arns().of(service, resource));
+  public void resource(String service, String resource, Context keys) {
+    sink.accept(
+        new Access(
+            ownAction,
+            authorizer.arns().of(service, resource),
+            null,
+            keys.or(authorizer.context(origin))));
   }
 
   /// Requires the permission to list resources.

@@ -31,6 +31,8 @@ public final class Operations implements Dispatcher {
           "dynamodb:",
           "AnyScaleFrontendService",
           "application-autoscaling:",
+          "TrentService",
+          "kms:",
           "EvenkeelAdmin_1",
           "evenkeel:");
 

@@ -22,13 +22,20 @@ public interface Authenticator {
   static Authenticator signatureV4(Credential.Source credentials, String region, Clock clock) {
     Authenticator tables = new SignatureV4(credentials, Scope.tables(region), clock);
     Authenticator scaling = new SignatureV4(credentials, Scope.scaling(region), clock);
+    Authenticator kms = new SignatureV4(credentials, Scope.kms(region), clock);
     Authenticator pages = new SignatureV4(credentials, Scope.tables(Scope.ANY_REGION), clock);
     Authenticator identities = new SignatureV4(credentials, Scope.IDENTITIES, clock);
-    return (head, body) ->
-        (!head.method().equals("POST")
-                ? pages
-                : Scope.isScaling(head) ? scaling : Scope.isIdentities(head) ? identities : tables)
-            .authenticate(head, body);
+    return (head, body) -> {
+      Authenticator service =
+          switch (head.header("x-amz-target")) {
+            // IAM and STS name the operation in the body.
+            case null -> head.path().equals("/") ? identities : tables;
+            case String target when target.startsWith("AnyScaleFrontendService.") -> scaling;
+            case String target when target.startsWith("TrentService.") -> kms;
+            default -> tables;
+          };
+      return (head.method().equals("POST") ? service : pages).authenticate(head, body);
+    };
   }
 
   /// Returns the region that a request's signature is scoped to, or null if it has no well-formed

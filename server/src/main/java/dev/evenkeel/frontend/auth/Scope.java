@@ -1,7 +1,5 @@
 package dev.evenkeel.frontend.auth;
 
-import org.jspecify.annotations.Nullable;
-
 /// The region and service that a signature must be scoped to.
 record Scope(String region, String service) {
   /// The last element of every credential scope.
@@ -15,16 +13,17 @@ record Scope(String region, String service) {
   /// The scope of IAM and STS, which are global services. Either service name is accepted.
   static final Scope IDENTITIES = new Scope(ANY_REGION, "iam");
 
-  /// The `X-Amz-Target` prefix of Application Auto Scaling operations.
-  private static final String SCALING = "AnyScaleFrontendService.";
-
-  /// Returns the scope of all requests except auto scaling requests.
+  /// Returns the scope of DynamoDB, its streams and the admin API.
   static Scope tables(String region) {
     return new Scope(region, "dynamodb");
   }
 
   static Scope scaling(String region) {
     return new Scope(region, "application-autoscaling");
+  }
+
+  static Scope kms(String region) {
+    return new Scope(region, "kms");
   }
 
   boolean hasRegion(String claimed) {
@@ -35,15 +34,5 @@ record Scope(String region, String service) {
 
   boolean hasService(String claimed) {
     return service.equals(claimed) || (equals(IDENTITIES) && claimed.equals("sts"));
-  }
-
-  /// IAM and STS name the operation in the body.
-  static boolean isIdentities(RequestHead head) {
-    return head.header("x-amz-target") == null && head.path().equals("/");
-  }
-
-  static boolean isScaling(RequestHead head) {
-    @Nullable String target = head.header("x-amz-target");
-    return target != null && target.startsWith(SCALING);
   }
 }

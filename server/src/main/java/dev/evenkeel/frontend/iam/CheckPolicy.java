@@ -123,26 +123,19 @@ record CheckPolicy(Entities entities, Principals principals, Authorizer authoriz
   /// @param name `user/<name>`, `role/<name>` or `key/<access key ID>`
   private Principal principal(String name) {
     String rest = name.substring(name.indexOf('/') + 1);
-    @Nullable IamEntity user = entities.view().find(Kind.USER, rest);
-    if (name.startsWith("user/") && user != null) {
-      return principals.ofUser(user, "");
-    }
-    @Nullable IamEntity role = entities.view().find(Kind.ROLE, rest);
-    if (name.startsWith("role/") && role != null) {
-      long now = entities.nowMillis() / 1_000;
-      return principals.ofSession(
-          role,
-          new SessionToken(
-              "", role.name(), role.id(), "check", now, now, "", List.of(), "", Map.of()));
-    }
-    @Nullable Credential credential = principals.find(rest, null);
-    if (name.startsWith("key/") && credential != null) {
-      return credential.principal();
-    }
-    throw ApiException.validation(
-        name.replaceFirst("/", " '")
-            + "' not found"
-            + (name.startsWith("key/") ? ", or inactive" : ""));
+    Optional<Principal> found =
+        switch (name.substring(0, name.indexOf('/') + 1)) {
+          case "user/" -> principals.named(Kind.USER, rest);
+          case "role/" -> principals.named(Kind.ROLE, rest);
+          case "key/" ->
+              Optional.ofNullable(principals.find(rest, null)).map(Credential::principal);
+          default -> Optional.empty();
+        };
+    return found.orElseThrow(() ->
+        ApiException.validation(
+            name.replaceFirst("/", " '")
+                + "' not found"
+                + (name.startsWith("key/") ? ", or inactive" : "")));
   }
 
   private static Context context(List<String> pairs) {

@@ -1,11 +1,13 @@
 package dev.evenkeel.frontend.iam;
 
+import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.IamEntity;
 import dev.evenkeel.cluster.catalogue.IamEntity.Kind;
 import dev.evenkeel.cluster.catalogue.IamEntity.PolicyRef;
 import dev.evenkeel.cluster.catalogue.IamStore;
 import dev.evenkeel.cluster.catalogue.IamView;
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.frontend.api.Arns;
 import dev.evenkeel.frontend.policy.BuiltInPolicy;
 import dev.evenkeel.frontend.policy.ConditionKey;
@@ -21,6 +23,7 @@ import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Finds, creates and changes IAM entities on behalf of operations, with IAM's errors.
@@ -36,12 +39,12 @@ final class Entities {
 
   static {
     for (BuiltInPolicy each : BuiltInPolicy.values()) {
-      String arn = BuiltInPolicy.ARN_PREFIX + each.policyName();
+      String arn = each.arn();
       List<IamEntity.Version> versions = List.of(new IamEntity.Version(1, each.document(), 0));
       BUILT_IN.put(
           arn,
           new IamEntity(
-              "/",
+              each.path(),
               each.policyName(),
               arn,
               0,
@@ -70,6 +73,10 @@ final class Entities {
 
   IamView view() {
     return store.view();
+  }
+
+  ClusterVersion version() {
+    return store.version();
   }
 
   long nowMillis() {
@@ -117,7 +124,7 @@ final class Entities {
     @Nullable IamEntity entity = find(kind, arn);
     return entity == null
         ? Subject.of(arn)
-        : new Subject(arn, entity, null, Subject.of(entity).keys(), null);
+        : new Subject(arn, entity, null, Subject.of(entity).keys(), null, List.of());
   }
 
   @Nullable IamEntity find(Kind kind, String arn) {
@@ -138,6 +145,10 @@ final class Entities {
 
   /// @throws ApiException NoSuchEntity if the policy does not exist
   PolicyRef reference(String policyArn) {
+    if (Stream.of(BuiltInPolicy.values())
+        .anyMatch(each -> each.isExtended() && each.arn().equals(policyArn))) {
+      version().require(Feature.EXTENDED_POLICIES);
+    }
     return new PolicyRef(policyArn, withArn(Kind.POLICY, policyArn).existing().id());
   }
 

@@ -27,6 +27,8 @@ final class Form {
   static final Text ARN = new Text("[!-~]+", 20, 2_048);
   static final Text DOCUMENT = new Text("[\\t\\n\\r -\\xff]+", 1, 131_072);
   static final Text DESCRIPTION = new Text("[\\t\\n\\r -~\\xa1-\\xff]*", 0, 1_000);
+  static final Text TAG_KEY = new Text(TAG, 1, 128);
+  static final Text TAG_VALUE = new Text(TAG, 0, 256);
   static final Text WORD = new Text("[!-~]+", 1, 1_224);
 
   /// The constraints on a string parameter.
@@ -131,14 +133,14 @@ final class Form {
   }
 
   List<String> tagKeys(String name, String field) {
-    return list(name, field, new Text(TAG, 1, 128));
+    return list(name, field, TAG_KEY);
   }
 
   SortedMap<String, String> tags() {
     List<String> keys = tagKeys("Tags", ".Key");
     SortedMap<String, String> tags = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     for (int i = 0; i < keys.size(); i++) {
-      String value = required("Tags.member." + (i + 1) + ".Value", new Text(TAG, 0, 256));
+      String value = required("Tags.member." + (i + 1) + ".Value", TAG_VALUE);
       if (tags.put(keys.get(i), value) != null) {
         throw ApiException.validation("Duplicate tag keys found. Tag keys are case insensitive.");
       }

@@ -24,6 +24,7 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -53,8 +54,13 @@ public final class Iam {
   ///
   /// @param fetcher reads the keys of identity providers
   /// @param audit see [AuditLog]
+  /// @param home another region of this process, whose users and roles are also valid in this one
   public record Options(
-      AccessKeys keys, Issuer issuer, Fetcher fetcher, @Nullable Consumer<String> audit) {}
+      AccessKeys keys,
+      Issuer issuer,
+      Fetcher fetcher,
+      @Nullable Consumer<String> audit,
+      Supplier<Optional<Iam>> home) {}
 
   /// @param time the clock by which credentials expire
   public Iam(
@@ -67,7 +73,13 @@ public final class Iam {
     this.entities = new Entities(store, environment, time);
     this.authorizer = authorizer;
     this.issuer = options.issuer;
-    this.principals = new Principals(options.keys, options.issuer, entities, authorizer.policies());
+    this.principals =
+        new Principals(
+            options.keys,
+            options.issuer,
+            entities,
+            authorizer.policies(),
+            () -> options.home.get().map(home -> home.principals));
     this.signOuts = new ConsoleSignOuts(entities);
     List<QueryOperation> all = new ArrayList<>();
     all.addAll(new UserOperations(entities, options.issuer).all());

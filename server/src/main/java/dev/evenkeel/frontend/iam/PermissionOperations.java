@@ -69,7 +69,8 @@ record PermissionOperations(Entities entities, Kind kind) {
         kind == Kind.USER ? PolicyText.USER_INLINE_CHARS_MAX : PolicyText.ROLE_INLINE_CHARS_MAX;
     String name = form.required("PolicyName", Form.NAME);
     String document =
-        PolicyText.read(form, "PolicyDocument", Policy.Type.IDENTITY, charsMax).document();
+        PolicyText.read(form, "PolicyDocument", Policy.Type.IDENTITY, charsMax, entities.version())
+            .document();
     return changeInline(
         owner,
         inline -> {

@@ -45,9 +45,13 @@ record PolicyOperations(Entities entities) {
     return form.required("PolicyName", Form.NAME);
   }
 
-  private static String document(Form form) {
+  private String document(Form form) {
     return PolicyText.read(
-            form, "PolicyDocument", Policy.Type.IDENTITY, PolicyText.MANAGED_CHARS_MAX)
+            form,
+            "PolicyDocument",
+            Policy.Type.IDENTITY,
+            PolicyText.MANAGED_CHARS_MAX,
+            entities.version())
         .document();
   }
 

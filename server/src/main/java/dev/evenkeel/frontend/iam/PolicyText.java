@@ -1,6 +1,8 @@
 package dev.evenkeel.frontend.iam;
 
+import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.frontend.api.wire.JsonTree;
 import dev.evenkeel.frontend.policy.InvalidPolicyException;
 import dev.evenkeel.frontend.policy.Policy;
@@ -19,7 +21,8 @@ record PolicyText(String document, Policy policy) {
   static final int ROLE_INLINE_CHARS_MAX = 10_240;
   static final int TRUST_CHARS_MAX = 2_048;
 
-  static PolicyText read(Form form, String parameter, Policy.Type type, int charsMax) {
+  static PolicyText read(
+      Form form, String parameter, Policy.Type type, int charsMax, ClusterVersion version) {
     String given = form.required(parameter, Form.DOCUMENT);
     try {
       String document = JsonTree.write(JsonTree.read(given));
@@ -28,6 +31,9 @@ record PolicyText(String document, Policy policy) {
       // Before the policy is parsed, which costs more.
       Entities.checkQuota(document.length(), charsMax, "PolicySize");
       Policy policy = Policy.parse(document, type);
+      if (policy.usesExtendedKeys()) {
+        version.require(Feature.EXTENDED_POLICIES);
+      }
       Optional<String> openTrust = policy.openTrust();
       if (openTrust.isPresent()) {
         throw malformed(openTrust.get());

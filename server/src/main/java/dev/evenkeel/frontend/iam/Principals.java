@@ -21,6 +21,9 @@ import dev.evenkeel.frontend.policy.StoredPolicies;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Resolves an access key to its secret and its principal. Thread-safe, and never blocks.
@@ -35,6 +38,9 @@ public final class Principals implements Credential.Source {
   private final Entities entities;
   private final StoredPolicies policies;
 
+  /// See [Iam.Options#home].
+  private final Supplier<Optional<Principals>> home;
+
   /// By access key ID.
   private final Cache<String, Cached> cache =
       Caffeine.newBuilder().maximumSize(CACHED_MAX).executor(Runnable::run).build();
@@ -48,7 +54,13 @@ public final class Principals implements Credential.Source {
       @Nullable String token,
       long expirySeconds) {}
 
-  Principals(AccessKeys keys, Issuer issuer, Entities entities, StoredPolicies policies) {
+  Principals(
+      AccessKeys keys,
+      Issuer issuer,
+      Entities entities,
+      StoredPolicies policies,
+      Supplier<Optional<Principals>> home) {
+    this.home = home;
     this.keys = keys;
     this.issuer = issuer;
     this.entities = entities;
@@ -66,7 +78,7 @@ public final class Principals implements Credential.Source {
     if (found == null || found.generation != generation || !isValid(found, token)) {
       found = resolve(keyId, token, generation);
       if (found == null) {
-        return null;
+        return home.get().map(other -> other.find(keyId, token)).orElse(null);
       }
       cache.put(keyId, found);
     }
@@ -136,7 +148,6 @@ public final class Principals implements Credential.Source {
     String arn = Principal.IAM + "user" + Entities.KEY_PATH + key.id();
     return new Principal(
         arn,
-        null,
         "key:" + key.id(),
         key.id(),
         List.of(
@@ -144,16 +155,42 @@ public final class Principals implements Credential.Source {
         Principal.context("User", arn, key.id()).with(ConditionKey.Kind.USER_NAME, key.id()));
   }
 
-  Principal ofUser(IamEntity user, String keyId) {
+  /// Returns a user, or a new session of a role, for explaining its permissions.
+  Optional<Principal> named(Kind kind, String name) {
+    @Nullable IamEntity entity = entities.view().find(kind, name);
+    if (entity == null) {
+      return home.get().flatMap(other -> other.named(kind, name));
+    }
+    long now = entities.nowMillis() / 1_000;
+    return Optional.of(
+        kind == Kind.USER
+            ? ofUser(entity, "")
+            : ofSession(
+                entity,
+                new SessionToken(
+                    "",
+                    entity.name(),
+                    entity.id(),
+                    "check",
+                    now,
+                    now,
+                    "",
+                    List.of(),
+                    "",
+                    Map.of(),
+                    List.of())));
+  }
+
+  private Principal ofUser(IamEntity user, String keyId) {
     String arn = Arns.of(user);
     Context context =
         Principal.context("User", arn, user.id())
             .withNamed(ConditionKey.Kind.PRINCIPAL_TAG, user.tags())
             .with(ConditionKey.Kind.USER_NAME, user.name());
-    return new Principal(arn, null, user.id(), keyId, attachments(user), context);
+    return new Principal(arn, user.id(), keyId, attachments(user), context);
   }
 
-  Principal ofSession(IamEntity role, SessionToken session) {
+  private Principal ofSession(IamEntity role, SessionToken session) {
     List<Attachment> all = attachments(role);
     if (!session.policy().isEmpty()) {
       all.add(new Attachment(Source.SESSION, "inline", policies.identity(session.policy())));
@@ -168,9 +205,11 @@ public final class Principals implements Credential.Source {
             .with(
                 ConditionKey.Kind.FEDERATED_PROVIDER,
                 session.provider().isEmpty() ? null : session.provider())
-            .withNamed(ConditionKey.Kind.PRINCIPAL_TAG, role.tags())
+            .withNamed(
+                ConditionKey.Kind.PRINCIPAL_TAG, SessionTags.merge(role.tags(), session.tags()))
             .withNamed(ConditionKey.Kind.CLAIM, session.claims());
-    return new Principal(session.arn(), roleArn, role.id(), session.accessKey(), all, context);
+    return new Principal(
+        session.arn(), roleArn, role.id(), session.accessKey(), all, context, session.tags());
   }
 
   private List<Attachment> attachments(IamEntity owner) {

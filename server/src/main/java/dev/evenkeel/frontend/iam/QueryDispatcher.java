@@ -83,11 +83,11 @@ public final class QueryDispatcher implements Dispatcher {
         origin = origin.as(identity.principal());
         form.accepted().put("Subject", identity.subject());
       }
-      if (!subject.arn().isEmpty()) {
+      for (String action : subject.actions(called.action())) {
         authorizer.require(
             origin,
             new Access(
-                called.action(),
+                action,
                 subject.arn(),
                 subject.policy(),
                 subject.keys().or(authorizer.context(origin))));

@@ -90,7 +90,8 @@ record RoleOperations(Entities entities, Authorizer authorizer) {
 
   private Role trusting(Form form, String parameter, Role role) {
     PolicyText trust =
-        PolicyText.read(form, parameter, Policy.Type.TRUST, PolicyText.TRUST_CHARS_MAX);
+        PolicyText.read(
+            form, parameter, Policy.Type.TRUST, PolicyText.TRUST_CHARS_MAX, entities.version());
     return new Role(
         role.description(),
         trust.document(),

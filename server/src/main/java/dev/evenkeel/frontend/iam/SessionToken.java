@@ -6,6 +6,7 @@ import dev.evenkeel.data.codec.WireWriter;
 import dev.evenkeel.frontend.auth.AccessKey;
 import dev.evenkeel.frontend.auth.Issuer;
 import dev.evenkeel.frontend.policy.Principal;
+import dev.evenkeel.frontend.policy.SessionTag;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -35,8 +36,13 @@ record SessionToken(
     String policy,
     List<PolicyRef> managedPolicies,
     String provider,
-    Map<String, String> claims) {
+    Map<String, String> claims,
+    List<SessionTag> tags) {
   private static final int VERSION = 1;
+
+  /// The version of a token with tags. A node that would ignore the tags rejects it.
+  private static final int TAGGED_VERSION = 2;
+
   private static final int PARTS = 3;
 
   /// A token, and the secret of its access key.
@@ -48,7 +54,7 @@ record SessionToken(
   }
 
   Signed sign(AccessKey clusterSecret) {
-    WireWriter out = new WireWriter(256).int8(VERSION);
+    WireWriter out = new WireWriter(256).int8(tags.isEmpty() ? VERSION : TAGGED_VERSION);
     out.text(accessKey)
         .text(role)
         .text(roleId)
@@ -59,6 +65,10 @@ record SessionToken(
     managedPolicies.forEach(each -> out.text(each.arn()).text(each.id()));
     out.text(provider).varint(claims.size());
     claims.forEach((key, value) -> out.text(key).text(value));
+    if (!tags.isEmpty()) {
+      out.varint(tags.size());
+      tags.forEach(tag -> out.text(tag.key()).text(tag.value()).bool(tag.isTransitive()));
+    }
     return signed(clusterSecret, Base64.getEncoder().encodeToString(out.finish()));
   }
 
@@ -90,13 +100,16 @@ record SessionToken(
     }
     try {
       WireReader in = new WireReader(Base64.getDecoder().decode(parts[1]));
-      return in.int8() == VERSION ? read(in).signed(clusterSecret, parts[1]) : null;
+      int version = in.int8();
+      return version == VERSION || version == TAGGED_VERSION
+          ? read(in, version).signed(clusterSecret, parts[1])
+          : null;
     } catch (IOException _) {
       return null;
     }
   }
 
-  private static SessionToken read(WireReader in) throws IOException {
+  private static SessionToken read(WireReader in, int version) throws IOException {
     return new SessionToken(
         in.text(),
         in.text(),
@@ -107,7 +120,8 @@ record SessionToken(
         in.text(),
         readPolicies(in),
         in.text(),
-        readClaims(in));
+        readClaims(in),
+        version == TAGGED_VERSION ? readTags(in) : List.of());
   }
 
   private static List<PolicyRef> readPolicies(WireReader in) throws IOException {
@@ -124,6 +138,14 @@ record SessionToken(
       claims.put(in.text(), in.text());
     }
     return claims;
+  }
+
+  private static List<SessionTag> readTags(WireReader in) throws IOException {
+    List<SessionTag> tags = new ArrayList<>();
+    for (int left = in.count(); left > 0; left--) {
+      tags.add(new SessionTag(in.text(), in.text(), in.bool()));
+    }
+    return tags;
   }
 
   String arn() {

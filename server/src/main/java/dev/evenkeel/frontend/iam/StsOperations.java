@@ -3,6 +3,7 @@ package dev.evenkeel.frontend.iam;
 import dev.evenkeel.cluster.catalogue.IamEntity;
 import dev.evenkeel.cluster.catalogue.IamEntity.Kind;
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.frontend.api.Arns;
 import dev.evenkeel.frontend.api.Origin;
 import dev.evenkeel.frontend.auth.Issuer;
@@ -10,6 +11,7 @@ import dev.evenkeel.frontend.iam.QueryOperation.Service;
 import dev.evenkeel.frontend.policy.ConditionKey;
 import dev.evenkeel.frontend.policy.Policy;
 import dev.evenkeel.frontend.policy.Principal;
+import dev.evenkeel.frontend.policy.SessionTag;
 import dev.evenkeel.frontend.policy.StoredPolicies;
 import java.time.Instant;
 import java.util.Collection;
@@ -31,14 +33,7 @@ record StsOperations(
   private static final Form.Text SESSION_NAME = new Form.Text("[\\w+=,.@-]+", 2, 64);
   private static final Form.Text TOKEN = new Form.Text("\\s*[\\w.=-]+\\s*", 4, 20_000);
   private static final List<String> UNSUPPORTED =
-      List.of(
-          "Tags",
-          "TransitiveTagKeys",
-          "SerialNumber",
-          "TokenCode",
-          "SourceIdentity",
-          "ProvidedContexts",
-          "ProviderId");
+      List.of("SerialNumber", "TokenCode", "SourceIdentity", "ProvidedContexts", "ProviderId");
 
   List<QueryOperation> all() {
     return List.of(
@@ -47,12 +42,16 @@ record StsOperations(
             "GetCallerIdentity",
             (_, _) -> Subject.OPEN,
             (_, _, origin) -> identity(origin.principal())),
-        new QueryOperation(Service.STS, "AssumeRole", (form, _) -> role(form, null), this::assume),
+        new QueryOperation(
+            Service.STS, "AssumeRole", (form, origin) -> role(form, origin, null), this::assume),
         new QueryOperation(
             Service.STS,
             "AssumeRoleWithWebIdentity",
-            (form, _) ->
-                role(form, webIdentities.verify(form.secret("WebIdentityToken", TOKEN).strip())),
+            (form, origin) ->
+                role(
+                    form,
+                    origin,
+                    webIdentities.verify(form.secret("WebIdentityToken", TOKEN).strip())),
             this::assume));
   }
 
@@ -65,7 +64,7 @@ record StsOperations(
   }
 
   /// A role that does not exist has no trust policy, so it is denied like any other.
-  private Subject role(Form form, @Nullable WebIdentity webIdentity) {
+  private Subject role(Form form, Origin origin, @Nullable WebIdentity webIdentity) {
     String arn = form.required("RoleArn", Form.ARN);
     Subject role = entities.withArn(Kind.ROLE, arn);
     @Nullable IamEntity found = role.entity();
@@ -74,17 +73,21 @@ record StsOperations(
             ? policies.of(
                 found.role().trustPolicy(), Policy.Type.TRUST, found.role().principalIds())
             : null;
+    List<SessionTag> tags =
+        webIdentity == null ? SessionTags.ofRequest(form, origin.principal()) : webIdentity.tags();
     return new Subject(
         arn,
         role.entity(),
         trust,
         role.keys()
+            .or(SessionTags.requestKeys(tags))
             .with(
                 ConditionKey.Kind.ROLE_SESSION_NAME, form.required("RoleSessionName", SESSION_NAME))
             .with(
                 ConditionKey.Kind.EXTERNAL_ID,
                 form.has("ExternalId") ? form.secret("ExternalId", Form.WORD) : null),
-        webIdentity);
+        webIdentity,
+        tags);
   }
 
   private Xml assume(Form form, Subject subject, Origin origin) {
@@ -94,10 +97,15 @@ record StsOperations(
         throw ApiException.notSupported("The parameter " + parameter);
       }
     }
+    if (!subject.sessionTags().isEmpty()) {
+      entities.version().require(Feature.SESSION_TAGS);
+    }
     IamEntity role = subject.existing();
     String policy =
         form.has("Policy")
-            ? PolicyText.read(form, "Policy", Policy.Type.IDENTITY, POLICY_CHARS_MAX).document()
+            ? PolicyText.read(
+                    form, "Policy", Policy.Type.IDENTITY, POLICY_CHARS_MAX, entities.version())
+                .document()
             : "";
     List<String> arns = form.list("PolicyArns", ".arn", Form.ARN);
     Entities.checkQuota(arns.size(), POLICY_ARNS_MAX, "PolicyArnsPerSession");
@@ -116,7 +124,8 @@ record StsOperations(
             policy,
             arns.stream().map(entities::reference).toList(),
             web == null ? "" : Arns.of(web.provider()),
-            web == null ? Map.of() : web.claims());
+            web == null ? Map.of() : web.claims(),
+            subject.sessionTags());
     Xml result = credentials(session.sign(issuer.forSession(Instant.ofEpochSecond(now))));
     return web == null
         ? result

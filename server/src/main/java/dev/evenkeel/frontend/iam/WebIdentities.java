@@ -19,6 +19,8 @@ import com.nimbusds.jwt.proc.DefaultJWTProcessor;
 import dev.evenkeel.cluster.catalogue.IamEntity;
 import dev.evenkeel.cluster.catalogue.IamEntity.Kind;
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Feature;
+import dev.evenkeel.frontend.policy.SessionTag;
 import java.io.IOException;
 import java.net.MalformedURLException;
 import java.net.URI;
@@ -36,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 /// a provider's keys. Fetched keys are cached, and stay in use while the provider is unreachable.
 final class WebIdentities {
   private static final String DISCOVERY = "/.well-known/openid-configuration";
+  private static final String SOURCE_IDENTITY = "https://aws.amazon.com/source_identity";
   private static final int SUBJECT_CHARS_MAX = 255;
   private static final long CLOCK_SKEW_MILLIS = 60_000;
 
@@ -98,7 +101,7 @@ final class WebIdentities {
               .filter(audiences::contains)
               .findFirst()
               .orElseThrow(() -> invalid("Incorrect token audience"));
-      return new WebIdentity(provider, subject, audience);
+      return new WebIdentity(provider, subject, audience, tags(claims));
     } catch (RateLimitReachedException _) {
       throw invalid(
           "The token's signing key is unknown, or the provider's keys could not be fetched");
@@ -107,6 +110,19 @@ final class WebIdentities {
     } catch (ParseException | BadJOSEException | JOSEException | MalformedURLException e) {
       throw invalid("The web identity token could not be validated: " + e.getMessage());
     }
+  }
+
+  /// Until the upgrade is finalized, AWS's claims are ignored, as on the nodes of the previous
+  /// release.
+  private List<SessionTag> tags(JWTClaimsSet claims) throws ParseException {
+    if (!entities.version().allows(Feature.SESSION_TAGS)) {
+      return List.of();
+    }
+    if (claims.getClaim(SOURCE_IDENTITY) != null) {
+      // Policies rely on the absence of aws:SourceIdentity.
+      throw ApiException.notSupported("The claim " + SOURCE_IDENTITY);
+    }
+    return SessionTags.ofClaims(claims);
   }
 
   /// The library throws unchecked exceptions for some malformed tokens.

@@ -11,6 +11,6 @@ import org.jspecify.annotations.Nullable;
 public record Access(String action, String resource, @Nullable Policy policy, Context context) {
   /// Whether the resource's policy must allow the action, as a role's trust policy must.
   boolean needsTrust() {
-    return action.startsWith("sts:AssumeRole");
+    return action.startsWith("sts:AssumeRole") || action.equals(SessionTag.ACTION);
   }
 }

@@ -17,7 +17,10 @@ public enum BuiltInPolicy {
   // AWS's policies, as far as they concern this server.
   AWS_ADMINISTRATOR("AdministratorAccess"),
   AWS_FULL_ACCESS("AmazonDynamoDBFullAccess"),
-  AWS_READ_ONLY("AmazonDynamoDBReadOnlyAccess");
+  AWS_READ_ONLY("AmazonDynamoDBReadOnlyAccess"),
+  AWS_FULL_ACCESS_V2("AmazonDynamoDBFullAccess_v2"),
+  AWS_LAMBDA_EXECUTION("AWSLambdaDynamoDBExecutionRole"),
+  AWS_LAMBDA_INVOCATION("AWSLambdaInvocation-DynamoDB");
 
   public static final String ARN_PREFIX = "arn:aws:iam::aws:policy/";
 
@@ -34,17 +37,38 @@ public enum BuiltInPolicy {
     this.policyName = policyName;
   }
 
+  /// Returns a policy that the key file can name. No cluster version guards that file.
   public static Optional<BuiltInPolicy> named(String name) {
-    return Stream.of(values()).filter(each -> each.policyName.equals(name)).findFirst();
+    return Stream.of(values())
+        .filter(each -> !each.isExtended() && each.policyName.equals(name))
+        .findFirst();
   }
 
   public String policyName() {
     return policyName;
   }
 
+  public String path() {
+    return this == AWS_LAMBDA_EXECUTION ? "/service-role/" : "/";
+  }
+
+  public String arn() {
+    return ARN_PREFIX + path().substring(1) + policyName;
+  }
+
+  /// Whether nodes before cluster version 4 do not have the policy.
+  public boolean isExtended() {
+    return compareTo(AWS_READ_ONLY) > 0;
+  }
+
   public String document() {
-    return PolicyResources.read(
-        (this == AWS_ADMINISTRATOR ? ADMINISTRATOR : this).policyName + ".json");
+    BuiltInPolicy source =
+        switch (this) {
+          case AWS_ADMINISTRATOR -> ADMINISTRATOR;
+          case AWS_LAMBDA_INVOCATION -> AWS_LAMBDA_EXECUTION;
+          default -> this;
+        };
+    return PolicyResources.read(source.policyName + ".json");
   }
 
   /// Returns the document, restricted to some tables with their indexes and streams.

@@ -6,12 +6,28 @@ import org.jspecify.annotations.Nullable;
 
 /// A key that conditions and policy variables can refer to. Names ignore case.
 ///
-/// @param suffix the lowercase tag name, or the whole lowercase name of a claim; otherwise empty
+/// @param suffix the lowercase tag name, or the whole lowercase name of a claim or an unset key;
+///   otherwise empty
 public record ConditionKey(Kind kind, String suffix) {
   private static final Pattern CLAIM =
       Pattern.compile("(?!(?:aws|dynamodb|iam|sts|saml):[a-z]+$).+:(?:sub|aud)");
 
-  /// The keys that the server supplies. A name that ends with a slash is followed by a tag name.
+  /// Keys that AWS would not set for this server's requests either. They describe calls by AWS
+  /// services, or parameters, operations and services that this server rejects.
+  ///
+  /// Keys about the caller's network, organization or host must not be added, such as
+  /// `aws:SourceVpc` or `lambda:SourceFunctionArn`. AWS may set them, so ignoring them could
+  /// disable a `Deny`.
+  private static final Pattern UNSET =
+      Pattern.compile(
+          "aws:(?:CalledVia(?:First|Last)?|PrincipalServiceName(?:sList)?|MultiFactorAuthAge)"
+              + "|aws:Source(?:Account|Arn|Identity|OrgID|OrgPaths|Owner)"
+              + "|iam:(?:AssociatedResourceArn|AWSServiceName|OrganizationsPolicyId|PassedToService)"
+              + "|sts:(?:AWSServiceName|RequestContext/.+|RequestContextProviders|SourceIdentity)"
+              + "|(?:cloudformation|cloudwatch|dax|events|kinesis|kms|logs|s3|secretsmanager|sns|sqs):.+",
+          Pattern.CASE_INSENSITIVE);
+
+  /// The keys that policies can use. A name that ends with a slash is followed by a tag name.
   public enum Kind {
     LEADING_KEYS("dynamodb:LeadingKeys"),
     FIRST_PARTITION_KEYS("dynamodb:FirstPartitionKeyValues"),
@@ -48,7 +64,12 @@ public record ConditionKey(Kind kind, String suffix) {
     EXTERNAL_ID("sts:ExternalId"),
     ROLE_SESSION_NAME("sts:RoleSessionName"),
     /// `<issuer>:sub` or `<issuer>:aud` of a web identity token.
-    CLAIM("");
+    CLAIM(""),
+    TRANSITIVE_TAG_KEYS("sts:TransitiveTagKeys"),
+    SERVICE_NAMESPACE("application-autoscaling:service-namespace"),
+    SCALABLE_DIMENSION("application-autoscaling:scalable-dimension"),
+    /// A key that is absent from every request.
+    UNSET("");
 
     private final String text;
 
@@ -58,19 +79,29 @@ public record ConditionKey(Kind kind, String suffix) {
 
     /// Whether one request can have several values for the key.
     boolean isMultivalued() {
-      return compareTo(ATTRIBUTES) <= 0 || this == TAG_KEYS;
+      return compareTo(ATTRIBUTES) <= 0 || this == TAG_KEYS || this == TRANSITIVE_TAG_KEYS;
+    }
+
+    /// Whether nodes before cluster version 4 reject the key.
+    boolean isExtended() {
+      return compareTo(CLAIM) > 0;
     }
   }
 
-  /// Returns null if the server does not supply a key with this name.
+  /// Returns null if the server cannot evaluate a key with this name.
   public static @Nullable ConditionKey parse(String name) {
     String lower = name.toLowerCase(Locale.ROOT);
     for (Kind kind : Kind.values()) {
       String known = kind.text.toLowerCase(Locale.ROOT);
       boolean matches =
-          known.endsWith("/")
-              ? lower.startsWith(known) && lower.length() > known.length()
-              : kind == Kind.CLAIM ? CLAIM.matcher(lower).matches() : lower.equals(known);
+          switch (kind) {
+            case CLAIM -> CLAIM.matcher(lower).matches();
+            case UNSET -> UNSET.matcher(lower).matches();
+            default ->
+                known.endsWith("/")
+                    ? lower.startsWith(known) && lower.length() > known.length()
+                    : lower.equals(known);
+          };
       if (matches) {
         return new ConditionKey(kind, lower.substring(known.length()));
       }

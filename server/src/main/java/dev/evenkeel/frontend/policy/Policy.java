@@ -58,6 +58,13 @@ public final class Policy {
     return all;
   }
 
+  /// Whether a condition has a key that nodes before cluster version 4 reject.
+  public boolean usesExtendedKeys() {
+    return statements.stream()
+        .flatMap(each -> each.conditions().stream())
+        .anyMatch(each -> each.key().kind().isExtended());
+  }
+
   /// Describes statements that are unlikely to do what their author intends.
   public List<String> warnings() {
     return statements.stream().flatMap(each -> new Pitfalls(each).all()).toList();

@@ -10,13 +10,15 @@ import org.jspecify.annotations.Nullable;
 /// @param id the unique ID of the user or role, which differs if its name is reused
 /// @param accessKey the ID of the key that signed the request, or empty
 /// @param context the condition keys that describe the caller
+/// @param sessionTags empty unless the caller is a role session
 public record Principal(
     String arn,
     @Nullable String roleArn,
     String id,
     String accessKey,
     List<Attachment> policies,
-    Context context) {
+    Context context,
+    List<SessionTag> sessionTags) {
   /// The ID of the only account.
   public static final String ACCOUNT = "000000000000";
 
@@ -32,6 +34,12 @@ public record Principal(
 
   /// The caller of an operation that needs no credentials.
   public static final Principal UNSIGNED = unverified("");
+
+  /// Creates a caller that is not a role session.
+  public Principal(
+      String arn, String id, String accessKey, List<Attachment> policies, Context context) {
+    this(arn, null, id, accessKey, policies, context, List.of());
+  }
 
   /// The ways in which a policy can apply to an access.
   public enum Source {
@@ -57,11 +65,11 @@ public record Principal(
 
   /// Returns a caller without permissions that has named an access key.
   public static Principal unverified(String accessKey) {
-    return new Principal("anonymous", null, "", accessKey, List.of(), Context.EMPTY);
+    return new Principal("anonymous", "", accessKey, List.of(), Context.EMPTY);
   }
 
   public static Principal root(String accessKey) {
-    return new Principal(ROOT_ARN, null, ACCOUNT, accessKey, List.of(), ROOT_CONTEXT);
+    return new Principal(ROOT_ARN, ACCOUNT, accessKey, List.of(), ROOT_CONTEXT);
   }
 
   /// Returns the condition keys that every principal in the account has.

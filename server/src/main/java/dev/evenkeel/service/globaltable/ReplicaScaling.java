@@ -52,7 +52,7 @@ public final class ReplicaScaling {
       for (ScalingSetting change : changes) {
         if (change.index().equals(index) && change.writes() == units.writes()) {
           store.change(
-              units, scaling -> scaling.withTarget(merged(scaling.target(), change.target())));
+              units, scaling -> scaling.withNewBounds(merged(scaling.target(), change.target())));
         }
       }
       all.add(new ScalingSetting(index, units.writes(), store.find(units).target()));

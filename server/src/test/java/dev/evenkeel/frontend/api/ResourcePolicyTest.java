@@ -79,7 +79,8 @@ final class ResourcePolicyTest {
     String request = request(DENIES_SCANS, expecting("NO_POLICY"));
     assertThat(tables.call("PutResourcePolicy", request)).contains("RevisionId");
     assertThat(tables.rejection("PutResourcePolicy", request))
-        .endsWith("has revision id 1700000000000.");
+        .endsWith(
+            "Requested policy update expecting none to be present for table abc, but a policy exists with revision id 1700000000000.");
   }
 
   @Test

@@ -21,6 +21,7 @@ import dev.evenkeel.platform.environment.ManualEnvironment;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -37,7 +38,11 @@ public final class TestTables {
   final ClusterVersion version = new ClusterVersion(items);
   final Authorizer authorizer =
       new Authorizer(
-          catalogue, new Arns("local"), environment.clock(), new AuditLog(environment, null));
+          catalogue,
+          new Arns("local"),
+          environment.clock(),
+          new AuditLog(environment, null),
+          Optional::empty);
 
   private final TableStatistics statistics =
       new TableStatistics() {

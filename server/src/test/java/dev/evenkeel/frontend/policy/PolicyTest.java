@@ -37,6 +37,9 @@ class PolicyTest {
           'Effect':'Deny','Action':'dynamodb:DeleteTabel','Resource':'*' | is not an action
           'Effect':'Allow','NotAction':'dynamodb:ExecuteStatement','Resource':'*' | is not an action
           'Effect':'Deny',$A,'Condition':{'StringEquals':{'aws:SourceVpc':'a'}} | Unsupported condition key: aws:SourceVpc
+          'Effect':'Deny',$A,'Condition':{'Null':{'lambda:SourceFunctionArn':'false'}} | Unsupported condition key
+          'Effect':'Deny',$A,'Condition':{'Null':{'aws:PrincipalOrgID':'false'}} | Unsupported condition key
+          'Effect':'Deny',$A,'Condition':{'Null':{'iam:ResourceTag/team':'false'}} | Unsupported condition key
           'Effect':'Deny',$A,'Condition':{'StringEqual':{'aws:userid':'a'}} | Unsupported condition operator
           'Effect':'Deny',$A,'Condition':{'NullIfExists':{'aws:userid':'true'}} | Unsupported condition operator
           'Effect':'Deny',$A,'Condition':{'NumericLike':{'aws:userid':'1'}} | Unsupported condition operator
@@ -114,7 +117,8 @@ class PolicyTest {
             "id",
             "",
             List.of(new Principal.Attachment(Principal.Source.SESSION, "", Policy.EMPTY)),
-            Context.EMPTY);
+            Context.EMPTY,
+            List.of());
     Policy own =
         Policy.parse(
             policy("{'Effect':'Allow','Principal':{'AWS':'%s'},%s}".formatted(named, ANY)),
@@ -156,8 +160,17 @@ class PolicyTest {
   void builtInPoliciesAreValid(BuiltInPolicy builtIn) throws Exception {
     assertThat(
             Policy.parse(builtIn.document(), Policy.Type.IDENTITY)
-                .statements("dynamodb:DescribeTable"))
+                .statements("dynamodb:DescribeStream"))
         .isNotEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"iam:PassedToService", "iam:AWSServiceName", "aws:CalledVia", "s3:prefix"})
+  void aKeyThatNoRequestSetsIsAbsent(String key) throws Exception {
+    String statement =
+        "{'Effect':'Allow'," + ANY + ",'Condition':{'StringLike':{'" + key + "':'*'}}}";
+    assertThat(allows(Context.EMPTY, statement)).isFalse();
+    assertThat(allows(Context.EMPTY, statement.replace("Like", "LikeIfExists"))).isTrue();
   }
 
   private static String text(Random random, String... alphabet) {
@@ -172,7 +185,7 @@ class PolicyTest {
     Principal.Attachment attached =
         new Principal.Attachment(
             Principal.Source.IDENTITY, "", Policy.parse(policy(statements), Policy.Type.IDENTITY));
-    Principal user = new Principal("arn", null, "id", "", List.of(attached), context);
+    Principal user = new Principal("arn", "id", "", List.of(attached), context);
     return Decision.of(
             user, new Access("dynamodb:GetItem", "arn:aws:dynamodb:r:1:table/t", null, context))
         .isAllowed();

@@ -6,6 +6,7 @@ import static dev.evenkeel.node.AccessClient.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.data.model.Feature;
+import dev.evenkeel.frontend.policy.BuiltInPolicy;
 import dev.evenkeel.node.AccessClient;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.runtime.MemoryObjectStore;
@@ -13,6 +14,7 @@ import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.tools.client.Credentials;
+import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -187,5 +189,46 @@ class AccessControlTest {
     restored.awaitActive(Tenant.TABLE);
     new Tenant(restored).expectEverywhere(current, "");
     new Tenant(restored).expectEverywhere(revoked, Tenant.UNKNOWN);
+  }
+
+  @Test
+  void rejectsWhatVersion3CannotEnforceUntilTheUpgradeIsFinalized() {
+    region.nodes().forEach(node -> node.runVersion(3));
+    region.start();
+    calls.await("all processes serve", region::serves);
+    calls.create(Tenant.TABLE, "");
+    String trust = policy("{'Effect':'Allow','Principal':'*','Action':'sts:*'}");
+    calls.ok("iam:CreateRole", form("", "RoleName", "app", "AssumeRolePolicyDocument", trust));
+    String statement =
+        "{'Effect':'Allow','Principal':'*','Action':'*','Condition':{'Null':{'aws:SourceArn':'true'}}";
+    ZonedNode node = calls.anyProcess();
+
+    assertThat(
+            List.of(
+                calls.once(
+                    node,
+                    "iam:UpdateAssumeRolePolicy",
+                    form("", "RoleName", "app", "PolicyDocument", policy(statement + "}"))),
+                calls.once(
+                    node,
+                    "iam:AttachRolePolicy",
+                    form(
+                        "",
+                        "RoleName",
+                        "app",
+                        "PolicyArn",
+                        BuiltInPolicy.AWS_FULL_ACCESS_V2.arn())),
+                calls.once(
+                    node,
+                    "PutResourcePolicy",
+                    "{'ResourceArn':'%s','Policy':'%s'}"
+                        .formatted(
+                            Calls.arn(Tenant.TABLE),
+                            policy(statement + ",'Resource':'*'}").replace("\"", "\\\""))),
+                calls.once(
+                    node,
+                    "sts:AssumeRole",
+                    SESSION + "&Tags.member.1.Key=k&Tags.member.1.Value=v")))
+        .allSatisfy(each -> assertThat(each.body()).contains("Cluster version 4 is required"));
   }
 }

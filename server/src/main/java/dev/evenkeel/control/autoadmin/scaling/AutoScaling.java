@@ -97,7 +97,7 @@ final class AutoScaling {
 
   private static Scaling applySchedule(Scaling scaling, long nowMillis) {
     @Nullable ScalableTarget target = scaling.target();
-    return target == null ? scaling : scaling.withTarget(target.afterActions(nowMillis));
+    return target == null ? scaling : scaling.withNewBounds(target.afterActions(nowMillis));
   }
 
   private void scale(Table table, SortedMap<Long, Scaling> all) {
@@ -112,6 +112,12 @@ final class AutoScaling {
               : TargetTracker.next(units, scaling, minutes, clock.wallMillis());
       if (step != null) {
         steps.add(step);
+      } else if (minutes != null
+          && scaling != null
+          && scaling.target() != null
+          && !scaling.areBoundsApplied()
+          && units.areChangeable()) {
+        scalingStore.confirmBounds(units, units.units());
       }
     }
     if (!steps.isEmpty()) {

@@ -62,7 +62,7 @@ final class TargetTracker {
         target.policy() == null
             ? null
             : new TargetTracker(units, scaling, target, history, nowMillis).tracked();
-    return tracked == null ? Step.within(units, target) : tracked;
+    return tracked == null && !scaling.areBoundsApplied() ? Step.within(units, target) : tracked;
   }
 
   private @Nullable Step tracked() {

@@ -63,6 +63,19 @@ record BackupRules(BackupOperations.@Nullable Archive archive, Arns arns) {
     return backup;
   }
 
+  /// Rejects the source of a restore if it is in another region. A backup keeps its ARN if this
+  /// region is renamed.
+  void requireLocal(String source) {
+    if (arns.isInOtherRegion(source)
+        && all().stream().noneMatch(each -> each.arn().equals(source))) {
+      throw ApiException.validation(
+          "Restoring into another region is not supported by this version of Evenkeel; restore "
+              + source
+              + " in its own region, then add a replica in "
+              + arns.region());
+    }
+  }
+
   static ApiException notFound(String arn) {
     return ApiException.of(ApiException.Kind.BACKUP_NOT_FOUND, "Backup not found: " + arn);
   }

@@ -49,6 +49,7 @@ final class RestoreTableFromBackup implements Operation.Blocking {
 
   @Override
   public Response run(Members request) {
+    rules.requireLocal(request.need(BACKUP));
     Backup backup = rules.byArn(request.need(BACKUP));
     if (backup.isDamaged()) {
       throw ApiException.validation(

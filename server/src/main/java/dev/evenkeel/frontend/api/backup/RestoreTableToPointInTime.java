@@ -73,6 +73,7 @@ final class RestoreTableToPointInTime implements Operation.Blocking {
               ? "Must set exactly one of RestoreDateTime and UseLatestRestorableTime"
               : "Both RestoreDateTime and UseLatestRestorableTime cannot be set");
     }
+    rules.requireLocal(source);
     Table table = table(source);
     TableSettings.@Nullable Recovery recovery = rules.recovery(table);
     if (recovery == null || table.restoreState() != null) {

@@ -92,7 +92,7 @@ final class RegisterScalableTarget implements ScalingOperation {
         scalables
             .scalings()
             .change(
-                units, scaling -> scaling.withTarget(registered(request, scaling.target(), now)))
+                units, scaling -> scaling.withNewBounds(registered(request, scaling.target(), now)))
             .target();
     if (target == null) {
       throw new IllegalStateException("the target is missing after registration");
@@ -139,9 +139,11 @@ final class RegisterScalableTarget implements ScalingOperation {
     if (min > max) {
       throw ApiException.validation("Maximum capacity cannot be less than minimum capacity");
     }
-    SortedMap<String, String> tags =
-        new TreeMap<>(before == null ? new TreeMap<>() : before.tags());
-    tags.putAll(request.get(TAGS, new LinkedHashMap<>()));
+    SortedMap<String, String> tags = new TreeMap<>(request.get(TAGS, new LinkedHashMap<>()));
+    if (before != null && !tags.isEmpty()) {
+      throw ApiException.validation(
+          "The scalable target already exists; use TagResource to change its tags");
+    }
     Tags.checkCount(tags);
     @Nullable String role = request.get(ROLE);
     return new ScalableTarget(
@@ -151,7 +153,7 @@ final class RegisterScalableTarget implements ScalingOperation {
         role == null && before != null ? before.role() : role,
         SuspendedState.changed(
             request.get(SUSPENDED), before == null ? Suspended.NOTHING : before.suspended()),
-        tags,
+        before == null ? tags : before.tags(),
         before == null ? null : before.policy(),
         before == null ? List.of() : before.actions());
   }
@@ -166,7 +168,11 @@ final class RegisterScalableTarget implements ScalingOperation {
           return;
         }
         @Nullable Step step = Step.within(units, target);
-        if (step == null || (units.areChangeable() && capacityUpdater.apply(List.of(step)))) {
+        if (step == null && units.areChangeable()) {
+          scalables.scalings().confirmBounds(units, units.units());
+          return;
+        }
+        if (step != null && units.areChangeable() && capacityUpdater.apply(List.of(step))) {
           return;
         }
         environment.tasks().pause(POLL_INTERVAL);

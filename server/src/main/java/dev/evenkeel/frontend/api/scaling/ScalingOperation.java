@@ -4,6 +4,8 @@ import dev.evenkeel.frontend.api.AuditLog;
 import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.wire.Members;
+import dev.evenkeel.frontend.policy.ConditionKey;
+import dev.evenkeel.frontend.policy.Context;
 import org.jspecify.annotations.Nullable;
 
 /// An Application Auto Scaling operation.
@@ -23,7 +25,14 @@ interface ScalingOperation extends Operation.Blocking {
   /// also needs the permission to update the table.
   @Override
   default void needs(Members request, Needs needs) {
-    needs.resource("application-autoscaling", "scalable-target/*");
+    // As in AWS, the Describe operations set no condition keys.
+    Context keys =
+        AuditLog.isChange(name())
+            ? Context.EMPTY
+                .with(ConditionKey.Kind.SERVICE_NAMESPACE, request.text("ServiceNamespace"))
+                .with(ConditionKey.Kind.SCALABLE_DIMENSION, request.text("ScalableDimension"))
+            : Context.EMPTY;
+    needs.resource("application-autoscaling", "scalable-target/*", keys);
     @Nullable String resource = request.text("ResourceId");
     if (AuditLog.isChange(name()) && resource != null) {
       String[] parts = resource.split("/", -1);

@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 /// accepted.
 public final class EncryptionRules {
   private static final String INVALID = "One or more parameter values were invalid: ";
-  private static final String ALIAS = "alias/aws/dynamodb";
 
   private static final System.Logger LOGGER = System.getLogger(EncryptionRules.class.getName());
 
@@ -44,7 +43,7 @@ public final class EncryptionRules {
     if (type != null && !type.equals("KMS")) {
       throw ApiException.validation(INVALID + "SSEType " + type + " is not supported");
     }
-    if (key != null && !key.equals(ALIAS) && !key.equals(arns.tableKey())) {
+    if (key != null && !arns.isTableKey(key)) {
       throw ApiException.notSupported("KMSMasterKeyId in SSESpecification");
     }
     if (enabled) {

@@ -48,6 +48,9 @@ public record PolicyRules(
     String document = PolicyDocument.canonical(text);
     PolicyDocument.checkActions(document, isOfStream);
     Policy parsed = PolicyDocument.parse(document);
+    if (parsed.usesExtendedKeys()) {
+      version.require(Feature.EXTENDED_POLICIES);
+    }
     if (requiresAccessKey.getAsBoolean()) {
       version.require(Feature.ACCESS_CONTROL);
     }
@@ -99,6 +102,14 @@ public record PolicyRules(
       return;
     }
     String name = target.stream() == null ? "table " + target.table() : "stream " + target.stream();
+    if (policy != null && expected.equals(NO_POLICY)) {
+      throw notFound(
+          "Requested policy update expecting none to be present for "
+              + name
+              + ", but a policy exists with revision id "
+              + revisionId(policy)
+              + ".");
+    }
     throw notFound(
         "Requested update for policy with revision id "
             + expected

@@ -2,6 +2,7 @@ package dev.evenkeel.control.autoadmin.scaling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.ScalingStore;
 import dev.evenkeel.cluster.catalogue.Tombstones;
 import dev.evenkeel.cluster.message.Usage;
@@ -230,6 +231,7 @@ final class AutoScalingTest {
 
   @Test
   void scheduledActionsMoveTheBoundsOnceEach() {
+    new ClusterVersion(items).raise(new ClusterVersion.State(4, 4));
     ScheduledAction busy = scheduled("busy", "rate(1 hour)", 500L, null);
     ScheduledAction quiet = scheduled("quiet", "rate(90 minutes)", null, 80L);
     scalingStore.change(
@@ -309,5 +311,22 @@ final class AutoScalingTest {
     assertThat(after.writeUnits()).isEqualTo(50);
     assertThat(tables.call("DescribeTable", "{\"TableName\":\"tab\"}"))
         .contains("\"NumberOfDecreasesToday\":1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {3, 4})
+  void fromVersion4CapacityMayLeaveTheBoundsUntilTheyAreSetAgain(int version) {
+    new ClusterVersion(items).raise(new ClusterVersion.State(version, version));
+    minute(65);
+    tables.call(
+        "UpdateTable",
+        "{\"TableName\":\"tab\",\"ProvisionedThroughput\":{\"ReadCapacityUnits\":7,\"WriteCapacityUnits\":3}}");
+    tables.settle();
+    scaling.onMinute(Map.of(), 60, _ -> true);
+    tables.settle();
+    assertThat(units()).isEqualTo(version == 4 ? 3 : MIN);
+    scalingStore.change(writes("tab"), before -> before.withNewBounds(before.target()));
+    minute(0);
+    assertThat(units()).isEqualTo(MIN);
   }
 }

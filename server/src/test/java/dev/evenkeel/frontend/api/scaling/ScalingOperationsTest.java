@@ -315,4 +315,23 @@ class ScalingOperationsTest {
           .endsWith("Scalable dimension cannot be provided without a resource ID.");
     }
   }
+
+  @Test
+  void rejectsTagsForAnExistingTarget() {
+    register(WRITES, 1, 20);
+    assertThat(rejection("RegisterScalableTarget", WRITES + ",'Tags':{'team':'a'}"))
+        .startsWith("ValidationException: The scalable target already exists");
+  }
+
+  @Test
+  void rejectsAnInventedTokenAndADimensionWithoutAResource() {
+    String all = "'ServiceNamespace':'dynamodb',";
+    assertThat(rejection("DescribeScalableTargets", all + "'NextToken':'invented'"))
+        .startsWith("InvalidNextTokenException");
+    assertThat(
+            rejection(
+                "DescribeScalableTargets",
+                all + "'ScalableDimension':'dynamodb:table:ReadCapacityUnits'"))
+        .startsWith("ValidationException");
+  }
 }
