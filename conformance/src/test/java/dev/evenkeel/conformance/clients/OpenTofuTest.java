@@ -64,6 +64,21 @@ class OpenTofuTest {
     }
   }
 
+  @Test
+  void everyResourceTypeIsStableAfterOneApply(@TempDir Path directory) throws Exception {
+    try (SecuredNode node = new SecuredNode(directory, REGION, "eu-west-1")) {
+      Tool tofu = initialize(node, directory, "resources.tf");
+      run(tofu, "apply", "-auto-approve");
+      run(tofu, "plan", "-detailed-exitcode");
+      assertThat(node.root().in(REGION).call("Scan", "{'TableName':'imported'}").all("S"))
+          .containsExactly("a");
+      assertThat(run(tofu, "destroy", "-auto-approve")).contains("16 destroyed");
+      for (String region : List.of(REGION, "eu-west-1")) {
+        assertThat(node.root().in(region).call("ListTables", "{}").body()).contains("[]");
+      }
+    }
+  }
+
   private static Tool initialize(SecuredNode node, Path directory, String file) throws Exception {
     Tool.in(directory).require("OpenTofu is not installed", TIMEOUT, List.of("tofu", "version"));
     Files.copy(Path.of("src/test/applications/opentofu", file), directory.resolve(file));
