@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The parts of a table description that the client needs.
 ///
+/// @param id distinguishes the table from earlier and later tables of the same name
 /// @param status the table status, such as `ACTIVE`
 /// @param keys the names of the key attributes, partition key first
 /// @param types the types of all key attributes of the table and its indexes
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param bytes the table size last reported by the service
 public record TableShape(
     String name,
+    String id,
     String status,
     List<String> keys,
     Map<String, AttributeValue.Type> types,
@@ -31,11 +33,23 @@ public record TableShape(
     return of(Responses.members(response.get("Table")));
   }
 
+  /// Fails if the name now belongs to another table. Requests address a table only by its name.
+  public void requireNotRecreated(DynamoClient client)
+      throws ClientException, InterruptedException {
+    if (!describe(client, name).id.equals(id)) {
+      throw new ClientException(
+          "ResourceInUseException",
+          "table '" + name + "' was deleted and created again meanwhile; run the command again");
+    }
+  }
+
   /// Returns an index described as a table, with its base table's counts, or null if it does not
   /// exist.
   public @Nullable TableShape index(String index) {
     List<String> key = indexes.get(index);
-    return key == null ? null : new TableShape(index, status, key, types, Map.of(), items, bytes);
+    return key == null
+        ? null
+        : new TableShape(index, id, status, key, types, Map.of(), items, bytes);
   }
 
   /// @param table a `TableDescription`
@@ -55,12 +69,19 @@ public record TableShape(
     AttributeValue whole = AttributeValue.M.of(table);
     return new TableShape(
         text(whole, "TableName"),
+        id(table),
         text(whole, "TableStatus"),
         keys(table),
         types,
         indexes,
         Responses.number(table.get("ItemCount")),
         Responses.number(table.get("TableSizeBytes")));
+  }
+
+  /// Some compatible servers report no `TableId`.
+  private static String id(Map<String, AttributeValue> table) {
+    AttributeValue id = table.getOrDefault("TableId", table.get("CreationDateTime"));
+    return id == null ? "" : JsonText.text(id);
   }
 
   private static String text(AttributeValue object, String name) {

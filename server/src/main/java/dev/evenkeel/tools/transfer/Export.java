@@ -117,15 +117,14 @@ public final class Export {
   public void run(Path file, LongConsumer onResume)
       throws IOException, ClientException, InterruptedException {
     Path part = file.resolveSibling(file.getFileName() + ".part");
-    String job =
-        form
-            + " of "
-            + table.name()
-            + " at "
-            + client.target().endpoint()
-            + (isConsistent ? "" : ", eventual");
-    ResumePoint resumePoint = new ResumePoint(file, job);
+    ResumePoint resumePoint =
+        new ResumePoint(file, client, table, form + (isConsistent ? "" : ", eventual"));
     Map<String, AttributeValue> before = Files.exists(part) ? resumePoint.read() : Map.of();
+    if (before.isEmpty() || Files.size(part) < Responses.number(before.get(BYTES))) {
+      // The saved state must not outlive the pages that it describes.
+      resumePoint.remove();
+      before = Map.of();
+    }
     positions.putAll(before);
     positions.keySet().retainAll(segments());
     bytes = Responses.number(before.get(BYTES));
@@ -193,6 +192,7 @@ public final class Export {
         lock.unlock();
       }
     }
+    table.requireNotRecreated(client.withRetryTimeout(retryTimeout));
     if (form == Form.ARRAY) {
       append(out, "\n]\n".getBytes(US_ASCII));
     }

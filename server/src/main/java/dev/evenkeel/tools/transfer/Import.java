@@ -85,7 +85,7 @@ public final class Import {
       throws IOException, SyntaxException, ClientException, InterruptedException {
     ItemFile opened = new ItemFile(() -> Files.newInputStream(file), options, progress.bytes());
     progress.totalBytes().set(Files.size(file));
-    ResumePoint resumePoint = new ResumePoint(file, job(file, options));
+    ResumePoint resumePoint = new ResumePoint(file, client, table, job(file, options));
     Map<String, AttributeValue> before = isResumable ? resumePoint.read() : Map.of();
     try (ItemSource source = opened.items(table, options);
         RejectFile rejectFile =
@@ -111,6 +111,7 @@ public final class Import {
         }
       }
       writer.drain();
+      table.requireNotRecreated(client.withRetryTimeout(retryTimeout));
       resumePoint.remove();
       source.warnings().forEach(listener::warn);
       return new Outcome(
@@ -166,12 +167,8 @@ public final class Import {
 
   /// Identifies the import for resuming. A modified file or different options make it a different
   /// job.
-  private String job(Path file, ReadingOptions options) throws IOException {
-    return "import into "
-        + table.name()
-        + " at "
-        + client.target().endpoint()
-        + ", "
+  private static String job(Path file, ReadingOptions options) throws IOException {
+    return "import of "
         + Files.size(file)
         + " bytes of "
         + Files.getLastModifiedTime(file)

@@ -2,8 +2,10 @@ package dev.evenkeel.tools.transfer;
 
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.text.SyntaxException;
+import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.Responses;
+import dev.evenkeel.tools.client.TableShape;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -21,10 +23,11 @@ final class ResumePoint {
   private final String job;
 
   /// @param dataFile the file being read or written
-  /// @param job identifies the transfer; it can resume only if this is unchanged
-  ResumePoint(Path dataFile, String job) {
+  /// @param job describes the transfer, which resumes only with the same job, server and table ID
+  ResumePoint(Path dataFile, DynamoClient client, TableShape table, String job) {
     this.file = dataFile.resolveSibling(dataFile.getFileName() + ".progress");
-    this.job = job;
+    this.job =
+        job + ", table " + table.name() + " " + table.id() + " at " + client.target().endpoint();
   }
 
   /// Returns the saved state, or an empty map if there is none or it belongs to a different job.
@@ -48,7 +51,7 @@ final class ResumePoint {
         temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
   }
 
-  /// Deletes the saved state once the transfer is complete.
+  /// Deletes the saved state when the transfer is complete or starts again.
   void remove() throws IOException {
     Files.deleteIfExists(file);
   }

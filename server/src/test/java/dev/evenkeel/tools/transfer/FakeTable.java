@@ -36,6 +36,7 @@ final class FakeTable implements AutoCloseable {
   /// The number of items returned as unprocessed from each batch that is larger than this.
   volatile int unprocessed;
 
+  private volatile String id = "first";
   private final HttpServer server;
 
   FakeTable() throws IOException {
@@ -45,9 +46,31 @@ final class FakeTable implements AutoCloseable {
     server.start();
   }
 
-  static TableShape shape() {
-    return new TableShape(
-        "tab", "ACTIVE", List.of("p"), Map.of("p", AttributeValue.Type.S), Map.of(), 0, 0);
+  TableShape shape() {
+    return shape("p");
+  }
+
+  TableShape shape(String key) {
+    return TableShape.of(description(key).values());
+  }
+
+  private AttributeValue.M description(String key) {
+    return JsonText.object(
+        "TableName",
+        "tab",
+        "TableId",
+        id,
+        "KeySchema",
+        List.of(JsonText.object("AttributeName", key, "KeyType", "HASH")),
+        "AttributeDefinitions",
+        List.of(JsonText.object("AttributeName", key, "AttributeType", "S")));
+  }
+
+  /// Replaces the table with an empty, working one of the same name.
+  void recreate() {
+    id += "+";
+    items.clear();
+    successesMax = Integer.MAX_VALUE;
   }
 
   DynamoClient client() {
@@ -62,8 +85,13 @@ final class FakeTable implements AutoCloseable {
       boolean succeeds = requests.incrementAndGet() <= successesMax;
       String response = "{\"__type\":\"x#InternalServerError\",\"message\":\"gone\"}";
       if (succeeds) {
-        boolean reads = request.containsKey("Segment");
-        response = new String(JsonText.bytes(reads ? scan(request) : write(request)), UTF_8);
+        response =
+            JsonText.text(
+                request.containsKey("Segment")
+                    ? scan(request)
+                    : request.containsKey("RequestItems")
+                        ? write(request)
+                        : JsonText.object("Table", description("p")));
       }
       byte[] body = response.getBytes(UTF_8);
       exchange.sendResponseHeaders(succeeds ? 200 : 500, body.length);

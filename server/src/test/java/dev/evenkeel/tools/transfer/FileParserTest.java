@@ -8,7 +8,6 @@ import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.Responses;
-import dev.evenkeel.tools.client.TableShape;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -57,7 +56,7 @@ class FileParserTest {
       Import.Outcome outcome =
           new Import(
                   table.client(),
-                  TableShape.of(Responses.members(JsonText.parse(TABLE))),
+                  table.shape("id"),
                   Duration.ZERO,
                   new InterruptionTest.NoopListener())
               .run(

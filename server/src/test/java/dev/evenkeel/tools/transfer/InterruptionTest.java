@@ -57,7 +57,7 @@ class InterruptionTest {
           @Override
           public void warn(String warning) {}
         };
-    return new Import(table.client(), FakeTable.shape(), Duration.ofSeconds(20), listener)
+    return new Import(table.client(), table.shape(), Duration.ofSeconds(20), listener)
         .run(file, PLAIN, true, new TransferProgress());
   }
 
@@ -74,8 +74,7 @@ class InterruptionTest {
     Path file = items(ITEMS);
     table.successesMax = 50;
     Import broken =
-        new Import(
-            table.client(), FakeTable.shape(), Duration.ZERO, new NoopListener(), Duration.ZERO);
+        new Import(table.client(), table.shape(), Duration.ZERO, new NoopListener(), Duration.ZERO);
     assertThatThrownBy(() -> broken.run(file, PLAIN, true, new TransferProgress()))
         .isInstanceOf(ClientException.class)
         .hasMessage("gone");
@@ -91,8 +90,7 @@ class InterruptionTest {
   void importOfAChangedFileStartsOver() throws Exception {
     table.successesMax = 10;
     Import broken =
-        new Import(
-            table.client(), FakeTable.shape(), Duration.ZERO, new NoopListener(), Duration.ZERO);
+        new Import(table.client(), table.shape(), Duration.ZERO, new NoopListener(), Duration.ZERO);
     Path file = items(ITEMS);
     assertThatThrownBy(() -> broken.run(file, PLAIN, true, new TransferProgress()))
         .isInstanceOf(ClientException.class);
@@ -137,7 +135,7 @@ class InterruptionTest {
     export(form, Duration.ofSeconds(20)).run(file, resumedAfter::set);
     // Pages that were in flight in other segments when one failed may not have been saved.
     assertThat(resumedAfter.get()).isBetween(900L, 1_000L);
-    assertThat(table.requests.get()).isLessThan(110);
+    assertThat(table.requests.get()).isLessThan(111);
     FakeTable before = table;
     try (FakeTable copied = new FakeTable()) {
       table = copied;
@@ -149,9 +147,69 @@ class InterruptionTest {
     assertThat(directory).isDirectoryNotContaining("glob:**out.*");
   }
 
+  @Test
+  void importIntoARecreatedTableStartsOver() throws Exception {
+    Path file = items(100);
+    table.successesMax = 10;
+    Import broken =
+        new Import(table.client(), table.shape(), Duration.ZERO, new NoopListener(), Duration.ZERO);
+    assertThatThrownBy(() -> broken.run(file, PLAIN, true, new TransferProgress()))
+        .hasMessage("gone");
+    table.recreate();
+
+    importFile(file);
+
+    assertThat(table.items).hasSize(100);
+  }
+
+  private Path interruptedExport() throws Exception {
+    importFile(items(200));
+    table.successesMax = table.requests.get() + 10;
+    Path file = directory.resolve("out");
+    assertThatThrownBy(() -> export(Form.LINES, Duration.ZERO).run(file, _ -> {}))
+        .hasMessage("gone");
+    table.successesMax = Integer.MAX_VALUE;
+    return file;
+  }
+
+  @Test
+  void exportOfARecreatedTableStartsOver() throws Exception {
+    Path file = interruptedExport();
+    table.recreate();
+    Path source = items(1);
+    importFile(source);
+
+    export(Form.LINES, Duration.ZERO).run(file, _ -> {});
+
+    assertThat(file).hasSameTextualContentAs(source);
+  }
+
+  @Test
+  void exportStartsOverIfItsPagesAreLost() throws Exception {
+    Path file = interruptedExport();
+    Files.writeString(directory.resolve("out.part"), "");
+
+    export(Form.LINES, Duration.ZERO).run(file, _ -> {});
+
+    assertThat(Files.readAllLines(file)).hasSize(200);
+  }
+
+  @Test
+  void transferFailsIfTheTableIsRecreatedWhileItRuns() {
+    Import importer = new Import(table.client(), table.shape(), Duration.ZERO, new NoopListener());
+    Export export = export(Form.LINES, Duration.ZERO);
+    table.recreate();
+
+    assertThatThrownBy(() -> importer.run(items(1), PLAIN, true, new TransferProgress()))
+        .hasMessageContaining("deleted and created again");
+    assertThatThrownBy(() -> export.run(directory.resolve("out"), _ -> {}))
+        .hasMessageContaining("deleted and created again");
+    assertThat(directory.resolve("out")).doesNotExist();
+  }
+
   private Export export(Form form, Duration retryTimeout) {
     return new Export(
-        table.client(), FakeTable.shape(), form, true, retryTimeout, new TransferProgress());
+        table.client(), table.shape(), form, true, retryTimeout, new TransferProgress());
   }
 
   /// A listener that ignores all events.
