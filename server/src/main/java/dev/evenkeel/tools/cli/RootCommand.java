@@ -57,7 +57,9 @@ import dev.evenkeel.tools.cli.shell.Version;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -79,6 +81,11 @@ public final class RootCommand implements Runnable {
   /// The replacement character that Java substitutes for input it cannot decode.
   private static final char REPLACEMENT_CHARACTER = '\uFFFD';
 
+  /// The commands that replace `@FILE` with the arguments in that file. The arguments of other
+  /// commands can be keys, values or free text, which must stay as typed.
+  private static final Set<String> WITH_ARGUMENT_FILES =
+      Set.of("start", "init", "restore", "recover");
+
   @Spec private @Nullable CommandSpec spec;
 
   private RootCommand() {}
@@ -96,8 +103,17 @@ public final class RootCommand implements Runnable {
                   + " run 'export LC_ALL=C.UTF-8' and retry");
       return ExitCodes.USAGE;
     }
-    CommandLine line = commands(launcher, context).select(args.length == 0 ? "" : args[0]);
+    String name = args.length == 0 ? "" : args[0];
+    boolean hasArgumentFiles = WITH_ARGUMENT_FILES.contains(name);
+    for (String arg : args) {
+      if (hasArgumentFiles && arg.matches("@.+") && Files.isDirectory(Path.of(arg.substring(1)))) {
+        context.err().println("evenkeel: the argument file '" + arg + "' is a directory");
+        return ExitCodes.USAGE;
+      }
+    }
+    CommandLine line = commands(launcher, context).select(name);
     line.setCaseInsensitiveEnumValuesAllowed(true)
+        .setExpandAtFiles(hasArgumentFiles)
         .registerConverter(Path.class, RootCommand::path)
         .setOut(writer(context.out()))
         .setErr(writer(context.err()))

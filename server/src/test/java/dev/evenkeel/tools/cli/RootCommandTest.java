@@ -109,6 +109,15 @@ class RootCommandTest {
   }
 
   @Test
+  void startReadsAnArgumentFile() throws IOException {
+    Path file = Files.writeString(directory.resolve("arguments"), "--region eu-7\n");
+    assertThat(run("start", "@" + file)).isEqualTo(ExitCodes.OK);
+    assertThat(out()).contains("--region eu-7");
+    assertThat(run("start", "@" + directory)).isEqualTo(ExitCodes.USAGE);
+    assertThat(err()).hasLineCount(1).contains("is a directory");
+  }
+
+  @Test
   void listOptionCanBeRepeated() {
     assertThat(run("start", "--cors-origin", "*", "--cors-origin", "bad"))
         .isEqualTo(ExitCodes.USAGE);
