@@ -235,4 +235,68 @@ class ImportInputsTest extends NodeCommands {
         .contains("line 2: invalid Unicode", "line 3: the item is nested too deeply");
     assertThat(items()).containsExactly("{'id':'1'}");
   }
+
+  private int importSample(String name) throws IOException {
+    return importFile(
+        Files.copy(Path.of("src/test/resources/inputs", name), directory.resolve(name)));
+  }
+
+  @Test
+  void scanWithoutItsLastPageCausesAWarning() throws IOException {
+    assertThat(importSample("scan-truncated.json")).isZero();
+    assertThat(messages).contains("the scan may be incomplete");
+    assertThat(items()).containsExactly("{'id':'1'}");
+    importText("{'NextToken':'a','Items':[]}");
+    assertThat(messages).contains("the scan may be incomplete");
+    importText("{'Items':[],'LastEvaluatedKey': null}");
+    assertThat(messages).doesNotContain("warning");
+  }
+
+  @Test
+  void batchWriteFileGivesThePutsForTheTable() throws IOException {
+    assertThat(importSample("batch-write.json")).isZero();
+    assertThat(
+            importText(
+                "{'RequestItems':{'other':[{'PutRequest':{'Item':{'id':'4'}}}],'things':["
+                    + "{'DeleteRequest':{'Key':{'id':'1'}}},{'PutRequest':{'Item':{'id':'3'}}}]}}"))
+        .isEqualTo(6);
+    assertThat(messages).contains("is for table 'other'", "cannot apply a DeleteRequest", "2 of 3");
+    assertThat(items()).containsExactly("{'id':'1'}", "{'id':'2'}", "{'id':'3'}");
+  }
+
+  @Test
+  void incrementalExportIsNamed() throws IOException {
+    assertThat(importSample("incremental.jsonl")).isEqualTo(6);
+    assertThat(messages)
+        .contains("line 1: this is a record of an incremental export")
+        .doesNotContain("--format");
+  }
+
+  @Test
+  void rejectionNamesAllLinesOfARecord() throws IOException {
+    assertThat(importSample("unclosed-quote.csv")).isEqualTo(6);
+    assertThat(messages).contains("line 2: the row continues to line 4: ");
+    assertThat(importText("{\n 'id':'1',\n 'a':[\n  {'id':'2'}\n{'id':'3'}")).isEqualTo(6);
+    assertThat(messages).contains("line 1: the record continues to line 4: invalid JSON");
+    assertThat(items()).containsExactly("{'id':'3'}", "{'id':'4','name':'Di'}");
+  }
+
+  @Test
+  void jsonBelowACommentOrTitleIsNotCsv() throws IOException {
+    assertThat(importSample("slash-comment.jsonl")).isZero();
+    assertThat(items()).hasSize(3);
+    assertThat(importText("Exported on Monday\n/* 1 */\n{'id':'1'} // first\n")).isEqualTo(6);
+    assertThat(messages).contains("line 1: invalid JSON", "1 of 2");
+    assertThat(items()).hasSize(4);
+    assertFails("{'id':'1'}\n/*\n{'id':'2'}", "line 2: unclosed comment");
+  }
+
+  @Test
+  void partsOfAMalformedRecordAreNotItems() throws IOException {
+    assertThat(
+            importText(
+                "{'id':'1'},'a':1}\n{'id':'2','a':[\n{'id':'3'},\n{'id':'4'}\n{'id':'5'}\n]}"))
+        .isEqualTo(6);
+    assertThat(items()).isEmpty();
+  }
 }

@@ -19,6 +19,9 @@ public final class BinaryFormats {
           Map.entry("\u00D0\u00CF\u0011\u00E0", EXCEL),
           Map.entry("PAR1\u0015", "this is a Parquet file; convert it to CSV or JSON"),
           Map.entry("SQLite format 3\0", "this is an SQLite database; export its table as CSV"),
+          Map.entry(
+              "\u00E0\1\0\u00EA",
+              "this is binary Ion; load it with ImportTable and the format ION"),
           Map.entry("%PDF-", "this is a PDF file; import reads CSV and JSON"),
           Map.entry("\u001F\u008B", "this file is compressed twice" + DECOMPRESS),
           Map.entry("(\u00B5/\u00FD", "this file is compressed with Zstandard" + DECOMPRESS),

@@ -59,9 +59,10 @@ public final class CsvReader implements Closeable {
     return rowLine;
   }
 
-  /// Returns the last line of the latest row.
-  public long lastLine() {
-    return lastLine;
+  /// Returns the start of an error message, if the latest row spans lines. A stray quote joins the
+  /// following lines to a row.
+  public String extent() {
+    return lastLine == rowLine ? "" : "the row continues to line " + lastLine + ": ";
   }
 
   private Row row() throws IOException, SyntaxException {

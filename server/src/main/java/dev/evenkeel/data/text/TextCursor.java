@@ -8,8 +8,10 @@ import java.io.Reader;
 public final class TextCursor implements Closeable {
   public static final int END = -1;
 
+  private static final int READ_CHARS = 64 * 1024;
+
   private final Reader text;
-  private final char[] buffer = new char[64 * 1024];
+  private char[] buffer = new char[READ_CHARS];
   private int at;
   private int length;
   private long bufferOffset;
@@ -22,12 +24,50 @@ public final class TextCursor implements Closeable {
 
   /// Returns the next character without consuming it, or [#END].
   public int peek() throws IOException {
-    if (at == length) {
-      bufferOffset += length;
-      length = Math.max(0, text.read(buffer));
+    return at < length ? buffer[at] : peek(0);
+  }
+
+  private int peek(int ahead) throws IOException {
+    while (at + ahead >= length) {
+      length -= at;
+      System.arraycopy(buffer, at, buffer, 0, length);
+      bufferOffset += at;
       at = 0;
+      int count = text.read(buffer, length, READ_CHARS - length);
+      if (count < 0) {
+        return END;
+      }
+      length += count;
     }
-    return length == 0 ? END : buffer[at];
+    return buffer[at + ahead];
+  }
+
+  /// Whether the next few characters are `expected`.
+  boolean isAt(String expected) throws IOException {
+    for (int ahead = 0; ahead < expected.length(); ahead++) {
+      if (peek(ahead) != expected.charAt(ahead)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /// Moves back before the most recently consumed characters.
+  ///
+  /// @param firstLine the line on which `consumed` starts
+  void unread(String consumed, long firstLine) {
+    int missing = consumed.length() - at;
+    if (missing > 0) {
+      char[] larger = new char[Math.max(READ_CHARS, missing + length)];
+      consumed.getChars(0, missing, larger, 0);
+      System.arraycopy(buffer, 0, larger, missing, length);
+      buffer = larger;
+      bufferOffset -= missing;
+      length += missing;
+    }
+    at = Math.max(0, -missing);
+    line = firstLine;
+    previous = 0;
   }
 
   /// Consumes and returns the next character, or [#END].

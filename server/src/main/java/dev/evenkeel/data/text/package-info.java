@@ -1,4 +1,4 @@
-/// Readers for text files of items, shared by the command-line importer and by `ImportTable`.
+/// Readers for text files of items, shared by the CLI, the console and `ImportTable`.
 @NullMarked
 package dev.evenkeel.data.text;
 

@@ -1,7 +1,5 @@
 package dev.evenkeel.frontend.format;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.evenkeel.cluster.catalogue.Transfer;
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.model.ApiException;
@@ -12,9 +10,7 @@ import dev.evenkeel.data.text.CsvReader;
 import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.service.transfer.ItemFormats;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.nio.charset.CodingErrorAction;
+import java.io.Reader;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,27 +23,15 @@ import org.jspecify.annotations.Nullable;
 /// Reads items from CSV by the rules of AWS: a key of the table or an index has its declared type,
 /// every other column is a string, and an empty cell is no attribute.
 final class CsvRows {
-  /// Stands for invalid UTF-8. Valid text never contains an unpaired surrogate.
-  private static final char INVALID = Character.MIN_LOW_SURROGATE;
-
   private final Transfer.Import source;
   private final Table table;
   private final CsvReader rows;
   private final Map<String, AttributeValue.Type> types = new HashMap<>();
 
-  CsvRows(Transfer.Import source, Table table, InputStream text) {
+  CsvRows(Transfer.Import source, Table table, Reader text) {
     this.source = source;
     this.table = table;
-    this.rows =
-        new CsvReader(
-            new InputStreamReader(
-                text,
-                UTF_8
-                    .newDecoder()
-                    .onMalformedInput(CodingErrorAction.REPLACE)
-                    .replaceWith(String.valueOf(INVALID))),
-            source.delimiter(),
-            false);
+    this.rows = new CsvReader(text, source.delimiter(), false);
     table.definitions().forEach(key -> types.put(key.name(), key.type()));
   }
 
@@ -99,11 +83,7 @@ final class CsvRows {
     if (!row.problem().isEmpty()) {
       throw ApiException.validation(row.problem());
     }
-    for (String cell : row.cells()) {
-      if (cell.indexOf(INVALID) >= 0 && !UTF_8.newEncoder().canEncode(cell)) {
-        throw ApiException.validation(Utf8Text.INVALID);
-      }
-    }
+    row.cells().forEach(Utf8Text::requireValid);
     return row.cells();
   }
 
@@ -113,12 +93,7 @@ final class CsvRows {
     try {
       item = item(header, cells(row));
     } catch (ApiException e) {
-      // A stray quote joins the following lines to the row.
-      String extent =
-          rows.lastLine() == row.line()
-              ? ""
-              : "the row continues to line " + rows.lastLine() + ": ";
-      sink.reject(row.line(), extent + e.getMessage());
+      sink.reject(row.line(), rows.extent() + e.getMessage());
       return;
     }
     sink.accept(row.line(), item);

@@ -1,5 +1,7 @@
 package dev.evenkeel.frontend.format;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue;
@@ -42,10 +44,10 @@ final class JsonLines {
     return out.toLine();
   }
 
-  /// See [RecordSplitter.Parser].
-  static List<BinaryItem> parse(byte[] record) {
+  /// @throws ApiException if the record is malformed
+  static List<BinaryItem> parse(String record) {
     List<BinaryItem> items = new ArrayList<>(1);
-    try (JsonParser parser = Json.parser(record)) {
+    try (JsonParser parser = Json.parser(record.getBytes(UTF_8))) {
       while (parser.nextToken() != null) {
         if (parser.currentToken() != JsonToken.START_OBJECT
             || !"Item".equals(parser.nextName())

@@ -2,6 +2,7 @@ package dev.evenkeel.frontend.format;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.text.BinaryFormats;
 import dev.evenkeel.data.text.BulkInputStream;
 import dev.evenkeel.data.text.SyntaxException;
@@ -17,13 +18,14 @@ import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
-import java.util.Arrays;
+import java.nio.charset.CodingErrorAction;
 
 /// Converts text with a byte order mark, or in UTF-16, to plain UTF-8.
 final class Utf8Text extends BulkInputStream {
-  static final String INVALID = "the text is not valid UTF-8; save the file as UTF-8";
+  /// Stands for invalid UTF-8. Valid text never contains an unpaired surrogate.
+  private static final char INVALID = Character.MIN_LOW_SURROGATE;
+
   private static final int BUFFER_CHARS = 8_192;
-  private static final byte[] BINARY_ION = {(byte) 0xe0, 1, 0, (byte) 0xea};
 
   private final Reader text;
   private final Charset encoding;
@@ -35,14 +37,11 @@ final class Utf8Text extends BulkInputStream {
     this.encoding = encoding;
   }
 
-  /// Passes invalid UTF-8 through, so that only the affected lines are rejected.
+  /// Marks invalid UTF-8 for [#requireValid], so that only the affected records are rejected.
   ///
   /// @throws ItemFormats.MalformedException if the object is not text
-  static InputStream of(InputStream object) throws IOException {
+  static Reader reader(InputStream object) throws IOException {
     byte[] start = object.readNBytes(BinaryFormats.PREFIX_BYTES);
-    if (Arrays.equals(Arrays.copyOf(start, BINARY_ION.length), BINARY_ION)) {
-      throw new ItemFormats.MalformedException("this is binary Ion; convert it to Ion text");
-    }
     try {
       BinaryFormats.reject(start);
     } catch (SyntaxException e) {
@@ -52,9 +51,20 @@ final class Utf8Text extends BulkInputStream {
     InputStream bytes =
         new SequenceInputStream(
             new ByteArrayInputStream(start, found.bomBytes(), start.length), object);
-    return found.isGuess() || found.encoding().equals(UTF_8)
-        ? bytes
-        : new Utf8Text(bytes, found.encoding());
+    return new InputStreamReader(
+        found.isGuess() || found.encoding().equals(UTF_8)
+            ? bytes
+            : new Utf8Text(bytes, found.encoding()),
+        UTF_8
+            .newDecoder()
+            .onMalformedInput(CodingErrorAction.REPLACE)
+            .replaceWith(String.valueOf(INVALID)));
+  }
+
+  static void requireValid(String text) {
+    if (text.indexOf(INVALID) >= 0 && !UTF_8.newEncoder().canEncode(text)) {
+      throw ApiException.validation("the text is not valid UTF-8; save the file as UTF-8");
+    }
   }
 
   @Override

@@ -34,8 +34,11 @@ record CsvHeader(
           .thenComparingLong(header -> header.row.line())
           .thenComparingInt(header -> -header.names.size());
 
-  /// @throws SyntaxException if no row names the key, or the header names a column twice
-  static CsvHeader find(ItemFile file, TableShape table) throws IOException, SyntaxException {
+  /// Returns null if no row names the key.
+  ///
+  /// @throws SyntaxException if the header names a column twice
+  static @Nullable CsvHeader find(ItemFile file, TableShape table)
+      throws IOException, SyntaxException {
     CsvHeader best = null;
     for (int at = 0; at < DELIMITERS.length(); at++) {
       CsvHeader found = find(file, table.keys(), DELIMITERS.charAt(at));
@@ -43,10 +46,9 @@ record CsvHeader(
         best = found;
       }
     }
-    if (best == null) {
-      throw missing(file, table);
+    if (best != null) {
+      best.requireUniqueNames();
     }
-    best.requireUniqueNames();
     return best;
   }
 
@@ -101,7 +103,7 @@ record CsvHeader(
     return name(cell).equals(name) ? cell : Cells.withType(new AttributeValue.S(name));
   }
 
-  private static SyntaxException missing(ItemFile file, TableShape table) {
+  static SyntaxException missing(ItemFile file, TableShape table) {
     String first = file.beginning().strip().lines().findFirst().orElse("");
     return new SyntaxException(
         "no header row names the key of table '"

@@ -36,10 +36,9 @@ final class CsvItems implements ItemSource {
 
   /// Opens the file, first reading it once to infer the column types.
   ///
-  /// @throws SyntaxException if no row names the key, or a column is ambiguous
-  static CsvItems open(ItemFile file, TableShape table, ReadingOptions options)
+  /// @throws SyntaxException if a column is ambiguous
+  static CsvItems open(ItemFile file, CsvHeader header, TableShape table, ReadingOptions options)
       throws IOException, SyntaxException {
-    CsvHeader header = CsvHeader.find(file, table);
     List<CsvColumn> columns = new ArrayList<>();
     for (String name : header.names()) {
       columns.add(new CsvColumn(name, declaredKind(name, table, options), options));
@@ -132,9 +131,9 @@ final class CsvItems implements ItemSource {
       return null;
     }
     try {
-      return Entry.of(row.line(), row.cells(), item(row));
+      return Entry.of(row.line(), row.cells(), item(row)).withExtent(rows.extent());
     } catch (SyntaxException error) {
-      return Entry.rejected(row.line(), row.cells(), error.reason());
+      return Entry.rejected(row.line(), row.cells(), error.reason()).withExtent(rows.extent());
     }
   }
 

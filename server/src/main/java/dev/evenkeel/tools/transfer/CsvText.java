@@ -16,10 +16,10 @@ final class CsvText {
   }
 
   private static void append(StringBuilder row, String cell) {
-    // An import reads a file that starts with a bracket as JSON.
+    // An import reads a file that starts with a bracket, even after a comment, as JSON.
     boolean isQuoted =
         !cell.isEmpty()
-            && ((row.isEmpty() && "[{#".indexOf(cell.charAt(0)) >= 0)
+            && ((row.isEmpty() && ("[{#".indexOf(cell.charAt(0)) >= 0 || cell.startsWith("/*")))
                 || cell.chars().anyMatch(character -> isSpecial(character))
                 || Character.isWhitespace(cell.charAt(0))
                 || Character.isWhitespace(cell.charAt(cell.length() - 1)));

@@ -14,13 +14,23 @@ import org.jspecify.annotations.Nullable;
 /// @param source the original cells or JSON text; empty if the record is too large to keep
 /// @param item the item, or null if the record is invalid
 /// @param problem why the record is invalid; empty for a valid item
-record Entry(long line, List<String> source, AttributeValue.@Nullable M item, String problem) {
+/// @param extent precedes the reason for any rejection; names the last line if others may be lost
+record Entry(
+    long line,
+    List<String> source,
+    AttributeValue.@Nullable M item,
+    String problem,
+    String extent) {
   static Entry of(long line, List<String> source, AttributeValue.M item) {
-    return new Entry(line, source, item, "");
+    return new Entry(line, source, item, "", "");
   }
 
   static Entry rejected(long line, List<String> source, String problem) {
-    return new Entry(line, source, null, problem);
+    return new Entry(line, source, null, problem, "");
+  }
+
+  Entry withExtent(String extent) {
+    return new Entry(line, source, item, problem, extent);
   }
 
   /// @param key identifies the item's key

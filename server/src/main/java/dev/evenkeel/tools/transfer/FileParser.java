@@ -128,7 +128,9 @@ public final class FileParser {
 
   private void reject(Entry entry, String reason) {
     if (rejected++ < REJECTIONS_LISTED) {
-      rejections.add(JsonText.object("line", AttributeValue.N.of(entry.line()), "reason", reason));
+      rejections.add(
+          JsonText.object(
+              "line", AttributeValue.N.of(entry.line()), "reason", entry.extent() + reason));
     }
   }
 

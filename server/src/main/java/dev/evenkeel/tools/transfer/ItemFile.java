@@ -2,32 +2,31 @@ package dev.evenkeel.tools.transfer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.text.BinaryFormats;
 import dev.evenkeel.data.text.GzipMembers;
+import dev.evenkeel.data.text.RecordReader;
+import dev.evenkeel.data.text.RecordReader.Syntax;
 import dev.evenkeel.data.text.SyntaxException;
+import dev.evenkeel.data.text.TextCursor;
 import dev.evenkeel.platform.text.Decoding;
 import dev.evenkeel.platform.text.FileEncoding;
-import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.TableShape;
-import dev.evenkeel.tools.transfer.JsonSplitter.Layout;
 import java.io.BufferedInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
 import java.nio.charset.Charset;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// A file of items in any supported format and encoding, optionally compressed with gzip.
 final class ItemFile {
   private static final int BEGINNING_CHARS = 64 * 1024;
   private static final int BUFFER_BYTES = 256 * 1024;
 
-  private static final Pattern LEADING_COMMENTS =
-      Pattern.compile("\\A(#[^\\r\\n]*\\s+)++(?=[{\\[])");
+  private static final Pattern JSON_LINE = Pattern.compile("(?m)^\\{\\s*+\"[^\"]++\"\\s*+:");
 
   private final Content content;
   private final boolean isCompressed;
@@ -138,44 +137,38 @@ final class ItemFile {
 
   /// Opens the file's items, detecting the format from the content rather than the name.
   ItemSource items(TableShape table, ReadingOptions options) throws IOException, SyntaxException {
-    // Skip the comment lines of a JSON reject file. Before CSV, such lines count as a title.
-    String start = LEADING_COMMENTS.matcher(beginning.stripLeading()).replaceFirst("");
-    if (start.isEmpty()) {
-      throw new SyntaxException("the file is empty");
-    }
-    bytesRead.set(0);
-    if (start.startsWith("{") || start.startsWith("[")) {
-      return new JsonItems(
-          this, isJsonLines(start) ? Layout.LINES : Layout.DOCUMENT, table, options);
-    }
-    if (options.format() == ReadingOptions.Format.DYNAMODB) {
-      throw new SyntaxException(
-          "--format dynamodb: the file does not start with a JSON object or array");
-    }
-    ItemSource items = CsvItems.open(this, table, options);
-    // Reset the progress after the pass that inferred the column types.
+    CsvHeader header = startsWithJson() ? null : csvHeader(table, options);
+    ItemSource items =
+        header == null
+            ? new JsonItems(this, table, options)
+            : CsvItems.open(this, header, table, options);
+    // Reset the progress after the passes that detected the encoding and the column types.
     bytesRead.set(0);
     return items;
   }
 
-  /// Whether the first line is a whole object, or an invalid one that the next line does not
-  /// continue.
-  private static boolean isJsonLines(String text) {
-    List<String> lines =
-        text.lines().map(String::strip).filter(line -> !line.isEmpty()).limit(2).toList();
-    String first = lines.getFirst();
-    if (!first.startsWith("{")) {
-      return false;
+  private boolean startsWithJson() throws IOException {
+    try (TextCursor text = new TextCursor(reader())) {
+      int first = new RecordReader(text, Syntax.JSON_FILE).peek();
+      return first == '{' || first == '[';
     }
-    boolean expectsValue = "[,:".indexOf(first.charAt(first.length() - 1)) >= 0;
-    if (lines.size() == 1 || (lines.get(1).matches("(?s)[{#].*") && !expectsValue)) {
-      return true;
+  }
+
+  /// Returns null if the file is JSON whose first lines are invalid.
+  private @Nullable CsvHeader csvHeader(TableShape table, ReadingOptions options)
+      throws IOException, SyntaxException {
+    if (beginning.isBlank()) {
+      throw new SyntaxException("the file is empty");
     }
-    try {
-      return JsonText.parse(first) instanceof AttributeValue.M;
-    } catch (SyntaxException _) {
-      return false;
+    boolean needsJson = options.format() == ReadingOptions.Format.DYNAMODB;
+    CsvHeader header = needsJson ? null : CsvHeader.find(this, table);
+    if (header == null && !JSON_LINE.matcher(beginning).find()) {
+      throw needsJson
+          ? new SyntaxException(
+              "--format dynamodb: the file does not start with a JSON object or array")
+          : CsvHeader.missing(this, table);
     }
+    return header;
   }
 
   /// An input stream that counts the bytes read.

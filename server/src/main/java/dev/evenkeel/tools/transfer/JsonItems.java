@@ -1,22 +1,26 @@
 package dev.evenkeel.tools.transfer;
 
 import dev.evenkeel.data.model.AttributeValue;
-import dev.evenkeel.data.text.SizeLimits;
+import dev.evenkeel.data.text.RecordReader;
+import dev.evenkeel.data.text.RecordReader.Syntax;
 import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.data.text.TextCursor;
+import dev.evenkeel.data.text.TextRecord;
 import dev.evenkeel.tools.client.DynamoJson;
 import dev.evenkeel.tools.client.JsonText;
+import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.client.TableShape;
-import dev.evenkeel.tools.transfer.JsonSplitter.Chunk;
-import dev.evenkeel.tools.transfer.JsonSplitter.Layout;
 import dev.evenkeel.tools.transfer.ReadingOptions.Format;
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
-/// The items of a JSON file: JSON Lines, arrays, concatenated objects, or Scan responses.
+/// The items of a JSON file: JSON Lines, arrays, concatenated objects, Scan responses or
+/// `BatchWriteItem` requests.
 ///
 /// A response is recognised only at its end and may be larger than the heap. A second cursor
 /// therefore follows the first and reads the `Items` array of each response.
@@ -24,74 +28,110 @@ final class JsonItems implements ItemSource {
   private static final String ITEM = "Item";
   private static final String AMBIGUOUS =
       "this object could be an item or a Scan response; pass --format plain or --format dynamodb";
+  private static final String INCREMENTAL =
+      "this is a record of an incremental export, which cannot be imported; use a full export";
 
-  private final Layout layout;
   private final TableShape table;
   private final ReadingOptions options;
   private final TextCursor text;
   private final TextCursor responseText;
-  private final JsonSplitter records;
+  private final RecordReader records;
   private final TypeConversions conversions = new TypeConversions();
 
   /// The remaining items of the current response.
-  private @Nullable JsonSplitter response;
+  private @Nullable RecordReader response;
 
-  JsonItems(ItemFile file, Layout layout, TableShape table, ReadingOptions options)
-      throws IOException {
-    this.layout = layout;
+  /// The remaining entries of the current record.
+  private final Queue<Entry> entries = new ArrayDeque<>();
+
+  private boolean isPageMissing;
+
+  JsonItems(ItemFile file, TableShape table, ReadingOptions options) throws IOException {
     this.table = table;
     this.options = options;
     this.text = new TextCursor(file.reader());
     this.responseText = new TextCursor(file.uncountedReader());
-    this.records = new JsonSplitter(text, layout);
+    this.records = new RecordReader(text, Syntax.JSON_FILE);
   }
 
   @Override
   public @Nullable Entry next() throws IOException, SyntaxException {
-    while (true) {
-      Chunk chunk = response == null ? null : response.next();
-      if (chunk != null) {
-        return entry(chunk);
+    while (entries.isEmpty()) {
+      TextRecord element = response == null ? null : response.next();
+      if (element != null) {
+        parse(element);
+        continue;
       }
       response = null;
-      chunk = records.next();
-      if (chunk == null) {
+      TextRecord record = records.next();
+      if (record == null) {
         return null;
       }
-      JsonSplitter.Response found = chunk.response();
-      boolean hasKey = found != null && found.members().containsAll(table.keys());
-      if (found == null || (hasKey && options.format() == Format.PLAIN)) {
-        return entry(chunk);
-      }
-      if (hasKey && options.format() == Format.AUTO) {
-        return Entry.rejected(chunk.line(), source(chunk), AMBIGUOUS);
-      }
-      while (responseText.offset() < found.itemsOffset()) {
+      open(record);
+    }
+    return entries.remove();
+  }
+
+  private void open(TextRecord record) throws IOException {
+    long itemsOffset = ScanResponse.itemsOffset(record);
+    boolean hasKey = hasKey(record.members());
+    if (itemsOffset < 0 || (hasKey && options.format() == Format.PLAIN)) {
+      parse(record);
+    } else if (hasKey && options.format() == Format.AUTO) {
+      reject(record, AMBIGUOUS);
+    } else {
+      while (responseText.offset() < itemsOffset) {
         if (responseText.take() == TextCursor.END) {
           throw new IOException("the file was truncated during the import");
         }
       }
-      response = new JsonSplitter(responseText, Layout.ARRAY);
+      response = RecordReader.ofArray(responseText);
+      isPageMissing = ScanResponse.hasNextPage(record);
     }
   }
 
-  private static List<String> source(Chunk chunk) {
-    return chunk.text() == null ? List.of() : List.of(chunk.text());
+  private boolean hasKey(Map<String, ?> members) {
+    return members.keySet().containsAll(table.keys());
   }
 
-  private Entry entry(Chunk chunk) {
-    if (chunk.text() == null) {
-      return Entry.rejected(chunk.line(), List.of(), SizeLimits.TOO_LARGE);
+  private void parse(TextRecord record) {
+    long line = record.line();
+    String source = record.text();
+    if (source == null) {
+      reject(record, record.problem());
+      return;
     }
     try {
-      if (!(JsonText.parse(chunk.text(), chunk.line()) instanceof AttributeValue.M json)) {
+      if (!(JsonText.parse(source, line) instanceof AttributeValue.M json)) {
         throw new SyntaxException("expected a JSON object");
       }
-      return Entry.of(chunk.line(), source(chunk), item(unwrapped(json), chunk.line()));
+      if (!hasKey(json.values())
+          && json.values().containsKey("Keys")
+          && Responses.members(json.values().get("Metadata")).containsKey("WriteTimestampMicros")) {
+        throw new SyntaxException(INCREMENTAL);
+      }
+      List<WriteRequest> requests = WriteRequest.allOf(json);
+      if (requests.isEmpty()) {
+        entries.add(Entry.of(line, List.of(source), item(unwrapped(json), line)));
+      }
+      requests.forEach(request -> entries.add(entry(request, line)));
     } catch (SyntaxException error) {
-      String reason = error.reason().replace("(line " + chunk.line() + ", ", "(");
-      return Entry.rejected(chunk.line(), source(chunk), reason);
+      reject(record, error.reason().replace("(line " + line + ", ", "("));
     }
+  }
+
+  private Entry entry(WriteRequest request, long line) {
+    List<String> source = List.of(request.text());
+    try {
+      return Entry.of(line, source, item(request.item(table.name()), line));
+    } catch (SyntaxException error) {
+      return Entry.rejected(line, source, error.reason());
+    }
+  }
+
+  private void reject(TextRecord record, String reason) {
+    List<String> source = record.text() == null ? List.of() : List.of(record.text());
+    entries.add(Entry.rejected(record.line(), source, reason).withExtent(record.extent()));
   }
 
   /// Removes the `{"Item":{…}}` wrapper of S3 exports and GetItem responses.
@@ -112,7 +152,7 @@ final class JsonItems implements ItemSource {
       return typed(json);
     }
     AttributeValue.M item = PlainJson.item(json);
-    if (!item.equals(json)) {
+    if (hasKey(json.values()) && !item.equals(json)) {
       item.values()
           .forEach(
               (name, value) -> conversions.compare(line, name, json.values().get(name), value));
@@ -135,12 +175,16 @@ final class JsonItems implements ItemSource {
 
   @Override
   public String note() {
-    return layout == Layout.LINES ? "JSON Lines" : "JSON";
+    return "JSON";
   }
 
   @Override
   public List<String> warnings() {
     List<String> warnings = new ArrayList<>(conversions.warnings());
+    if (isPageMissing) {
+      warnings.add(
+          "the last page has a LastEvaluatedKey or NextToken, so the scan may be incomplete");
+    }
     if (!options.kinds().isEmpty() || options.decimal() != null) {
       warnings.add("--types and --decimal apply only to CSV files and were ignored");
     }

@@ -33,7 +33,8 @@ final class RejectFile implements AutoCloseable {
     this.bytes = bytes;
   }
 
-  void add(Entry entry, String reason) {
+  void add(Entry entry, String problem) {
+    String reason = entry.extent() + problem;
     lock.lock();
     try {
       write(bytes == 0 ? source.rejectFileHeader() : "");

@@ -2,7 +2,7 @@
 ///
 /// ```
 /// file ─▶ ItemFile ─▶ ItemSource ─────────────▶ Import ─▶ BatchWriter ─▶ 8 concurrent requests
-///         encoding,   JsonItems ◀ JsonSplitter    ├▶ RejectFile    x.refused.csv
+///         encoding,   JsonItems ◀ RecordReader    ├▶ RejectFile    x.refused.csv
 ///         gzip        CsvItems ◀ CsvReader        └▶ ResumePoint   x.csv.progress
 ///
 /// 4 scan segments ─▶ Export ─▶ x.part ─▶ x   (through CsvExport for CSV)

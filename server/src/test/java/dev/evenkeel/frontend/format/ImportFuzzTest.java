@@ -88,6 +88,8 @@ class ImportFuzzTest {
     byte[] object = Objects.requireNonNull(samples.get(format));
     if (random.nextInt(10) == 0) {
       object = ("\uFEFF" + new String(object, UTF_8)).getBytes(StandardCharsets.UTF_16LE);
+    } else if (format == Format.ION && random.nextInt(3) == 0) {
+      object = BinaryIonTest.binary(BinaryIonTest.EVERY_TYPE.repeat(2));
     }
     for (int left = 1 + random.nextInt(3); left > 0; left--) {
       object = mutate(object, random);

@@ -86,7 +86,9 @@ class TextFormatsTest {
   }
 
   @Test
-  void anIndentedRecordMaySpanLines() {
+  void aRecordMaySpanLines() {
+    assertThat(Parsed.of(Format.DYNAMODB_JSON, "{\"Item\":\n{\"id\": {\"S\": \"a\"}}\n}").items())
+        .containsExactly(BinaryItem.of(Map.of("id", new AttributeValue.S("a"))));
     assertThat(
             Parsed.of(Format.ION, "$ion_1_0 {\n  Item:{\n    id:1\n  }\n}\n{Item:{id:2}}").items())
         .hasSize(2);
@@ -189,5 +191,39 @@ class TextFormatsTest {
 
     assertThat(parsed.errors()).singleElement().asString().contains(cause);
     assertThat(parsed.items()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"DYNAMODB_JSON", "ION"})
+  void truncatedLinesAffectNoOthers(Format format) {
+    String line = new String(new TextFormats().line(format, everyType()), UTF_8);
+    for (int end = line.indexOf('{') + 1; end < line.length() - 1; end++) {
+      String cut = line.substring(0, end) + "\n";
+      // In Ion, a backslash continues a string on the next line.
+      if (format != Format.ION || !cut.endsWith("\\\n")) {
+        Parsed parsed = Parsed.of(format, cut + cut + line + cut + line);
+        assertThat(parsed.items()).as("%s", cut).hasSize(2);
+        assertThat(parsed.errors())
+            .as("%s", cut)
+            .map(error -> error.charAt(0))
+            .containsExactly('1', '2', '4');
+      }
+    }
+  }
+
+  @Test
+  void aLongLineAfterATruncatedOneIsIntact() {
+    BinaryItem item = BinaryItem.of(Map.of("s", new AttributeValue.S("abcdefg".repeat(20_000))));
+    String line = new String(new TextFormats().line(Format.DYNAMODB_JSON, item), UTF_8);
+    assertThat(Parsed.of(Format.DYNAMODB_JSON, ("{\"Item\":\r\n" + line).repeat(2)).items())
+        .hasSize(2);
+    assertThat(Parsed.of(Format.DYNAMODB_JSON, "{\"Item\":\n" + line + line).items())
+        .containsExactly(item, item);
+  }
+
+  @Test
+  void aQuoteInsideAnUnquotedCellIsKept() {
+    assertThat(Parsed.of(Format.CSV, "id,v\n1,a \"large\" box").items().getFirst().get("v"))
+        .isEqualTo(new AttributeValue.S("a \"large\" box"));
   }
 }
