@@ -110,7 +110,9 @@ class CommandsOnANodeTest {
     assertThat(shell.err())
         .isEqualTo("evenkeel: Requested resource not found: Table: tub not found\n");
     assertThat(shell.run("ttl", "sweep", "a b", "--endpoint", endpoint)).isEqualTo(2);
-    assertThat(shell.err()).isEqualTo("evenkeel: invalid table name 'a b'\n");
+    assertThat(shell.err())
+        .hasLineCount(1)
+        .startsWith("evenkeel: invalid table name 'a b'; use 3 to");
     assertThat(shell.run("ttl", "sweep")).isEqualTo(2);
     assertThat(shell.err()).startsWith("evenkeel: ").hasLineCount(1).contains("TABLE");
     assertThat(shell.run("ttl", "sweep", "tab", "--endpoint", "nonsense")).isEqualTo(2);

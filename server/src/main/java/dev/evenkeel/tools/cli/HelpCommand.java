@@ -37,18 +37,21 @@ final class HelpCommand implements Callable<Integer> {
     for (String name : names) {
       CommandLine subcommand = command.getSubcommands().get(name);
       if (subcommand == null) {
-        String suggestion = Suggestions.closest(name, command.getSubcommands().keySet());
-        throw CommandException.usage(
-            "unknown command '"
-                + name
-                + "'; "
-                + (suggestion == null
-                    ? "see " + command.getCommandSpec().qualifiedName() + " --help"
-                    : "did you mean '" + suggestion + "'?"));
+        throw CommandException.usage(unknownCommand(command, name));
       }
       command = subcommand;
     }
     command.usage(context.out());
     return ExitCodes.OK;
+  }
+
+  static String unknownCommand(CommandLine parent, String name) {
+    String suggestion = Suggestions.closest(name, parent.getSubcommands().keySet());
+    return "unknown command '"
+        + name
+        + "'; "
+        + (suggestion == null
+            ? "see " + parent.getCommandSpec().qualifiedName() + " --help"
+            : "did you mean '" + suggestion + "'?");
   }
 }

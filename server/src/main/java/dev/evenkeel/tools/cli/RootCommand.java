@@ -3,7 +3,6 @@ package dev.evenkeel.tools.cli;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.config.SettingValue;
-import dev.evenkeel.config.Suggestions;
 import dev.evenkeel.tools.bench.BenchCommand;
 import dev.evenkeel.tools.cli.admin.AlarmsCommand;
 import dev.evenkeel.tools.cli.admin.ArchiveCommand;
@@ -201,20 +200,26 @@ public final class RootCommand implements Runnable {
   }
 
   private static int onUsageError(ParameterException failure) {
-    CommandLine at = failure.getCommandLine();
-    if (failure instanceof UnmatchedArgumentException unmatched && at.getParent() == null) {
-      String typed = unmatched.getUnmatched().getFirst();
-      String suggestion = Suggestions.closest(typed, at.getSubcommands().keySet());
-      if (suggestion != null) {
-        at.getErr()
-            .println(
-                "evenkeel: unknown command '" + typed + "'; did you mean '" + suggestion + "'?");
-        return ExitCodes.USAGE;
-      }
-    }
-    String help = at.getCommandSpec().qualifiedName() + " --help";
-    at.getErr().println("evenkeel: " + failure.getMessage() + " (see " + help + ")");
+    failure.getCommandLine().getErr().println("evenkeel: " + usageError(failure));
     return ExitCodes.USAGE;
+  }
+
+  private static String usageError(ParameterException failure) {
+    CommandLine at = failure.getCommandLine();
+    String help = " (see " + at.getCommandSpec().qualifiedName() + " --help)";
+    if (!(failure instanceof UnmatchedArgumentException unmatched)
+        || unmatched.getUnmatched().isEmpty()) {
+      return failure.getMessage() + help;
+    }
+    String typed = unmatched.getUnmatched().getFirst();
+    if (unmatched.isUnknownOption()) {
+      return failure.getMessage()
+          + (at.getParent() == null ? "; put options after the command" : "")
+          + help;
+    }
+    return at.getSubcommands().isEmpty() || !at.getCommandSpec().positionalParameters().isEmpty()
+        ? "unexpected argument '" + typed + "'" + help
+        : HelpCommand.unknownCommand(at, typed);
   }
 
   private static int onFailure(Exception failure, CommandLine at) {

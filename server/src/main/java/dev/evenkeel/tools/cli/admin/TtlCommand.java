@@ -3,6 +3,7 @@ package dev.evenkeel.tools.cli.admin;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.data.model.TableSchema;
+import dev.evenkeel.tools.cli.shell.ClientCommand;
 import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.cli.shell.ServerOptions;
 import java.time.Duration;
@@ -53,7 +54,7 @@ public final class TtlCommand {
     @Override
     public Integer call() throws CommandException {
       if (table == null || !TableSchema.isName(table)) {
-        throw CommandException.usage("invalid table name '" + table + "'");
+        throw ClientCommand.invalidTableName(table);
       }
       context
           .out()

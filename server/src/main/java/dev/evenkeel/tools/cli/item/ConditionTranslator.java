@@ -4,6 +4,8 @@ import dev.evenkeel.config.CommandException;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.tools.cli.shell.KeyArguments;
 import dev.evenkeel.tools.client.DynamoJson;
+import dev.evenkeel.tools.client.JsonText;
+import dev.evenkeel.tools.transfer.PlainJson;
 import java.math.BigInteger;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,6 +37,7 @@ final class ConditionTranslator {
               + "|`(?<name>[^`]+)`(?<rest>[.\\[][^\\s=<>!(),\"'`]+)?"
               + "|(?<sign><>|!=|==|<=|>=|[=<>(),])"
               + "|(?<word>[^\\s=<>!(),\"'`]+))");
+  private static final Pattern PLACEHOLDER = Pattern.compile("(#n|:v)\\d+");
   private static final Pattern NUMBER =
       Pattern.compile("[-+]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][-+]?\\d+)?");
 
@@ -70,6 +73,21 @@ final class ConditionTranslator {
   ///   operator is a value rather than an error
   AttributeValue.S expression(String text, boolean isKeyCondition) throws CommandException {
     return new AttributeValue.S(new Translation(text, isKeyCondition).run());
+  }
+
+  /// Replaces the placeholders in a server's error message with their names and values.
+  String withoutPlaceholders(String message) {
+    return PLACEHOLDER
+        .matcher(message)
+        .replaceAll(found -> Matcher.quoteReplacement(original(found.group())));
+  }
+
+  private String original(String placeholder) {
+    if (names.get(placeholder) instanceof AttributeValue.S(var name)) {
+      return name;
+    }
+    AttributeValue value = values.get(placeholder);
+    return value == null ? placeholder : JsonText.text(PlainJson.value(value));
   }
 
   /// Builds a projection expression from attribute paths.

@@ -71,7 +71,7 @@ public final class CreateCommand extends ClientCommand {
     Map<String, AttributeValue> request = new LinkedHashMap<>();
     request.put("TableName", new AttributeValue.S(table));
     request.put("BillingMode", new AttributeValue.S("PAY_PER_REQUEST"));
-    request.put("KeySchema", keys(sort == null ? List.of(partition) : List.of(partition, sort)));
+    request.put("KeySchema", keys(sort == null ? partition : partition + "," + sort));
     List<AttributeValue> global = new ArrayList<>();
     for (String index : indexes) {
       global.add(index(index));
@@ -91,8 +91,7 @@ public final class CreateCommand extends ClientCommand {
 
   private AttributeValue index(String text) throws CommandException {
     int equals = text.indexOf('=');
-    String[] keys = text.substring(equals + 1).split(",", -1);
-    if (equals < 1 || keys.length > 2) {
+    if (equals < 1) {
       throw CommandException.usage(
           "--index: invalid index '"
               + text
@@ -101,12 +100,17 @@ public final class CreateCommand extends ClientCommand {
     return AttributeValue.M.of(
         Map.of(
             "IndexName", new AttributeValue.S(text.substring(0, equals)),
-            "KeySchema", keys(List.of(keys)),
+            "KeySchema", keys(text.substring(equals + 1)),
             "Projection",
                 AttributeValue.M.of(Map.of("ProjectionType", new AttributeValue.S("ALL")))));
   }
 
-  private AttributeValue keys(List<String> keys) throws CommandException {
+  private AttributeValue keys(String text) throws CommandException {
+    String[] keys = text.split(", *", -1);
+    if (keys.length > 2) {
+      throw CommandException.usage(
+          "invalid keys '" + text + "'; name a partition key and at most one sort key");
+    }
     List<AttributeValue> schema = new ArrayList<>();
     for (String key : keys) {
       int colon = key.lastIndexOf(':');

@@ -73,13 +73,19 @@ abstract class SearchCommand extends ClientCommand {
       throw CommandException.usage("--limit must be at least 1");
     }
     TableShape shape = TableShape.describe(client, table);
-    Map<String, AttributeValue> request = request(shape);
+    ConditionTranslator conditions = new ConditionTranslator(shape.types());
+    Map<String, AttributeValue> request = request(shape, conditions);
     long remaining = limit;
     do {
       if (filter == null && remaining <= Integer.MAX_VALUE) {
         request.put("Limit", AttributeValue.N.of(remaining));
       }
-      Map<String, AttributeValue> response = client.call(operation(), request);
+      Map<String, AttributeValue> response;
+      try {
+        response = client.call(operation(), request);
+      } catch (ClientException failure) {
+        throw inUserTerms(failure, shape, conditions);
+      }
       for (AttributeValue json : Responses.elements(response.get("Items"))) {
         if (remaining > 0) {
           printer.next(Responses.item(json), keys(shape), context().isOutTerminal(), this::print);
@@ -97,11 +103,25 @@ abstract class SearchCommand extends ClientCommand {
     return ExitCodes.OK;
   }
 
+  private ClientException inUserTerms(
+      ClientException failure, TableShape shape, ConditionTranslator conditions) {
+    if (!failure.code().equals("ValidationException")) {
+      return failure;
+    }
+    String hint =
+        failure.reason().startsWith("Invalid KeyConditionExpression: Syntax error")
+            ? "; write a condition such as '" + keys(shape).getFirst() + " = VALUE'"
+            : "";
+    return new ClientException(
+        failure.code(), conditions.withoutPlaceholders(failure.reason()) + hint);
+  }
+
   private List<String> keys(TableShape shape) {
     return index == null ? shape.keys() : shape.indexes().getOrDefault(index, shape.keys());
   }
 
-  private Map<String, AttributeValue> request(TableShape shape) throws CommandException {
+  private Map<String, AttributeValue> request(TableShape shape, ConditionTranslator conditions)
+      throws CommandException {
     Map<String, AttributeValue> request = new LinkedHashMap<>();
     request.put("TableName", new AttributeValue.S(table));
     if (index == null) {
@@ -111,7 +131,6 @@ abstract class SearchCommand extends ClientCommand {
     } else {
       throw indexNotFound(shape, index);
     }
-    ConditionTranslator conditions = new ConditionTranslator(shape.types());
     addParameters(request, conditions);
     if (filter != null) {
       request.put("FilterExpression", conditions.expression(filter, false));

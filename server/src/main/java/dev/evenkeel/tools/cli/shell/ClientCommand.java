@@ -64,7 +64,7 @@ public abstract class ClientCommand implements Callable<Integer> {
   public final Integer call() throws CommandException, InterruptedException {
     String table = table();
     if (table != null && !TableSchema.isName(table) && !table.startsWith("arn:")) {
-      throw CommandException.usage("invalid table name '" + table + "'");
+      throw invalidTableName(table);
     }
     DynamoClient client = new DynamoClient(server.target(context.variables()), retryTimeout());
     try {
@@ -120,6 +120,13 @@ public abstract class ClientCommand implements Callable<Integer> {
       // The user may lack permission to list tables, so omit the hint.
       return message;
     }
+  }
+
+  public static CommandException invalidTableName(@Nullable String table) {
+    return CommandException.usage(
+        "invalid table name '"
+            + table
+            + "'; use 3 to 255 characters from a-z, A-Z, 0-9, '_', '-' and '.'");
   }
 
   public static CommandException indexNotFound(TableShape table, String index) {

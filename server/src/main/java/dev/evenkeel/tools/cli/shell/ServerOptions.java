@@ -28,7 +28,7 @@ public final class ServerOptions {
           "(?:\\w+\\.ddb|dynamodb(?:-fips)?)\\.([a-z0-9-]+)\\.(?:amazonaws|api\\.aws).*");
 
   @Option(
-      names = "--endpoint",
+      names = {"--endpoint", "--endpoint-url"},
       paramLabel = "URL",
       description =
           "Server URL (default: AWS_ENDPOINT_URL_DYNAMODB, AWS_ENDPOINT_URL, EVENKEEL_ENDPOINT or "
