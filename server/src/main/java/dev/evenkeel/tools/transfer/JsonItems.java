@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The items of a JSON file: JSON Lines, arrays, concatenated objects, Scan responses or
@@ -41,8 +42,9 @@ final class JsonItems implements ItemSource {
   /// The remaining items of the current response.
   private @Nullable RecordReader response;
 
-  /// The remaining entries of the current record.
-  private final Queue<Entry> entries = new ArrayDeque<>();
+  /// The remaining entries of the current record. Those of a batch can be far larger than its text,
+  /// so they are built on demand.
+  private final Queue<Supplier<Entry>> entries = new ArrayDeque<>();
 
   private boolean isPageMissing;
 
@@ -69,7 +71,7 @@ final class JsonItems implements ItemSource {
       }
       open(record);
     }
-    return entries.remove();
+    return entries.remove().get();
   }
 
   private void open(TextRecord record) throws IOException {
@@ -112,9 +114,10 @@ final class JsonItems implements ItemSource {
       }
       List<WriteRequest> requests = WriteRequest.allOf(json);
       if (requests.isEmpty()) {
-        entries.add(Entry.of(line, List.of(source), item(unwrapped(json), line)));
+        AttributeValue.M item = item(unwrapped(json), line);
+        entries.add(() -> Entry.of(line, List.of(source), item));
       }
-      requests.forEach(request -> entries.add(entry(request, line)));
+      requests.forEach(request -> entries.add(() -> entry(request, line)));
     } catch (SyntaxException error) {
       reject(record, error.reason().replace("(line " + line + ", ", "("));
     }
@@ -131,7 +134,7 @@ final class JsonItems implements ItemSource {
 
   private void reject(TextRecord record, String reason) {
     List<String> source = record.text() == null ? List.of() : List.of(record.text());
-    entries.add(Entry.rejected(record.line(), source, reason).withExtent(record.extent()));
+    entries.add(() -> Entry.rejected(record.line(), source, reason).withExtent(record.extent()));
   }
 
   /// Removes the `{"Item":{…}}` wrapper of S3 exports and GetItem responses.

@@ -11,6 +11,7 @@ import java.util.Set;
 
 /// One request of a saved `BatchWriteItem` call: `{"table":[{"PutRequest":{"Item":{…}}}]}`.
 record WriteRequest(String table, AttributeValue json) {
+  private static final int ARN_CHARS_MAX = 1_024;
   private static final String PUT = "PutRequest";
   private static final String DELETE = "DeleteRequest";
   private static final Set<String> CALL_MEMBERS =
@@ -24,7 +25,8 @@ record WriteRequest(String table, AttributeValue json) {
             : object.values();
     List<WriteRequest> requests = new ArrayList<>();
     for (Map.Entry<String, AttributeValue> table : tables.entrySet()) {
-      if (!(table.getValue() instanceof AttributeValue.L(var elements))) {
+      if (table.getKey().length() > ARN_CHARS_MAX
+          || !(table.getValue() instanceof AttributeValue.L(var elements))) {
         return List.of();
       }
       elements.forEach(each -> requests.add(new WriteRequest(table.getKey(), each)));
