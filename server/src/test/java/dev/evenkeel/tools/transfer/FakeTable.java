@@ -68,7 +68,7 @@ final class FakeTable implements AutoCloseable {
 
   /// Replaces the table with an empty, working one of the same name.
   void recreate() {
-    id += "+";
+    id = "second";
     items.clear();
     successesMax = Integer.MAX_VALUE;
   }
