@@ -72,7 +72,8 @@ final class TimeToLiveTest {
     for (String key : new String[] {"later", "ancient", "text", "other"}) {
       assertThat(exists(key)).as(key).isTrue();
     }
-    assertThat(database.ok("DescribeTable", "")).contains("'ItemCount':4");
+    // A read can see a deletion just before its replica publishes the new count.
+    database.awaitDescribed("'ItemCount':4");
   }
 
   @Test
