@@ -209,18 +209,10 @@ final class NodeRecovery implements Survivor {
 
   private @Nullable ObjectStore openArchive() throws IOException {
     @Nullable ObjectStore archive = ArchiveWiring.open(settings, lifecycle);
-    try {
-      if (archive != null) {
-        var _ = archive.get("recoveries/probe");
-      }
-      return archive;
-    } catch (IOException e) {
-      throw new IOException(
-          "the archive is unavailable ("
-              + e.getMessage()
-              + "); wait for it, or pass --without-archive",
-          e);
+    if (archive != null) {
+      FencedArchive.requireAvailable(archive);
     }
+    return archive;
   }
 
   /// A running node is not lost, and its data must not be given up by accident.

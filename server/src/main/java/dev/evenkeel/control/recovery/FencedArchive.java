@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The object `recoveries/<region ID>` holds the ID of the region's current cluster.
 public final class FencedArchive implements ObjectStore {
+  private static final String PREFIX = "recoveries/";
+
   /// How long a check is valid for new objects, which the recovered cluster does not depend on.
   private static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
 
@@ -45,6 +47,19 @@ public final class FencedArchive implements ObjectStore {
     objects.put(name(cluster), cluster.toString().getBytes(UTF_8));
   }
 
+  /// Fails, and names the way out, if a recovery could not read the fence.
+  public static void requireAvailable(ObjectStore objects) throws IOException {
+    try {
+      var _ = objects.get(PREFIX + "probe");
+    } catch (IOException e) {
+      throw new IOException(
+          "the archive is unavailable ("
+              + e.getMessage()
+              + "); wait for it, or pass --without-archive",
+          e);
+    }
+  }
+
   /// Fails if the cluster of another plan has already run.
   static void requireNoRival(ObjectStore objects, ClusterId planned) throws IOException {
     ClusterId current = current(objects, planned);
@@ -66,7 +81,7 @@ public final class FencedArchive implements ObjectStore {
   }
 
   private static String name(ClusterId cluster) {
-    return "recoveries/" + cluster.region();
+    return PREFIX + cluster.region();
   }
 
   /// Checks the fence when a process starts. Blocks, and does not fail.

@@ -90,9 +90,8 @@ public record Command(
   /// Whether the command puts or deletes an item.
   public boolean changesItems() {
     for (Mutation mutation : mutations) {
-      if ((mutation instanceof Mutation.Put put && StoredKeys.isOf(StoredKeys.Kind.ITEM, put.key))
-          || (mutation instanceof Mutation.Delete delete
-              && StoredKeys.isOf(StoredKeys.Kind.ITEM, delete.key))) {
+      if ((mutation instanceof Mutation.Put put && StoredKeys.isItem(put.key))
+          || (mutation instanceof Mutation.Delete delete && StoredKeys.isItem(delete.key))) {
         return true;
       }
     }

@@ -139,10 +139,10 @@ final class FrozenCommits {
   private boolean examine(ArchivedHistory history, LogBatch batch) throws IOException {
     boolean isRead = batch.micros() > micros && bytesRead < READ_BYTES_MAX;
     List<Entry> entries = isRead ? history.entriesIfIntact(batch) : List.of();
+    bytesRead += isRead ? batch.bytes() : 0;
     if (entries.isEmpty()) {
       advance(batch.micros(), batch.last() - slot);
     } else {
-      bytesRead += batch.bytes();
       entries.stream().filter(entry -> entry.slot() > slot).forEach(this::examine);
     }
     slot = batch.last();
