@@ -33,6 +33,12 @@ public final class ClockOffsets implements Clock {
   /// Peers that have not reported for this long are ignored.
   private static final Duration READING_AGE_MAX = Duration.ofMinutes(1);
 
+  /// While this many peers report, those that have been silent for [#SILENCE_MAX] are ignored. The
+  /// last readings of stopped nodes could otherwise outvote a correction of all running clocks.
+  private static final int REPORTING_MIN = 2;
+
+  private static final Duration SILENCE_MAX = Duration.ofSeconds(2);
+
   private final Clock clock;
   private final Map<Long, Reading> others = new ConcurrentHashMap<>();
 
@@ -124,10 +130,15 @@ public final class ClockOffsets implements Clock {
 
   /// Returns how many microseconds the local clock is ahead of each clock, in ascending order.
   private List<Long> aheadOfAll() {
+    List<Long> running = aheadOfAll(SILENCE_MAX);
+    return running.size() > REPORTING_MIN ? running : aheadOfAll(READING_AGE_MAX);
+  }
+
+  private List<Long> aheadOfAll(Duration ageMax) {
     long now = clock.monotonicNanos();
     List<Long> ahead = new ArrayList<>(List.of(0L));
     for (Reading other : others.values()) {
-      if (now - other.atNanos <= READING_AGE_MAX.toNanos()) {
+      if (now - other.atNanos <= ageMax.toNanos()) {
         ahead.add(aheadOf(other, now));
       }
     }

@@ -39,6 +39,19 @@ class ClockOffsetsTest {
   }
 
   @Test
+  void stoppedNodesDoNotOutvoteACorrection() {
+    for (long stopped = 4; stopped <= 6; stopped++) {
+      receive(stopped, Duration.ZERO);
+    }
+    advance(Duration.ofSeconds(10));
+    micros += DAY.toNanos() / 1_000;
+    receive(2, Duration.ZERO);
+    advance(Duration.ofMillis(300));
+    receive(3, Duration.ZERO);
+    assertThat(clocks.wallMicros()).isEqualTo(micros);
+  }
+
+  @Test
   void singleNodeTrustsItsClock() {
     assertThat(clocks.ahead()).isZero();
     assertThat(clocks.isAhead()).isFalse();
