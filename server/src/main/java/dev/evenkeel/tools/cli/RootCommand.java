@@ -58,6 +58,7 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -80,10 +81,12 @@ public final class RootCommand implements Runnable {
   /// The replacement character that Java substitutes for input it cannot decode.
   private static final char REPLACEMENT_CHARACTER = '\uFFFD';
 
-  /// The commands that replace `@FILE` with the arguments in that file. The arguments of other
-  /// commands can be keys, values or free text, which must stay as typed.
-  private static final Set<String> WITH_ARGUMENT_FILES =
-      Set.of("start", "init", "restore", "recover");
+  /// The commands whose arguments can be keys, values or free text, which must stay as typed. All
+  /// others replace `@FILE` with the arguments in that file.
+  private static final Set<String> WITH_LITERAL_ARGUMENTS =
+      Set.of(
+          "create", "put", "get", "delete", "query", "scan", "sql", "import", "export", "split",
+          "alarms", "policy");
 
   @Spec private @Nullable CommandSpec spec;
 
@@ -103,7 +106,11 @@ public final class RootCommand implements Runnable {
       return ExitCodes.USAGE;
     }
     String name = args.length == 0 ? "" : args[0];
-    boolean hasArgumentFiles = WITH_ARGUMENT_FILES.contains(name);
+    // A file that names the command must hold all arguments that start with @.
+    boolean hasArgumentFiles =
+        name.startsWith("@")
+            ? Arrays.stream(args).skip(1).noneMatch(arg -> arg.startsWith("@"))
+            : !WITH_LITERAL_ARGUMENTS.contains(name);
     for (String arg : args) {
       if (hasArgumentFiles && arg.matches("@.+") && Files.isDirectory(Path.of(arg.substring(1)))) {
         context.err().println("evenkeel: the argument file '" + arg + "' is a directory");

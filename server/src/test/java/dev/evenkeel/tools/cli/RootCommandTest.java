@@ -113,6 +113,8 @@ class RootCommandTest {
     Path file = Files.writeString(directory.resolve("arguments"), "--region eu-7\n");
     assertThat(run("start", "@" + file)).isEqualTo(ExitCodes.OK);
     assertThat(out()).contains("--region eu-7");
+    assertThat(run("@" + Files.writeString(directory.resolve("all"), "start --port 0")))
+        .isEqualTo(ExitCodes.OK);
     assertThat(run("start", "@" + directory)).isEqualTo(ExitCodes.USAGE);
     assertThat(err()).hasLineCount(1).contains("is a directory");
   }
