@@ -20,7 +20,10 @@ import java.util.TreeMap;
 /// Combines the views of several monitors, any of which may have missed reports.
 ///
 /// @param table the ID of the table that the report is about, or [Activity#REGION]
-public record ActivityReport(List<ActivityView> views, long table, long nowMillis) {
+/// @param localReleases the release of each node in this process. A process with several nodes
+///   reports to the monitors under the name of only one.
+public record ActivityReport(
+    List<ActivityView> views, long table, Map<String, String> localReleases, long nowMillis) {
   /// Every running process has reported an interval this long after its end.
   private static final long REPORTED_MILLIS = 7_000;
 
@@ -47,6 +50,7 @@ public record ActivityReport(List<ActivityView> views, long table, long nowMilli
     }
     SortedMap<String, String> releases = new TreeMap<>();
     views.forEach(view -> releases.putAll(view.releases()));
+    releases.putAll(localReleases);
     out.endArray().object("releases");
     releases.forEach(out::string);
     return out.end();

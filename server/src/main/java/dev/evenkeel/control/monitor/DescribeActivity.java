@@ -13,7 +13,10 @@ import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
+import dev.evenkeel.platform.telemetry.Release;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// The admin operation that reports the recent traffic of the region, a table or a global index. It
@@ -38,8 +41,20 @@ record DescribeActivity(RegionView region, Monitors monitors) {
       throw Monitors.unreachable();
     }
     return new ActivityReport(
-            views, table == null ? Activity.REGION : table.id(), region.peers().time().wallMillis())
+            views,
+            table == null ? Activity.REGION : table.id(),
+            localReleases(),
+            region.peers().time().wallMillis())
         .write(JsonOut.start());
+  }
+
+  private Map<String, String> localReleases() {
+    Map<String, String> releases = new TreeMap<>();
+    region
+        .localNodes()
+        .forEach(
+            node -> releases.put(Reporter.name(region, node.self()), Release.CURRENT.number()));
+    return releases;
   }
 
   private static long resource(Table table, @Nullable String indexName) {

@@ -64,8 +64,11 @@ final class Reporter {
 
   /// Returns this process's name in reports and alarms.
   String name() {
-    long self = region.localNodes().self();
-    return (region.zones().of(self).isEmpty() ? "router " : "node ") + NodeIdentity.node(self);
+    return name(region, region.localNodes().self());
+  }
+
+  static String name(RegionView region, long node) {
+    return (region.zones().of(node).isEmpty() ? "router " : "node ") + NodeIdentity.node(node);
   }
 
   ClientPaths paths() {
