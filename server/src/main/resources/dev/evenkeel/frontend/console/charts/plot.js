@@ -23,12 +23,15 @@ const SYMBOLS = { lost: '▼', back: '▲', split: '◆', rollout: '●' };
 const TICK_MINUTES = [1, 2, 5, 10, 15, 30, 60, 180, 360, 720];
 const TICK_PIXELS = 70;
 
+/** A chart that is not laid out has a width of zero, which is less than its margins. */
+const WIDTH_MIN = 100;
+
 /** @returns {[{ current: HTMLElement | null }, number]} */
 function useWidth() {
   const element = useRef(/** @type {HTMLElement | null} */ (null));
   const [width, setWidth] = useState(300);
   useLayoutEffect(() => {
-    const observer = new ResizeObserver(([entry]) => setWidth(entry.contentRect.width));
+    const observer = new ResizeObserver(([entry]) => setWidth(Math.max(WIDTH_MIN, entry.contentRect.width)));
     observer.observe(/** @type {HTMLElement} */ (element.current));
     return () => observer.disconnect();
   }, []);
