@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { test } from 'node:test';
-import { createTable, evenkeel, freePort, inspect, newPage, noCommand as skip, until } from './harness.js';
+import { call, createTable, evenkeel, freePort, inspect, newPage, noCommand as skip, until } from './harness.js';
 
 const port = await freePort();
 const endpoint = `http://127.0.0.1:${port}`;
@@ -53,6 +53,7 @@ test('hides the actions that a key may not perform', { skip }, async () => {
   evenkeel('start', '--port', port, '--private-monitoring', '--exit-with-parent');
   await until(async () => (await fetch(`${endpoint}/health`)).ok);
   await createTable(endpoint, 'orders');
+  await call(endpoint, 'CreateBackup', { TableName: 'orders', BackupName: 'nightly' });
   await addKey('operator', '--policy', 'operator');
   await addKey('reader', '--policy', 'read-only');
   await addKey('watcher', '--policy', 'monitoring');
@@ -65,6 +66,7 @@ test('hides the actions that a key may not perform', { skip }, async () => {
   assert.ok(!(await buttonsOf(reader, 'table/orders', 'No items')).includes('Create item'));
   assert.deepEqual(await buttonsOf(reader, 'table/orders/settings', 'Deletion protection'), []);
   assert.deepEqual(await buttonsOf(reader, 'cluster', 'evenkeel:GetStatus'), []);
+  assert.deepEqual(await buttonsOf(reader, 'backups', 'nightly'), []);
 
   for (const name of ['status', 'permissions', 'parse', 'format']) {
     const response = await fetch(`${endpoint}/console/calls/${name}`, { method: 'POST', body: '{}' });

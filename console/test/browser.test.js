@@ -110,9 +110,10 @@ test('runs a PartiQL statement and reruns it from its link', { skip }, async () 
   await page.getByRole('cell', { name: 'Brest' }).waitFor();
 });
 
-test('reports that a PartiQL DELETE succeeded', { skip }, async () => {
+test('asks before a PartiQL DELETE, and reports that it succeeded', { skip }, async () => {
   await page.getByLabel('Statement').fill(`DELETE FROM "${TABLE}" WHERE country = 'FR' AND city = 'Brest'`);
   await button('Run').click();
+  await button('Delete').click();
   await page.getByText('The statement succeeded.').waitFor();
   await inspect(page, 'partiql');
 });
@@ -170,20 +171,26 @@ test('manages tags, capacity and backups', { skip }, async () => {
   await button('Add tag').click();
   await page.getByRole('cell', { name: 'maps' }).waitFor();
   await inspect(page, 'tags');
+  await page.getByLabel('Key').fill('team');
+  await page.keyboard.press('Enter');
+  await page.getByText('The value changes from “maps” to “”.').waitFor();
+  await button('Replace').click();
+  await page.getByRole('cell', { name: 'maps' }).waitFor({ state: 'detached' });
 
   await page.getByRole('link', { name: 'Capacity' }).click();
   await page.getByLabel('Capacity mode').selectOption('PROVISIONED');
   await page.getByLabel('Read capacity units').fill('77');
+  await page.getByLabel('Write capacity units').fill('88');
+  await button('Update…').click();
   await button('Update').click();
   await page.getByRole('cell', { name: '77' }).waitFor();
   await page.getByText('Auto scaling is off.').waitFor();
-  await inspect(page, 'capacity');
 
-  await page.getByRole('link', { name: 'Backups' }).click();
+  await page.getByRole('main').getByRole('link', { name: 'Backups' }).click();
   await button(`Back up ${TABLE}…`).click();
   await page.getByLabel('Backup name').fill('first');
   await button('Create backup').click();
-  await page.getByRole('cell', { name: 'This table' }).waitFor();
+  await page.getByRole('cell', { name: TABLE }).getByRole('link').waitFor();
   await button('Restore backup first…').waitFor();
   await inspect(page, 'backups');
   await button('Restore backup first…').click();

@@ -8,10 +8,16 @@ import { usePoll } from './poll.js';
 const NOTICE_MILLIS = 6000;
 
 /**
+ * What an action would do, in sentences. Entries that are false are omitted.
+ *
+ * @typedef {{ facts: (string | false)[], warnings: (string | false)[] }} Effect
+ */
+
+/**
  * @typedef {object} Plan
  * @property {string} title
  * @property {string} verb the label of the button that performs it
- * @property {(values: Record<string, string>, signal: AbortSignal) => Promise<string>} dryRun changes nothing;
+ * @property {(values: Record<string, string>, signal: AbortSignal) => Promise<string | Effect>} dryRun changes nothing;
  *   describes the effect, or throws the reason why the action would fail
  * @property {(values: Record<string, string>) => Promise<unknown>} perform
  * @property {Record<string, string>} [values] the initial inputs
@@ -34,7 +40,8 @@ export const fleetOperation = (operation, body) => ({
  * Holds the open action of a view, so that a refresh of the view does not close it.
  *
  * @param {() => void} onDone
- * @returns {[(label: string, plan: Plan) => any, any]} creates a button for a plan; and the dialog to render
+ * @returns {[(label: string, plan: Plan) => any, any, (plan: Plan) => void]} a function that creates a button for a
+ *   plan, the dialog to render, and a function that opens a plan
  */
 export function useActions(onDone) {
   const [plan, setPlan] = useState(/** @type {Plan | undefined} */ (undefined));
@@ -50,7 +57,16 @@ export function useActions(onDone) {
     (label, wanted) => html`<button type="button" class="small" aria-label=${`${wanted.title}…`}
       onClick=${() => setPlan(wanted)}>${label}…</button>`,
     html`<p class="notice" role="status">${notice}</p>${plan && html`<${Action} plan=${plan} onClose=${close} onDone=${done} />`}`,
+    setPlan,
   ];
+}
+
+/** @param {{ effect: string | Effect }} props */
+function DryRun({ effect }) {
+  const { facts, warnings } = typeof effect === 'string' ? { facts: [effect], warnings: [] } : effect;
+  return html`${warnings.map((text) => text && html`<p class="warning" role="alert">${text}</p>`)}
+    <div class="dry-run" role="status"><small>Dry run: nothing has changed yet</small>
+      ${facts.map((text) => text && html`<${Message} text=${text} />`)}</div>`;
 }
 
 /** @param {{ plan: Plan, onClose: () => void, onDone: () => void }} props */
@@ -70,8 +86,7 @@ function Action({ plan, onClose, onDone }) {
   };
   return html`<${Dialog} title=${plan.title} onClose=${onClose}><form onSubmit=${submit}>
     ${plan.form?.(field)}
-    ${!dryRun.error && html`<div class="dry-run" role="status"><small>Dry run: nothing has changed yet</small>
-      <${Message} text=${dryRun.result ?? 'Checking…'} /></div>`}
+    ${!dryRun.error && html`<${DryRun} effect=${dryRun.result ?? 'Checking…'} />`}
     ${plan.confirm && html`<${Input} label=${`Type ${plan.confirm} to confirm`} value=${typed} onChange=${setTyped} />`}
     <${Problem} error=${dryRun.error ?? work.error} />
     <div class="actions">

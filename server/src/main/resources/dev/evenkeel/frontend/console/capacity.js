@@ -1,30 +1,47 @@
-// A table's capacity mode: on-demand, or provisioned with read and write capacity units.
+// The capacity of tables and global indexes: on-demand, or provisioned with read and write capacity units.
 
 import { html } from './vendor/preact.js';
-import { Choice } from './parts.js';
+import { amount } from './format.js';
+import { Choice, Input } from './parts.js';
 
-/** @typedef {{ mode: string, reads: string, writes: string }} CapacityDraft */
+/**
+ * Capacity units as typed. They have no default, because a guess can throttle a table.
+ *
+ * @typedef {{ reads: string, writes: string }} Units
+ */
 
 const MODES = { PAY_PER_REQUEST: 'On-demand', PROVISIONED: 'Provisioned' };
 
-export const STARTING_CAPACITY = { mode: 'PAY_PER_REQUEST', reads: '5', writes: '5' };
+/** @param {any} description */
+export const modeOf = (description) => description.BillingModeSummary?.BillingMode ?? 'PROVISIONED';
 
-/** The capacity parameters of CreateTable and UpdateTable. @param {CapacityDraft} capacity */
-export const capacityOf = ({ mode, reads, writes }) => ({
-  BillingMode: mode,
-  ...(mode === 'PROVISIONED' && {
-    ProvisionedThroughput: { ReadCapacityUnits: Number(reads), WriteCapacityUnits: Number(writes) },
-  }),
+/** @param {any} description */
+export const isOnDemand = (description) => modeOf(description) === 'PAY_PER_REQUEST';
+
+/** @param {any} described a table or a global index @returns {Units} empty in on-demand mode */
+export const unitsOf = ({ ProvisionedThroughput }) => ({
+  reads: String(ProvisionedThroughput?.ReadCapacityUnits || ''),
+  writes: String(ProvisionedThroughput?.WriteCapacityUnits || ''),
 });
 
-/** @param {{ value: CapacityDraft, onChange: (value: CapacityDraft) => void }} props */
-export function Capacity({ value, onChange }) {
-  const units = (/** @type {'reads' | 'writes'} */ member, /** @type {string} */ label) => html`<label>${label}
-    <input type="number" min="1" value=${value[member]} required
-      onInput=${(/** @type {any} */ event) => onChange({ ...value, [member]: event.target.value })} /></label>`;
-  return html`<div class="line">
-    <${Choice} label="Capacity mode" options=${MODES} value=${value.mode}
-      onChange=${(/** @type {string} */ mode) => onChange({ ...value, mode })} />
-    ${value.mode === 'PROVISIONED' && html`${units('reads', 'Read capacity units')} ${units('writes', 'Write capacity units')}`}
-  </div>`;
+/** The request parameter for a table or a global index. @param {Units} units */
+export const provisioned = ({ reads, writes }) =>
+  ({ ProvisionedThroughput: { ReadCapacityUnits: Number(reads), WriteCapacityUnits: Number(writes) } });
+
+/** @param {Units} units */
+export const unitsText = ({ reads, writes }) => `${amount(Number(reads))} RCU and ${amount(Number(writes))} WCU`;
+
+/** @param {string} name of the index @param {Units} index @param {Units} table @returns {string | false} */
+export const indexWarning = (name, index, table) => Number(index.writes) < Number(table.writes)
+  && `The index ${name} has less write capacity than its table. If it runs out, all writes to the table are throttled.`;
+
+/** @param {{ value: string, onChange: (mode: string) => void }} props */
+export const ModeChoice = (props) => html`<${Choice} label="Capacity mode" options=${MODES} ...${props} />`;
+
+/** @param {{ legend?: string, value: Units, onChange: (changed: Partial<Units>) => void }} props */
+export function UnitsInput({ legend, value, onChange }) {
+  const input = (/** @type {keyof Units} */ member, /** @type {string} */ label) => html`<${Input} label=${label}
+    type="number" min="1" value=${value[member]} onChange=${(/** @type {string} */ text) => onChange({ [member]: text })} />`;
+  return html`<fieldset class="units">${legend && html`<legend>${legend}</legend>`}
+    ${input('reads', 'Read capacity units')}${input('writes', 'Write capacity units')}</fieldset>`;
 }

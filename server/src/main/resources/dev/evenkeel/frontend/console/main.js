@@ -2,6 +2,7 @@
 
 import { html, render, useEffect, useState } from './vendor/preact.js';
 import * as api from './api.js';
+import { AllBackups } from './backup-list.js';
 import { HealthBadge } from './cluster/health.js';
 import { ClusterMap } from './cluster/map.js';
 import { Overview } from './cluster/overview.js';
@@ -16,23 +17,22 @@ import { Statement } from './statement.js';
 import { TableForm } from './table-form.js';
 import { TableView } from './table-view.js';
 import { Finder, Tables, matching } from './tables.js';
+import { Theme } from './theme.js';
 import { dictionary } from './values.js';
 
 /** @typedef {import('./api.js').Session} Session */
 
-const PAGES = { 'overview': 'Overview', 'cluster': 'Cluster', 'verification': 'Verification', 'sql': 'PartiQL', '': 'Tables' };
+const PAGES = { 'overview': 'Overview', 'cluster': 'Cluster', 'verification': 'Verification', 'backups': 'Backups',
+  'sql': 'PartiQL', '': 'Tables' };
 
-const VIEWS = dictionary(Object.entries(
-  { overview: Overview, cluster: ClusterMap, verification: Verification, sql: Statement, new: TableForm }));
+const VIEWS = dictionary(Object.entries({ overview: Overview, cluster: ClusterMap, verification: Verification,
+  backups: AllBackups, sql: Statement, new: TableForm }));
 
 /** The server waits up to four seconds for a health verdict. */
 const STATUS_TIMEOUT_MILLIS = 6000;
 
 /** The number of tables in the sidebar. */
 const LISTED_MAX = 100;
-
-const THEMES = ['light dark', 'light', 'dark'];
-const THEME_NAMES = ['system', 'light', 'dark'];
 
 function Browser() {
   const session = useWork();
@@ -121,15 +121,6 @@ function TableList({ names, chosen }) {
     </li>`)}</ul>
     ${found.length > LISTED_MAX && html`<p class="muted">and ${amount(found.length - LISTED_MAX)} more</p>`}
   </div>`;
-}
-
-function Theme() {
-  const [at, setAt] = useState(0);
-  useEffect(() => {
-    document.documentElement.style.colorScheme = THEMES[at];
-  }, [at]);
-  return html`<button type="button" class="quiet" title=${`Theme: ${THEME_NAMES[at]}`}
-    aria-label=${`Theme: ${THEME_NAMES[at]}`} onClick=${() => setAt((at + 1) % THEMES.length)}>◐</button>`;
 }
 
 function Mark() {

@@ -164,6 +164,9 @@ export function Card({ title, note, actions, children }) {
 /** @param {{ tone: string, children?: any }} props `tone` is good, warn, bad or unknown */
 export const Badge = ({ tone, children }) => html`<span class="badge ${tone}">${children}</span>`;
 
+/** @param {{ on: boolean }} props */
+export const OnOff = ({ on }) => html`<${Badge} tone=${on ? 'good' : 'unknown'}>${on ? 'On' : 'Off'}</${Badge}>`;
+
 /** Shows a message of the server with local times, and commands as code. @param {{ text: string }} props */
 export const Message = ({ text }) => html`<span>${capitalized(text)
   .replaceAll(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, (time) => moment(time)).split(/'(evenkeel [^']*)'/)

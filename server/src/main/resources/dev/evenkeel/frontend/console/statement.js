@@ -4,7 +4,7 @@ import { html, useEffect, useState } from './vendor/preact.js';
 import { call } from './api.js';
 import { Grid } from './grid.js';
 import { count } from './format.js';
-import { Problem, useDraft, useWork } from './parts.js';
+import { Problem, Question, useDraft, useWork } from './parts.js';
 import { go } from './route.js';
 
 /** The number of items per page. */
@@ -17,11 +17,15 @@ const PAGE_SIZE = 100;
 /** @param {string} statement */
 const isSelect = (statement) => /^\s*select/i.test(statement);
 
+/** @param {string} statement may start with comments */
+const isDelete = (statement) => /^\s*delete/i.test(statement.replaceAll(/--[^\n]*|\/\*.*?\*\//gs, ' '));
+
 /** @param {{ query: { statement?: string } }} props */
 export function Statement({ query }) {
   const [text, setText] = useDraft(query.statement ?? '');
   const work = useWork();
   const [layout, setLayout] = useState({});
+  const [isAsking, setAsking] = useState(false);
   const run = (/** @type {string} */ statement, /** @type {string | undefined} */ token) =>
     work.run(async (signal) => {
       const answer = await call('ExecuteStatement', {
@@ -43,10 +47,13 @@ export function Statement({ query }) {
     event.preventDefault();
     if (isSelect(text) && text !== query.statement) {
       go(['sql'], { statement: text });
+    } else if (isDelete(text)) {
+      setAsking(true);
     } else if (text.trim() !== '') {
       run(text, undefined);
     }
   };
+  const remove = () => run(text, undefined).then(() => setAsking(false));
   const keyed = (/** @type {KeyboardEvent} */ event) => {
     if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) {
       submit(event);
@@ -63,6 +70,8 @@ export function Statement({ query }) {
         <span class="muted">Press Ctrl+Enter to run. A SELECT without a partition key condition scans the whole table.</span></div>
     </form>
     <${Problem} error=${work.error} />
+    ${isAsking && html`<${Question} title="Delete the item?" action="Delete" onClose=${() => setAsking(false)} onConfirm=${remove}>
+      <p><code>${text}</code></p><p>This cannot be undone.</p></${Question}>`}
     ${answer && html`
       ${answer.items.length > 0 || (isSelect(answer.statement) && !answer.next)
         ? html`<${Grid} items=${answer.items} keys=${[]} layout=${layout} onLayout=${setLayout} />`

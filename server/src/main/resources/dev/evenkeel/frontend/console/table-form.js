@@ -2,10 +2,11 @@
 
 import { html, useState } from './vendor/preact.js';
 import { call } from './api.js';
-import { Capacity, capacityOf, STARTING_CAPACITY } from './capacity.js';
+import { ModeChoice, UnitsInput, provisioned } from './capacity.js';
 import { Choice, Problem, useWork } from './parts.js';
 import { go } from './route.js';
 
+/** @type {Record<string, string>} */
 export const KEY_TYPES = { S: 'String', N: 'Number', B: 'Binary' };
 
 /** @typedef {{ name: string, type: string }} Key */
@@ -34,7 +35,8 @@ export function TableForm({ onTables }) {
   const [name, setName] = useState('');
   const [hash, setHash] = useState({ name: '', type: 'S' });
   const [range, setRange] = useState({ name: '', type: 'S' });
-  const [capacity, setCapacity] = useState(STARTING_CAPACITY);
+  const [mode, setMode] = useState('PAY_PER_REQUEST');
+  const [units, setUnits] = useState({ reads: '', writes: '' });
   const [stream, setStream] = useState(false);
   const work = useWork();
   const submit = (/** @type {Event} */ event) => {
@@ -43,7 +45,8 @@ export function TableForm({ onTables }) {
       await call('CreateTable', {
         TableName: name,
         ...keyMembers(hash, range),
-        ...capacityOf(capacity),
+        BillingMode: mode,
+        ...(mode === 'PROVISIONED' && provisioned(units)),
         ...(stream && { StreamSpecification: { StreamEnabled: true, StreamViewType: 'NEW_AND_OLD_IMAGES' } }),
       });
       onTables();
@@ -57,7 +60,9 @@ export function TableForm({ onTables }) {
         onInput=${(/** @type {any} */ event) => setName(event.target.value)} /></label>
       <${KeyInput} label="Partition key" value=${hash} required onChange=${setHash} />
       <${KeyInput} label="Sort key (optional)" value=${range} onChange=${setRange} />
-      <${Capacity} value=${capacity} onChange=${setCapacity} />
+      <${ModeChoice} value=${mode} onChange=${setMode} />
+      ${mode === 'PROVISIONED' && html`<${UnitsInput} value=${units}
+        onChange=${(/** @type {object} */ changed) => setUnits({ ...units, ...changed })} />`}
       <label class="check"><input type="checkbox" checked=${stream} onChange=${() => setStream(!stream)} />
         Turn on DynamoDB Streams</label>
       <p class="muted">You can add indexes, Time to Live (TTL) and deletion protection later in the table's settings.</p>

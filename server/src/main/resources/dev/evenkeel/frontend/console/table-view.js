@@ -1,7 +1,7 @@
 // The page for one table, and its tabs.
 
 import { html, useCallback, useEffect, useLayoutEffect } from './vendor/preact.js';
-import { call, guardTable } from './api.js';
+import { ServiceError, call, guardTable } from './api.js';
 import { count, size } from './format.js';
 import { Items } from './items.js';
 import { Problem, useWork } from './parts.js';
@@ -55,8 +55,11 @@ export function TableView({ name, tab, ...rest }) {
     return undefined;
   }, [schema, table.error]);
   useLayoutEffect(() => schema && guardTable(name, schema.description.TableId), [schema?.description.TableId]);
+  const isMissing = table.error instanceof ServiceError && table.error.type === 'ResourceNotFoundException';
+  const problem = html`<${Problem} error=${table.error} />${isMissing && html`<p>If the table was deleted, you may be able to ${
+    html`<a href=${linkTo(['backups'], { find: name })}>restore it from a backup</a>`}.</p>`}`;
   if (!schema) {
-    return html`<h1>${name}</h1>${table.busy && html`<p class="muted loading">Loading…</p>`}<${Problem} error=${table.error} />`;
+    return html`<h1>${name}</h1>${table.busy && html`<p class="muted loading">Loading…</p>`}${problem}`;
   }
   const description = withKnownSizes(schema.description, rest.status);
   const shown = Object.keys(TABS).find((label) => label.toLowerCase() === tab) ?? 'Items';
@@ -70,7 +73,7 @@ export function TableView({ name, tab, ...rest }) {
     <nav class="tabs" aria-label="Table views">${Object.keys(TABS).map((label) =>
       html`<a key=${label} href=${linkTo(['table', name, label.toLowerCase()])}
         aria-current=${label === shown ? 'page' : undefined}>${label}</a>`)}</nav>
-    <${Problem} error=${table.error} />
+    ${problem}
     ${description.TableStatus === 'CREATING' ? html`<p class="muted" role="status">The table is being created.</p>`
       : html`<${TABS[shown]} key=${description.TableId} schema=${{ ...schema, description }} may=${may} onChanged=${load} ...${rest} />`}`;
 }

@@ -4,7 +4,8 @@ import { html } from '../vendor/preact.js';
 import { amount } from '../format.js';
 import { Plot } from './plot.js';
 
-const LEVELS = [1, 2, 3, 4, 5, 6];
+/** The load at which each colour starts, in percent. The scale is fixed, so that a light load never looks hot. */
+const LEVELS = [0, 1, 5, 20, 50, 80];
 
 /** A partition serves 3,000 RCU or 1,000 WCU per second. @param {any} partition @returns {number} in percent */
 export const loadOf = ({ readUnits = 0, writeUnits = 0 }) => Math.max(readUnits / 30, writeUnits / 10);
@@ -12,7 +13,6 @@ export const loadOf = ({ readUnits = 0, writeUnits = 0 }) => Math.max(readUnits 
 /** @param {{ series: import('./plot.js').Series }} props */
 export function HeatMap({ series }) {
   const { samples, step } = series;
-  const highest = Math.max(...samples.map((sample) => Math.max(...sample.partitions.map(loadOf))), 0.1);
 
   const draw = (/** @type {import('./plot.js').Area} */ { x, left, right, top, bottom }) => {
     const y = (/** @type {number} */ position) => top + position * (bottom - top);
@@ -21,9 +21,9 @@ export function HeatMap({ series }) {
     for (const { millis, partitions } of samples) {
       const [start, end] = [Math.round(x(millis)), Math.round(x(millis + step))];
       for (const partition of partitions) {
-        const level = Math.max(1, Math.ceil(Math.sqrt(loadOf(partition) / highest) * LEVELS.length));
+        const level = LEVELS.findLastIndex((from) => loadOf(partition) >= from);
         const height = Math.max(2, Math.round(y(partition.to)) - Math.round(y(partition.from)) - 1);
-        paths[level - 1] += `M${start} ${Math.round(y(partition.from))}H${end}v${height}H${start}z`;
+        paths[level] += `M${start} ${Math.round(y(partition.from))}H${end}v${height}H${start}z`;
       }
     }
     return html`${[0, 0.25, 0.5, 0.75, 1].map((position) => html`
@@ -34,7 +34,7 @@ export function HeatMap({ series }) {
   const readout = (/** @type {any} */ sample) => {
     const [hottest] = (sample?.partitions ?? [])
       .toSorted((/** @type {any} */ a, /** @type {any} */ b) => loadOf(b) - loadOf(a));
-    return html`<span class="scale">0${LEVELS.map((level) => html`<i class=${`heat-${level}`}></i>`)}${amount(highest)}% of a partition's limit</span>
+    return html`<span class="scale">${LEVELS.map((from, at) => html`${from}<i class=${`heat-${at + 1}`}></i>`)}100% of a partition's limit</span>
       <span class="muted">Each band is a partition.</span>
       ${hottest && html`<span>Busiest: partition ${hottest.partition} at <strong>${amount(loadOf(hottest))}%</strong></span>`}`;
   };

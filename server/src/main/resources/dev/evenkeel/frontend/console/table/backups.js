@@ -1,14 +1,13 @@
 // The Backups tab: point-in-time recovery and on-demand backups.
 
 import { html } from '../vendor/preact.js';
-import { useActions } from '../action.js';
-import { call, listAll } from '../api.js';
-import { moment, size, words } from '../format.js';
-import { Card, Input, Table } from '../parts.js';
-import { usePermissions } from '../permissions.js';
+import { call } from '../api.js';
+import { BackupList, useBackups } from '../backup-list.js';
+import { moment, size } from '../format.js';
+import { Card, Input } from '../parts.js';
 import { usePoll, whenKnown } from '../poll.js';
 import { Switch } from '../settings.js';
-import { isRestorable, recoveryOf, restoreBackup, restoreToTime, windowText } from './restore.js';
+import { isRestorable, recoveryOf, restoreToTime, windowText } from './restore.js';
 
 /** @typedef {import('../action.js').Plan} Plan */
 
@@ -22,26 +21,11 @@ const create = ({ TableName, TableSizeBytes }) => ({
   perform: ({ name }) => call('CreateBackup', { TableName, BackupName: name }),
 });
 
-/** @param {any} backup @returns {Plan} */
-const remove = ({ BackupName, BackupArn, BackupCreationDateTime }) => ({
-  title: `Delete backup ${BackupName}`,
-  verb: 'Delete',
-  confirm: BackupName,
-  dryRun: async () => `the backup from ${moment(BackupCreationDateTime * 1000)} is deleted. This cannot be undone`,
-  perform: () => call('DeleteBackup', { BackupArn }),
-});
-
 /** @param {import('../table-view.js').TabProps} props */
 export function Backups({ schema, may, onTables }) {
   const TableName = schema.table;
-  const mayOnBackups = usePermissions(`${TableName}/backup/*`);
   const recovery = usePoll((signal) => recoveryOf(TableName, signal), 5000, []);
-  const backups = usePoll((signal) => listAll('ListBackups', { TableName, BackupType: 'ALL' },
-    'LastEvaluatedBackupArn', 'ExclusiveStartBackupArn', 'BackupSummaries', signal), 5000, []);
-  const [action, dialog] = useActions(() => {
-    backups.refresh();
-    onTables();
-  });
+  const { backups, action, dialog } = useBackups(onTables, TableName);
   const setRecovery = (/** @type {boolean} */ on) => call('UpdateContinuousBackups',
     { TableName, PointInTimeRecoverySpecification: { PointInTimeRecoveryEnabled: on } }).then(recovery.refresh);
   return html`
@@ -54,12 +38,6 @@ export function Backups({ schema, may, onTables }) {
       </${Switch}>`;
     })}
     <${Card} title="Backups" actions=${may('CreateBackup') && action('Back up', create(schema.description))}>
-      ${whenKnown(backups, (all) => html`<${Table} label="Backups" empty="No backups."
-        headings=${['Name', 'Created', '#Size', 'Status', 'Source', '']} rows=${all.toReversed().map((/** @type {any} */ backup) => [
-          backup.BackupName, moment(backup.BackupCreationDateTime * 1000),
-          size(backup.BackupSizeBytes ?? 0), words(backup.BackupStatus),
-          backup.TableId === schema.description.TableId ? 'This table' : 'A deleted table with this name',
-          backup.BackupStatus === 'AVAILABLE' && html`${mayOnBackups('RestoreTableFromBackup') && action('Restore', restoreBackup(backup))}
-            ${backup.BackupType === 'USER' && mayOnBackups('DeleteBackup') && action('Delete', remove(backup))}`])} />`)}
+      ${whenKnown(backups, (all) => html`<${BackupList} backups=${all} empty="No backups." action=${action} />`)}
     </${Card}>${dialog}`;
 }

@@ -54,6 +54,23 @@ export const restoreToTime = (table, recovery) => ({
     .then(() => go(['table', target])),
 });
 
+/**
+ * No operation reports the recovery window of a deleted table, so only the server can check the time.
+ *
+ * @param {any} backup the table's final backup @returns {Plan}
+ */
+export const restoreDeleted = ({ TableName, BackupCreationDateTime }) => ({
+  ...restoreToTime(TableName, { LatestRestorableDateTime: BackupCreationDateTime }),
+  title: `Restore ${TableName} to an earlier time`,
+  dryRun: async ({ target, time }, signal) => {
+    await Promise.all([requireFree(TableName, signal), requireFree(target, signal)]);
+    if (!(Date.parse(time) / 1000 <= BackupCreationDateTime)) {
+      throw new Error(`Choose a time up to the deletion at ${moment(BackupCreationDateTime * 1000)}.`);
+    }
+    return `the new table ${target} gets the items that ${TableName} had at ${moment(time)}, if that is in its recovery window`;
+  },
+});
+
 /** @param {any} backup a summary from ListBackups @returns {Plan} */
 export const restoreBackup = (backup) => ({
   title: `Restore backup ${backup.BackupName}`,

@@ -2,6 +2,7 @@
 
 import { html } from '../vendor/preact.js';
 import { admin } from '../api.js';
+import { isOnDemand } from '../capacity.js';
 import { HeatMap } from '../charts/heat-map.js';
 import { LineChart } from '../charts/line-chart.js';
 import { Periods, RECENT_MINUTES, rate, useSeries } from '../charts/series.js';
@@ -10,7 +11,6 @@ import { Card, Choice, Table } from '../parts.js';
 import { usePoll, whenKnown } from '../poll.js';
 import { go } from '../route.js';
 import { dictionary } from '../values.js';
-import { isOnDemand } from './throughput.js';
 
 const HOT_KEYS = 6;
 
