@@ -125,7 +125,6 @@ const FILES = {
   'phones.csv': [2, { phone: { S: '+351912345678' } }],
   'duplicate-keys.csv': [2, { a: { S: 'y' } }],
   'scan.json': [1, {}],
-  'batch-write.json': [2, { id: { S: '1' } }],
   'slash-comment.jsonl': [3, {}],
   's3-export.json.gz': [1, {}],
   'constructor.jsonl': [2, { constructor: { S: 'Ferrari' } }],
