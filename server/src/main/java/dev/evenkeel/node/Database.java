@@ -217,6 +217,12 @@ public final class Database implements AutoCloseable {
     return fleet.verdicts();
   }
 
+  /// Call once the process serves clients. Until then, other processes do not count its replicas as
+  /// healthy.
+  public void announceServing() {
+    nodes.peers().announceServing(verdicts()::respond);
+  }
+
   /// Returns the progress of the global indexes that follow locally led partitions.
   public List<Propagator.IndexProgress> indexes() {
     return propagator.progress();

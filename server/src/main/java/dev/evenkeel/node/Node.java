@@ -200,6 +200,7 @@ final class Node implements Launcher.Running {
             environment.tasks()::registerEventLoop,
             new PeerGate(database.globalTables(), time, neighbours));
     serve(started, early, bind);
+    database.announceServing();
     watch.started();
     new KeyTasks(settings, accessKeys, topology, database).start(runner, archivedKeys);
     MonitoringWiring monitoring = startMonitoring(database, environment, runner);

@@ -258,7 +258,6 @@ final class Wiring {
                 transfers,
                 scrub),
             archiving == null ? null : archiving.restorer(autoadmin, arns, identities));
-    nodes.peers().serveVerdicts(fleet.verdicts()::respond);
     ItemService items =
         new ItemService(
             catalogue,

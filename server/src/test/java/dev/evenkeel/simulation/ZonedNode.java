@@ -52,6 +52,7 @@ public final class ZonedNode {
   private @Nullable StorageNode storage;
   private boolean closing;
   private UnaryOperator<NodeMessage> received = UnaryOperator.identity();
+  private Consumer<Database> started = Database::announceServing;
 
   /// Whether the current incarnation is shutting down gracefully.
   private boolean stopping;
@@ -287,6 +288,7 @@ public final class ZonedNode {
                   .withGlobal(region.global(environment))
                   .withArchive(archive, region.archived(), ScratchStore::inMemory)
                   .options());
+      started.accept(database);
       region.opened(this, environment, database);
       return database;
     } catch (ApiException e) {
@@ -298,6 +300,11 @@ public final class ZonedNode {
   /// again.
   public void whenReceived(UnaryOperator<NodeMessage> change) {
     received = change;
+  }
+
+  /// Replaces the last step of each startup.
+  public void whenStarted(Consumer<Database> step) {
+    started = step;
   }
 
   /// Whether this node hosts the partition map. A router queries the other nodes instead.

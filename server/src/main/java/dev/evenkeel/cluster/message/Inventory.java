@@ -20,7 +20,7 @@ public record Inventory(PeerDisks.State disks, SortedSet<Long> peers, Map<Long, 
 
   /// The role of a replica and the data that it holds.
   public enum State {
-    /// The replica is being rebuilt or copied.
+    /// The replica is being rebuilt or copied, or its process is still starting.
     INCOMPLETE,
     /// The replica holds the partition up to its applied slot.
     FOLLOWER,

@@ -25,7 +25,10 @@ final class MonitoringHandler implements MessageHandler<MonitoringMessage> {
       case MonitoringMessage.GetInventory _ ->
           tasks.fork(
               "inventory",
-              () -> respond.accept(new MonitoringMessage.InventoryReport(Inventories.of(node))));
+              () ->
+                  respond.accept(
+                      new MonitoringMessage.InventoryReport(
+                          Inventories.of(node, node.peers().isStarting()))));
       case MonitoringMessage.GetVerdict query ->
           tasks.fork("verdict", () -> respond.accept(node.peers().verdict(query)));
       default -> throw unexpected(request);

@@ -41,8 +41,8 @@ public final class Peers {
   /// Null if access keys are not exchanged.
   private volatile @Nullable KeyExchange keys;
 
-  private volatile Function<MonitoringMessage.GetVerdict, HealthVerdict> verdicts =
-      _ -> HealthVerdict.unknown("the node that computes it is still starting");
+  /// Null until the process serves clients.
+  private volatile @Nullable Function<MonitoringMessage.GetVerdict, HealthVerdict> verdicts;
 
   /// The number of key reminders sent, used to pick the next peer. Accessed by one thread only.
   private int resendCount;
@@ -63,15 +63,23 @@ public final class Peers {
     return hotKeyCollector;
   }
 
-  /// Sets the source of the health verdict that is served to other processes.
+  /// Ends the startup, and sets the source of the health verdict for other processes.
   ///
   /// @param source may block
-  public void serveVerdicts(Function<MonitoringMessage.GetVerdict, HealthVerdict> source) {
+  public void announceServing(Function<MonitoringMessage.GetVerdict, HealthVerdict> source) {
     verdicts = source;
   }
 
+  boolean isStarting() {
+    return verdicts == null;
+  }
+
   NodeMessage verdict(MonitoringMessage.GetVerdict request) {
-    return new MonitoringMessage.VerdictReport(verdicts.apply(request));
+    var source = verdicts;
+    return new MonitoringMessage.VerdictReport(
+        source == null
+            ? HealthVerdict.unknown("the node that computes it is still starting")
+            : source.apply(request));
   }
 
   /// The status that a node has reported.
