@@ -74,14 +74,7 @@ class GameDayTest {
 
   @Test
   void theSamePowerOffsFailABuildThatSkipsFsync() throws Exception {
-    String command =
-        BadBuild.SKIPS_FSYNC.compile(directory).command(directory).stream()
-            .map(word -> "'" + word + "'")
-            .collect(Collectors.joining(" "));
-    Path executable =
-        Files.writeString(
-            directory.resolve("evenkeel"), "#!/bin/sh\nexec " + command + " \"$@\"\n");
-    Files.setPosixFilePermissions(executable, PosixFilePermissions.fromString("rwx------"));
+    Path executable = launcher(BadBuild.SKIPS_FSYNC.compile(directory), "");
 
     assertThat(
             run(
@@ -95,6 +88,36 @@ class GameDayTest {
                 executable.toString()))
         .contains("The game day failed", "the nodes' data and logs remain in");
     assertThat(directory.resolve("report.html")).content().contains("badge failed");
+  }
+
+  @Test
+  void aRecoveryThatFailsFailsTheGameDay() throws Exception {
+    Path executable =
+        launcher(Executable.CURRENT.shortLived(), "[ $1 = start ] || { echo broken; exit 1; }");
+
+    assertThat(
+            run(
+                1,
+                "lose-quorum",
+                "--hold",
+                "1s",
+                "--rate",
+                "20",
+                "--executable",
+                executable.toString()))
+        .contains("'evenkeel recover' failed: broken", "The game day failed");
+  }
+
+  private Path launcher(Executable build, String firstLine) throws Exception {
+    String command =
+        build.command(directory).stream()
+            .map(word -> "'" + word + "'")
+            .collect(Collectors.joining(" "));
+    Path executable =
+        Files.writeString(
+            directory.resolve("evenkeel"),
+            "#!/bin/sh\n" + firstLine + "\nexec " + command + " \"$@\"\n");
+    return Files.setPosixFilePermissions(executable, PosixFilePermissions.fromString("rwx------"));
   }
 
   private String run(int status, String... arguments) throws Exception {

@@ -169,6 +169,20 @@ public final class ClusterClient {
     return health.isHealthy() ? Optional.empty() : Optional.of("the cluster is " + health);
   }
 
+  /// Checks that every replica on a running node has the writes that were acknowledged before the
+  /// call.
+  public Optional<String> reasonNotCaughtUp() throws InterruptedException {
+    try {
+      Fields health = read("DescribeHealth");
+      boolean isAvailable = Set.of("sound", "at risk").contains(health.text("state"));
+      return health.list("problems", each -> each.text("message")).stream()
+          .filter(problem -> !isAvailable || problem.contains("catching up"))
+          .findFirst();
+    } catch (ClientException e) {
+      return Optional.of(e.reason());
+    }
+  }
+
   /// Checks whether one particular process serves requests.
   public Optional<String> reasonNotServing(Member member) throws InterruptedException {
     try {

@@ -147,10 +147,17 @@ public final class GameDay {
               : site.inject(fault, scenario.hold(fault));
       try {
         hold(scenario.hold(fault));
+        if (fault.kind() == Fault.Kind.LOSE_QUORUM) {
+          // Until the survivor has caught up, only the victims have some acknowledged writes.
+          await(cluster::reasonNotCaughtUp).ifPresent(this::recordBreakdown);
+        }
         evidence = fault.kind() == Fault.Kind.LOSE_ARCHIVE ? archiveState() : "";
       } finally {
         note = undo.undo() + evidence;
       }
+    } catch (Site.RecoveryException e) {
+      note = String.valueOf(e.getMessage());
+      recordBreakdown(note);
     } catch (IOException e) {
       note = String.valueOf(e.getMessage());
       stopReason = fault + ": " + note;
@@ -217,10 +224,17 @@ public final class GameDay {
               timeline.areAllWrittenSince(since) || traffic.hasViolation()
                   ? cluster.reasonNotHealthy()
                   : Optional.of("writes still fail"));
-      breakdown = isInterrupted ? "" : problem.orElse("");
+      problem.ifPresent(this::recordBreakdown);
     }
     mustStop();
     return breakdown.isEmpty() && !isInterrupted;
+  }
+
+  /// Keeps the first reason. Ctrl-C also reaches the nodes, so later failures do not count.
+  private void recordBreakdown(String reason) {
+    if (breakdown.isEmpty() && !isInterrupted) {
+      breakdown = reason;
+    }
   }
 
   private Optional<String> await(Timing.Obstacle<InterruptedException> obstacle)

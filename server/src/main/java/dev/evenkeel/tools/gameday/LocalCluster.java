@@ -39,6 +39,7 @@ public final class LocalCluster implements Site, AutoCloseable {
 
   private final Path directory;
   private final Random random;
+  private final Duration timeout;
   private final List<LocalNode> nodes = new ArrayList<>();
   private final List<LinkProxy> proxies = new ArrayList<>();
   private List<Integer> peerPorts = List.of();
@@ -47,9 +48,10 @@ public final class LocalCluster implements Site, AutoCloseable {
   private volatile List<Integer> cutLink = List.of();
 
   /// @param directory an empty directory for the data and the logs
-  public LocalCluster(Path directory, long seed) {
+  public LocalCluster(Path directory, Scenario scenario) {
     this.directory = directory;
-    this.random = new Random(seed);
+    this.random = new Random(scenario.seed());
+    this.timeout = scenario.timeout();
   }
 
   /// Starts the nodes without waiting for them.
@@ -215,7 +217,7 @@ public final class LocalCluster implements Site, AutoCloseable {
           node.deleteData();
         } else {
           // A proxy accepts connections, and so would look like a node that still runs.
-          node.recover(nodeList(peerPorts));
+          node.recover(nodeList(peerPorts), timeout);
         }
       }
       restart.undo();

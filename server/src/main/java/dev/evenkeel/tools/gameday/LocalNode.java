@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -83,16 +84,30 @@ final class LocalNode {
   }
 
   /// Plans and confirms a recovery with this stopped node as the only survivor.
-  void recover(String nodeList) throws IOException {
-    String line = run(command(nodeList, "recover"));
+  ///
+  /// @param timeout applies to each of the two commands
+  void recover(String nodeList, Duration timeout) throws IOException, InterruptedException {
+    String line = run(command(nodeList, "recover"), timeout);
     var _ =
-        run(command(nodeList, "recover", "--confirm", line.substring(line.lastIndexOf(' ') + 1)));
+        run(
+            command(nodeList, "recover", "--confirm", line.substring(line.lastIndexOf(' ') + 1)),
+            timeout);
   }
 
   /// Waits for a command, and returns the last line that it printed.
-  private String run(ProcessBuilder command) throws IOException {
-    if (command.start().onExit().join().exitValue() != 0) {
-      throw new IOException(lastLine());
+  private String run(ProcessBuilder command, Duration timeout)
+      throws IOException, InterruptedException {
+    Process running = command.start();
+    try {
+      if (!running.waitFor(timeout)) {
+        throw new Site.RecoveryException(
+            "'evenkeel recover' did not finish within " + timeout.toSeconds() + " s");
+      }
+    } finally {
+      kill(running).join();
+    }
+    if (running.exitValue() != 0) {
+      throw new Site.RecoveryException("'evenkeel recover' failed: " + lastLine());
     }
     return lastLine();
   }
@@ -101,9 +116,10 @@ final class LocalNode {
   CompletableFuture<?> kill() {
     @Nullable Process running = process;
     process = null;
-    if (running == null) {
-      return CompletableFuture.completedFuture(null);
-    }
+    return running == null ? CompletableFuture.completedFuture(null) : kill(running);
+  }
+
+  private static CompletableFuture<?> kill(Process running) {
     // An executable may be a script that starts the server as its child.
     List<ProcessHandle> all =
         Stream.concat(running.descendants(), Stream.of(running.toHandle())).toList();

@@ -15,12 +15,9 @@ public record Scenario(
   /// An outage lasts at most this long, because it shows nothing new after that.
   private static final Duration OUTAGE_MAX = Duration.ofSeconds(5);
 
-  /// After this long with only one peer, a node has every acknowledged write.
-  private static final Duration CATCH_UP = Duration.ofSeconds(10);
-
   Duration hold(Fault fault) {
     if (fault.kind() == Fault.Kind.LOSE_QUORUM) {
-      return hold.compareTo(CATCH_UP) < 0 ? CATCH_UP : hold;
+      return hold;
     }
     return fault.losesQuorum() && hold.compareTo(OUTAGE_MAX) > 0 ? OUTAGE_MAX : hold;
   }

@@ -15,6 +15,15 @@ public interface Site {
     String undo() throws IOException, InterruptedException;
   }
 
+  /// The build under test could not end a fault, which fails the game day.
+  final class RecoveryException extends IOException {
+    private static final long serialVersionUID = 1;
+
+    RecoveryException(String message) {
+      super(message);
+    }
+  }
+
   /// Names the cluster in the report.
   String description();
 

@@ -80,7 +80,7 @@ final class LocalSite {
     List<String> command = command();
     Path directory = Files.createTempDirectory("evenkeel-gameday-").toRealPath();
     boolean isEvidence = false;
-    try (LocalCluster cluster = new LocalCluster(directory, scenario.seed())) {
+    try (LocalCluster cluster = new LocalCluster(directory, scenario)) {
       @Nullable Path library = null;
       Scenario adapted = scenario;
       try {
