@@ -24,8 +24,12 @@ public record ArchiveAdmin(
   }
 
   @Override
+  public String clearAlarm() {
+    return require().clearAlarm();
+  }
+
+  @Override
   public long requestAudit() {
-    require().clearAlarm();
     return require().requestAudit();
   }
 

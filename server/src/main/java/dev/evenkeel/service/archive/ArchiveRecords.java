@@ -109,7 +109,10 @@ public final class ArchiveRecords {
   /// Returns the message of the cached alarm, or an empty string if there is none or it has
   /// expired.
   String alarmMessage() {
-    Alarm known = cached.alarm;
+    return message(cached.alarm);
+  }
+
+  private String message(Alarm known) {
     return time.wallMillis() - known.millis < ALARM_DURATION.toMillis() ? known.message : "";
   }
 
@@ -120,8 +123,11 @@ public final class ArchiveRecords {
     alarm.update(Alarm.NONE, _ -> next);
   }
 
-  public void clearAlarm() {
+  /// Returns the message of the alarm that was cleared, or an empty string.
+  public String clearAlarm() {
+    String message = message(alarm.getOrElse(Alarm.NONE));
     alarm.update(Alarm.NONE, _ -> Alarm.NONE);
+    return message;
   }
 
   public Audit audit() {

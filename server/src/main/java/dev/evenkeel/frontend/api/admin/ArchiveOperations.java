@@ -15,7 +15,10 @@ final class ArchiveOperations {
         new JsonOperation(
             "VerifyArchive",
             SHAPE,
-            _ -> JsonOut.start().number("request", archives.requestAudit())),
+            _ ->
+                JsonOut.start()
+                    .string("clearedAlarm", archives.clearAlarm())
+                    .number("request", archives.requestAudit())),
         new JsonOperation(
             "SnapshotArchive",
             SHAPE,

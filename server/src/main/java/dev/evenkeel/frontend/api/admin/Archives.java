@@ -5,7 +5,10 @@ import java.util.List;
 /// Operator actions on the archive. All methods block. They throw a ValidationException if the
 /// cluster has no archive or its version is too low.
 public interface Archives {
-  /// Clears the archive's alarm and requests an audit of every object.
+  /// Clears the archive's alarm, and returns its message or an empty string.
+  String clearAlarm();
+
+  /// Requests an audit of every object.
   ///
   /// @return the request's number
   long requestAudit();

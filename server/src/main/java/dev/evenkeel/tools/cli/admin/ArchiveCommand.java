@@ -7,6 +7,7 @@ import dev.evenkeel.tools.cli.shell.CommandClock;
 import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
+import dev.evenkeel.tools.client.Fields;
 import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.cluster.ClusterClient;
 import dev.evenkeel.tools.cluster.Timing;
@@ -45,7 +46,13 @@ public final class ArchiveCommand {
       DynamoClient client, CommandContext context, String operation, String progress)
       throws ClientException, InterruptedException {
     ClusterClient cluster = ClusterClient.of(client);
-    long request = cluster.read(operation).number("request");
+    Fields response = cluster.read(operation);
+    long request = response.number("request");
+    String cleared = Responses.text(response.members().get("clearedAlarm"));
+    if (!cleared.isEmpty()) {
+      context.err().println("evenkeel: cleared the earlier alarm: " + cleared);
+      context.err().flush();
+    }
     AtomicReference<String> reported = new AtomicReference<>("");
     return TIMING.await(() -> {
       Map<String, AttributeValue> status = cluster.admin("DescribeArchive");
@@ -53,7 +60,9 @@ public final class ArchiveCommand {
         return Optional.of(status);
       }
       String problem = Responses.text(status.get("problem"));
-      if (!problem.equals(reported.getAndSet(problem)) && !problem.isEmpty()) {
+      // The nodes keep reporting a cleared alarm for a few seconds.
+      boolean isCleared = !cleared.isEmpty() && problem.startsWith(cleared);
+      if (!problem.equals(reported.getAndSet(problem)) && !problem.isEmpty() && !isCleared) {
         context.err().println("evenkeel: " + problem);
         context.err().flush();
       }

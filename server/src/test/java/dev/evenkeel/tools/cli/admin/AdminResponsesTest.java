@@ -137,4 +137,18 @@ class AdminResponsesTest {
   void jobWithoutAStateIsNotDone() throws IOException {
     assertThat(run("drain 1", PLAN, listJobs("running").replace("state", "renamed"))).isOne();
   }
+
+  @Test
+  void verificationDoesNotReportAClearedAlarmAsAProblem() throws IOException {
+    assertThat(
+            run(
+                "archive verify",
+                "{'request':1,'clearedAlarm':'b is damaged'}",
+                "{'auditsUpTo':0,'problem':'b is damaged (node 1)'}",
+                "{'auditsUpTo':1,'findings':[]}"))
+        .isZero();
+    assertThat(output.toString(UTF_8))
+        .contains("cleared the earlier alarm: b is damaged")
+        .containsOnlyOnce("b is damaged");
+  }
 }
