@@ -132,9 +132,22 @@ public record BudgetRules(double target, Duration latencyTarget) {
   }
 
   private static String cause(SortedMap<Series, Tally> burning) {
-    return burning.firstKey().source() == Source.SERVER
+    // The servers do not count the requests of canaries, so check which errors those received.
+    boolean hasServerErrors =
+        burning.entrySet().stream()
+            .anyMatch(each ->
+                each.getKey().source() == Source.CANARY && hasMostlyServerErrors(each.getValue()));
+    return burning.firstKey().source() == Source.SERVER || hasServerErrors
         ? "the servers return errors; check 'evenkeel status' and the server logs"
         : "the servers do not see these failures; check the network and the load balancer in front of them";
+  }
+
+  private static boolean hasMostlyServerErrors(Tally tally) {
+    long returned =
+        Stream.of("ServiceUnavailable", "InternalServerError")
+            .mapToLong(error -> tally.errors().getOrDefault(error, 0L))
+            .sum();
+    return 2 * returned > tally.failures();
   }
 
   /// Returns a symptom for each table, and the region, whose recent requests are slow.

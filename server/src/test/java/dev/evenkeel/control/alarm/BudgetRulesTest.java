@@ -85,4 +85,21 @@ class BudgetRulesTest {
 
     assertThat(rules.latency(new TreeMap<>(Map.of(WRITES, tally)))).hasSize(symptoms);
   }
+
+  @ParameterizedTest
+  @CsvSource({"ServiceUnavailable,the servers return errors", "Timeout,check the network"})
+  void theCauseOfCanaryFailuresDependsOnTheirError(String error, String cause) {
+    Series series = new Series(Series.REGION, Source.CANARY, true);
+    segments.add(
+        new WindowSegment(
+            0,
+            "node 1",
+            NOW,
+            0,
+            true,
+            new TreeMap<>(Map.of(series, Tally.of(20, error, true, 1)))));
+    var records = WindowRecord.merge(new TreeMap<>(), segments, Series.REGION);
+
+    assertThat(rules.burn(Series.REGION, records, NOW, null).orElseThrow().cause()).contains(cause);
+  }
 }
