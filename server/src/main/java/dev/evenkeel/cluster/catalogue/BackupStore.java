@@ -125,13 +125,13 @@ public final class BackupStore implements JobSource {
     return List.of();
   }
 
-  /// Returns the backups that are in progress or have failed, except those that a point-in-time
-  /// restore builds for itself.
+  /// Returns the failed backups and restores, and the backups in progress, except those that a
+  /// point-in-time restore builds for itself.
   @Override
   public List<JobStatus> jobs() {
     return matching(backup -> backup.state() == Backup.State.CREATING || backup.hasFailed())
         .stream()
-        .filter(backup -> backup.moment() == null)
+        .filter(backup -> backup.moment() == null || backup.hasFailed())
         .map(BackupStore::status)
         .toList();
   }
@@ -140,15 +140,16 @@ public final class BackupStore implements JobSource {
     Table table = backup.table();
     Job.Subject subject = Job.Subject.table(table.name());
     if (backup.hasFailed()) {
+      boolean isRestore = backup.moment() != null;
       return new JobStatus(
           table.id(),
-          "backup",
+          isRestore ? "restore" : "backup",
           subject,
           Job.State.FAILED,
           0,
           0,
           backup.createdMillis(),
-          backup.name() + ": " + backup.problem());
+          isRestore ? backup.problem() : backup.name() + ": " + backup.problem());
     }
     return JobStatus.running(table.id(), "backup", subject, backup.createdMillis(), backup.name())
         .withProgress(backup.parts().size(), table.schema().partitioning().count())

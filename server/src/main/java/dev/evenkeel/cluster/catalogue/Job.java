@@ -71,6 +71,11 @@ public record Job(
     return new Job(number, kind, subject, next, nowDone, total, sinceMillis, reason);
   }
 
+  /// Returns why the job was started, or an empty string once an obstacle has replaced that reason.
+  public String purpose() {
+    return state == State.WAITING ? "" : reason;
+  }
+
   public Job ended(State finalState, String reason) {
     return with(finalState, finalState == State.DONE ? total : done, reason);
   }

@@ -104,6 +104,13 @@ public record Backup(
     return asOf(new Moment("", 1, 0, 0, null), id, table, nowMillis);
   }
 
+  /// Creates the record of a failed restore into `target`. Like the backup of an import, it is
+  /// hidden and retains no log.
+  public static Backup ofFailedRestore(Table target, String reason, long nowMillis) {
+    String id = newId(target.identity().createdMillis(), target.id()) + "-failed";
+    return ofImport(id, target, nowMillis).failed(reason);
+  }
+
   /// Whether this is the final backup taken when the table was deleted.
   public boolean isFinal() {
     return type == Type.SYSTEM && moment == null;

@@ -218,7 +218,11 @@ public final class RestoreCoordinator {
     RestoreState restore = Objects.requireNonNull(table.restoreState());
     @Nullable Backup backup = context.backups().find(restore.backup());
     if (!restore.isImport() && (backup == null || backup.state() == Backup.State.DELETED)) {
-      return abandon(table);
+      return abandon(
+          table,
+          backup != null && backup.hasFailed()
+              ? "its backup has failed: " + backup.problem()
+              : "its backup was deleted");
     }
     if (backup == null) {
       throw new IOException("its backup no longer exists");
@@ -241,12 +245,13 @@ public final class RestoreCoordinator {
   }
 
   /// Deletes a table that can never be loaded, and returns whether it did.
-  private boolean abandon(Table table) {
-    boolean isAbandoned = context.catalogue().replace(table, table.withRestoreAbandoned());
+  private boolean abandon(Table table, String reason) {
+    Table abandoned = table.withRestoreAbandoned();
+    boolean isAbandoned = context.catalogue().replace(table, abandoned);
     if (isAbandoned) {
       LOGGER.log(
-          System.Logger.Level.WARNING,
-          "restore of table " + table.name() + " failed: its backup has failed or was deleted");
+          System.Logger.Level.WARNING, "restore of table " + table.name() + " failed: " + reason);
+      context.backups().add(Backup.ofFailedRestore(abandoned, reason, context.time().wallMillis()));
     }
     return isAbandoned;
   }
@@ -323,7 +328,7 @@ public final class RestoreCoordinator {
     String loss = context.readers().loss(backup);
     if (!loss.isEmpty()) {
       context.records().raiseAlarm("the restore of table " + table.name() + " failed: " + loss);
-      context.catalogue().replace(table, table.with(Table.Status.DELETING));
+      var _ = abandon(table, loss);
     }
   }
 

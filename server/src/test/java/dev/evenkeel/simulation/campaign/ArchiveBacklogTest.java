@@ -138,6 +138,11 @@ class ArchiveBacklogTest {
         response -> response.body().contains("FAILED") && response.body().contains("is lost"));
     region.until("ListTables", "{}", body -> !body.contains("copy"));
     region.until("DescribeArchive", "{}", body -> body.contains("restore of table copy failed"));
+    region.sleep(120 * RegionCalls.SECOND);
+    assertThat(region.call("ListJobs", "{}").body())
+        .containsPattern("restore[^}]*copy[^}]*failed[^}]*is lost");
+    assertThat(calls.ok("VerifyArchive", "{}").body()).contains("restore of table copy failed");
+    assertThat(calls.ok("VerifyArchive", "{}").body()).doesNotContain("copy");
   }
 
   @Test

@@ -164,7 +164,9 @@ class BackupPositionTest {
 
     assertThat(awaitEnd().body()).contains("Backup failed", "no longer on any node");
     awaitNoCopy();
-    assertThat(calls.ok("ListJobs", "{}").body()).contains("monday: the state of partition");
+    assertThat(calls.ok("ListJobs", "{}").body())
+        .contains("monday: the state of partition")
+        .containsPattern("restore[^}]*copy[^}]*its backup has failed: the state");
     assertThat(calls.ok("ListBackups", "{}").body()).doesNotContain("monday");
     calls.delete("tab");
     assertThat(archive.names("backups/")).isEmpty();
@@ -207,7 +209,11 @@ class BackupPositionTest {
       router.resume(false);
       calls.await("all processes serve", region::serves);
 
-      calls.until("ListJobs", "{}", jobs -> jobs.isOk() && !jobs.body().contains("restore"));
+      calls.until(
+          "ListJobs",
+          "{}",
+          jobs ->
+              jobs.isOk() && List.of("done", "failed").containsAll(Calls.members(jobs, "state")));
       calls.delete("copy");
     }
   }

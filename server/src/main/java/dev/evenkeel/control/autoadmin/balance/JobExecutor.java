@@ -61,9 +61,9 @@ final class JobExecutor {
     long to = RegionView.member(configuration, subject.to());
     if (to != 0 && from == 0) {
       return configuration.isStorage(to)
-          ? job.ended(State.DONE, job.reason())
+          ? job.ended(State.DONE, job.purpose())
           : job.with(
-              State.RUNNING, Math.max(job.done(), fetched(to, subject.partition())), job.reason());
+              State.RUNNING, Math.max(job.done(), fetched(to, subject.partition())), job.purpose());
     }
     if (to != 0 || from == 0) {
       return job.ended(
@@ -82,7 +82,7 @@ final class JobExecutor {
       return job.with(State.WAITING, job.done(), "node " + subject.to() + " is unreachable");
     }
     region.requestMove(subject.partition(), route, from, target);
-    return job.with(State.RUNNING, job.done(), job.reason());
+    return job.with(State.RUNNING, job.done(), job.purpose());
   }
 
   /// Returns the bytes received so far by a replica that is being rebuilt. Blocks.
@@ -132,7 +132,7 @@ final class JobExecutor {
 
   private Job withRemaining(Job job, RegionView.DependentGroups remaining) {
     if (remaining.groups() == 0) {
-      return job.ended(State.DONE, job.reason());
+      return job.ended(State.DONE, job.purpose());
     }
     boolean isStuck = remaining.stuck() == remaining.groups();
     return job.with(
@@ -140,6 +140,6 @@ final class JobExecutor {
         Math.max(0, job.total() - remaining.groups()),
         isStuck
             ? "no other node can take the remaining replicas; add a node in the same zone"
-            : job.reason());
+            : job.purpose());
   }
 }
