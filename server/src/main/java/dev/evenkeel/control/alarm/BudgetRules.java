@@ -168,12 +168,19 @@ public record BudgetRules(double target, Duration latencyTarget) {
                     + " take more than "
                     + latencyTarget.toMillis()
                     + " ms",
-                series.source() == Source.SERVER
-                    ? "a slow disk or an overloaded node; check 'evenkeel nodes'"
-                    : "the servers respond in time; check the network, and whether the clients retry or are overloaded"));
+                latencyCause(series.source())));
       }
     });
     return symptoms.values().stream().limit(TABLES_MAX + 1L).toList();
+  }
+
+  private static String latencyCause(Source source) {
+    return switch (source) {
+      case SERVER -> "a slow disk or an overloaded node; check 'evenkeel nodes'";
+      case CANARY -> "a slow node or network; check 'evenkeel canary status' and 'evenkeel nodes'";
+      case CLIENT, ATTEMPT ->
+          "the servers respond in time; check the network, and whether the clients retry or are overloaded";
+    };
   }
 
   private static String share(double ratio, Series series) {

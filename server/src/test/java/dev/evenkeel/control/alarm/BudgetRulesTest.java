@@ -102,4 +102,13 @@ class BudgetRulesTest {
 
     assertThat(rules.burn(Series.REGION, records, NOW, null).orElseThrow().cause()).contains(cause);
   }
+
+  @Test
+  void slowCanariesDoNotRuleOutTheServers() {
+    Series series = new Series(Series.REGION, Source.CANARY, true);
+    Tally tally = Tally.of(200, "", false, 900_000_000);
+
+    assertThat(rules.latency(new TreeMap<>(Map.of(series, tally))).getFirst().cause())
+        .contains("a slow node");
+  }
 }
