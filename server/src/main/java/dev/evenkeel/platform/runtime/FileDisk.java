@@ -3,6 +3,7 @@ package dev.evenkeel.platform.runtime;
 import dev.evenkeel.platform.environment.Disk;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -142,6 +143,10 @@ final class FileDisk implements Disk {
   /// Wraps an exception with a message that names the operation, the file and the cause.
   static IOException failure(String action, String name, IOException cause) {
     String reason = cause.getMessage() == null ? cause.toString() : cause.getMessage();
+    if (cause instanceof AccessDeniedException) {
+      // The message of this exception is only the path.
+      reason += ": permission denied";
+    }
     return new IOException("cannot " + action + " " + name + ": " + reason, cause);
   }
 }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.evenkeel.platform.environment.Disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -175,5 +176,11 @@ class DiskTest {
     ByteBuffer into = ByteBuffer.allocate(length);
     int count = file.read(position, into);
     return new String(into.array(), 0, count, UTF_8);
+  }
+
+  @Test
+  void deniedAccessIsNamedInTheError() {
+    assertThat(FileDisk.failure("open", "node", new AccessDeniedException("/data/node")))
+        .hasMessage("cannot open node: /data/node: permission denied");
   }
 }
