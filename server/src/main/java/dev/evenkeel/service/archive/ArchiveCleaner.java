@@ -116,7 +116,7 @@ public final class ArchiveCleaner {
   private boolean isObsolete(Backup backup) {
     long now = context.time().wallMillis();
     boolean hasExpired =
-        backup.moment() == null || backup.hasFailed()
+        (backup.moment() == null || backup.hasFailed())
             ? (backup.isFinal() || backup.hasFailed())
                 && TimeUnit.MICROSECONDS.toMillis(trustedMicros.getAsLong())
                     > backup.expiresMillis()
