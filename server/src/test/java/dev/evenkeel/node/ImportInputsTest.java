@@ -47,6 +47,20 @@ class ImportInputsTest extends NodeCommands {
     return status;
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{'id':'a','v':1}\n{\n'id':'b',\n'name':'Bob,\n'friends':[\n{'id':'x'},\n{'id':'a'}\n]\n}\n",
+        "{'id':'a','v':1}\n{'id':'b','name':'Bob,'friend':\n{'id':'a'}\n}\n",
+        "{'id':'a','v':1}\n{'id':'b','m':{'x':1}}\n,'v':2}\n",
+        "[{'id':'a','v':1},\n{'id':'b','m':{'x':1}},'v':2},\n{'id':'c'}]"
+      })
+  void noPartOfAMalformedRecordIsWritten(String text) throws IOException {
+    assertThat(importText(text)).isNotZero();
+    assertThat(messages).containsPattern("lines? 2");
+    assertThat(items()).containsExactly("{'id':'a','v':1}");
+  }
+
   private List<String> items() {
     return succeed("scan", "things").lines().sorted().toList();
   }

@@ -22,6 +22,9 @@ public final class RecordReader {
   /// The line of a comma that no value has followed yet, or 0.
   private long commaLine;
 
+  /// A string that follows an object in an array, and has been read ahead.
+  private @Nullable TextRecord pending;
+
   /// What the text may contain.
   public enum Syntax {
     /// A sequence of JSON values.
@@ -55,12 +58,17 @@ public final class RecordReader {
   ///
   /// @throws SyntaxException if the start of the next record cannot be determined
   public @Nullable TextRecord next() throws IOException, SyntaxException {
+    if (pending != null) {
+      TextRecord string = pending;
+      pending = null;
+      return string;
+    }
     for (int next = peek(); next != TextCursor.END; next = peek()) {
       if (firstBracket == 0 && (next == '[' || next == '{')) {
         firstBracket = next;
       }
       if (syntax != Syntax.JSON_FILE || firstBracket != '[' || "[],".indexOf(next) < 0) {
-        return record();
+        return arrays > 0 && next == '{' ? wholeObject() : record();
       }
       punctuation(text.take());
       if (endsWithArray && arrays == 0) {
@@ -74,6 +82,21 @@ public final class RecordReader {
       throw error(text.line(), "the file ends before the closing ]");
     }
     return null;
+  }
+
+  /// Reads an element of an array. If a member follows it, a stray brace has closed it early.
+  private TextRecord wholeObject() throws IOException, SyntaxException {
+    TextRecord object = record();
+    if (peek() == ',') {
+      punctuation(text.take());
+    }
+    if (peek() == '"') {
+      pending = record();
+      if (peek() == ':') {
+        throw error(object.line(), "the object that starts here is closed before its last member");
+      }
+    }
+    return object;
   }
 
   private TextRecord record() throws IOException, SyntaxException {

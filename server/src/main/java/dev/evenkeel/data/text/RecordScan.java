@@ -61,10 +61,12 @@ final class RecordScan {
       long lastLine = text.line();
       int next = tokens.skipBlanks(depth > 0);
       if (depth == 0 && !isDamaged && !isInAnnotation()) {
-        if (isElement || next == TextCursor.END || tokens.isAtLineStart() || isAtValue(next)) {
+        boolean isNewLine = tokens.isAtLineStart() && (first != '{' || ",]}".indexOf(next) < 0);
+        if (isElement || next == TextCursor.END || isNewLine || isAtValue(next)) {
           return record(length, lastLine, true);
         }
-        // A stray bracket may have closed the value early, which would drop attributes.
+        // A stray bracket may have closed the value early, which would drop attributes. Or the
+        // value is nested in a malformed record, and would overwrite an item.
         isDamaged = true;
       }
       boolean isBoundary = !isElement && isAtBoundary(next);

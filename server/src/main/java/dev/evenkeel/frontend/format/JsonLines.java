@@ -60,7 +60,8 @@ final class JsonLines {
         }
       }
     } catch (JacksonException e) {
-      throw ApiException.validation("invalid JSON: " + e.getOriginalMessage());
+      throw ApiException.validation(
+          "invalid JSON: " + e.getOriginalMessage().replaceFirst("(?s) \\([^(]*\\[Source.*", ""));
     } catch (ApiException e) {
       throw e.kind() == ApiException.Kind.SERIALIZATION && e.getMessage() != null
           ? ApiException.validation("invalid DynamoDB JSON: " + e.getMessage())
