@@ -32,6 +32,8 @@ storage:
   storageClass: ""
   # With OnDelete, `helm upgrade` does not restart storage pods.
   updateStrategy: RollingUpdate
+  # Stop the routers, and start new storage pods without a server, for `evenkeel recover`. It requires OnDelete.
+  maintenance: false
   minReadySeconds: 15
   # How long a terminated pod keeps serving while it waits for permission to stop.
   stopWaitSeconds: 120

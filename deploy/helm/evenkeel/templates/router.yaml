@@ -3,7 +3,7 @@ apiVersion: apps/v1
 kind: Deployment
 metadata: {{- include "evenkeel.metadata" (list . "-router" "router") | nindent 2 }}
 spec:
-  replicas: {{ .Values.router.replicas }}
+  replicas: {{ if .Values.storage.maintenance }}0{{ else }}{{ .Values.router.replicas }}{{ end }}
   strategy:
     rollingUpdate: {maxSurge: 1, maxUnavailable: 0}
   selector:

@@ -16,6 +16,10 @@ spec:
             secretKeyRef: {name: {{ include "evenkeel.accessKeySecret" . | quote }}, key: AWS_ACCESS_KEY_ID}
         - {name: EVENKEEL_INITIAL_KEY_SECRET_FILE, value: /run/evenkeel/access-key/AWS_SECRET_ACCESS_KEY}
         {{- include "evenkeel.archiveEnv" . | trim | nindent 8 }}
+      {{- if .Values.storage.maintenance }}
+      {{- /* The first process of a container ignores a signal that it does not handle. */}}
+      command: [sh, -c, "trap 'exit 0' TERM; sleep infinity & wait"]
+      {{- else }}
       args: [start]
       ports:
         - {name: client, containerPort: 8000}
@@ -23,6 +27,7 @@ spec:
       {{- /* Evictions and rolling updates wait until a restarted pod has caught up. The other pods stay ready. */}}
       {{- include "evenkeel.probes" (list . "/health/redundant?scope=node") | nindent 6 }}
         failureThreshold: 3
+      {{- end }}
       volumeMounts:
         - {name: data, mountPath: /data}
         - {name: access-key, mountPath: /run/evenkeel/access-key, readOnly: true}
@@ -36,6 +41,9 @@ spec:
 {{- $name := include "evenkeel.name" . }}
 {{- $storage := list . "storage" }}
 {{- $pod := include "evenkeel.storagePod" . }}
+{{- if and .Values.storage.maintenance (ne .Values.storage.updateStrategy "OnDelete") }}
+{{- fail "storage.maintenance stops the cluster, and requires storage.updateStrategy=OnDelete" }}
+{{- end }}
 {{- /* A rolling update replaces its first pod without checking the others, so check them here. */}}
 {{- $live := lookup "apps/v1" "StatefulSet" .Release.Namespace $name }}
 {{- $routers := lookup "apps/v1" "Deployment" .Release.Namespace (printf "%s-router" $name) }}

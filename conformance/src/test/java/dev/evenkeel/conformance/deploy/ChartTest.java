@@ -97,6 +97,7 @@ class ChartTest {
           """
           storage.replica=6                              | properties 'replica' not allowed
           storage.replicas=2                             | /storage/replicas
+          storage.maintenance=true                       | requires storage.updateStrategy=OnDelete
           settings.zone=a                                | propertyName 'zone'
           storage.nodeNumbers.2=1                        | two pods have node number 1
           zones.names={a,b}                              | at least three zones
@@ -125,6 +126,20 @@ class ChartTest {
     Settings settings = SettingsReader.open(Map.of("config", file), sandbox.variables()).read();
     assertThat(settings.archive()).isEqualTo(new ArchiveLocation.Bucket("bucket", "p", null));
     assertThat(settings.monitoring().clientUrl()).hasToString("http://[fd00::1]:8000");
+  }
+
+  @Test
+  void maintenanceRunsNoServerAndNoProbes() throws Exception {
+    helm("install idle", "storage.maintenance=true,storage.updateStrategy=OnDelete," + OWN_SECRETS)
+        .orFail();
+    String apps = "/apis/apps/v1/namespaces/db/";
+    assertThat(api.get(apps + "deployments/idle-evenkeel-router").at("/spec/replicas"))
+        .hasToString("0");
+    JsonNode container =
+        api.get(apps + "statefulsets/idle-evenkeel").at("/spec/template/spec/containers/0");
+    assertThat(container.at("/command/2").asText()).contains("sleep");
+    assertThat(container.findValues("httpGet")).isEmpty();
+    assertThat(container.findValuesAsText("mountPath")).contains("/data", "/etc/evenkeel");
   }
 
   @Test

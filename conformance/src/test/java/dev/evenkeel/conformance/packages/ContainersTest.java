@@ -64,6 +64,16 @@ class ContainersTest {
   }
 
   @Test
+  void imageHasTheProgramsForARecovery() throws Exception {
+    Files.writeString(data.resolve("report"), "content");
+    List<String> script =
+        List.of("/bin/sh", "-ec", "cd /data; sleep 0; cat report >copy; rm -f report");
+    assertThat(imageSandbox().command(image.variables(), script).start().waitFor()).isZero();
+    assertThat(data.resolve("copy")).hasContent("content");
+    assertThat(data.resolve("report")).doesNotExist();
+  }
+
+  @Test
   void imageStartsWithConfiguredCommand() throws Exception {
     Sandbox sandbox = imageSandbox();
     Map<String, String> variables = image.variables();
