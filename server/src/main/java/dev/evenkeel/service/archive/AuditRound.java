@@ -211,14 +211,17 @@ final class AuditRound {
   /// Lists the recorded gaps in a promised period. They raised the alarm when they arose.
   private void listKnownGaps(Coverage coverage, Promise promise) {
     long since = Math.max(promise.sinceMicros, context.records().cached().timeline().sinceMicros());
+    List<Gap> clockGaps = Gap.merged(coverage.gaps(Gap.CLOCK));
     for (long group : promise.table.numbers()) {
       coverage.gaps(group).stream()
           .filter(
               gap -> gap.to() != Gap.OPEN && gap.from() >= since && gap.contains(gap.from() + 1))
+          // A wrong clock can place the start of archiving in the period. No log is lost then.
+          .filter(gap -> gap.slot() > 0 || clockGaps.stream().noneMatch(gap::isWithin))
           .forEach(gap -> list("known gap in " + promise.name + ": " + gap.describe()));
     }
     if (promise.table.table() == context.ledger().table()) {
-      Gap.merged(coverage.gaps(Gap.CLOCK)).stream()
+      clockGaps.stream()
           .filter(gap -> gap.to() > since)
           .forEach(gap -> list("known gap in all tables: " + gap.describe()));
     }

@@ -65,6 +65,10 @@ record Gap(long group, long slot, long from, long to) {
     return from < micros && micros < to;
   }
 
+  boolean isWithin(Gap other) {
+    return other.from <= from && to <= other.to;
+  }
+
   /// Describes a gap that has an end.
   String describe() {
     return "times from "
