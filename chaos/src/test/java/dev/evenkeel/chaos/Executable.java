@@ -86,9 +86,16 @@ record Executable(String name, int version, String classPath, List<String> optio
 
   /// Starts a CLI command in a directory, and appends what it prints to the file `output` there.
   Process start(Path directory, List<String> arguments) throws IOException {
+    return start(directory, arguments, Map.of());
+  }
+
+  Process start(Path directory, List<String> arguments, Map<String, String> variables)
+      throws IOException {
     List<String> command = command(directory);
     command.addAll(arguments);
-    return new ProcessBuilder(command)
+    ProcessBuilder builder = new ProcessBuilder(command);
+    builder.environment().putAll(variables);
+    return builder
         .directory(directory.toFile())
         .redirectErrorStream(true)
         .redirectOutput(ProcessBuilder.Redirect.appendTo(directory.resolve("output").toFile()))

@@ -108,18 +108,15 @@ final class SecureCluster implements AutoCloseable {
 
   /// Starts a process with extra arguments, without waiting for it.
   Process launch(int node, String... more) throws IOException {
+    return launch(node, Map.of("EVENKEEL_CAPACITY", "count"), more);
+  }
+
+  /// Like the other `launch`, but with these variables instead of unlimited capacity.
+  Process launch(int node, Map<String, String> variables, String... more) throws IOException {
     List<String> arguments =
-        new ArrayList<>(
-            List.of(
-                "start",
-                "--config",
-                "evenkeel.properties",
-                "--capacity",
-                "count",
-                "--partitions",
-                "3"));
+        new ArrayList<>(List.of("start", "--config", "evenkeel.properties", "--partitions", "3"));
     arguments.addAll(List.of(more));
-    Process process = build.start(home(node), arguments);
+    Process process = build.start(home(node), arguments, variables);
     processes.put(node, process);
     return process;
   }

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 /// @param clientUrl the URL at which canaries reach this process, or null to derive it
 /// @param loadBalancers further endpoints for the canaries
 /// @param mitigates whether leadership is moved away from a node that failures point to
+/// @param tracedShare the share of requests to trace if clients do not decide; null to send no
+///   traces
+/// @param slowRequest a data request that takes this long is slow
 public record MonitoringSettings(
     double target,
     Duration latencyTarget,
@@ -29,21 +32,38 @@ public record MonitoringSettings(
     boolean mitigates,
     @Nullable URI webhook,
     List<URI> alertmanagers,
-    @Nullable URI otlpEndpoint) {
+    @Nullable URI otlpEndpoint,
+    @Nullable Double tracedShare,
+    Duration slowRequest) {
 
   /// Parses a percentage such as `99.99`, `99,99` or `99.99%`, and returns it as a share.
   static double target(SettingValue setting) throws CommandException {
-    String text =
-        setting.matching("[5-9][0-9]([.,][0-9]{1,4})? ?%?", "a percentage from 50 to 99.9999");
-    return Double.parseDouble(text.replace(',', '.').replace("%", "")) / 100;
+    return share(
+        setting.matching("[5-9][0-9]([.,][0-9]{1,4})? ?%?", "a percentage from 50 to 99.9999"));
+  }
+
+  static double traced(SettingValue setting) throws CommandException {
+    return share(
+        setting.matching("(100|[0-9]{1,2}([.,][0-9]{1,4})?) ?%?", "a percentage from 0 to 100"));
+  }
+
+  private static double share(String percentage) {
+    return Double.parseDouble(percentage.replace(',', '.').replace("%", "")) / 100;
   }
 
   /// The limit must be a bound of the latency histogram.
   static Duration latency(SettingValue setting) throws CommandException {
-    String text =
+    return time(
         setting.matching(
             "[125]0{0,2} ?ms|([125]|10) ?s",
-            "one of 1ms, 2ms, 5ms, 10ms, 20ms and so on up to 10s");
+            "one of 1ms, 2ms, 5ms, 10ms, 20ms and so on up to 10s"));
+  }
+
+  static Duration threshold(SettingValue setting) throws CommandException {
+    return time(setting.matching("[0-9]{1,6} ?m?s", "a time such as 25ms or 2s"));
+  }
+
+  private static Duration time(String text) {
     long number = Long.parseLong(text.replaceAll("\\D", ""));
     return text.endsWith("ms") ? Duration.ofMillis(number) : Duration.ofSeconds(number);
   }

@@ -308,6 +308,22 @@ public final class SettingKeys {
           MonitoringSettings::url,
           "Also export metrics to this OpenTelemetry collector, by OTLP over HTTP.");
 
+  public static final SettingKey<Double> OTLP_TRACES =
+      optional(
+          "otlp-traces",
+          "PERCENT",
+          MonitoringSettings::traced,
+          "Also export traces: those that clients sample, and this share of requests without a decision.");
+
+  public static final SettingKey<Duration> SLOW_REQUEST =
+      define(
+          Kind.VALUE,
+          "slow-request",
+          "TIME",
+          "100ms",
+          MonitoringSettings::threshold,
+          "Keep and log the requests that take this long (default: {default}).");
+
   public static final SettingKey<Boolean> NO_CANARY =
       toggle("no-canary", "Do not run a canary in each zone of a multi-node cluster.");
 

@@ -48,6 +48,7 @@ import static dev.evenkeel.config.SettingKeys.NODE_KEY;
 import static dev.evenkeel.config.SettingKeys.NO_CANARY;
 import static dev.evenkeel.config.SettingKeys.NO_MITIGATION;
 import static dev.evenkeel.config.SettingKeys.OTLP_ENDPOINT;
+import static dev.evenkeel.config.SettingKeys.OTLP_TRACES;
 import static dev.evenkeel.config.SettingKeys.PARTITIONS;
 import static dev.evenkeel.config.SettingKeys.PARTITION_MAX;
 import static dev.evenkeel.config.SettingKeys.PORT;
@@ -58,6 +59,7 @@ import static dev.evenkeel.config.SettingKeys.REGIONS;
 import static dev.evenkeel.config.SettingKeys.ROLES;
 import static dev.evenkeel.config.SettingKeys.SCRUB_INTERVAL;
 import static dev.evenkeel.config.SettingKeys.SCRUB_MAX;
+import static dev.evenkeel.config.SettingKeys.SLOW_REQUEST;
 import static dev.evenkeel.config.SettingKeys.STOP_WAIT;
 import static dev.evenkeel.config.SettingKeys.TABLES_MAX;
 import static dev.evenkeel.config.SettingKeys.ZONE;
@@ -205,6 +207,9 @@ public final class SettingsReader {
   }
 
   private MonitoringSettings monitoring() throws CommandException {
+    if (isSet(OTLP_TRACES) && !isSet(OTLP_ENDPOINT)) {
+      throw error(OTLP_TRACES, " requires --otlp-endpoint");
+    }
     return new MonitoringSettings(
         get(AVAILABILITY_TARGET),
         get(LATENCY_TARGET),
@@ -216,7 +221,9 @@ public final class SettingsReader {
         !get(NO_MITIGATION),
         isSet(ALARM_WEBHOOK) ? get(ALARM_WEBHOOK) : null,
         get(ALERTMANAGER),
-        isSet(OTLP_ENDPOINT) ? get(OTLP_ENDPOINT) : null);
+        isSet(OTLP_ENDPOINT) ? get(OTLP_ENDPOINT) : null,
+        isSet(OTLP_TRACES) ? get(OTLP_TRACES) : null,
+        get(SLOW_REQUEST));
   }
 
   /// @throws CommandException if a value is invalid; the message names its source

@@ -190,7 +190,7 @@ public final class Database implements AutoCloseable {
   }
 
   /// Creates the source of the `/status` report.
-  RegionStatus status(String region, Zones zones) {
+  public RegionStatus status(String region, Zones zones) {
     return new RegionStatus(
         region,
         zones,

@@ -26,6 +26,7 @@ import dev.evenkeel.tools.client.Transport;
 import dev.evenkeel.tools.client.Trust;
 import dev.evenkeel.tools.push.Alertmanager;
 import dev.evenkeel.tools.push.OtlpExporter;
+import dev.evenkeel.tools.push.SpanExporter;
 import dev.evenkeel.tools.push.Webhook;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -65,7 +66,8 @@ record MonitoringWiring(
         own.webhook() == null ? null : new Webhook(own.webhook(), settings.region()),
         own.alertmanagers().stream()
             .<AlarmReceiver>map(url -> new Alertmanager(url, settings.region()))
-            .toList());
+            .toList(),
+        own.slowRequest());
   }
 
   /// Returns null if no collector is configured.
@@ -99,6 +101,12 @@ record MonitoringWiring(
               "otlp-exporter",
               EXPORT_INTERVAL,
               () -> exporter.export(telemetry.metrics(), Instant.now())));
+    }
+    @Nullable Double share = settings.monitoring().tracedShare();
+    if (exporter != null && share != null) {
+      SpanExporter spans = new SpanExporter(exporter, share, telemetry);
+      monitoring.requests().sendSpansTo(spans);
+      runner.start(BackgroundTask.every("trace-exporter", SpanExporter.INTERVAL, spans::export));
     }
   }
 

@@ -423,7 +423,8 @@ final class Wiring {
     all.add(new DescribeKey(arns));
     return new MeteredDispatcher(
         new Operations(all, iam.authorizer(), ErrorMembers::write, Wiring::unexpected),
-        admission.meters());
+        admission.meters(),
+        monitoring.requests()::start);
   }
 
   private List<Operation> transferOperations(TableService tables, PolicyRules policies) {
@@ -485,7 +486,7 @@ final class Wiring {
         new Monitoring(
             new Monitoring.Setup(
                 environment,
-                options.telemetry().bugs(),
+                options.telemetry(),
                 options.monitoring(),
                 region,
                 replicas,
@@ -496,7 +497,7 @@ final class Wiring {
                 admission.meters(),
                 admission.activity(),
                 isMultiProcess));
-    monitoring.start(runner, options.telemetry(), () -> rules.evaluate(fleet.verdicts().recent()));
+    monitoring.start(runner, () -> rules.evaluate(fleet.verdicts().recent()));
     return lifecycle.add(monitoring);
   }
 

@@ -142,7 +142,8 @@ final class Blueprint {
     allow("control.availability", "frontend.api");
     allow("control.alarm", "control.availability", "control.membership");
     allow("control.activity", "control.availability", "control.membership");
-    allow("control.monitor", "control.alarm", "control.activity", "frontend.api.admin");
+    allow("control.slow", "control.membership", "frontend.api.admin");
+    allow("control.monitor", "control.alarm", "control.activity", "control.slow");
     allow(
         "control.status",
         "control.fleet",

@@ -65,7 +65,9 @@ class SettingsReaderTest {
                     true,
                     null,
                     List.of(),
-                    null),
+                    null,
+                    null,
+                    Duration.ofMillis(100)),
                 new AccessSettings(false, null, false, null),
                 List.of()));
   }

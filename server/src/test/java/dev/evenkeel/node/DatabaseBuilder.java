@@ -126,7 +126,13 @@ public final class DatabaseBuilder {
   /// Returns the default targets, with the given length of history.
   public static MonitoringOptions monitoring(Duration history, @Nullable AlarmReceiver webhook) {
     return new MonitoringOptions(
-        new BudgetRules(0.9999, Duration.ofMillis(500)), history, 100, true, webhook, List.of());
+        new BudgetRules(0.9999, Duration.ofMillis(500)),
+        history,
+        100,
+        true,
+        webhook,
+        List.of(),
+        Duration.ofMillis(100));
   }
 
   public DatabaseBuilder withMonitoring(MonitoringOptions options) {

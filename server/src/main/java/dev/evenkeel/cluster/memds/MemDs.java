@@ -120,7 +120,7 @@ public final class MemDs {
   /// does not provide them. Blocks.
   public MultiReadOutcome.@Nullable Updates catalogueChanges(long server, long since) {
     return switch (call(server, new RoutingMessage.CatalogueAt(since))) {
-      case ReplicaMessage.ReplicaResponse(MultiReadOutcome.Updates news) -> news;
+      case ReplicaMessage.ReplicaResponse(MultiReadOutcome.Updates news, _) -> news;
       case RoutingMessage.CatalogueAt(long position) when position == since ->
           new MultiReadOutcome.Updates(since, true, List.of(), List.of());
       case null, default -> null;

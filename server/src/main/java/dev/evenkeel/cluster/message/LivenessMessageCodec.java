@@ -15,6 +15,7 @@ import dev.evenkeel.engine.rpc.MessageInput;
 import dev.evenkeel.engine.rpc.MessageOutput;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,7 @@ final class LivenessMessageCodec {
   private static final int ARCHIVE_REPORT = 31;
   private static final int LOSSY = 40;
   private static final int SPARE_BYTES = 50;
+  private static final int DELAYS = 51;
 
   private LivenessMessageCodec() {}
 
@@ -85,6 +87,9 @@ final class LivenessMessageCodec {
     if (report.spareBytes() != 0) {
       out.signed(SPARE_BYTES, report.spareBytes());
     }
+    if (!report.delays().isEmpty()) {
+      out.bytes(DELAYS, NodeDelay.encode(report.delays()));
+    }
     if (report.map() != NodeReport.MapRole.LEGACY) {
       out.varint(ROLE, report.map().number());
     }
@@ -114,6 +119,7 @@ final class LivenessMessageCodec {
     byte[] busy = MessageFields.NO_BYTES;
     byte[] shed = MessageFields.NO_BYTES;
     @Nullable ArchiveReport archiveReport = null;
+    List<NodeDelay> delays = List.of();
     while (in.next()) {
       switch (in.field()) {
         case STALLED -> stalled = in.flag();
@@ -128,6 +134,7 @@ final class LivenessMessageCodec {
         case ARCHIVE_REPORT -> archiveReport = ArchiveReport.decode(in.bytes());
         case LOSSY -> lossy = in.flag();
         case SPARE_BYTES -> spareBytes = in.signed();
+        case DELAYS -> delays = NodeDelay.decode(in.bytes());
         default -> fields.read(in);
       }
     }
@@ -146,7 +153,8 @@ final class LivenessMessageCodec {
             archiveReport,
             version,
             lossy,
-            spareBytes));
+            spareBytes,
+            delays));
   }
 
   private static void pairs(int field, SortedMap<Long, Long> pairs, MessageOutput out) {

@@ -16,4 +16,5 @@ public sealed interface NodeMessage
         UpgradeMessage,
         ArchiveMessage,
         ScrubMessage,
+        SlowRequestMessage,
         AvailabilityMessage {}

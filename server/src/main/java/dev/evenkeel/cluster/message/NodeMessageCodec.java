@@ -20,6 +20,7 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
       case MonitoringMessage monitoring -> MonitoringMessageCodec.encode(monitoring, out);
       case UpgradeMessage upgrade -> UpgradeMessageCodec.encode(upgrade, out);
       case ArchiveMessage archive -> ArchiveMessageCodec.encode(archive, out);
+      case SlowRequestMessage slow -> SlowRequestMessageCodec.encode(slow, out);
       case ScrubMessage scrub -> ScrubMessageCodec.encode(scrub, out);
       case AvailabilityMessage availability -> AvailabilityMessageCodec.encode(availability, out);
     }
@@ -75,6 +76,8 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
           MonitoringMessageCodec.GET_VERDICT,
           MonitoringMessageCodec.VERDICT_REPORT ->
           MonitoringMessageCodec.decode(kind, in);
+      case SlowRequestMessageCodec.FIND, SlowRequestMessageCodec.FOUND ->
+          SlowRequestMessageCodec.decode(kind, in);
       case UpgradeMessageCodec.GET_VERSIONS, UpgradeMessageCodec.VERSIONS ->
           UpgradeMessageCodec.decode(kind, in);
       case ArchiveMessageCodec.GET_POSITIONS,

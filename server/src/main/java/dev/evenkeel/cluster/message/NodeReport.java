@@ -1,5 +1,6 @@
 package dev.evenkeel.cluster.message;
 
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 ///   clients' failures point to it
 /// @param spareBytes the free disk space beyond the node's reserve; negative while the reserve is
 ///   in use, and 0 if the node's release does not report it
+/// @param delays longest first
 public record NodeReport(
     String zone,
     int replicas,
@@ -31,7 +33,8 @@ public record NodeReport(
     @Nullable ArchiveReport archiveReport,
     int version,
     boolean lossy,
-    long spareBytes) {
+    long spareBytes,
+    List<NodeDelay> delays) {
   /// The message version that release 0.2.0 expects from its peers. Later messages are negotiated
   /// in the handshake instead; see [dev.evenkeel.data.model.Feature].
   public static final int VERSION = 3;
@@ -42,7 +45,18 @@ public record NodeReport(
   /// The placeholder for a node that has not reported yet.
   public static final NodeReport EMPTY =
       new NodeReport(
-          "", 0, 0, new TreeMap<>(), new TreeMap<>(), MapRole.LEGACY, false, null, 0, false, 0);
+          "",
+          0,
+          0,
+          new TreeMap<>(),
+          new TreeMap<>(),
+          MapRole.LEGACY,
+          false,
+          null,
+          0,
+          false,
+          0,
+          List.of());
 
   /// Whether this is a node's own report and not the placeholder.
   public boolean isReported() {

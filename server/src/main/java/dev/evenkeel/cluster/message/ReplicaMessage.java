@@ -1,6 +1,8 @@
 package dev.evenkeel.cluster.message;
 
 import dev.evenkeel.engine.paxos.Message;
+import dev.evenkeel.platform.telemetry.ReplicaWork;
+import org.jspecify.annotations.Nullable;
 
 /// The data path of a replication group: Paxos, client requests and snapshots.
 public sealed interface ReplicaMessage extends NodeMessage {
@@ -11,7 +13,13 @@ public sealed interface ReplicaMessage extends NodeMessage {
   record ReplicaRequest(Request request) implements ReplicaMessage {}
 
   /// The response to [ReplicaRequest].
-  record ReplicaResponse(Outcome outcome) implements ReplicaMessage {}
+  ///
+  /// @param work null if the sender does not report it
+  record ReplicaResponse(Outcome outcome, @Nullable ReplicaWork work) implements ReplicaMessage {
+    public ReplicaResponse(Outcome outcome) {
+      this(outcome, null);
+    }
+  }
 
   /// Asks the receiver to flush its store soon. The sender's log is too long and cannot be
   /// truncated until its peers have flushed.

@@ -17,10 +17,14 @@ import dev.evenkeel.cluster.message.ReplicaMessage.Protocol;
 import dev.evenkeel.cluster.message.ReplicaMessage.ReplicaRequest;
 import dev.evenkeel.cluster.message.ReplicaMessage.ReplicaResponse;
 import dev.evenkeel.cluster.message.ReplicaMessage.SnapshotChunk;
+import dev.evenkeel.data.codec.WireReader;
+import dev.evenkeel.data.codec.WireWriter;
 import dev.evenkeel.engine.paxos.MessageFormat;
 import dev.evenkeel.engine.rpc.MessageInput;
 import dev.evenkeel.engine.rpc.MessageOutput;
+import dev.evenkeel.platform.telemetry.ReplicaWork;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /// Encodes the [ReplicaMessage] family. The package documentation describes the format.
 final class ReplicaMessageCodec {
@@ -42,8 +46,12 @@ final class ReplicaMessageCodec {
         out.bytes(BODY, MessageFormat.encode(inner));
       }
       case ReplicaRequest(var request) -> kind(REPLICA_REQUEST, RequestCodec.encode(request), out);
-      case ReplicaResponse(var outcome) ->
-          kind(REPLICA_RESPONSE, OutcomeCodec.encode(outcome), out);
+      case ReplicaResponse(var outcome, var work) -> {
+        kind(REPLICA_RESPONSE, OutcomeCodec.encode(outcome), out);
+        if (work != null) {
+          out.bytes(TOTALS, encode(work));
+        }
+      }
       case Flush() -> out.varint(KIND, FLUSH);
       case Fetch fetch -> encode(fetch, out);
       case SnapshotChunk chunk -> encode(chunk, out);
@@ -76,7 +84,8 @@ final class ReplicaMessageCodec {
     return switch (kind) {
       case PROTOCOL -> new Protocol(fields.group, MessageFormat.decode(fields.body));
       case REPLICA_REQUEST -> new ReplicaRequest(RequestCodec.decode(fields.body));
-      case REPLICA_RESPONSE -> new ReplicaResponse(OutcomeCodec.decode(fields.body));
+      case REPLICA_RESPONSE ->
+          new ReplicaResponse(OutcomeCodec.decode(fields.body), work(fields.totals));
       case FLUSH -> new Flush();
       case FETCH -> new Fetch(fields.group, fields.next, bytesMax(fields.number));
       case SNAPSHOT_CHUNK ->
@@ -86,6 +95,26 @@ final class ReplicaMessageCodec {
       case FETCHED -> new Fetched(fields.number);
       default -> throw MessageFields.unknownKind(kind);
     };
+  }
+
+  private static byte[] encode(ReplicaWork work) {
+    WireWriter out = new WireWriter(16);
+    for (long value :
+        new long[] {
+          work.queue(), work.storage(), work.sync(), work.quorum(), work.acceptor(), work.skipped()
+        }) {
+      out.varint(Math.clamp(value, 0, Integer.MAX_VALUE));
+    }
+    return out.bool(work.hasHotKey()).finish();
+  }
+
+  /// Ignores what later releases may append.
+  private static @Nullable ReplicaWork work(byte[] field) throws IOException {
+    WireReader in = new WireReader(field);
+    return in.hasMore()
+        ? new ReplicaWork(
+            in.varint(), in.varint(), in.varint(), in.varint(), in.varint(), in.varint(), in.bool())
+        : null;
   }
 
   private static int bytesMax(long number) throws IOException {

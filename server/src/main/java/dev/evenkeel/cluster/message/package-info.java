@@ -41,6 +41,7 @@
 /// 31 archive (bytes: lag (8) ‖ verified at (8) ‖ compared (varint) ‖ problem (text)
 ///             ‖ (full (bool) ‖ snapshots up to (8))?)
 /// 40 lossy (varint)       41 peer (message)       50 spare bytes (signed)
+/// 51 delays (bytes: count ‖ (source (1) ‖ peer ‖ milliseconds ‖ lasting (bool))*)
 /// ```
 ///
 /// Fields 17 to 21, 23, 27 to 31 and 40 are omitted when they have their default value. Each kind
@@ -49,7 +50,7 @@
 /// ```
 ///  1 Heartbeat        body: support, number: wall clock (µs), flag: disk is full, stalled, slow,
 ///                     replicas, bytes, zone, map role, busy, shed, admits, archive, version, lossy,
-///                     spare bytes
+///                     spare bytes, delays
 ///  2 Supports         body: support
 ///  3 ShuttingDown
 ///  4 Protocol         group, body: message
@@ -57,7 +58,7 @@
 ///  6 NotMember        group, configuration
 ///  7 RouteUpdate      the fields of a route
 ///  8 ReplicaRequest   body: request
-///  9 ReplicaResponse  body: outcome
+///  9 ReplicaResponse  body: outcome, totals: the components of ReplicaWork, if reported
 /// 13 Open             group, configuration, number: slot, flag: joins,
 ///                     round and node: promised ballot, leaderless
 /// 14 Drop             group
@@ -101,6 +102,7 @@
 /// 55 Fingerprints     body: count ‖ fingerprint (8)*
 /// 56 Digest           body: slot (8) ‖ count ‖ (last key (bytes) ‖ keys (8) ‖ sum (16))*
 /// 57 Report           body: outcome (1) ‖ reason (text) ‖ with archive (bool)
+/// 90 Find             91 Found       body: the components in order
 ///
 /// route    group, configuration, node: leader, number: generation, table, from, to
 ///         (the last three are omitted if the group holds the whole table with the same ID)

@@ -28,6 +28,9 @@ import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.telemetry.CallTimer;
+import dev.evenkeel.platform.telemetry.RequestTrace;
+import dev.evenkeel.platform.telemetry.Stage;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,17 +68,19 @@ public final class RequestRouter {
     lookups.lookUp(group, NO_KEY);
     LocalReplica leader = replicas.localLeader(group);
     long deadline = deadline();
+    CallTimer timer = RequestTrace.startCall();
     if (leader == null) {
-      route(new Request.Write(group, write), WriteOutcome.class, deadline, done);
+      route(new Request.Write(group, write), WriteOutcome.class, deadline, timer, done);
     } else {
       leader.write(
           write,
           deadline,
+          timer,
           outcome -> {
-            if (outcome instanceof NotLeader) {
-              route(new Request.Write(group, write), WriteOutcome.class, deadline, done);
-            } else {
+            if (TimedOutcomes.endLocal(timer, group, outcome)) {
               done.accept(outcome);
+            } else {
+              route(new Request.Write(group, write), WriteOutcome.class, deadline, timer, done);
             }
           });
     }
@@ -149,7 +154,7 @@ public final class RequestRouter {
   /// @param done called exactly once, on any thread
   public void change(Request.Change change, Consumer<WriteOutcome> done) {
     lookups.lookUp(change.group(), NO_KEY);
-    route(change, WriteOutcome.class, deadline(), done);
+    route(change, WriteOutcome.class, deadline(), RequestTrace.startCall(), done);
   }
 
   /// Reads one item.
@@ -166,17 +171,19 @@ public final class RequestRouter {
     long group = PartitionKeys.group(table.partitioning(), key);
     lookups.lookUp(group, key);
     LocalReplica leader = replicas.localLeader(group);
+    CallTimer timer = RequestTrace.startCall();
     if (leader == null) {
-      dispatch(new Request.Read(group, key, consistent), done);
+      dispatch(new Request.Read(group, key, consistent), timer, done);
     } else {
       leader.read(
           key,
           consistent,
+          timer,
           outcome -> {
-            if (outcome instanceof NotLeader) {
-              dispatch(new Request.Read(group, key, consistent), done);
-            } else {
+            if (TimedOutcomes.endLocal(timer, group, outcome)) {
               done.accept(outcome);
+            } else {
+              dispatch(new Request.Read(group, key, consistent), timer, done);
             }
           });
     }
@@ -187,11 +194,11 @@ public final class RequestRouter {
   /// @param done called exactly once, on any thread
   public void read(Request.Read request, Consumer<ReadOutcome> done) {
     lookups.lookUp(request.group(), request.key());
-    dispatch(request, done);
+    dispatch(request, RequestTrace.startCall(), done);
   }
 
-  private void dispatch(Request.Read request, Consumer<ReadOutcome> done) {
-    route(request, ReadOutcome.class, deadline(), done);
+  private void dispatch(Request.Read request, CallTimer timer, Consumer<ReadOutcome> done) {
+    route(request, ReadOutcome.class, deadline(), timer, done);
   }
 
   /// Reads several items of one partition atomically.
@@ -199,7 +206,7 @@ public final class RequestRouter {
   /// @param done called exactly once, on any thread
   public void read(Request.MultiRead request, Consumer<MultiReadOutcome> done) {
     lookups.lookUp(request.group(), NO_KEY);
-    route(request, MultiReadOutcome.class, deadline(), done);
+    route(request, MultiReadOutcome.class, deadline(), RequestTrace.startCall(), done);
   }
 
   /// Reads a page. Blocks, so call it from a virtual thread.
@@ -227,10 +234,11 @@ public final class RequestRouter {
   private Page page(long group, PageRead read, boolean consistent, BooleanSupplier abandoned) {
     lookups.lookUp(group, NO_KEY);
     LocalReplica leader = replicas.localLeader(group);
+    CallTimer timer = RequestTrace.startCall();
     PageOutcome outcome =
-        leader == null ? new NotLeader(0) : leader.read(read, consistent, abandoned);
-    if (outcome instanceof NotLeader) {
-      outcome = dispatch(new Request.ReadPage(group, read, consistent), PageOutcome.class);
+        leader == null ? new NotLeader(0) : leader.read(read, consistent, abandoned, timer);
+    if (!TimedOutcomes.endLocal(timer, group, outcome)) {
+      outcome = dispatch(new Request.ReadPage(group, read, consistent), PageOutcome.class, timer);
     }
     return switch (outcome) {
       case PageOutcome.Read(var page) -> page;
@@ -258,10 +266,17 @@ public final class RequestRouter {
     }
     long group = partitions.getFirst().group();
     LocalReplica leader = replicas.localLeader(group);
-    @Nullable Page page = leader == null ? null : leader.readMemory(read, consistent);
+    if (leader == null) {
+      return null;
+    }
+    CallTimer timer = RequestTrace.startCall();
+    @Nullable Page page = leader.readMemory(read, consistent, timer);
+    timer.lap(Stage.STORAGE);
     if (page != null) {
+      timer.onPage(page.evaluated(), page.items().size());
       lookups.lookUp(group, NO_KEY);
     }
+    timer.end(group);
     return page;
   }
 
@@ -271,9 +286,10 @@ public final class RequestRouter {
   public ChangesPage changes(Request.ReadChanges request) {
     lookups.lookUp(request.group(), NO_KEY);
     LocalReplica leader = replicas.localLeader(request.group());
-    ChangesOutcome outcome = leader == null ? new NotLeader(0) : leader.read(request);
-    if (outcome instanceof NotLeader) {
-      outcome = dispatch(request, ChangesOutcome.class);
+    CallTimer timer = RequestTrace.startCall();
+    ChangesOutcome outcome = leader == null ? new NotLeader(0) : leader.read(request, timer);
+    if (!TimedOutcomes.endLocal(timer, request.group(), outcome)) {
+      outcome = dispatch(request, ChangesOutcome.class, timer);
     }
     return switch (outcome) {
       case ChangesOutcome.Read(var page) -> page;
@@ -323,33 +339,35 @@ public final class RequestRouter {
   }
 
   private <O extends Outcome> void route(
-      Request request, Class<O> kind, long deadline, Consumer<O> done) {
+      Request request, Class<O> kind, long deadline, CallTimer timer, Consumer<O> done) {
     long group = request.group();
     if (lookups.isMissing(group)
         && (replicas.children(group).isEmpty() || SplitRedirects.isServedByParent(request))) {
-      lookups.await(group, () -> attempt(request, kind, deadline, done));
+      lookups.await(group, () -> attempt(request, kind, deadline, timer, done));
     } else {
-      attempt(request, kind, deadline, done);
+      attempt(request, kind, deadline, timer, done);
     }
   }
 
   private <O extends Outcome> void attempt(
-      Request request, Class<O> kind, long deadline, Consumer<O> done) {
+      Request request, Class<O> kind, long deadline, CallTimer timer, Consumer<O> done) {
+    RetryingCall<O> call =
+        new RetryingCall<>(environment, replicas, request, kind, deadline, timer);
     if (request.consistent()) {
-      new RetryingCall<>(environment, replicas, request, kind, deadline, done).start();
+      call.start(done);
     } else {
-      hedgedReads.read(
-          (isSecond, first) ->
-              new RetryingCall<>(environment, replicas, request, kind, deadline, first)
-                  .start(isSecond),
-          done);
+      hedgedReads.read((isSecond, first) -> (isSecond ? call.hedge() : call).start(first), done);
     }
   }
 
   /// Sends the request and blocks until it completes.
   private <O extends Outcome> O dispatch(Request request, Class<O> kind) {
+    return dispatch(request, kind, RequestTrace.startCall());
+  }
+
+  private <O extends Outcome> O dispatch(Request request, Class<O> kind, CallTimer timer) {
     CompletableFuture<O> result = new CompletableFuture<>();
-    route(request, kind, deadline(), result::complete);
+    route(request, kind, deadline(), timer, result::complete);
     return result.join();
   }
 }

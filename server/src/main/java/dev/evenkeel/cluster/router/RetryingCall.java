@@ -10,11 +10,15 @@ import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.engine.rpc.CallOutcome;
+import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.task.Backoff;
+import dev.evenkeel.platform.telemetry.CallTimer;
+import dev.evenkeel.platform.telemetry.Stage;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// Delivers one request to a replica that can serve it. Follows leader hints, tries other replicas,
 /// and backs off while the group has no leader, all within the request's deadline.
@@ -31,18 +35,24 @@ final class RetryingCall<O extends Outcome> {
   private final Environment environment;
   private final ReplicaLocator replicas;
   private final Class<O> kind;
-  private final Consumer<O> done;
   private final long deadline;
+  private final CallTimer timer;
+  private Consumer<O> done = _ -> {};
+
+  /// The other call of a hedged read. Only the one that ends first has delayed the request.
+  private volatile @Nullable RetryingCall<O> twin;
+
+  private volatile boolean hasEnded;
 
   /// The current form of the request. It is retargeted if its partition has been split.
-  private Request request;
+  private volatile Request request;
 
   private int backoffs;
   private int hops;
   private int tried;
 
   /// The node that the request was last sent to.
-  private long lastNode;
+  private volatile long lastNode;
 
   /// @param kind the outcome type expected for this request
   /// @param deadline the deadline, on the node's monotonic clock
@@ -52,28 +62,48 @@ final class RetryingCall<O extends Outcome> {
       Request request,
       Class<O> kind,
       long deadline,
-      Consumer<O> done) {
+      CallTimer timer) {
     this.environment = environment;
     this.replicas = replicas;
     this.request = request;
     this.kind = kind;
     this.deadline = deadline;
-    this.done = done;
+    this.timer = timer;
   }
 
-  /// @param skipFirst whether to start with the second candidate because the first is already being
-  ///   tried
-  void start(boolean skipFirst) {
-    tried = skipFirst ? 1 : 0;
-    start();
+  /// Returns a second call for the same read, which starts with the second candidate. Thread-safe.
+  RetryingCall<O> hedge() {
+    RetryingCall<O> second =
+        new RetryingCall<>(
+            environment,
+            replicas,
+            request,
+            kind,
+            deadline,
+            timer.hedge(NodeIdentity.node(lastNode)));
+    second.tried = 1;
+    second.twin = this;
+    twin = second;
+    return second;
   }
 
-  void start() {
+  void start(Consumer<O> whenDone) {
+    done = whenDone;
     send(0);
+  }
+
+  private void complete(Outcome outcome) {
+    @Nullable RetryingCall<O> other = twin;
+    if (other == null || !other.hasEnded) {
+      TimedOutcomes.end(timer, request.group(), outcome);
+    }
+    hasEnded = true;
+    done.accept(kind.cast(outcome));
   }
 
   /// @param hint the node to try, or 0 for the next candidate
   private void send(long hint) {
+    timer.lap(Stage.ROUTING);
     if (!tryRedirect()) {
       return;
     }
@@ -87,7 +117,14 @@ final class RetryingCall<O extends Outcome> {
     lastNode = node;
     LocalReplica replica = replicas.local(node, group);
     if (replica != null) {
-      replica.handle(request, deadline, this::onOutcome);
+      replica.handle(
+          request,
+          deadline,
+          timer,
+          outcome -> {
+            timer.lap(Stage.STORAGE);
+            onOutcome(outcome);
+          });
     } else {
       Duration remaining = Duration.ofNanos(deadline - environment.clock().monotonicNanos());
       replicas.call(node, new ReplicaMessage.ReplicaRequest(request), remaining, this::onResponse);
@@ -102,7 +139,7 @@ final class RetryingCall<O extends Outcome> {
     while (!children.isEmpty() && !SplitRedirects.isServedByParent(request)) {
       Request next = SplitRedirects.redirected(request, children);
       if (next == null) {
-        done.accept(kind.cast(new NotLeader(0, children)));
+        complete(new NotLeader(0, children));
         return false;
       }
       request = next;
@@ -114,13 +151,19 @@ final class RetryingCall<O extends Outcome> {
   private void onResponse(CallOutcome<NodeMessage> response) {
     switch (response) {
       case CallOutcome.Responded<NodeMessage>(var message) -> {
-        if (message instanceof ReplicaMessage.ReplicaResponse(var outcome)) {
+        if (message instanceof ReplicaMessage.ReplicaResponse(var outcome, var work)) {
+          timer.onResponse(NodeIdentity.node(lastNode), work);
           onOutcome(outcome);
         } else {
           fail(true, "unexpected response type");
         }
       }
       case CallOutcome.Failed<NodeMessage>(var reason) -> {
+        timer.lap(Stage.ROUTING);
+        // Later candidates are guesses, and may be unreachable for unrelated reasons.
+        if (!reason.isTooLarge() && (backoffs == 0 || reason.isUnknown())) {
+          timer.onSilence(NodeIdentity.node(lastNode));
+        }
         if (reason.isTooLarge()) {
           fail(reason.isUnknown(), "a message between nodes exceeds the size limit");
         } else if (reason.isUnknown() && request instanceof Request.Change) {
@@ -136,7 +179,7 @@ final class RetryingCall<O extends Outcome> {
   private void onOutcome(Outcome outcome) {
     if (!(outcome instanceof NotLeader(var hint, var children))) {
       if (kind.isInstance(outcome)) {
-        done.accept(kind.cast(outcome));
+        complete(outcome);
       } else {
         fail(true, "unexpected response type");
       }
@@ -164,7 +207,7 @@ final class RetryingCall<O extends Outcome> {
     } else {
       outcome = new ReadFailed(reason);
     }
-    done.accept(kind.cast(outcome));
+    complete(outcome);
   }
 
   private void retryLater() {

@@ -111,7 +111,7 @@ final class LegacyInventories {
   }
 
   private static boolean isComplete(Probe probe) {
-    return probe.description.join() instanceof ReplicaMessage.ReplicaResponse(var outcome)
+    return probe.description.join() instanceof ReplicaMessage.ReplicaResponse(var outcome, _)
         && outcome instanceof DescriptionOutcome.Described;
   }
 

@@ -263,7 +263,7 @@ public final class RegionReplicas implements ReplicaLocator, TableStatistics {
 
   private static Total total(CallOutcome<NodeMessage> outcome, int index) {
     return outcome instanceof CallOutcome.Responded<NodeMessage>(var response)
-            && response instanceof ReplicaMessage.ReplicaResponse(var description)
+            && response instanceof ReplicaMessage.ReplicaResponse(var description, _)
             && description instanceof DescriptionOutcome.Described(var totals, _, _)
             && index < totals.size()
         ? totals.get(index)

@@ -5,6 +5,7 @@ import dev.evenkeel.cluster.catalogue.SystemTable;
 import dev.evenkeel.cluster.message.AvailabilityMessage;
 import dev.evenkeel.cluster.message.MessageHandler;
 import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.SlowRequestMessage;
 import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.control.activity.ActivitySampler;
@@ -18,6 +19,9 @@ import dev.evenkeel.control.availability.LiveReports;
 import dev.evenkeel.control.availability.TableMetrics;
 import dev.evenkeel.control.membership.RegionReplicas;
 import dev.evenkeel.control.membership.RegionView;
+import dev.evenkeel.control.slow.DescribeSlowRequests;
+import dev.evenkeel.control.slow.RequestRecorder;
+import dev.evenkeel.control.slow.SlowRequestCollector;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.Table;
@@ -33,7 +37,6 @@ import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.TaskRunner;
-import dev.evenkeel.platform.telemetry.Bugs;
 import dev.evenkeel.platform.telemetry.Metric;
 import dev.evenkeel.platform.telemetry.RequestMeters;
 import dev.evenkeel.platform.telemetry.Telemetry;
@@ -69,11 +72,12 @@ public final class Monitoring implements AutoCloseable {
   private final Reporter reporter;
   private final Monitor monitor;
   private final BackgroundTask reporting;
+  private final SlowRequestCollector slowRequests;
 
   /// @param meters the meters of the requests that this process serves
   public record Setup(
       Environment environment,
-      Bugs bugs,
+      Telemetry telemetry,
       MonitoringOptions options,
       RegionView region,
       RegionReplicas replicas,
@@ -94,7 +98,11 @@ public final class Monitoring implements AutoCloseable {
     this.live = new LiveReports(time);
     this.history =
         new History(
-            tables, setup.router, setup.environment.tasks(), setup.bugs, setup.options.retention());
+            tables,
+            setup.router,
+            setup.environment.tasks(),
+            setup.telemetry.bugs(),
+            setup.options.retention());
     this.keeper = new HistoryKeeper(region, setup.version, history, live, setup.isMultiProcess);
     this.book = new AlarmBook(setup.items);
     this.metrics = new TableMetrics(setup.options.tableLabelsMax());
@@ -109,6 +117,19 @@ public final class Monitoring implements AutoCloseable {
             setup.environment.entropy().stream("availability"));
     this.monitor = new Monitor(region, monitors, setup.options, live, keeper, book);
     this.reporting = task("availability-reporter", reporter::report);
+    this.slowRequests =
+        new SlowRequestCollector(
+            region,
+            new RequestRecorder(
+                region.localNodes(),
+                setup.environment.clock(),
+                setup.telemetry,
+                setup.options.slowRequest()),
+            setup.environment.tasks());
+  }
+
+  public RequestRecorder requests() {
+    return slowRequests.recorder();
   }
 
   private AvailabilityMessage respondLocally(AvailabilityMessage request) {
@@ -122,10 +143,12 @@ public final class Monitoring implements AutoCloseable {
   /// Starts the tasks. Those that may wait for a quorum are separate from those that must not.
   ///
   /// @param health returns the operational symptoms; may block for a few seconds
-  public void start(
-      TaskRunner runner, Telemetry telemetry, Supplier<OperationalRules.Findings> health) {
+  public void start(TaskRunner runner, Supplier<OperationalRules.Findings> health) {
     region.localNodes().first().dispatcher().register(AvailabilityMessage.class, new Handler());
-    telemetry.collect("availability", this::collect);
+    region.localNodes().first().dispatcher().register(SlowRequestMessage.class, slowRequests);
+    runner.start(requests().task());
+    setup.telemetry.collect("availability", this::collect);
+    setup.telemetry.collect("round-trips", this::roundTrips);
     watch(runner);
     runner.start(reporting);
     EventDetector events = new EventDetector(region, setup.version, monitor.timeline());
@@ -204,6 +227,16 @@ public final class Monitoring implements AutoCloseable {
         .toList();
   }
 
+  private List<Metric> roundTrips() {
+    Metric metric =
+        new Metric(
+            "evenkeel_peer_round_trip_seconds",
+            "The average round trip of heartbeats to a storage node in a recent second.",
+            Metric.Type.GAUGE);
+    region.localNodes().forEach(node -> node.peers().addRoundTrips(metric));
+    return List.of(metric);
+  }
+
   /// Returns the admin operations, which block.
   public List<AdminOperation> operations() {
     Clock time = region.peers().time();
@@ -220,6 +253,7 @@ public final class Monitoring implements AutoCloseable {
             .all());
     all.add(new TestAlarms(region, monitors).operation());
     all.add(new DescribeActivity(region, monitors).operation());
+    all.add(new DescribeSlowRequests(slowRequests, setup.options.slowRequest()).operation());
     all.add(new ReportObservations(reporter, region.catalogue(), time));
     return all;
   }
@@ -265,6 +299,7 @@ public final class Monitoring implements AutoCloseable {
   /// Sends the last counts, so that a planned stop leaves no window incomplete.
   @Override
   public void close() {
+    requests().close();
     reporting.stop();
     reporter.reportLast();
     if (setup.isMultiProcess) {

@@ -13,13 +13,15 @@ import org.jspecify.annotations.Nullable;
 /// @param tableLabelsMax the number of tables that get their own label in metrics
 /// @param mitigates whether leadership is moved away from a node that failures point to
 /// @param webhook null if there is none
+/// @param slowRequest a data request that takes this long is slow
 public record MonitoringOptions(
     BudgetRules rules,
     Duration retention,
     int tableLabelsMax,
     boolean mitigates,
     @Nullable AlarmReceiver webhook,
-    List<AlarmReceiver> alertmanagers) {
+    List<AlarmReceiver> alertmanagers,
+    Duration slowRequest) {
   /// The interval between reports, and between evaluations.
   static final Duration INTERVAL = Duration.ofSeconds(5);
 }

@@ -126,6 +126,7 @@ public final class RegionHealth {
         node.messenger().unreachablePeers().forEach(each -> problems.add(unreachable(each))));
     SortedMap<Long, Peers.NodeStatus> steady = nodes.peers().stable();
     steady.forEach((node, status) -> addNodeProblems(node, status, problems));
+    problems.addAll(SlowHardware.links(steady));
     problems.addAll(withoutArchive(steady));
     problems.addAll(zoneMismatches());
     return problems;
@@ -157,13 +158,8 @@ public final class RegionHealth {
               node
                   + " has only its disk reserve left: delete data, add a node to each zone, or enlarge the disk",
               "node " + number + " has free disk space again"));
-    } else if (status.disks().slow()) {
-      problems.add(
-          new Problem(
-              "disk of node " + number,
-              "slow",
-              node + " has slow log writes, so other nodes lead where possible: check its disk",
-              "node " + number + " no longer has slow log writes"));
+    } else {
+      problems.addAll(SlowHardware.disk(number, node, status));
     }
     Duration ahead = nodes.peers().clockAhead(identity);
     if (ahead.abs().compareTo(OperationalRules.CLOCK_OFFSET_MAX) > 0) {

@@ -27,6 +27,7 @@ public enum Feature {
   REGION_HISTORY(4, "detecting clones and refilling a region that was put back"),
   SECRET_ROTATION(4, "rotating the cluster secret"),
   ALARM_TESTS(4, "testing the delivery of alarms"),
+  SLOW_REQUESTS(4, "collecting slow requests"),
   QUORUM_RECOVERY(4, "recovery from the loss of a quorum"),
   BACKUP_POSITIONS(4, "backups at fixed log positions"),
   LOG_CUTS(4, "restores and exports up to a log position"),

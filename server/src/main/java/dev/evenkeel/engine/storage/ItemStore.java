@@ -54,6 +54,12 @@ public interface ItemStore extends AutoCloseable {
   /// the disk; see [Cursor#isCutShort].
   Cursor scanMemory(byte[] from, byte[] to, boolean descending);
 
+  /// Returns how many deleted entries the cursors on this OS thread have stepped over. A virtual
+  /// thread must not park between two calls that it compares.
+  default long skippedTombstones() {
+    return 0;
+  }
+
   /// Blocks until all earlier writes are durable.
   void flush() throws IOException;
 

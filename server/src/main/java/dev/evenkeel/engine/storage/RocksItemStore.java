@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.FlushOptions;
+import org.rocksdb.PerfLevel;
 import org.rocksdb.Range;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.ReadTier;
@@ -205,6 +206,20 @@ public final class RocksItemStore implements ItemStore {
             .setReadTier(ReadTier.BLOCK_CACHE_TIER)
             .setBackgroundPurgeOnIteratorCleanup(true);
     return cursor(options, new RocksCursor.ScanRange(from, to, descending));
+  }
+
+  @Override
+  public long skippedTombstones() {
+    if (!references.acquire()) {
+      return 0;
+    }
+    try {
+      // The level and the context belong to the thread.
+      database.setPerfLevel(PerfLevel.ENABLE_COUNT);
+      return database.getPerfContext().getInternalDeleteSkippedCount();
+    } finally {
+      references.release();
+    }
   }
 
   /// Creates a cursor that releases the caller's database reference when it is closed.

@@ -4,10 +4,17 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.monitoring.DataOperations;
 import dev.evenkeel.platform.telemetry.MeteredRequest;
 import dev.evenkeel.platform.telemetry.RequestMeters;
+import dev.evenkeel.platform.telemetry.RequestTrace;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Counts each data-plane request for the region. The operations add the tables that it names.
-public record MeteredDispatcher(Dispatcher operations, RequestMeters meters) implements Dispatcher {
+/// Traces each request, and counts those of the data plane for the region. The operations add the
+/// tables that it names.
+///
+/// @param traces starts the trace of an operation
+public record MeteredDispatcher(
+    Dispatcher operations, RequestMeters meters, Function<String, RequestTrace> traces)
+    implements Dispatcher {
   @Override
   public String operation(String target) {
     return operations.operation(target);
@@ -15,14 +22,12 @@ public record MeteredDispatcher(Dispatcher operations, RequestMeters meters) imp
 
   @Override
   public void dispatch(String operation, byte[] body, Caller reply) {
-    count(operation, reply);
-    operations.dispatch(operation, body, reply);
+    start(operation, reply).run(() -> operations.dispatch(operation, body, reply));
   }
 
   @Override
   public void reject(String operation, ApiException error, Caller reply) {
-    count(operation, reply);
-    operations.reject(operation, error, reply);
+    start(operation, reply).run(() -> operations.reject(operation, error, reply));
   }
 
   @Override
@@ -30,11 +35,16 @@ public record MeteredDispatcher(Dispatcher operations, RequestMeters meters) imp
     operations.deny(operation, error, reply);
   }
 
-  private void count(String operation, Caller caller) {
+  private RequestTrace start(String operation, Caller caller) {
+    RequestTrace trace = traces.apply(operation);
     @Nullable MeteredRequest request = caller.metered();
-    if (request != null && DataOperations.contains(operation)) {
-      request.setRegion(meters.region(DataOperations.isWrite(operation)));
+    if (request != null) {
+      request.setTrace(trace);
+      if (DataOperations.contains(operation)) {
+        request.setRegion(meters.region(DataOperations.isWrite(operation)));
+      }
     }
+    return trace;
   }
 
   @Override

@@ -113,9 +113,7 @@ public interface Operation {
 
       @Override
       public void run(Members members, Reply reply) {
-        tasks.fork(
-            operation.name(),
-            () -> reply.complete(() -> operation.run(members, reply.caller(), reply::allows)));
+        reply.completeBlocking(tasks, () -> operation.run(members, reply.caller(), reply::allows));
       }
     };
   }

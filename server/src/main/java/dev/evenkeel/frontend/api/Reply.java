@@ -2,6 +2,8 @@ package dev.evenkeel.frontend.api;
 
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.ResponseBudget;
+import dev.evenkeel.platform.environment.Tasks;
+import dev.evenkeel.platform.telemetry.RequestTrace;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -95,6 +97,11 @@ public final class Reply {
     if (!interceptor.test(cause)) {
       receiver.accept(failures.response(operation, cause, isRequestValidation));
     }
+  }
+
+  /// Like [#complete], but on a new virtual thread, so that `work` may block.
+  public void completeBlocking(Tasks tasks, Supplier<Response> work) {
+    tasks.fork(operation, RequestTrace.continued(() -> complete(work)));
   }
 
   /// Responds with the result of `work`, or with the error that it throws.

@@ -5,6 +5,7 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Structure;
 import dev.evenkeel.platform.environment.Tasks;
+import dev.evenkeel.platform.telemetry.RequestTrace;
 import java.util.List;
 import java.util.Map;
 
@@ -115,7 +116,7 @@ public final class StaleCatalogueRetry implements Operation {
   private boolean refreshAndRun(Members members, Reply reply) {
     tasks.fork(
         "catalogue-retry",
-        () -> {
+        RequestTrace.continued(() -> {
           try {
             catalogue.catchUp();
           } catch (Throwable cause) {
@@ -123,7 +124,7 @@ public final class StaleCatalogueRetry implements Operation {
             return;
           }
           attempt(members, reply);
-        });
+        }));
     return true;
   }
 }

@@ -55,6 +55,8 @@ final class EventLoopState {
   /// The monotonic time of the last tick, which is precise enough for deadlines.
   private long tickNanos;
 
+  private long timerDueNanos;
+
   EventLoopState(EventExecutor executor, EndpointContext service, SplittableRandom random) {
     this.executor = executor;
     this.service = service;
@@ -66,8 +68,9 @@ final class EventLoopState {
   /// Registers the event loop and starts the deadline timer. Runs on the loop's thread.
   void start() {
     service.backend().eventLoopRegistrar().accept(executor);
+    timerDueNanos = nanos() + TICK.toNanos();
     executor
-        .scheduleAtFixedRate(this::tick, TICK.toNanos(), TICK.toNanos(), TimeUnit.NANOSECONDS)
+        .scheduleWithFixedDelay(this::onTimer, TICK.toNanos(), TICK.toNanos(), TimeUnit.NANOSECONDS)
         .addListener(ended -> {
           if (!ended.isCancelled()) {
             LOG.log(
@@ -186,6 +189,12 @@ final class EventLoopState {
   @SuppressWarnings("FutureReturnValueIgnored")
   void inNextIteration(Runnable task) {
     executor.schedule(task, 0, TimeUnit.NANOSECONDS);
+  }
+
+  private void onTimer() {
+    service.metrics().loopDelay.record(Math.max(0, nanos() - timerDueNanos));
+    tick();
+    timerDueNanos = nanos() + TICK.toNanos();
   }
 
   /// Checks the deadlines of all connections and updates the `Date` header.

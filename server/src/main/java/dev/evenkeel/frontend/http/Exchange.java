@@ -14,6 +14,7 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpUtil;
+import io.netty.util.AsciiString;
 import java.util.concurrent.atomic.AtomicLongFieldUpdater;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,9 @@ final class Exchange extends MeteredRequest implements Caller, ResponseBudget {
   private static final AtomicLongFieldUpdater<Exchange> HELD =
       AtomicLongFieldUpdater.newUpdater(Exchange.class, "held");
 
+  private static final AsciiString TRACEPARENT = AsciiString.cached("traceparent");
+  private static final AsciiString AMAZON_TRACE = AsciiString.cached("x-amzn-trace-id");
+
   /// The value of `held` after the memory has been released.
   private static final long RELEASED = -1;
 
@@ -42,11 +46,13 @@ final class Exchange extends MeteredRequest implements Caller, ResponseBudget {
   private final Connection connection;
   private final boolean bodyless;
   private final @Nullable String acceptEncoding;
+  private final @Nullable String traceHeader;
 
   /// Whether the response carries CORS headers.
   private boolean corsAllowed;
 
   private boolean keepAlive;
+  private boolean isWritten;
 
   /// Whether the client is waiting for `100 Continue` before sending the body.
   private boolean continueOwed;
@@ -84,6 +90,8 @@ final class Exchange extends MeteredRequest implements Caller, ResponseBudget {
     HttpHeaders headers = request.headers();
     bodyless = request.method().equals(HttpMethod.HEAD);
     acceptEncoding = headers.get(HttpHeaderNames.ACCEPT_ENCODING);
+    @Nullable String parent = headers.get(TRACEPARENT);
+    traceHeader = parent == null ? headers.get(AMAZON_TRACE) : parent;
     corsAllowed = headers.contains(HttpHeaderNames.ORIGIN);
     mediaType = MediaTypes.forResponse(headers.get(HttpHeaderNames.CONTENT_TYPE));
     keepAlive = HttpUtil.isKeepAlive(request);
@@ -135,6 +143,20 @@ final class Exchange extends MeteredRequest implements Caller, ResponseBudget {
   @Override
   public MeteredRequest metered() {
     return this;
+  }
+
+  @Override
+  public String id() {
+    return connection.loop().writer().requestId(isWritten);
+  }
+
+  @Override
+  public @Nullable String traceHeader() {
+    return traceHeader;
+  }
+
+  void setWritten() {
+    isWritten = true;
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.evenkeel.frontend.http;
 
 import dev.evenkeel.platform.telemetry.Counter;
+import dev.evenkeel.platform.telemetry.LatencyHistogram;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -12,6 +13,7 @@ final class HttpMetrics {
   final Counter sentBytes;
   final Counter malformed;
   final Counter timeouts;
+  final LatencyHistogram loopDelay;
   final AtomicInteger open = new AtomicInteger();
 
   HttpMetrics(Telemetry telemetry, MemoryBound bodies, MemoryBound responses) {
@@ -24,6 +26,7 @@ final class HttpMetrics {
     malformed = telemetry.counter("http.malformed", "Malformed HTTP requests.");
     timeouts =
         telemetry.counter("http.timeouts", "Connections closed because the client timed out.");
+    loopDelay = telemetry.loopDelay("http");
     telemetry.gauge("http.connections", "Open connections.", open::get);
     telemetry.gauge(
         "http.body.memory.bytes", "Memory held by large request bodies.", bodies::bytes);

@@ -46,6 +46,9 @@ final class ResponseWriter {
   private byte[] head = new byte[HEAD_BYTES];
   private int length;
 
+  /// Where the last request ID is in `head`.
+  private int idOffset;
+
   ResponseWriter(RequestIds ids, Counter sentBytes) {
     this.ids = ids;
     this.sentBytes = sentBytes;
@@ -83,6 +86,14 @@ final class ResponseWriter {
     return buffer;
   }
 
+  /// Returns the ID of the last response, or a new one for a request whose client has disconnected.
+  String requestId(boolean isWritten) {
+    if (!isWritten) {
+      ids.next(head, idOffset);
+    }
+    return new String(head, idOffset, RequestIds.CHARS, StandardCharsets.US_ASCII);
+  }
+
   private void head(Exchange exchange, ResponseBuffer body, int status) {
     length = 0;
     status(status);
@@ -92,6 +103,8 @@ final class ResponseWriter {
     append(exchange.isKeepAlive() ? KEEP_ALIVE : CLOSE);
     append(REQUEST_ID);
     reserve(RequestIds.CHARS);
+    idOffset = length;
+    exchange.setWritten();
     ids.next(head, length);
     length += RequestIds.CHARS;
     if (exchange.coding() != ContentCoding.IDENTITY) {

@@ -13,6 +13,29 @@ public class MeteredRequest {
   private @Nullable RequestMeter table;
   private @Nullable List<RequestMeter> otherTables;
 
+  private @Nullable RequestTrace trace;
+
+  /// Returns the ID that the client receives. Valid during [#count].
+  public String id() {
+    return "";
+  }
+
+  /// Returns the client's `traceparent` or `X-Amzn-Trace-Id` header, or null.
+  public @Nullable String traceHeader() {
+    return null;
+  }
+
+  public final void setTrace(RequestTrace started) {
+    trace = started;
+  }
+
+  /// Names a table in the trace.
+  public final void nameTable(String name) {
+    if (trace != null) {
+      trace.nameTable(name);
+    }
+  }
+
   /// @param meter null if the request does not count for the region
   public final void setRegion(@Nullable RequestMeter meter) {
     region = meter;
@@ -35,6 +58,9 @@ public class MeteredRequest {
   /// @param status the HTTP status; a server error is a failure
   /// @param error the error name, or empty on success
   public final void count(long nanos, int status, String error) {
+    if (trace != null) {
+      trace.finish(this, nanos, status, error);
+    }
     boolean isFailure = status >= 500;
     if (region != null) {
       region.record(nanos, error, isFailure);

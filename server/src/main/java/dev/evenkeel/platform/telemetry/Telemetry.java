@@ -111,6 +111,12 @@ public final class Telemetry {
     }
   }
 
+  /// Returns the histogram of how long one kind of event loop makes its tasks wait.
+  public LatencyHistogram loopDelay(String loop) {
+    return latency(
+        "event.loop.delay", "How late an event loop ran a task that was due.", "loop", loop);
+  }
+
   /// Registers a gauge that reads `value` on each scrape. A gauge with the same name and labels
   /// replaces the earlier one, as when a component is reopened. Gauges of different nodes coexist.
   ///

@@ -25,7 +25,16 @@ public final class LoadSample {
   /// above all of the older half.
   private static final double INCREASING_FRACTION = 0.9;
 
+  /// If one key has half of the requests, a quarter of the samples repeat their predecessor.
+  private static final float HOT_REPEATS = 0.25f;
+
+  private static final int SMOOTHING = 16;
+
   private int units;
+  private int lastHash;
+
+  /// The recent share of samples with the same partition key as the sample before.
+  private float repeats;
 
   /// Null until the first sample, because most partitions are idle.
   private volatile @Nullable AtomicReferenceArray<byte @Nullable []> keys;
@@ -47,6 +56,14 @@ public final class LoadSample {
       keys = known;
     }
     known.set(Math.floorMod(Math.floorDiv(units, UNITS_PER_SAMPLE), SAMPLES_MAX), key);
+    int hash = PartitionKeys.hash(key).hashCode();
+    repeats += ((hash == lastHash ? 1 : 0) - repeats) / SMOOTHING;
+    lastHash = hash;
+  }
+
+  /// Whether one partition key receives about half of the requests, or more.
+  public boolean hasHotKey() {
+    return repeats > HOT_REPEATS;
   }
 
   /// Returns a split key that gives each child half of the requests. Returns null if there are too

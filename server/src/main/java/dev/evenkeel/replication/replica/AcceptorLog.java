@@ -18,6 +18,7 @@ final class AcceptorLog {
   private final Environment environment;
   private final Executor serial;
   private final Deque<LogRecords.Encoded> waiting = new ArrayDeque<>(0);
+  private long sequence;
 
   AcceptorLog(LogGroup log, Environment environment, Executor serial) {
     this.log = log;
@@ -39,7 +40,13 @@ final class AcceptorLog {
     append(LogRecords.firstOfChild(birth));
   }
 
+  /// Returns the sequence number that the log reports when the last record is durable.
+  long sequence() {
+    return sequence;
+  }
+
   private void append(LogRecords.Encoded line) {
+    sequence++;
     if (!waiting.isEmpty() || !tryAppend(line)) {
       if (waiting.isEmpty()) {
         scheduleRetry();

@@ -24,10 +24,13 @@ import dev.evenkeel.data.model.AttributeValue.Bytes;
 import dev.evenkeel.data.model.Capacity;
 import dev.evenkeel.engine.paxos.Lease;
 import dev.evenkeel.engine.paxos.Member;
+import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.engine.storage.CorruptStoreException;
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.engine.storage.Lookup;
 import dev.evenkeel.platform.environment.Tasks;
+import dev.evenkeel.platform.telemetry.CallTimer;
+import dev.evenkeel.platform.telemetry.Counter;
 import dev.evenkeel.replication.partition.ChangeRecords;
 import dev.evenkeel.replication.partition.LoadSample;
 import dev.evenkeel.replication.partition.PageReader;
@@ -49,6 +52,7 @@ final class Reads {
   private final ItemStore store;
   private final Tasks tasks;
   private final long self;
+  private final Counter skippedTombstones;
   private final LoadSample load = new LoadSample();
   private final PartitionLimiter limiter;
 
@@ -56,6 +60,7 @@ final class Reads {
     this.replica = replica;
     this.store = node.store();
     this.self = node.self();
+    this.skippedTombstones = node.skippedTombstones();
     this.tasks = node.environment().tasks();
     this.limiter = new PartitionLimiter(node.limits(), replica.partition().table());
   }
@@ -63,6 +68,10 @@ final class Reads {
   /// See [StorageReplica#limiter].
   PartitionLimiter limiter() {
     return limiter;
+  }
+
+  void onArrival(CallTimer timer) {
+    timer.onArrival(NodeIdentity.node(self), load.hasHotKey());
   }
 
   /// Samples a write's key. Writes count towards the load just like reads.
@@ -87,8 +96,9 @@ final class Reads {
     }
   }
 
-  /// See [StorageReplica#read(byte\[\], boolean, Consumer)].
-  void item(byte[] key, boolean consistent, Consumer<ReadOutcome> done) {
+  /// See [StorageReplica#read(byte\[\], boolean, CallTimer, Consumer)].
+  void item(byte[] key, boolean consistent, CallTimer timer, Consumer<ReadOutcome> done) {
+    onArrival(timer);
     Lease lease = consistent ? replica.lease() : null;
     if (cannotServe(consistent, lease) || !PartitionKeys.isIn(replica.partition(), key)) {
       done.accept(notLeader());
@@ -104,7 +114,7 @@ final class Reads {
           done.accept(counted(new ReadOutcome.Item(BinaryItem.wrap(found.value())), lease));
       case Lookup.Absent _ -> done.accept(counted(new ReadOutcome.Item(null), lease));
       case Lookup.OnDisk _ ->
-          tasks.reads().execute(() -> done.accept(counted(fromDisk(key), lease)));
+          timer.submit(tasks.reads(), () -> done.accept(counted(fromDisk(key), lease)));
     }
   }
 
@@ -121,7 +131,8 @@ final class Reads {
   }
 
   /// See [StorageReplica#readMemory].
-  @Nullable Page pageFromMemory(PageRead read, boolean consistent) {
+  @Nullable Page pageFromMemory(PageRead read, boolean consistent, CallTimer timer) {
+    onArrival(timer);
     Lease lease = consistent ? replica.lease() : null;
     if (cannotServe(consistent, lease) || isOutOfRange(read)) {
       return null;
@@ -131,7 +142,9 @@ final class Reads {
       return null;
     }
     try {
+      long skipped = store.skippedTombstones();
       Page page = PageReader.readMemory(store, read);
+      countSkipped(skipped, timer);
       if (page != null) {
         sample(read);
         recordUsage(page.bytes() + page.fetchedBytes(), consistent);
@@ -143,17 +156,28 @@ final class Reads {
     }
   }
 
-  /// See [StorageReplica#read(PageRead, boolean, BooleanSupplier)].
-  PageOutcome page(PageRead read, boolean consistent, BooleanSupplier abandoned) {
+  /// See [StorageReplica#read(PageRead, boolean, BooleanSupplier, CallTimer)].
+  PageOutcome page(PageRead read, boolean consistent, BooleanSupplier abandoned, CallTimer timer) {
+    onArrival(timer);
     sample(read);
     if (!limiter.mayRead() && !cannotServe(consistent, replica.lease())) {
       return new ReadRejected(ApiException.busyPartition());
     }
+    long skipped = store.skippedTombstones();
     PageOutcome page = unthrottledPage(read, consistent, abandoned);
+    countSkipped(skipped, timer);
     if (page instanceof PageOutcome.Read(var found)) {
       recordUsage(found.bytes() + found.fetchedBytes(), consistent);
     }
     return page;
+  }
+
+  private void countSkipped(long before, CallTimer timer) {
+    long skipped = store.skippedTombstones() - before;
+    if (skipped > 0) {
+      skippedTombstones.add(skipped);
+      timer.onSkipped(skipped);
+    }
   }
 
   /// Reads a page without admission control.

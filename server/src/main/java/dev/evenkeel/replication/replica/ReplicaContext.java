@@ -12,6 +12,7 @@ import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.engine.wal.Log;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.telemetry.Counter;
 import dev.evenkeel.platform.telemetry.Probes;
 import java.io.IOException;
 import java.util.List;
@@ -28,6 +29,7 @@ public record ReplicaContext(
     ClockOffsets clocks,
     Options protocol,
     Probes probes,
+    Counter skippedTombstones,
     SnapshotRateLimiter snapshotLimiter,
     boolean isArchived,
     NodeLimits limits,

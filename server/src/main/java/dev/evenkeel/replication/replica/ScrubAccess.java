@@ -4,6 +4,7 @@ import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.data.model.PartitionSchema;
 import dev.evenkeel.engine.paxos.Participant;
+import dev.evenkeel.platform.telemetry.CallTimer;
 import dev.evenkeel.replication.partition.Command;
 import dev.evenkeel.replication.partition.Correction;
 import java.io.IOException;
@@ -105,7 +106,10 @@ public final class ScrubAccess {
     replica
         .serial()
         .execute(() ->
-            replica.writes().correct(correction, new Writes.Caller(result::complete, deadline)));
+            replica
+                .writes()
+                .correct(
+                    correction, new Writes.Caller(result::complete, deadline, CallTimer.NONE)));
     return switch (result.join()) {
       case WriteOutcome.Applied _ -> true;
       case WriteOutcome.ConditionFailed _ -> false;

@@ -33,6 +33,7 @@ import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.engine.wal.LogGroup;
 import dev.evenkeel.engine.wal.LogListener;
 import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.telemetry.CallTimer;
 import dev.evenkeel.replication.partition.ChangeRecords;
 import dev.evenkeel.replication.partition.SpeculativeState;
 import java.io.IOException;
@@ -61,7 +62,8 @@ public final class StorageReplica implements LocalReplica, LogListener {
   private final Participant participant;
   private final Writes writes;
   private final Reads reads;
-  private final MultiReads multiReads;
+  private final RequestQueues requests;
+  private final CommitTimes commitTimes = new CommitTimes();
 
   /// Why the replica has failed, or null. May be read on any thread.
   private volatile @Nullable String failed;
@@ -129,8 +131,8 @@ public final class StorageReplica implements LocalReplica, LogListener {
     this.snapshotInstaller = new SnapshotInstaller(this, node);
     this.progress = new StoreProgress(this, node, records);
     this.reads = new Reads(this, node);
-    this.writes = new Writes(this, node, speculative, records, reads);
-    this.multiReads = new MultiReads(this, node, reads);
+    this.writes = new Writes(this, node, speculative, records, reads, commitTimes);
+    this.requests = new RequestQueues(this, node, reads);
   }
 
   /// Creates a replica of a split child.
@@ -290,34 +292,17 @@ public final class StorageReplica implements LocalReplica, LogListener {
   // Requests.
 
   @Override
-  public void write(ItemWrite write, long deadline, Consumer<WriteOutcome> done) {
-    serial.execute(() -> writes.write(write, new Writes.Caller(done, deadline)));
+  public void write(ItemWrite write, long deadline, CallTimer timer, Consumer<WriteOutcome> done) {
+    requests.write(write, new Writes.Caller(done, deadline, timer));
   }
 
   @Override
-  public void handle(Request request, long deadline, Consumer<Outcome> done) {
-    switch (request) {
-      case Request.Change change -> change(change, deadline, done::accept);
-      case Request.MultiRead multiRead ->
-          serial.execute(() -> multiReads.handle(multiRead, done::accept));
-      case Request.Read(_, var key, var consistent) -> read(key, consistent, done::accept);
-      case Request.ReadPage(_, var page, var consistent) ->
-          blocking(() -> done.accept(read(page, consistent, () -> false)));
-      case Request.Describe(_, var consistent) ->
-          blocking(() -> done.accept(reads.description(consistent)));
-      case Request.FindSplitKey(_, var byLoad) ->
-          blocking(() -> done.accept(reads.splitKey(byLoad)));
-      case Request.ReadVersions versions -> global().handle(versions, done::accept);
-      case Request.ReadChanges changes -> blocking(() -> done.accept(read(changes)));
-    }
-  }
-
-  private void blocking(Runnable read) {
-    environment.tasks().reads().execute(read);
+  public void handle(Request request, long deadline, CallTimer timer, Consumer<Outcome> done) {
+    requests.handle(request, deadline, timer, done);
   }
 
   public void change(Request.Change change, long deadline, Consumer<WriteOutcome> done) {
-    serial.execute(() -> writes.change(change, new Writes.Caller(done, deadline)));
+    requests.change(change, new Writes.Caller(done, deadline, CallTimer.NONE));
   }
 
   /// Tracks changed items for requests for updates, and notifies the listener of each change.
@@ -348,7 +333,8 @@ public final class StorageReplica implements LocalReplica, LogListener {
   }
 
   @Override
-  public ChangesOutcome read(Request.ReadChanges request) {
+  public ChangesOutcome read(Request.ReadChanges request, CallTimer timer) {
+    reads.onArrival(timer);
     return reads.changes(request);
   }
 
@@ -359,18 +345,19 @@ public final class StorageReplica implements LocalReplica, LogListener {
   }
 
   @Override
-  public void read(byte[] key, boolean consistent, Consumer<ReadOutcome> done) {
-    reads.item(key, consistent, done);
+  public void read(byte[] key, boolean consistent, CallTimer timer, Consumer<ReadOutcome> done) {
+    reads.item(key, consistent, timer, done);
   }
 
   @Override
-  public @Nullable Page readMemory(PageRead read, boolean consistent) {
-    return reads.pageFromMemory(read, consistent);
+  public @Nullable Page readMemory(PageRead read, boolean consistent, CallTimer timer) {
+    return reads.pageFromMemory(read, consistent, timer);
   }
 
   @Override
-  public PageOutcome read(PageRead read, boolean consistent, BooleanSupplier abandoned) {
-    return reads.page(read, consistent, abandoned);
+  public PageOutcome read(
+      PageRead read, boolean consistent, BooleanSupplier abandoned, CallTimer timer) {
+    return reads.page(read, consistent, abandoned, timer);
   }
 
   /// Reads a consistent page for internal work, without consuming client capacity.
@@ -425,6 +412,7 @@ public final class StorageReplica implements LocalReplica, LogListener {
   public void receive(long from, Message message) {
     step(now -> {
       participant.receive(from, message, now);
+      commitTimes.onChosen(delivered, from, now);
       lag.onMessage(message);
       if (message instanceof Message.Prepare || message instanceof Message.LeaderProbe) {
         NonMembers.notify(this, node, from);
@@ -436,7 +424,9 @@ public final class StorageReplica implements LocalReplica, LogListener {
   public void durable(long sequence) {
     step(now -> {
       if (sequence > foreignAppends) {
+        commitTimes.onDurable(sequence, now);
         participant.durable(sequence - foreignAppends, now);
+        commitTimes.onChosen(delivered, 0, now);
       }
     });
   }

@@ -13,6 +13,8 @@ import dev.evenkeel.data.model.RecoveryWindow;
 import dev.evenkeel.data.model.Replication;
 import dev.evenkeel.engine.paxos.Lease;
 import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.telemetry.CallTimer;
+import dev.evenkeel.platform.telemetry.Stage;
 import dev.evenkeel.replication.partition.Command;
 import dev.evenkeel.replication.partition.Correction;
 import dev.evenkeel.replication.partition.Proposal;
@@ -23,6 +25,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +50,7 @@ final class Writes {
   private final AcceptorLog records;
   private final ReplicaContext.ReplicaHost host;
   private final CommitDelay commitDelay;
+  private final CommitTimes commitTimes;
   private final DiskReserve reserve;
   private final Reads reads;
   private final WriteEvaluator evaluator;
@@ -69,7 +73,9 @@ final class Writes {
       ReplicaContext node,
       SpeculativeState speculative,
       AcceptorLog records,
-      Reads reads) {
+      Reads reads,
+      CommitTimes commitTimes) {
+    this.commitTimes = commitTimes;
     this.reads = reads;
     this.replica = replica;
     this.environment = node.environment();
@@ -122,6 +128,7 @@ final class Writes {
   /// Called when this replica loses leadership.
   void onLeadershipLost() {
     splitProposer.onLeadershipLost(replica.lineage().inherits());
+    commitTimes.onLeadershipLost();
     Applier applier = replica.applier();
     applier.orphan();
     List<Proposal> orphans = applier.orphans();
@@ -133,8 +140,13 @@ final class Writes {
   /// A caller waiting for a response.
   ///
   /// @param deadline the deadline, on this node's monotonic clock
-  record Caller(Consumer<WriteOutcome> done, long deadline) {
-    static final Caller NONE = new Caller(_ -> {}, Long.MAX_VALUE);
+  record Caller(Consumer<WriteOutcome> done, long deadline, CallTimer timer) {
+    static final Caller NONE = new Caller(_ -> {}, Long.MAX_VALUE, CallTimer.NONE);
+
+    void continueOn(Executor executor, Runnable work) {
+      timer.lap(Stage.STORAGE);
+      timer.submit(executor, work);
+    }
 
     void accept(WriteOutcome outcome) {
       done.accept(outcome);
@@ -292,7 +304,7 @@ final class Writes {
           propose(entries, outcome, done);
         }
         case Verdict.OnDisk(var keys) -> warm(keys, done, retry);
-        case Verdict.Expensive(var evaluation) -> evaluateOnReadPool(evaluation, retry);
+        case Verdict.Expensive(var evaluation) -> evaluateOnReadPool(evaluation, done, retry);
       }
     } catch (IOException e) {
       done.accept(failure(e));
@@ -324,23 +336,21 @@ final class Writes {
 
   /// Evaluates expensive conditions on the read pool, where they block no other writes, then
   /// continues on the serial executor.
-  private void evaluateOnReadPool(Runnable evaluation, Runnable then) {
-    environment
-        .tasks()
-        .reads()
-        .execute(() -> {
+  private void evaluateOnReadPool(Runnable evaluation, Caller done, Runnable then) {
+    done.continueOn(
+        environment.tasks().reads(),
+        () -> {
           evaluation.run();
-          replica.serial().execute(then);
+          done.continueOn(replica.serial(), then);
         });
   }
 
   /// Loads items from disk on the read pool, so that the serial executor finds them in memory. If
   /// one has been evicted again by then, the second evaluation reads it from disk.
   private void warm(List<byte[]> keys, Caller done, Runnable then) {
-    environment
-        .tasks()
-        .reads()
-        .execute(() -> {
+    done.continueOn(
+        environment.tasks().reads(),
+        () -> {
           try {
             for (byte[] key : keys) {
               replica.store().get(key);
@@ -349,7 +359,7 @@ final class Writes {
             done.accept(failure(e));
             return;
           }
-          replica.serial().execute(then);
+          done.continueOn(replica.serial(), then);
         });
   }
 
@@ -413,24 +423,26 @@ final class Writes {
   /// if the lease is still held. An outcome based on an in-flight entry waits for that entry.
   private void respond(WriteOutcome outcome, @Nullable Proposal dependsOn, Caller done) {
     if (dependsOn != null) {
-      dependsOn.addWaiter(new PendingResponse(outcome, done, true, () -> {}));
+      done.timer.lap(Stage.STORAGE);
+      dependsOn.addWaiter(new PendingResponse(outcome, done, null, () -> {}));
     } else {
       done.accept(replica.lease() == null ? replica.notLeader() : outcome);
     }
   }
 
+  /// @param commit null if the outcome only depends on the proposal of another request
   private record PendingResponse(
-      WriteOutcome outcome, Caller done, boolean depends, Runnable onApplied)
+      WriteOutcome outcome, Caller done, CommitTimes.@Nullable Commit commit, Runnable onApplied)
       implements Proposal.Waiter {
     @Override
     public void applied() {
       onApplied.run();
-      done.accept(outcome);
+      respond(outcome);
     }
 
     @Override
     public void displaced() {
-      done.accept(new NotLeader(0));
+      respond(new NotLeader(0));
     }
 
     @Override
@@ -440,8 +452,17 @@ final class Writes {
 
     @Override
     public void lost(String reason) {
-      done.accept(
-          depends ? new WriteOutcome.Unavailable(reason) : new WriteOutcome.Unknown(reason));
+      respond(
+          commit == null ? new WriteOutcome.Unavailable(reason) : new WriteOutcome.Unknown(reason));
+    }
+
+    private void respond(WriteOutcome result) {
+      if (commit == null) {
+        done.timer.lap(Stage.QUORUM);
+      } else {
+        commit.report(done.timer);
+      }
+      done.accept(result);
     }
   }
 
@@ -488,15 +509,18 @@ final class Writes {
       return;
     }
     lastCommitMicros = micros;
+    done.timer.lap(Stage.STORAGE, now);
+    CommitTimes.Commit commit = new CommitTimes.Commit();
     Proposal proposal = new Proposal(slot, command, bytes);
     proposal.addWaiter(
         new PendingResponse(
             outcome,
             done,
-            false,
+            commit,
             () -> commitDelay.record(environment.clock().monotonicNanos() - now)));
     evaluator.onProposed(proposal);
     replica.participant().flush(now);
+    commitTimes.watch(commit, slot, records.sequence());
     replica.afterStep(now);
   }
 }

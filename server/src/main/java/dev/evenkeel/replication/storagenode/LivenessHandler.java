@@ -4,6 +4,7 @@ import dev.evenkeel.cluster.message.LivenessMessage;
 import dev.evenkeel.cluster.message.MessageHandler;
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.engine.paxos.PeerDisks;
+import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.engine.rpc.PeerListener;
 import dev.evenkeel.replication.replica.ReplicaContext;
 import dev.evenkeel.replication.replica.StorageReplica;
@@ -53,6 +54,9 @@ final class LivenessHandler implements MessageHandler<LivenessMessage>, PeerList
               node.replicas().stream().filter(each -> each.leader() == context.self()).toList());
         }
         if (!zones.of(from).isEmpty()) {
+          node.peers()
+              .delays()
+              .onRoundTrip(NodeIdentity.node(from), Math.max(0, now() - supported.sent()), now());
           node.peers().packetLoss().record(from, context.messenger().packets(from), now());
         }
       }

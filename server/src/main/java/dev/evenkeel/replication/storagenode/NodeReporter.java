@@ -3,8 +3,11 @@ package dev.evenkeel.replication.storagenode;
 import dev.evenkeel.cluster.admission.NodeLimits;
 import dev.evenkeel.cluster.message.ArchiveReport;
 import dev.evenkeel.cluster.message.NodeReport;
+import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.engine.wal.Log;
 import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.replica.DiskReserve;
 import dev.evenkeel.replication.replica.ReplicaContext;
 import dev.evenkeel.replication.replica.StorageReplica;
@@ -32,6 +35,8 @@ final class NodeReporter {
   private static final int RECOVERY_DIVISOR = 4;
 
   private final Clock clock;
+  private final Environment environment;
+  private final DelayMonitor delays;
   private final Log log;
   private final DiskReserve reserve;
   private final NodeLimits limits;
@@ -61,8 +66,12 @@ final class NodeReporter {
       ReplicaRegistry replicas,
       String zone,
       BooleanSupplier keepsMap,
-      StorageOptions options) {
+      StorageOptions options,
+      Telemetry telemetry) {
     this.clock = node.environment().clock();
+    this.environment = node.environment();
+    this.delays =
+        new DelayMonitor(NodeIdentity.node(node.self()), telemetry, clock.monotonicNanos());
     this.log = node.log();
     this.reserve = node.reserve();
     this.limits = node.limits();
@@ -101,7 +110,8 @@ final class NodeReporter {
         archiveReportSource.get(),
         NodeReport.VERSION,
         avoidsLeadership(),
-        reserve.spareBytes());
+        reserve.spareBytes(),
+        delays.delays());
   }
 
   /// See [Peers#setArchiveReportSource].
@@ -126,6 +136,7 @@ final class NodeReporter {
   /// @return whether this, or the effect of [#avoidLeadership], has changed
   boolean poll() {
     long delay = log.syncNanos(clock.monotonicNanos());
+    delays.poll(delay, environment.queueDelayNanos(), clock.monotonicNanos());
     boolean before = slow;
     slow = delay > (before ? slowNanos / RECOVERY_DIVISOR : slowNanos);
     boolean avoided = avoids;
@@ -146,6 +157,10 @@ final class NodeReporter {
       LOGGER.log(System.Logger.Level.INFO, "this node is no longer losing packets");
     }
     return true;
+  }
+
+  DelayMonitor delays() {
+    return delays;
   }
 
   PacketLoss packetLoss() {

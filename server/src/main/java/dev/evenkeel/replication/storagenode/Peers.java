@@ -5,13 +5,16 @@ import dev.evenkeel.cluster.message.GossipMessage;
 import dev.evenkeel.cluster.message.HealthVerdict;
 import dev.evenkeel.cluster.message.LivenessMessage;
 import dev.evenkeel.cluster.message.MonitoringMessage;
+import dev.evenkeel.cluster.message.NodeDelay;
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.NodeReport;
 import dev.evenkeel.cluster.message.PlacementMessage;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.paxos.PeerDisks;
 import dev.evenkeel.engine.rpc.CallOutcome;
+import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.telemetry.Metric;
 import dev.evenkeel.replication.replica.ReplicaContext;
 import java.io.IOException;
 import java.time.Duration;
@@ -56,6 +59,25 @@ public final class Peers {
 
   PacketLoss packetLoss() {
     return reporter.packetLoss();
+  }
+
+  DelayMonitor delays() {
+    return reporter.delays();
+  }
+
+  /// Returns the delays that this node or a connected one has last reported.
+  public List<NodeDelay> delaysOf(int number) {
+    return number == NodeIdentity.node(node.self())
+        ? delays().delays()
+        : node.messenger().connected().stream()
+            .filter(peer -> NodeIdentity.node(peer) == number)
+            .flatMap(peer -> status(peer).report().delays().stream())
+            .toList();
+  }
+
+  /// Adds the round trip to each peer to a gauge, in seconds.
+  public void addRoundTrips(Metric metric) {
+    delays().addRoundTrips(metric);
   }
 
   /// Returns the collector of the region's hot keys.

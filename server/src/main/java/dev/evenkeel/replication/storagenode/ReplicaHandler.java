@@ -7,6 +7,9 @@ import dev.evenkeel.cluster.message.PlacementMessage;
 import dev.evenkeel.cluster.message.ReplicaMessage;
 import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.engine.paxos.Message;
+import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.telemetry.CallTimer;
+import dev.evenkeel.platform.telemetry.Stage;
 import dev.evenkeel.replication.replica.ReplicaContext;
 import dev.evenkeel.replication.replica.SnapshotChunks;
 import dev.evenkeel.replication.replica.StorageReplica;
@@ -71,10 +74,18 @@ final class ReplicaHandler implements MessageHandler<ReplicaMessage> {
     if (replica == null) {
       respond.accept(new ReplicaMessage.ReplicaResponse(new NotLeader(0)));
     } else {
+      Clock clock = context.environment().clock();
+      long now = clock.monotonicNanos();
+      CallTimer timer = CallTimer.ofRemoteRequest(clock::monotonicNanos, now);
       replica.handle(
           request,
-          deadline(),
-          outcome -> respond.accept(new ReplicaMessage.ReplicaResponse(outcome)));
+          // The sender's own deadline is no later than this.
+          now + Request.DEADLINE.toNanos(),
+          timer,
+          outcome -> {
+            timer.lap(Stage.STORAGE);
+            respond.accept(new ReplicaMessage.ReplicaResponse(outcome, timer.work()));
+          });
     }
   }
 
@@ -88,11 +99,5 @@ final class ReplicaHandler implements MessageHandler<ReplicaMessage> {
     } catch (IOException e) {
       return SnapshotChunks.problem(String.valueOf(e.getMessage()));
     }
-  }
-
-  /// Returns the deadline for a request that arrives now. The sender's own deadline is no later
-  /// than this.
-  private long deadline() {
-    return context.environment().clock().monotonicNanos() + Request.DEADLINE.toNanos();
   }
 }

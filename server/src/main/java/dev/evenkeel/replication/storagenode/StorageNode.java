@@ -117,6 +117,8 @@ public final class StorageNode implements AutoCloseable {
             new ClockOffsets(setup.environment.clock()),
             setup.storage.protocol(),
             setup.telemetry.probes(),
+            setup.telemetry.counter(
+                "store.tombstones.skipped", "Deleted entries that queries and scans stepped over."),
             new SnapshotRateLimiter(setup.environment, setup.storage.copiedPerSecond()),
             setup.storage.backlog().isEnabled(),
             new NodeLimits(setup.environment.clock()::monotonicNanos, this::pressure),
@@ -143,7 +145,8 @@ public final class StorageNode implements AutoCloseable {
             replicas,
             zone.isEmpty() ? setup.zones.home() : zone,
             () -> routes.directory() != null,
-            setup.storage);
+            setup.storage,
+            setup.telemetry);
     setup.telemetry.gauge(
         "network.lossy",
         "1 while this node avoids leadership because of packet loss, otherwise 0.",

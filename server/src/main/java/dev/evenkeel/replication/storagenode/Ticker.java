@@ -132,9 +132,16 @@ final class Ticker implements AutoCloseable {
       long at = now + within.toNanos();
       // Reschedule an overdue timer too, which happens after the machine was suspended.
       if (at - due < 0 || due - now < 0) {
+        noteLateness(now);
         sleep(at);
       }
     });
+  }
+
+  private void noteLateness(long now) {
+    if (timer != null && now - due >= 0) {
+      reporter.delays().onTimer(now - due, now);
+    }
   }
 
   private void sleep(long deadline) {
@@ -164,6 +171,7 @@ final class Ticker implements AutoCloseable {
     }
     isIdle = false;
     long now = environment.clock().monotonicNanos();
+    noteLateness(now);
     renew(now);
     Set<Long> lapsed = new HashSet<>(context.support().lapsed(now));
     if (!lapsed.isEmpty()) {

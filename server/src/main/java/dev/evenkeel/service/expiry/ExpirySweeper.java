@@ -8,6 +8,7 @@ import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.task.BackgroundTask;
+import dev.evenkeel.platform.telemetry.CallTimer;
 import dev.evenkeel.platform.telemetry.Counter;
 import dev.evenkeel.platform.telemetry.Probes;
 import dev.evenkeel.platform.telemetry.Telemetry;
@@ -119,6 +120,7 @@ public final class ExpirySweeper {
       replica.write(
           deletion(table, item, now),
           ExpiryOptions.deadline(environment.clock()),
+          CallTimer.NONE,
           outcome::complete);
       outcomes.add(outcome);
     }

@@ -22,6 +22,7 @@ import dev.evenkeel.tools.cli.admin.PartitionsCommand;
 import dev.evenkeel.tools.cli.admin.PolicyCommand;
 import dev.evenkeel.tools.cli.admin.SafeToStopCommand;
 import dev.evenkeel.tools.cli.admin.ScrubCommand;
+import dev.evenkeel.tools.cli.admin.SlowCommand;
 import dev.evenkeel.tools.cli.admin.SplitCommand;
 import dev.evenkeel.tools.cli.admin.StatusCommand;
 import dev.evenkeel.tools.cli.admin.TransferCommand;
@@ -170,6 +171,7 @@ public final class RootCommand implements Runnable {
     commands.add("health", () -> new HealthCommand(context));
     commands.add("alarms", () -> AlarmsCommand.line(context));
     commands.add("availability", () -> new AvailabilityCommand(context));
+    commands.add("slow", () -> new SlowCommand(context));
     commands.add("hot", () -> new HotCommand(context));
     commands.add("canary", () -> CanaryCommand.line(context));
     commands.add("csm-agent", () -> new CsmAgentCommand(context));

@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import tools.jackson.core.JsonGenerator;
 
 /// Exports metrics by OTLP over HTTP, in its JSON encoding. Values are cumulative, so a failed
@@ -23,15 +25,25 @@ public record OtlpExporter(URI url, List<String> resource, Instant started) {
   private static final int CUMULATIVE = 2;
 
   public void export(List<Metric> metrics, Instant now) throws IOException {
+    post(
+        "/v1/metrics",
+        "Metrics",
+        out ->
+            metrics.stream()
+                .filter(metric -> !metric.points().isEmpty())
+                .forEach(metric -> write(metric, now, out)));
+  }
+
+  /// Sends one request of a signal. The URL may end with the path of the metrics.
+  ///
+  /// @param elements what the signal consists of, as in the name `resourceSpans`
+  void post(String path, String elements, Consumer<JsonGenerator> content) throws IOException {
     ByteArrayOutputStream body = new ByteArrayOutputStream();
     try (JsonGenerator out = JsonText.generator(body)) {
-      out.writeStartObject().writeArrayPropertyStart("resourceMetrics").writeStartObject();
+      out.writeStartObject().writeArrayPropertyStart("resource" + elements).writeStartObject();
       writeAttributes(resource, out.writeObjectPropertyStart("resource"));
-      out.writeEndObject().writeArrayPropertyStart("scopeMetrics").writeStartObject();
-      out.writeArrayPropertyStart("metrics");
-      metrics.stream()
-          .filter(metric -> !metric.points().isEmpty())
-          .forEach(metric -> write(metric, now, out));
+      out.writeEndObject().writeArrayPropertyStart("scope" + elements).writeStartObject();
+      content.accept(out.writeArrayPropertyStart(elements.toLowerCase(Locale.ROOT)));
       out.writeEndArray()
           .writeEndObject()
           .writeEndArray()
@@ -39,7 +51,8 @@ public record OtlpExporter(URI url, List<String> resource, Instant started) {
           .writeEndArray()
           .writeEndObject();
     }
-    JsonPost.below(url, "/v1/metrics").send(body.toByteArray());
+    JsonPost.below(URI.create(url.toString().replaceFirst("/v1/metrics/*$", "")), path)
+        .send(body.toByteArray());
   }
 
   private void write(Metric metric, Instant now, JsonGenerator out) {
@@ -82,12 +95,15 @@ public record OtlpExporter(URI url, List<String> resource, Instant started) {
         .writeArray(LatencyHistogram.boundsSeconds(), 0, LatencyHistogram.BUCKETS - 1);
   }
 
-  private static void writeAttributes(List<String> pairs, JsonGenerator out) {
+  /// @param pairs alternating keys and values, which are strings or integers
+  static void writeAttributes(List<?> pairs, JsonGenerator out) {
     out.writeArrayPropertyStart("attributes");
     for (int i = 0; i < pairs.size(); i += 2) {
-      out.writeStartObject().writeStringProperty("key", pairs.get(i));
+      Object value = pairs.get(i + 1);
+      out.writeStartObject().writeStringProperty("key", pairs.get(i).toString());
       out.writeObjectPropertyStart("value")
-          .writeStringProperty("stringValue", pairs.get(i + 1))
+          .writeStringProperty(
+              value instanceof Number ? "intValue" : "stringValue", value.toString())
           .writeEndObject()
           .writeEndObject();
     }

@@ -28,6 +28,7 @@ import dev.evenkeel.engine.storage.MemoryItemStore;
 import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.runtime.RealEnvironment;
+import dev.evenkeel.platform.telemetry.CallTimer;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.NodeFile;
 import dev.evenkeel.replication.storagenode.StorageNode;
@@ -151,7 +152,9 @@ public final class OnePartition implements AutoCloseable {
   public MultiReadOutcome multiRead(Request.MultiRead request) {
     CompletableFuture<MultiReadOutcome> outcome = new CompletableFuture<>();
     long deadline = environment.clock().monotonicNanos() + Request.DEADLINE.toNanos();
-    replica().handle(request, deadline, found -> outcome.complete((MultiReadOutcome) found));
+    replica()
+        .handle(
+            request, deadline, CallTimer.NONE, found -> outcome.complete((MultiReadOutcome) found));
     return outcome.orTimeout(30, TimeUnit.SECONDS).join();
   }
 
@@ -213,7 +216,7 @@ public final class OnePartition implements AutoCloseable {
   public @Nullable BinaryItem read(String key) {
     CompletableFuture<ReadOutcome> outcome = new CompletableFuture<>();
     byte[] stored = StoredKeys.item(TABLE.id(), new AttributeValue.S(key), null);
-    replica().read(stored, true, outcome::complete);
+    replica().read(stored, true, CallTimer.NONE, outcome::complete);
     if (outcome.orTimeout(30, TimeUnit.SECONDS).join() instanceof ReadOutcome.Item(var item)) {
       return item;
     }
@@ -227,7 +230,7 @@ public final class OnePartition implements AutoCloseable {
   public ChangesPage page(ChangePosition after) {
     Request.ReadChanges request =
         new Request.ReadChanges(TABLE.id(), after, Integer.MAX_VALUE, Long.MAX_VALUE, true);
-    if (replica().read(request) instanceof ChangesOutcome.Read(var page)) {
+    if (replica().read(request, CallTimer.NONE) instanceof ChangesOutcome.Read(var page)) {
       return page;
     }
     throw new AssertionError("not read");

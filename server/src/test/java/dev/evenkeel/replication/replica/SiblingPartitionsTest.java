@@ -21,6 +21,7 @@ import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.TableSchema;
+import dev.evenkeel.platform.telemetry.CallTimer;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -59,7 +60,7 @@ public class SiblingPartitionsTest {
   private static Outcome send(OnePartition node, StorageReplica replica, Request request) {
     CompletableFuture<Outcome> outcome = new CompletableFuture<>();
     long deadline = node.environment().clock().monotonicNanos() + Request.DEADLINE.toNanos();
-    replica.handle(request, deadline, outcome::complete);
+    replica.handle(request, deadline, CallTimer.NONE, outcome::complete);
     return outcome.orTimeout(30, TimeUnit.SECONDS).join();
   }
 

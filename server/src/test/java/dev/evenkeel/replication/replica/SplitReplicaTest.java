@@ -15,6 +15,7 @@ import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.AttributeValue.Bytes;
 import dev.evenkeel.data.model.Partition;
+import dev.evenkeel.platform.telemetry.CallTimer;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -40,7 +41,7 @@ public class SplitReplicaTest {
     CompletableFuture<Outcome> outcome = new CompletableFuture<>();
     long deadline = node.environment().clock().monotonicNanos() + Request.DEADLINE.toNanos();
     StorageReplica replica = Objects.requireNonNull(node.node().replica(request.group()));
-    replica.handle(request, deadline, outcome::complete);
+    replica.handle(request, deadline, CallTimer.NONE, outcome::complete);
     return outcome.orTimeout(30, TimeUnit.SECONDS).join();
   }
 

@@ -4,6 +4,7 @@ import dev.evenkeel.cluster.message.ItemWrite;
 import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.platform.telemetry.CallTimer;
 import dev.evenkeel.replication.replica.OnePartition;
 import dev.evenkeel.replication.replica.StorageReplica;
 import java.nio.file.Path;
@@ -85,6 +86,7 @@ final class LogReplicaJoin {
     leader.write(
         new ItemWrite(OnePartition.TABLE, key, null, null, change),
         System.nanoTime() + Duration.ofMinutes(1).toNanos(),
+        CallTimer.NONE,
         outcome -> {
           if (outcome instanceof WriteOutcome.Applied) {
             done.run();

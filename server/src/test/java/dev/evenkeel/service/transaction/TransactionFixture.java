@@ -34,6 +34,7 @@ import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.Network;
 import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.task.TaskRunner;
+import dev.evenkeel.platform.telemetry.CallTimer;
 import dev.evenkeel.platform.telemetry.Probes;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.replica.OnePartition;
@@ -383,7 +384,10 @@ final class TransactionFixture implements ReplicaLocator, AfterEachCallback {
     long deadline = node.environment().clock().monotonicNanos() + Request.DEADLINE.toNanos();
     replica(request.group())
         .handle(
-            request, deadline, outcome -> done.accept(new ReplicaMessage.ReplicaResponse(outcome)));
+            request,
+            deadline,
+            CallTimer.NONE,
+            outcome -> done.accept(new ReplicaMessage.ReplicaResponse(outcome)));
   }
 
   // Background loops.
@@ -467,7 +471,7 @@ final class TransactionFixture implements ReplicaLocator, AfterEachCallback {
   String value(TableSchema table, String key) {
     byte[] stored = StoredKeys.item(table.id(), new AttributeValue.S(key), null);
     CompletableFuture<ReadOutcome> outcome = new CompletableFuture<>();
-    replica(table.id()).read(stored, true, outcome::complete);
+    replica(table.id()).read(stored, true, CallTimer.NONE, outcome::complete);
     return outcome.join() instanceof ReadOutcome.Item(var item)
             && item != null
             && item.get("v") instanceof AttributeValue.S(var value)

@@ -40,7 +40,8 @@ class AdmissionServersTest {
                         about.archiveReport(),
                         about.version(),
                         false,
-                        about.spareBytes()))
+                        about.spareBytes(),
+                        about.delays()))
                 : message);
     region.sleep(RegionCalls.SECOND);
     return Objects.requireNonNull(List.copyOf(region.region().nodes()).getLast().storage()).peers();

@@ -6,6 +6,7 @@ import dev.evenkeel.cluster.message.NotLeader;
 import dev.evenkeel.cluster.message.ReadOutcome;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.platform.telemetry.CallTimer;
 import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
@@ -73,6 +74,6 @@ class LeaseReadTest {
     StorageReplica replica =
         Objects.requireNonNull(Objects.requireNonNull(leader.storage()).replica(GROUP));
     byte[] key = StoredKeys.item(GROUP, new AttributeValue.S("a"), new AttributeValue.S("b"));
-    replica.read(key, true, outcomes::add);
+    replica.read(key, true, CallTimer.NONE, outcomes::add);
   }
 }

@@ -16,6 +16,7 @@ import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.engine.paxos.Configuration;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.runtime.MemoryObjectStore;
+import dev.evenkeel.platform.telemetry.CallTimer;
 import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.simulation.SimulatedDisk;
 import dev.evenkeel.simulation.ZonedNode;
@@ -117,7 +118,11 @@ class PreloadTest {
             .filter(group -> !ReservedGroups.has(group))
             .max()
             .orElseThrow();
-    system.write(emptyPlacement(newest + 1, system.configuration()), Long.MAX_VALUE, _ -> {});
+    system.write(
+        emptyPlacement(newest + 1, system.configuration()),
+        Long.MAX_VALUE,
+        CallTimer.NONE,
+        _ -> {});
     region.whenReceived(message -> {
       assertThat(message).isNotInstanceOf(PlacementMessage.Preload.class);
       return message;

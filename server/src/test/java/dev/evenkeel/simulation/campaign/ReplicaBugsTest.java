@@ -58,17 +58,17 @@ class ReplicaBugsTest {
             "ZonePartitions",
             "checks leadership instead of the lease on reads",
             "replication/replica/Reads.java",
-            "Consumer<ReadOutcome> done) {\n    Lease lease = consistent ? replica.lease() : null;\n"
+            "Consumer<ReadOutcome> done) {\n    onArrival(timer);\n    Lease lease = consistent ? replica.lease() : null;\n"
                 + "    if (cannotServe(consistent, lease) ||",
-            "Consumer<ReadOutcome> done) {\n    Lease lease = null;\n"
+            "Consumer<ReadOutcome> done) {\n    onArrival(timer);\n    Lease lease = null;\n"
                 + "    if (consistent && !replica.participant().leads() || !replica.state().isServing() ||"),
         withFaults(
             "ZonePartitions",
             "serves a consistent read from any replica",
             "replication/replica/Reads.java",
-            "Consumer<ReadOutcome> done) {\n    Lease lease = consistent ? replica.lease() : null;\n"
+            "Consumer<ReadOutcome> done) {\n    onArrival(timer);\n    Lease lease = consistent ? replica.lease() : null;\n"
                 + "    if (cannotServe(consistent, lease) ||",
-            "Consumer<ReadOutcome> done) {\n    Lease lease = null;\n"
+            "Consumer<ReadOutcome> done) {\n    onArrival(timer);\n    Lease lease = null;\n"
                 + "    if (!replica.state().isServing() ||"),
         withFaults(
             "ColdStore",

@@ -67,6 +67,7 @@ final class Operator {
     admin.tryOnce("VerifyArchive", "{}");
     admin.tryOnce("SnapshotArchive", "{}");
     admin.tryOnce("StartScrub", "{}");
+    admin.tryOnce("DescribeSlowRequests", "{}");
     admin.tryOnce("InvitePeer", "{'Url':'https://local'}");
     ZonedNode node = admin.anyNode();
     switch (random.nextInt(3)) {
@@ -114,6 +115,7 @@ final class Operator {
           response -> response.body().contains("\"alarm\":\"CanarySilent\""));
     }
     calls.ok("DescribeCanaries", "{}");
+    calls.ok("DescribeSlowRequests", "{}");
     calls.until("DescribeActivity", "{}", response -> response.body().contains("\"processes\":"));
     calls.until(
         "DescribeHealth", "{}", response -> response.body().contains("\"state\":\"sound\""));

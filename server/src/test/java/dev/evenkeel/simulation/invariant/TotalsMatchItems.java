@@ -13,6 +13,7 @@ import dev.evenkeel.data.expression.Operand;
 import dev.evenkeel.data.expression.Path;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.node.Database;
+import dev.evenkeel.platform.telemetry.CallTimer;
 import dev.evenkeel.replication.replica.ReplicaState;
 import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.simulation.Region;
@@ -82,7 +83,8 @@ public final class TotalsMatchItems implements Invariant {
         replica.read(
             new PageRead(range, false, Integer.MAX_VALUE, Long.MAX_VALUE, HAS_V, null),
             false,
-            () -> false);
+            () -> false,
+            CallTimer.NONE);
     if (outcome instanceof PageOutcome.Read(var page)) {
       return page;
     }

@@ -13,6 +13,7 @@ import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.task.BackgroundTask;
+import dev.evenkeel.platform.telemetry.CallTimer;
 import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.storagenode.LocalNodes;
 import java.time.Duration;
@@ -102,7 +103,10 @@ public final class LoadSplitter {
   private static @Nullable Bytes findSplitKey(Table table, StorageReplica replica) {
     CompletableFuture<Outcome> outcome = new CompletableFuture<>();
     replica.handle(
-        new Request.FindSplitKey(replica.group(), true), Long.MAX_VALUE, outcome::complete);
+        new Request.FindSplitKey(replica.group(), true),
+        Long.MAX_VALUE,
+        CallTimer.NONE,
+        outcome::complete);
     if (!(outcome.join() instanceof DescriptionOutcome.SplitKey(var middle))) {
       return null;
     }

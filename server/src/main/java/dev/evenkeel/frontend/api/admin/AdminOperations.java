@@ -23,6 +23,7 @@ public final class AdminOperations {
       Map.ofEntries(
           Map.entry("/admin/v1/partitions", SERVICE + ".ListPartitions"),
           Map.entry("/admin/v1/split", SERVICE + ".SplitPartition"),
+          Map.entry("/admin/v1/slow", SERVICE + ".DescribeSlowRequests"),
           Map.entry("/admin/v1/hot", SERVICE + ".ListHotKeys"),
           Map.entry("/admin/v1/nodes", SERVICE + ".ListNodes"),
           Map.entry("/admin/v1/drain", SERVICE + ".DrainNode"),

@@ -182,7 +182,7 @@ public final class Query implements Operation {
             return response.of(
                 trimmed(admitted.read(bounded, reply::isAbandoned), query, read), reply.budget());
           };
-      tasks.fork(name(), () -> reply.complete(found));
+      reply.completeBlocking(tasks, found);
     }
   }
 

@@ -107,7 +107,7 @@ final class Scan implements Operation {
   @Override
   public void run(Members in, Reply reply) {
     service.count(reply.caller(), in.need(TABLE_NAME), false);
-    tasks.fork(name(), () -> reply.complete(() -> respond(in, reply)));
+    reply.completeBlocking(tasks, () -> respond(in, reply));
   }
 
   private Response respond(Members in, Reply reply) {

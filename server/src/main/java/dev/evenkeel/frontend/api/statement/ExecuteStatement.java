@@ -106,7 +106,7 @@ final class ExecuteStatement implements Operation {
                     reply.complete(() -> read(read, GetItem.item(outcome), in, reply.budget())));
       }
       case PreparedStatement.Search search ->
-          tasks.fork(name(), () -> reply.complete(() -> search(search, parameters, in, reply)));
+          reply.completeBlocking(tasks, () -> search(search, parameters, in, reply));
     }
   }
 

@@ -1,0 +1,154 @@
+package dev.evenkeel.platform.telemetry;
+
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/// Measures where one client request spends its time.
+///
+/// The code that serves a request runs in its trace's scope, where the router finds the trace and
+/// times each call to a partition. Calls may run in parallel and end on any thread. Only the
+/// *critical path* counts, so the stages add up to the request's duration.
+public final class RequestTrace {
+  private static final ScopedValue<RequestTrace> CURRENT = ScopedValue.newInstance();
+
+  private final LongSupplier clock;
+  private final Listener listener;
+  private final String operation;
+
+  /// The call that ended last.
+  private final AtomicReference<@Nullable CallTimer> calls = new AtomicReference<>();
+
+  private final long[] nanos = new long[Stage.ALL.size()];
+  private String table = "";
+  private int steps;
+  private @Nullable CallTimer slowest;
+
+  /// Receives finished requests.
+  @FunctionalInterface
+  public interface Listener {
+    /// Runs on the event loop. `request` is valid only during this call.
+    void onFinished(
+        RequestTrace trace, MeteredRequest request, long nanos, int status, String error);
+  }
+
+  /// @param clock the monotonic clock, in nanoseconds
+  public RequestTrace(LongSupplier clock, Listener listener, String operation) {
+    this.clock = clock;
+    this.listener = listener;
+    this.operation = operation;
+  }
+
+  /// Runs work in this trace's scope.
+  public void run(Runnable work) {
+    ScopedValue.where(CURRENT, this).run(work);
+  }
+
+  /// Returns a task that continues the current request, if there is one, on another thread.
+  public static Runnable continued(Runnable work) {
+    if (!CURRENT.isBound()) {
+      return work;
+    }
+    RequestTrace trace = CURRENT.get();
+    CallTimer wait = trace.newTimer();
+    return () -> {
+      wait.lap(Stage.QUEUE);
+      trace.add(wait);
+      trace.run(work);
+    };
+  }
+
+  /// Starts timing a call for the current request, if there is one.
+  public static CallTimer startCall() {
+    return CURRENT.isBound() ? CURRENT.get().newTimer() : CallTimer.NONE;
+  }
+
+  private CallTimer newTimer() {
+    return new CallTimer(clock, this, clock.getAsLong());
+  }
+
+  void add(CallTimer call) {
+    do {
+      call.previous = calls.get();
+    } while (!calls.compareAndSet(call.previous, call));
+  }
+
+  void nameTable(String name) {
+    table = table.isEmpty() ? name : table;
+  }
+
+  public String operation() {
+    return operation;
+  }
+
+  /// Follows the critical path backwards from the response.
+  void finish(MeteredRequest request, long totalNanos, int status, String error) {
+    long cursor = clock.getAsLong();
+    long start = cursor - totalNanos;
+    long longest = -1;
+    Stage gap = Stage.RESPONSE;
+    for (CallTimer call = calls.get(); call != null; call = call.previous) {
+      long idle = Math.clamp(cursor - call.lastNanos, 0, cursor - start);
+      nanos[(call.isCall() ? gap : Stage.ADMISSION).index()] += idle;
+      cursor -= idle;
+      long part = Math.clamp(cursor - call.startNanos, 0, cursor - start);
+      count(call, part);
+      steps +=
+          call.isCall() && 2 * part > call.lastNanos - call.startNanos
+              ? Math.max(1, call.roundTrips)
+              : 0;
+      cursor -= part;
+      if (call.isCall() && part > longest) {
+        longest = part;
+        slowest = call;
+      }
+      gap = call.isCall() ? Stage.ROUTING : Stage.ADMISSION;
+    }
+    nanos[Stage.ADMISSION.index()] += cursor - start;
+    listener.onFinished(this, request, totalNanos, status, error);
+  }
+
+  /// Adds a call's stages, scaled to the part of it that no later call overlaps.
+  private void count(CallTimer call, long part) {
+    double share = (double) part / Math.max(1, call.lastNanos - call.startNanos);
+    for (int stage = 0; stage < nanos.length; stage++) {
+      nanos[stage] += (long) (share * call.nanos[stage]);
+    }
+  }
+
+  /// Returns the time of a stage, once the request has finished.
+  public long nanos(Stage stage) {
+    return nanos[stage.index()];
+  }
+
+  /// Describes the request, once it has finished.
+  public RequestRecord toRecord(String id, long totalNanos, int status, String error) {
+    Map<Stage, Long> stages = new EnumMap<>(Stage.class);
+    Stage.ALL.stream()
+        .filter(stage -> nanos(stage) > 0)
+        .forEach(stage -> stages.put(stage, nanos(stage)));
+    @Nullable CallTimer decisive = slowest;
+    long scanned = 0;
+    long returned = 0;
+    long skipped = 0;
+    for (CallTimer call = calls.get(); call != null; call = call.previous) {
+      decisive = call.isUnsuccessful() && !error.isEmpty() ? call : decisive;
+      scanned += call.scanned;
+      returned += call.returned;
+      skipped += call.skipped;
+    }
+    return new RequestRecord(
+        id,
+        operation,
+        table,
+        status,
+        error,
+        totalNanos,
+        stages,
+        steps,
+        decisive == null ? RequestRecord.Call.NONE : decisive.summary(),
+        new RequestRecord.Entries(scanned, returned, skipped));
+  }
+}

@@ -1,0 +1,174 @@
+package dev.evenkeel.replication.storagenode;
+
+import dev.evenkeel.cluster.message.NodeDelay;
+import dev.evenkeel.platform.telemetry.LatencyHistogram;
+import dev.evenkeel.platform.telemetry.Metric;
+import dev.evenkeel.platform.telemetry.Telemetry;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+
+/// Measures the delays of a node's threads, disk and links, for its heartbeats; see [NodeDelay].
+/// They explain slow requests and appear in the status, but affect no decision. Thread-safe.
+final class DelayMonitor {
+  /// A peak is reported for one to two of these periods.
+  private static final long PEAK_NANOS = Duration.ofSeconds(4).toNanos();
+
+  /// Round trips are averaged over this period. The lower of two consecutive averages counts, so
+  /// that a pause of the peer is not a slow link.
+  private static final long ROUND_TRIP_NANOS = Duration.ofSeconds(1).toNanos();
+
+  private static final long NOTICEABLE_NANOS = Duration.ofMillis(5).toNanos();
+
+  /// A disk or link is a problem once it has been this slow for [#LASTING_NANOS], and until its
+  /// delay has halved.
+  private static final long SLOW_NANOS = Duration.ofMillis(50).toNanos();
+
+  private static final long LASTING_NANOS = Duration.ofSeconds(15).toNanos();
+
+  private final int self;
+  private final LatencyHistogram timerDelay;
+  private final LatencyHistogram networkDelay;
+
+  /// Guards the next three fields.
+  private final ReentrantLock lock = new ReentrantLock();
+
+  private final Series threads;
+  private final Series disk;
+
+  /// By node number.
+  private final Map<Integer, Link> links = new TreeMap<>();
+
+  private volatile List<NodeDelay> delays = List.of();
+
+  /// The recent values of one delay.
+  private static final class Series {
+    private long periodStart;
+    private long peak;
+    private long earlierPeak;
+    private long fastAt;
+    private boolean isLasting;
+
+    Series(long now) {
+      periodStart = now;
+      fastAt = now;
+    }
+
+    /// @param threadNanos the delay of threads, which makes everything look slow
+    void add(long nanos, long threadNanos, long now) {
+      if (now - periodStart >= PEAK_NANOS) {
+        periodStart = now;
+        earlierPeak = peak;
+        peak = 0;
+      }
+      peak = Math.max(peak, nanos);
+      fastAt = nanos < SLOW_NANOS ? now : fastAt;
+      isLasting =
+          isLasting
+              ? nanos >= SLOW_NANOS / 2
+              : now - fastAt >= LASTING_NANOS && nanos > threadNanos;
+    }
+
+    long peak() {
+      return Math.max(peak, earlierPeak);
+    }
+
+    void report(NodeDelay.Source source, int peer, List<NodeDelay> into) {
+      if (peak() >= NOTICEABLE_NANOS) {
+        int millis = Math.clamp(TimeUnit.NANOSECONDS.toMillis(peak()), 0, Integer.MAX_VALUE);
+        into.add(new NodeDelay(source, peer, millis, isLasting));
+      }
+    }
+  }
+
+  private static final class Link {
+    private final Series series;
+    private long periodStart;
+    private long sum;
+    private int count;
+    private long lastAverage;
+
+    Link(long now) {
+      series = new Series(now);
+      periodStart = now;
+    }
+
+    void add(long nanos, long threadNanos, long now) {
+      if (now - periodStart >= ROUND_TRIP_NANOS) {
+        series.add(Math.min(sum / count, lastAverage), threadNanos, now);
+        lastAverage = sum / count;
+        periodStart = now;
+        sum = 0;
+        count = 0;
+      }
+      sum += nanos;
+      count++;
+    }
+  }
+
+  DelayMonitor(int self, Telemetry telemetry, long now) {
+    this.self = self;
+    this.threads = new Series(now);
+    this.disk = new Series(now);
+    this.timerDelay = telemetry.loopDelay("timer");
+    this.networkDelay = telemetry.loopDelay("network");
+  }
+
+  /// Records how late the node's timer has fired.
+  void onTimer(long lateNanos, long now) {
+    timerDelay.record(lateNanos);
+    locked(() -> threads.add(lateNanos, Long.MAX_VALUE, now));
+  }
+
+  void onRoundTrip(int peer, long nanos, long now) {
+    locked(() -> links.computeIfAbsent(peer, _ -> new Link(now)).add(nanos, threads.peak(), now));
+  }
+
+  /// Updates [#delays].
+  ///
+  /// @param networkNanos how long a task waits for the network thread
+  void poll(long syncNanos, long networkNanos, long now) {
+    networkDelay.record(networkNanos);
+    List<NodeDelay> all = new ArrayList<>();
+    locked(() -> {
+      threads.add(networkNanos, Long.MAX_VALUE, now);
+      disk.add(syncNanos, threads.peak(), now);
+      links.values().removeIf(link -> now - link.periodStart > 2 * PEAK_NANOS);
+      threads.report(NodeDelay.Source.CPU, 0, all);
+      disk.report(NodeDelay.Source.DISK, 0, all);
+      links.forEach((peer, link) -> link.series.report(NodeDelay.Source.LINK, peer, all));
+    });
+    all.sort(Comparator.comparingInt(NodeDelay::millis).reversed());
+    delays = List.copyOf(all);
+  }
+
+  List<NodeDelay> delays() {
+    return delays;
+  }
+
+  /// Adds the latest round trip to each peer, in seconds.
+  void addRoundTrips(Metric metric) {
+    locked(() ->
+        links.forEach((peer, link) ->
+            metric.add(
+                link.lastAverage / 1e9,
+                "node",
+                Integer.toString(self),
+                "peer",
+                Integer.toString(peer))));
+  }
+
+  private void locked(Runnable work) {
+    lock.lock();
+    try {
+      work.run();
+    } finally {
+      lock.unlock();
+    }
+  }
+}
