@@ -81,9 +81,16 @@ class NodeGaugesTest {
   }
 
   @Test
-  void logAndRpcGaugesArePerNode() {
+  void logStoreAndRpcMetricsArePerNode() {
     for (String family :
-        List.of("wal_segments_live", "wal_pending_bytes", "rpc_peers", "rpc_calls_in_flight")) {
+        List.of(
+            "wal_segments_live",
+            "wal_pending_bytes",
+            "rpc_peers",
+            "rpc_calls_in_flight",
+            "disk_free_bytes",
+            "store_compaction_debt_bytes",
+            "store_cache_hits_total")) {
       assertThat(series("evenkeel_" + family + "{"))
           .as(family)
           .extracting(line -> line.substring(0, line.indexOf('}')))

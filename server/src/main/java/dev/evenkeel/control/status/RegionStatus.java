@@ -108,6 +108,7 @@ public final class RegionStatus {
   }
 
   public static void registerGauges(Telemetry telemetry, LocalNodes nodes, Zones zones) {
+    telemetry.collect("stores", () -> StoreMetrics.collect(nodes, zones));
     for (int index = 0; index < nodes.size(); index++) {
       int nodeIndex = index;
       // Look the node up on each use, because a reopened node replaces its predecessor in the list.

@@ -317,7 +317,7 @@ public final class MemoryItemStore implements ItemStore {
 
   @Override
   public StoreGauges gauges() {
-    return new StoreGauges(versions.size(), bytes.sum(), 0, 0, 0, false);
+    return new StoreGauges(versions.size(), bytes.sum(), 0, 0, 0, false, 0, 0, 0);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.evenkeel.engine.storage;
 
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -17,6 +18,7 @@ final class RocksCursor implements Cursor {
   private final Slice to;
   private final ReadOptions options;
   private final RocksIterator items;
+  private @Nullable CacheCounts cache;
   private boolean started;
 
   /// Whether the cursor is positioned at an item.
@@ -34,6 +36,12 @@ final class RocksCursor implements Cursor {
     this.to = new Slice(range.to());
     this.options = options.setIterateLowerBound(from).setIterateUpperBound(to);
     this.items = store.database().newIterator(options);
+  }
+
+  /// Counts this memory-only scan as one hit or miss when it is closed.
+  RocksCursor countedIn(CacheCounts counts) {
+    cache = counts;
+    return this;
   }
 
   @Override
@@ -114,6 +122,9 @@ final class RocksCursor implements Cursor {
     options.close();
     to.close();
     from.close();
+    if (cache != null) {
+      cache.count(!cutShort);
+    }
     whenClosed.run();
   }
 

@@ -3,6 +3,7 @@ package dev.evenkeel.engine.storage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,8 @@ public final class RocksItemStore implements ItemStore {
   private final CompactRangeOptions compaction =
       new CompactRangeOptions().setExclusiveManualCompaction(false);
   private final ReferenceCount references = new ReferenceCount();
+  private final CacheCounts cache = new CacheCounts();
+  private final LongAdder writeStalls = new LongAdder();
   private final ReentrantLock closing = new ReentrantLock();
 
   /// Guarded by `closing`.
@@ -132,11 +135,13 @@ public final class RocksItemStore implements ItemStore {
     }
     try {
       byte @Nullable [] value = database.get(memoryTier, key);
+      cache.count(true);
       if (value == null) {
         return Lookup.ABSENT;
       }
       return value.length == 0 ? Lookup.ON_DISK : new Lookup.Found(value);
     } catch (RocksDBException e) {
+      cache.count(false);
       // The error is not lost: the caller falls back to get(), which hits it again and reports it.
       return Lookup.ON_DISK;
     } finally {
@@ -174,7 +179,11 @@ public final class RocksItemStore implements ItemStore {
     try {
       database.write(options, ((RocksBatch) batch).changesForWrite());
     } catch (RocksDBException e) {
-      throw failure.ofWrite("write", e);
+      IOException error = failure.ofWrite("write", e);
+      if (error instanceof StalledStoreException) {
+        writeStalls.increment();
+      }
+      throw error;
     } finally {
       references.release();
     }
@@ -205,7 +214,7 @@ public final class RocksItemStore implements ItemStore {
         new ReadOptions()
             .setReadTier(ReadTier.BLOCK_CACHE_TIER)
             .setBackgroundPurgeOnIteratorCleanup(true);
-    return cursor(options, new RocksCursor.ScanRange(from, to, descending));
+    return cursor(options, new RocksCursor.ScanRange(from, to, descending)).countedIn(cache);
   }
 
   @Override
@@ -223,7 +232,7 @@ public final class RocksItemStore implements ItemStore {
   }
 
   /// Creates a cursor that releases the caller's database reference when it is closed.
-  private Cursor cursor(ReadOptions options, RocksCursor.ScanRange range) {
+  private RocksCursor cursor(ReadOptions options, RocksCursor.ScanRange range) {
     return new RocksCursor(
         new RocksCursor.RocksStoreHandle(database, failure, references::release), options, range);
   }
@@ -307,7 +316,10 @@ public final class RocksItemStore implements ItemStore {
           gauge("rocksdb.estimate-table-readers-mem"),
           gauge("rocksdb.total-sst-files-size"),
           gauge("rocksdb.estimate-pending-compaction-bytes"),
-          gauge("rocksdb.is-write-stopped") + gauge("rocksdb.actual-delayed-write-rate") != 0);
+          gauge("rocksdb.is-write-stopped") + gauge("rocksdb.actual-delayed-write-rate") != 0,
+          writeStalls.sum(),
+          cache.hits().sum(),
+          cache.misses().sum());
     } finally {
       references.release();
     }

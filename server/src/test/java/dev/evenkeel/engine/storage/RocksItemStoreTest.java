@@ -73,6 +73,8 @@ class RocksItemStoreTest extends ItemStoreContract {
       assertThat(store.get(key("key7"))).hasSize(1000);
       assertThat(store.lookup(key("key7"))).isInstanceOf(Lookup.Found.class);
       assertThat(store.lookup(key("nothing"))).isEqualTo(Lookup.ABSENT);
+      assertThat(store.gauges().cacheHits()).isEqualTo(2);
+      assertThat(store.gauges().cacheMisses()).isEqualTo(1);
     }
   }
 
@@ -88,6 +90,8 @@ class RocksItemStoreTest extends ItemStoreContract {
       assertThat(countItems(store.scan(key("a"), key("z"), false), false)).isEqualTo(1000);
       assertThat(countItems(store.scanMemory(key("a"), key("z"), false), false)).isEqualTo(1000);
       assertThat(countItems(store.scanMemory(key("a"), key("z"), true), false)).isEqualTo(1000);
+      assertThat(store.gauges().cacheHits()).isEqualTo(2);
+      assertThat(store.gauges().cacheMisses()).isEqualTo(3);
     }
   }
 
@@ -262,6 +266,7 @@ class RocksItemStoreTest extends ItemStoreContract {
           try {
             store.write(batch);
           } catch (StalledStoreException _) {
+            assertThat(store.gauges().writeStalls()).isPositive();
             return key("stall" + i);
           }
         }
