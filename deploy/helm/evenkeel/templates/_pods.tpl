@@ -108,6 +108,7 @@ env:
 {{/* The `volumeMounts` entries that storage nodes and routers share. */}}
 {{- define "evenkeel.mounts" -}}
 - {name: config, mountPath: /etc/evenkeel, readOnly: true}
+- {name: tmp, mountPath: /tmp}
 {{- if .Values.tls.enabled }}
 - {name: tls, mountPath: /run/evenkeel/tls, readOnly: true}
 {{- end }}
@@ -127,6 +128,8 @@ env:
 {{- $ := first . -}}
 {{- $name := include "evenkeel.name" $ -}}
 {{- $isRouter := eq (last .) "router" -}}
+# For the thread dumps and flight recordings of support bundles.
+- {name: tmp, emptyDir: {}}
 - name: config
   configMap: {name: {{ $name }}}
 {{- if $.Values.tls.enabled }}

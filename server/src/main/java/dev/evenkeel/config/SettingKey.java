@@ -1,12 +1,17 @@
 package dev.evenkeel.config;
 
+import dev.evenkeel.platform.telemetry.RecentLogs;
+import java.net.URI;
+import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
 /// The definition of one setting. Its flag, environment variable, configuration file entry and help
 /// text are all derived from it.
 ///
 /// @param name the name in the configuration file, such as `data-dir`
-/// @param label the placeholder for the value in help text, such as `PATH`
+/// @param label the placeholder for the value in help text, such as `PATH`; support bundles redact
+///   a `SECRET` or a `URL`
 /// @param defaultValue the default as a user would write it; empty if there is none
 /// @param help the help text, in which `{default}` stands for the default
 public record SettingKey<T>(
@@ -30,6 +35,23 @@ public record SettingKey<T>(
 
   public SettingKey {
     help = help.replace("{default}", defaultValue);
+  }
+
+  /// Returns a value for a support bundle. Any part of a URL but its origin may be a secret.
+  String withoutSecrets(SettingValue value) throws CommandException {
+    return switch (label) {
+      case "SECRET" -> RecentLogs.REDACTED;
+      case "URL" -> origins(parser.parse(value));
+      default -> value.value();
+    };
+  }
+
+  private static String origins(Object parsed) {
+    return switch (parsed) {
+      case URI url -> url.getScheme() + "://" + url.getRawAuthority().replaceFirst(".*@", "");
+      case List<?> urls -> urls.stream().map(SettingKey::origins).collect(Collectors.joining(","));
+      default -> RecentLogs.REDACTED;
+    };
   }
 
   public String flag() {

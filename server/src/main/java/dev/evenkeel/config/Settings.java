@@ -4,6 +4,7 @@ import dev.evenkeel.data.model.CapacityMode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 /// @param scrubbedPerSecond the maximum bytes per second that this process reads for scrub
 /// @param regions the regions that this process runs, starting with `region`; empty if it runs only
 ///   one
+/// @param shown the settings that were set explicitly, by name and without secrets
 public record Settings(
     String bind,
     int port,
@@ -59,7 +61,8 @@ public record Settings(
     long scrubbedPerSecond,
     MonitoringSettings monitoring,
     AccessSettings access,
-    List<String> regions) {
+    List<String> regions,
+    Map<String, SettingValue> shown) {
   /// The archive's subdirectory within the data directory of a single-process cluster.
   private static final String ARCHIVE = "archive";
 
@@ -100,7 +103,8 @@ public record Settings(
         scrubbedPerSecond,
         monitoring,
         access,
-        List.of());
+        List.of(),
+        shown);
   }
 
   /// Whether this process is a router, which stores nothing.

@@ -155,7 +155,19 @@ public final class SettingsReader {
         get(SCRUB_MAX),
         monitoring(),
         access(member),
-        regions);
+        regions,
+        shown());
+  }
+
+  private Map<String, SettingValue> shown() throws CommandException {
+    Map<String, SettingValue> shown = new TreeMap<>();
+    for (SettingKey<?> key : SettingKeys.all()) {
+      if (isSet(key)) {
+        shown.put(
+            key.name(), new SettingValue(value(key).source(), key.withoutSecrets(value(key))));
+      }
+    }
+    return shown;
   }
 
   private List<String> regions(@Nullable MemberSettings member) throws CommandException {

@@ -8,7 +8,10 @@ import dev.evenkeel.frontend.auth.AccessKeys;
 import dev.evenkeel.frontend.auth.Authenticator;
 import dev.evenkeel.frontend.auth.Sessions;
 import dev.evenkeel.frontend.http.Gate;
+import dev.evenkeel.frontend.http.Starting;
 import dev.evenkeel.frontend.iam.Iam;
+import dev.evenkeel.frontend.iam.Principals;
+import dev.evenkeel.node.diagnostics.Diagnostics;
 import dev.evenkeel.node.directory.DataDirectory;
 import dev.evenkeel.node.topology.Topology;
 import dev.evenkeel.platform.environment.Clock;
@@ -76,6 +79,18 @@ final class AccessRules {
   /// Whether requests must be signed even if there are no keys.
   private boolean requiresKeys() {
     return hasLostKeys || (!isLoopback && !settings.access().allowsAnonymous());
+  }
+
+  /// Returns the endpoint's state until the node has started. A router, or a node with an initial
+  /// key, may not have its keys yet, and must not accept anonymous requests meanwhile.
+  Starting starting(AccessKeys keys, Topology topology, Diagnostics diagnostics) {
+    boolean expectsKeys = requiresKeys() || settings.isRouterOnly() || initialKey() != null;
+    return new Starting(
+        topology::waitingFor,
+        settings.access().isMonitoringPrivate(),
+        Principals.ofKeyFile(keys),
+        () -> expectsKeys || keys.areConfigured(),
+        diagnostics::whileStarting);
   }
 
   Gate gate(AccessKeys keys, Database database, Clock clock) {

@@ -9,6 +9,7 @@ import dev.evenkeel.node.topology.Topology;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.runtime.RotatingLog;
 import dev.evenkeel.platform.telemetry.Field;
+import dev.evenkeel.platform.telemetry.RecentLogs;
 import dev.evenkeel.tools.client.Connections;
 import dev.evenkeel.tools.client.Trust;
 import java.io.IOException;
@@ -81,7 +82,7 @@ final class AccessWiring {
             System.Logger.Level.WARNING,
             "cannot write the audit log",
             Field.of("reason", e),
-            Field.of("entry", line));
+            Field.of("entry", new RecentLogs.Confidential(line)));
       }
     };
   }

@@ -22,7 +22,7 @@ import dev.evenkeel.frontend.http.HttpOptions;
 import dev.evenkeel.frontend.http.NodeState;
 import dev.evenkeel.frontend.http.Starting;
 import dev.evenkeel.frontend.iam.Iam;
-import dev.evenkeel.frontend.iam.Principals;
+import dev.evenkeel.node.diagnostics.Diagnostics;
 import dev.evenkeel.node.directory.DataDirectory;
 import dev.evenkeel.node.topology.MultiProcessTopology;
 import dev.evenkeel.node.topology.SingleProcessTopology;
@@ -158,9 +158,13 @@ final class Node implements Launcher.Running {
     Topology topology = topology(directory);
     StartupWatch watch = lifecycle.add(new StartupWatch(settings, topology, telemetry));
     watch.start();
+    Diagnostics diagnostics = new Diagnostics(settings, telemetry, topology.zones(), accessKeys);
     // A cluster member may wait a long time for a quorum and must pass liveness probes meanwhile. A
     // single process opens its port last, because scripts wait for the port.
-    @Nullable HttpEndpoint early = member == null ? null : openStarting(bind, topology, accessKeys);
+    @Nullable HttpEndpoint early =
+        member == null
+            ? null
+            : openStarting(bind, access.starting(accessKeys, topology, diagnostics));
     // Opened before all its users, so that it is closed after them.
     @Nullable ObjectStore objects = ArchiveWiring.open(settings, lifecycle);
     @Nullable ObjectStore archive = fence.guard(objects, settings);
@@ -192,7 +196,7 @@ final class Node implements Launcher.Running {
     Clock time = agreedTime(opened);
     Backend started =
         new Backend(
-            database.dispatcher(),
+            diagnostics.addTo(database.dispatcher(), database.iam().authorizer(), state::status),
             access.gate(accessKeys, database, time),
             telemetry,
             state,
@@ -213,13 +217,7 @@ final class Node implements Launcher.Running {
     lifecycle.add(monitoring.startCanary(database.monitoring(), accessKeys, time, runner));
   }
 
-  private HttpEndpoint openStarting(InetSocketAddress bind, Topology topology, AccessKeys readers)
-      throws IOException {
-    Starting state =
-        new Starting(
-            topology::waitingFor,
-            settings.access().isMonitoringPrivate(),
-            Principals.ofKeyFile(readers));
+  private HttpEndpoint openStarting(InetSocketAddress bind, Starting state) throws IOException {
     return lifecycle.add(
         HttpEndpoint.openStarting(httpOptions(bind), state, telemetry, RealEnvironment.CLOCK));
   }

@@ -12,6 +12,7 @@ import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.platform.telemetry.JsonLines;
 import dev.evenkeel.platform.telemetry.Logs;
+import dev.evenkeel.platform.telemetry.RecentLogs;
 import dev.evenkeel.tools.cli.server.Launcher;
 import dev.evenkeel.tools.cli.server.Survivor;
 import io.netty.util.internal.logging.InternalLoggerFactory;
@@ -35,6 +36,7 @@ public final class NodeLauncher implements Launcher {
     // Without this, Netty would load SLF4J on every start. SLF4J is present only for the archive's
     // library.
     InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
+    RecentLogs.install();
     InetAddress address = resolve(settings.bind());
     return settings.regions().isEmpty()
         ? RestartingNode.open(settings, address, stoppable)

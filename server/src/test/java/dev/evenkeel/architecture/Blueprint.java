@@ -170,6 +170,7 @@ final class Blueprint {
     allow("tools.cli.rollout", "tools.cli.shell", "tools.rollout", "platform.runtime");
     allow("tools.cli.gameday", "tools.cli.shell", "tools.gameday", "data.monitoring");
     allow("tools.cli.replica", "tools.cli.shell");
+    allow("tools.cli.support", "tools.cli.shell");
     allow("tools.cli.item", "tools.cli.shell");
     allow("tools.cli.admin", "tools.cli.shell", "tools.canary", "tools.push");
     allow("tools.cli.server", "tools.cli.admin", "frontend.auth");
@@ -181,9 +182,11 @@ final class Blueprint {
         "tools.cli.gameday",
         "tools.cli.item",
         "tools.cli.replica",
+        "tools.cli.support",
         "tools.bench");
 
     allow("node.directory", "service.scrub", "platform.runtime", "config");
+    allow("node.diagnostics", "frontend.http", "platform.runtime", "config");
     allow("node.dump", "node.directory", "frontend.format");
     allow("node.topology", "node.directory", "frontend.auth");
     ARROWS.put("node", Set.copyOf(ARROWS.keySet()));

@@ -69,7 +69,8 @@ class SettingsReaderTest {
                     null,
                     Duration.ofMillis(100)),
                 new AccessSettings(false, null, false, null),
-                List.of()));
+                List.of(),
+                Map.of()));
   }
 
   @Test

@@ -57,7 +57,10 @@ final class Routes {
       exchange.denyCors();
       exchange.respond(FORBIDDEN, MediaTypes.JSON, FORBIDDEN_ORIGIN);
     } else if (backend.state() instanceof Starting starting) {
-      if (!isRead(method) || !starting.servePage(exchange, head, backend.gate(), pages)) {
+      Call call = new Call(exchange, backend.dispatcher(), request.headers().get(TARGET));
+      if (method.equals(HttpMethod.POST) && !call.operation.isEmpty()) {
+        call.serve(head, body, backend.gate().authenticator());
+      } else if (!isRead(method) || !starting.servePage(exchange, head, backend.gate(), pages)) {
         Starting.reject(exchange, method, backend);
       }
     } else if (method.equals(HttpMethod.POST)

@@ -17,28 +17,36 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// The responses of an endpoint that listens before its node can serve: the monitoring pages, and
-/// status 503 for everything else.
+/// The responses of an endpoint that listens before its node can serve: the monitoring pages,
+/// diagnostics, and status 503 for everything else.
 ///
 /// @param waitingFor describes the processes that the node is waiting for
 /// @param isPrivate whether that description and the metrics require an access key
 /// @param readers the access keys that are known without a quorum
+/// @param needsSignature whether the operations require one of those keys
+/// @param operations creates their dispatcher, given the source of the node's status
 public record Starting(
-    Supplier<Optional<String>> waitingFor, boolean isPrivate, Credential.Source readers)
+    Supplier<Optional<String>> waitingFor,
+    boolean isPrivate,
+    Credential.Source readers,
+    BooleanSupplier needsSignature,
+    Function<Supplier<String>, Dispatcher> operations)
     implements NodeState {
-  private static final String REASON = "the node is starting or waiting for a quorum";
+  public static final String REASON = "the node is starting or waiting for a quorum";
   private static final String MESSAGE = REASON + "; retry later";
   private static final ApiException.Kind ERROR = ApiException.Kind.SERVICE_UNAVAILABLE;
 
-  /// Returns a backend that has no operations.
   Backend backend(String region, Telemetry telemetry, Clock clock) {
+    BooleanSupplier isSigned = () -> isPrivate || needsSignature.getAsBoolean();
     return new Backend(
-        Dispatcher.NONE,
+        operations.apply(() -> statusJson(true).toText()),
         new Gate(
-            Authenticator.signatureV4(readers, region, clock),
-            new Sessions(readers, Sessions.Revocations.NONE, () -> true, clock),
+            Authenticator.whenConfigured(isSigned, readers, region, clock),
+            new Sessions(readers, Sessions.Revocations.NONE, isSigned, clock),
             Dispatcher.NONE,
             null,
             (_, _, _) -> {}),
@@ -53,6 +61,14 @@ public record Starting(
     return new Health(false, Map.of("reason", reason(!isPrivate)));
   }
 
+  private JsonOut statusJson(boolean namesNodes) {
+    return JsonOut.start()
+        .array("nodes")
+        .endArray()
+        .string("state", "unknown")
+        .strings("problems", List.of(reason(namesNodes)));
+  }
+
   private String reason(boolean namesNodes) {
     return REASON
         + (namesNodes
@@ -63,8 +79,7 @@ public record Starting(
   /// Serves a read-only page. Returns false if it is not available.
   boolean servePage(Exchange exchange, RequestHead head, Gate gate, StatusPages pages) {
     if (head.path().equals("/status")) {
-      JsonOut out = JsonOut.start().array("nodes").endArray().string("state", "unknown");
-      out.strings("problems", List.of(reason(allows(gate, exchange, head, "evenkeel:GetStatus"))));
+      JsonOut out = statusJson(allows(gate, exchange, head, "evenkeel:GetStatus"));
       exchange.respond(ERROR.status(), MediaTypes.JSON, out.toLine());
       return true;
     }

@@ -30,9 +30,7 @@ public final class BackgroundTask {
   /// @param isDeferred whether the task schedules the retry itself
   record Failure(String what, Exception cause, boolean isDeferred) {
     String message() {
-      return what
-          + ", will retry: "
-          + Objects.requireNonNullElse(cause.getMessage(), cause.toString());
+      return what + ", will retry: " + Bugs.describe(cause);
     }
   }
 

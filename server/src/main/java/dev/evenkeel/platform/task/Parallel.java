@@ -49,7 +49,7 @@ public final class Parallel {
     ends.forEach(CompletableFuture::join);
     @Nullable Exception found = failure.get();
     if (found != null) {
-      throw new IOException(found.getMessage(), found);
+      throw new IOException(Bugs.describe(found), found);
     }
   }
 

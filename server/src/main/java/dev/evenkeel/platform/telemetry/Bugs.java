@@ -53,6 +53,13 @@ public final class Bugs {
     }
   }
 
+  /// Returns an exception's text for use in a message. The text of a bug may quote data, so it
+  /// starts with the class name, after which support bundles cut the message.
+  public static String describe(Throwable failure) {
+    @Nullable String message = failure.getMessage();
+    return message != null && isExpected(failure) ? message : failure.toString();
+  }
+
   private static boolean isExpected(Throwable failure) {
     return failure instanceof IOException
         || failure instanceof UncheckedIOException

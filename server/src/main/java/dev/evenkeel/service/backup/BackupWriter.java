@@ -16,6 +16,7 @@ import dev.evenkeel.engine.storage.Cursor;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.RetryCooldown;
+import dev.evenkeel.platform.telemetry.Bugs;
 import dev.evenkeel.replication.replica.ArchivedLog;
 import dev.evenkeel.replication.replica.ReplicaState;
 import dev.evenkeel.replication.replica.StorageReplica;
@@ -27,7 +28,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -139,7 +139,7 @@ public final class BackupWriter {
       cooldown.failed(backup.id(), startedAt, e);
     } catch (IOException e) {
       cooldown.failed(backup.id(), startedAt, e);
-      String reason = Objects.requireNonNullElse(e.getMessage(), e.toString());
+      String reason = Bugs.describe(e);
       if (!backup.isStalled() && !task.isStopped()) {
 
         backups.change(backup.id(), now -> now.stalled(reason));

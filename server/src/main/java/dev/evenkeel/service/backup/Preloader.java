@@ -6,6 +6,7 @@ import dev.evenkeel.data.model.RestoreState;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.platform.environment.Tasks;
+import dev.evenkeel.platform.telemetry.Bugs;
 import dev.evenkeel.replication.partition.Command;
 import dev.evenkeel.replication.replica.Preload;
 import dev.evenkeel.replication.replica.StorageReplica;
@@ -17,7 +18,6 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -201,7 +201,7 @@ public final class Preloader implements AutoCloseable {
           return true;
         }
         context.telemetry().bugs().reportIfUnexpected("cannot preload a replica", e);
-        preload.reportBlocked(Objects.requireNonNullElse(e.getMessage(), e.toString()));
+        preload.reportBlocked(Bugs.describe(e));
         return false;
       } finally {
         loads.release();

@@ -11,6 +11,7 @@ import dev.evenkeel.data.model.RestoreState.Phase;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.RetryCooldown;
+import dev.evenkeel.platform.telemetry.Bugs;
 import dev.evenkeel.service.archive.ArchiveContext;
 import dev.evenkeel.service.archive.Coverage;
 import dev.evenkeel.service.archive.Progress;
@@ -202,7 +203,7 @@ public final class RestoreCoordinator {
       return;
     }
     task.deferred("restore of table " + table.name() + " is stalled", cause);
-    String problem = Objects.requireNonNullElse(cause.getMessage(), cause.toString());
+    String problem = Bugs.describe(cause);
     if (problem.equals(restore.problem())) {
       return;
     }

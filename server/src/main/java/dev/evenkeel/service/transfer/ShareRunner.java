@@ -8,6 +8,7 @@ import dev.evenkeel.cluster.catalogue.TransferState.Status;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.platform.environment.Bucket;
+import dev.evenkeel.platform.telemetry.Bugs;
 import dev.evenkeel.service.archive.ArchiveContext;
 import dev.evenkeel.service.archive.Coverage;
 import java.io.IOException;
@@ -69,7 +70,7 @@ record ShareRunner(ArchiveContext archive, Bucket.Resolver buckets, ItemFormats 
     } catch (IOException | RuntimeException e) {
       if (!isCancelled.getAsBoolean()) {
         archive.telemetry().bugs().reportIfUnexpected("cannot run transfer " + transfer.id(), e);
-        retryLater(transfer, number, Objects.requireNonNullElse(e.getMessage(), e.toString()));
+        retryLater(transfer, number, Bugs.describe(e));
       }
     }
   }

@@ -54,6 +54,7 @@ import dev.evenkeel.tools.cli.server.RestoreCommand;
 import dev.evenkeel.tools.cli.server.StartCommand;
 import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.cli.shell.Version;
+import dev.evenkeel.tools.cli.support.SupportBundleCommand;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -175,6 +176,7 @@ public final class RootCommand implements Runnable {
     commands.add("hot", () -> new HotCommand(context));
     commands.add("canary", () -> CanaryCommand.line(context));
     commands.add("csm-agent", () -> new CsmAgentCommand(context));
+    commands.add("support-bundle", () -> new SupportBundleCommand(context));
     commands.group("Access commands");
     commands.add("keys", () -> KeysCommand.line(launcher, context));
     commands.add("policy", () -> PolicyCommand.line(context));

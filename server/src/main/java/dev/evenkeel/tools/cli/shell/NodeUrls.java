@@ -24,15 +24,21 @@ public final class NodeUrls {
     return urls.isEmpty();
   }
 
-  /// Returns the storage nodes, of which there is at least one.
-  public List<Member> nodes(ClusterClient cluster)
-      throws ClientException, CommandException, InterruptedException {
+  /// Returns the validated URLs by node number.
+  public Map<Integer, String> given() throws CommandException {
     Map<Integer, String> given = new TreeMap<>();
     for (Map.Entry<Integer, String> each : urls.entrySet()) {
       given.put(
           each.getKey(),
           MonitoringSettings.endpoint(new SettingValue("--node-url", each.getValue())).toString());
     }
+    return given;
+  }
+
+  /// Returns the storage nodes, of which there is at least one.
+  public List<Member> nodes(ClusterClient cluster)
+      throws ClientException, CommandException, InterruptedException {
+    Map<Integer, String> given = given();
     List<Member> nodes = cluster.nodes(given);
     if (nodes.isEmpty()) {
       throw CommandException.failure(
