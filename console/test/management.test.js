@@ -169,3 +169,19 @@ test('keeps the theme after a reload', { skip }, async () => {
   await button('Theme: dark').waitFor();
   assert.equal(await page.evaluate(() => getComputedStyle(document.body).colorScheme), 'dark');
 });
+
+test('a throttled request is explained without its key', { skip }, async () => {
+  const TableName = await tableWith([], { Tags: [{ Key: 'evenkeel:throttle', Value: '1' }] });
+  await assert.rejects(api('GetItem', { TableName, Key: { id: { S: 'secret' } } }));
+  await visit('slow');
+  await page.getByRole('row', { name: `GetItem ${TableName}` }).first().getByRole('button').click();
+  const dialog = page.getByRole('dialog');
+  await dialog.getByText(`throttled table ${TableName}`).waitFor();
+  await dialog.getByRole('row', { name: 'Admission' }).waitFor();
+  assert.doesNotMatch(await page.content(), /secret/);
+  await inspect(page, 'slow-request');
+  await page.keyboard.press('Escape');
+  await inspect(page, 'slow-requests');
+  await page.getByLabel('Request ID or trace ID').fill('ZZZ');
+  await shows('No matching request');
+});

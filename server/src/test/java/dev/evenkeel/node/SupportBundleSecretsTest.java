@@ -83,6 +83,7 @@ class SupportBundleSecretsTest {
             "start",
             "--port=0",
             "--zones=1",
+"--slow-request=0ms",
             "--ready-file=ready",
             "--exit-with-parent",
             "--initial-key-id=root",
@@ -151,6 +152,7 @@ class SupportBundleSecretsTest {
     assertThat(bundle.file("node-1/log.jsonl"))
         .contains(
             "Caused by: java.lang.ArithmeticException", "LeakyServer.leak", "secret: [redacted]");
+    assertThat(bundle.file("node-1/slow-requests.json")).contains("PutItem", "ValidationException");
     assertThat(bundle.file("node-1/all-threads.txt")).contains("health-monitor");
     assertThat(bundle.file("node-1/metrics.txt"))
         .containsPattern("evenkeel_store_cache_hits_total\\S+ [1-9]");

@@ -29,7 +29,7 @@ import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -54,8 +54,8 @@ public final class Diagnostics {
   /// The sources that depend on the caller and on whether the node has started.
   ///
   /// @param status returns the body of `/status`
-  /// @param admin calls an admin operation without parameters, with the caller's permissions
-  record Sources(Supplier<String> status, UnaryOperator<String> admin) {}
+  /// @param admin calls an admin operation with a request body, and with the caller's permissions
+  record Sources(Supplier<String> status, BinaryOperator<String> admin) {}
 
   private interface Part {
     String read(Sources sources) throws IOException;
@@ -73,8 +73,9 @@ public final class Diagnostics {
     parts.put("metrics.txt", _ -> telemetry.scrape());
     parts.put("log.jsonl", _ -> log());
     parts.put("status.json", sources -> redactor().json(sources.status.get()));
-    parts.put("alarms.json", responseOf("ListAlarms"));
-    parts.put("upgrade.json", responseOf("DescribeUpgrade"));
+    parts.put("alarms.json", responseOf("ListAlarms", "{}"));
+parts.put("slow-requests.json", responseOf("DescribeSlowRequests", "{\"Local\":true,\"Limit\":500}"));
+    parts.put("upgrade.json", responseOf("DescribeUpgrade", "{}"));
   }
 
   /// Returns the dispatcher of a node that is starting. Denials are not audited, because the audit
@@ -146,8 +147,8 @@ public final class Diagnostics {
     }
   }
 
-  private Part responseOf(String operation) {
-    return sources -> redactor().json(sources.admin.apply(operation));
+  private Part responseOf(String operation, String request) {
+    return sources -> redactor().json(sources.admin.apply(operation, request));
   }
 
   private String settingsJson() {

@@ -83,19 +83,19 @@ record GetDiagnostics(
               : diagnostics.part(
                   part,
                   Duration.ofSeconds(request.get(SECONDS, SECONDS_DEFAULT)),
-                  new Diagnostics.Sources(status, name -> call(name, origin))));
+                  new Diagnostics.Sources(status, (name, body) -> call(name, body, origin))));
     } catch (ApiException e) {
       return error(e);
     }
   }
 
-  private String call(String name, Origin origin) {
+  private String call(String name, String request, Origin origin) {
     String operation = others.operation(AdminOperations.SERVICE + "." + name);
     if (operation.isEmpty()) {
       throw ApiException.internal(Starting.REASON);
     }
     InnerCall call = new InnerCall(origin, new CompletableFuture<>());
-    others.dispatch(operation, "{}".getBytes(StandardCharsets.UTF_8), call);
+    others.dispatch(operation, request.getBytes(StandardCharsets.UTF_8), call);
     Response response = call.response.join();
     String body = new String(response.body(), StandardCharsets.UTF_8);
     if (!response.error().isEmpty() && JsonTree.read(body) instanceof Map<?, ?> error) {

@@ -6,6 +6,7 @@ import { AllBackups } from './backup-list.js';
 import { HealthBadge } from './cluster/health.js';
 import { ClusterMap } from './cluster/map.js';
 import { Overview } from './cluster/overview.js';
+import { SlowRequests } from './cluster/slow.js';
 import { Verification } from './cluster/verification.js';
 import { amount } from './format.js';
 import { Problem, useWork } from './parts.js';
@@ -22,11 +23,11 @@ import { dictionary } from './values.js';
 
 /** @typedef {import('./api.js').Session} Session */
 
-const PAGES = { 'overview': 'Overview', 'cluster': 'Cluster', 'verification': 'Verification', 'backups': 'Backups',
-  'sql': 'PartiQL', '': 'Tables' };
+const PAGES = { 'overview': 'Overview', 'cluster': 'Cluster', 'slow': 'Slow requests', 'verification': 'Verification',
+  'backups': 'Backups', 'sql': 'PartiQL', '': 'Tables' };
 
 const VIEWS = dictionary(Object.entries({ overview: Overview, cluster: ClusterMap, verification: Verification,
-  backups: AllBackups, sql: Statement, new: TableForm }));
+  slow: SlowRequests, backups: AllBackups, sql: Statement, new: TableForm }));
 
 /** The server waits up to four seconds for a health verdict. */
 const STATUS_TIMEOUT_MILLIS = 6000;
