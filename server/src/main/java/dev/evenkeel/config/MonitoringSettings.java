@@ -1,10 +1,12 @@
 package dev.evenkeel.config;
 
+import dev.evenkeel.platform.telemetry.LogLevel;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +36,15 @@ public record MonitoringSettings(
     List<URI> alertmanagers,
     @Nullable URI otlpEndpoint,
     @Nullable Double tracedShare,
-    Duration slowRequest) {
+    Duration slowRequest,
+    LogLevel logLevel) {
+
+  /// Parses a log level in any case.
+  public static LogLevel level(SettingValue setting) throws CommandException {
+    String text =
+        setting.matching("(?i)error|warn|warning|info|debug", "error, warn, info or debug");
+    return LogLevel.valueOf(text.toUpperCase(Locale.ROOT).replace("WARNING", "WARN"));
+  }
 
   /// Parses a percentage such as `99.99`, `99,99` or `99.99%`, and returns it as a share.
   static double target(SettingValue setting) throws CommandException {

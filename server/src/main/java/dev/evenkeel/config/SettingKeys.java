@@ -6,6 +6,7 @@ import dev.evenkeel.data.model.CapacityMode;
 import dev.evenkeel.data.model.GlobalDefinition;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.model.Partitioning;
+import dev.evenkeel.platform.telemetry.LogLevel;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
@@ -360,6 +361,15 @@ public final class SettingKeys {
       toggle(
           "no-mitigation",
           "Do not move leadership away from a node that clients' failures point to.");
+
+  public static final SettingKey<LogLevel> LOG_LEVEL =
+      define(
+          Kind.VALUE,
+          "log-level",
+          "LEVEL",
+          "info",
+          MonitoringSettings::level,
+          "Lowest severity to log: error, warn, info or debug (default: {default}).");
 
   public static final SettingKey<Boolean> ALLOW_ANONYMOUS =
       toggle(

@@ -38,6 +38,7 @@ import static dev.evenkeel.config.SettingKeys.KEY;
 import static dev.evenkeel.config.SettingKeys.LATENCY_TARGET;
 import static dev.evenkeel.config.SettingKeys.LISTEN;
 import static dev.evenkeel.config.SettingKeys.LOAD_BALANCER;
+import static dev.evenkeel.config.SettingKeys.LOG_LEVEL;
 import static dev.evenkeel.config.SettingKeys.MEMORY;
 import static dev.evenkeel.config.SettingKeys.METRICS_TABLES_MAX;
 import static dev.evenkeel.config.SettingKeys.NODE;
@@ -235,7 +236,8 @@ public final class SettingsReader {
         get(ALERTMANAGER),
         isSet(OTLP_ENDPOINT) ? get(OTLP_ENDPOINT) : null,
         isSet(OTLP_TRACES) ? get(OTLP_TRACES) : null,
-        get(SLOW_REQUEST));
+        get(SLOW_REQUEST),
+        get(LOG_LEVEL));
   }
 
   /// @throws CommandException if a value is invalid; the message names its source

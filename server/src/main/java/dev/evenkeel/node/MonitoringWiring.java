@@ -17,6 +17,7 @@ import dev.evenkeel.platform.runtime.EndpointTls;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.TaskRunner;
+import dev.evenkeel.platform.telemetry.Logs;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.tools.canary.Canary;
 import dev.evenkeel.tools.client.Credentials;
@@ -67,7 +68,8 @@ record MonitoringWiring(
         own.alertmanagers().stream()
             .<AlarmReceiver>map(url -> new Alertmanager(url, settings.region()))
             .toList(),
-        own.slowRequest());
+        own.slowRequest(),
+        Logs.THRESHOLD);
   }
 
   /// Returns null if no collector is configured.

@@ -36,6 +36,8 @@ import dev.evenkeel.platform.runtime.S3ObjectStore;
 import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.platform.task.TaskRunner;
+import dev.evenkeel.platform.telemetry.Logs;
+import dev.evenkeel.platform.telemetry.Repeats;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.service.globaltable.GlobalTables;
@@ -145,6 +147,8 @@ final class Node implements Launcher.Running {
   }
 
   private void openComponents(InetSocketAddress bind) throws IOException, CommandException {
+    AutoCloseable flushLog = Logs::flush;
+    lifecycle.add(flushLog);
     boolean isNew = DataDirectory.isNew(settings.dataDirectory());
     @Nullable DataDirectory locked =
         settings.usesDisk() ? lifecycle.add(DataDirectory.open(settings.dataDirectory())) : null;
@@ -284,6 +288,11 @@ final class Node implements Launcher.Running {
     MonitoringWiring monitoring =
         new MonitoringWiring(settings, environment, address(), certificates);
     monitoring.start(database, runner, telemetry);
+    runner.start(
+        BackgroundTask.every(
+            "log-summaries",
+            Repeats.QUIET,
+            () -> Logs.summarize(environment.clock().wallMillis())));
     if (certificates != null) {
       runner.start(
           BackgroundTask.every(

@@ -25,14 +25,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.logging.Level;
 import org.jspecify.annotations.Nullable;
 
 /// Starts nodes for the CLI and for tests that run a node in their own process.
 public final class NodeLauncher implements Launcher {
   @Override
   public Running start(Settings settings, Consumer<Runnable> stoppable) throws CommandException {
-    Logs.toStandardError(new JsonLines(), Level.INFO);
+    Logs.toStandardError(new JsonLines(), settings.monitoring().logLevel());
     // Without this, Netty would load SLF4J on every start. SLF4J is present only for the archive's
     // library.
     InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);

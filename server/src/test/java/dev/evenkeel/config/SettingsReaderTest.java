@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.evenkeel.data.model.CapacityMode;
+import dev.evenkeel.platform.telemetry.LogLevel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -67,7 +68,8 @@ class SettingsReaderTest {
                     List.of(),
                     null,
                     null,
-                    Duration.ofMillis(100)),
+                    Duration.ofMillis(100),
+                    LogLevel.INFO),
                 new AccessSettings(false, null, false, null),
                 List.of(),
                 Map.of()));

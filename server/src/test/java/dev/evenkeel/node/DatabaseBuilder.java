@@ -3,6 +3,8 @@ package dev.evenkeel.node;
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.control.alarm.BudgetRules;
 import dev.evenkeel.control.monitor.MonitoringOptions;
+import dev.evenkeel.control.status.HealthMonitor;
+import dev.evenkeel.control.status.RegionHealth;
 import dev.evenkeel.data.model.CapacityMode;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.monitoring.AlarmReceiver;
@@ -20,6 +22,7 @@ import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.runtime.MemoryBucket;
 import dev.evenkeel.platform.runtime.RealEnvironment;
+import dev.evenkeel.platform.telemetry.LogThreshold;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.NodeFile;
 import dev.evenkeel.replication.storagenode.StorageNode;
@@ -34,6 +37,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -132,7 +136,14 @@ public final class DatabaseBuilder {
         true,
         webhook,
         List.of(),
-        Duration.ofMillis(100));
+        Duration.ofMillis(100),
+        new LogThreshold(_ -> {}));
+  }
+
+  /// Returns the health monitor that a real process would run.
+  public static HealthMonitor healthMonitor(Database database, Zones zones, Consumer<String> log) {
+    RegionHealth health = database.status("local", zones).health();
+    return new HealthMonitor(() -> health.report(database.verdicts().recent()), log, log);
   }
 
   public DatabaseBuilder withMonitoring(MonitoringOptions options) {

@@ -226,6 +226,25 @@ class ObservedNodeTest {
   }
 
   @Test
+  void theLogLevelChangesAtRunTime() {
+    System.Logger own = System.getLogger(Node.class.getName());
+    try {
+      assertThat(run("log-level", "DEBUG")).contains("node 1: debug").endsWith("status 0");
+      assertThat(own.isLoggable(System.Logger.Level.DEBUG)).isTrue();
+      assertThat(System.getLogger("io.netty").isLoggable(System.Logger.Level.DEBUG)).isFalse();
+      assertThat(run("log-level", "warning", "--node", "1")).isEqualTo("node 1: warn\nstatus 0");
+      assertThat(own.isLoggable(System.Logger.Level.INFO)).isFalse();
+      assertThat(run("log-level", "loud"))
+          .contains("error, warn, info or debug")
+          .endsWith("status 2");
+      assertThat(run("log-level", "info", "--node", "9")).contains("no node or router 9");
+      assertThat(run("log-level")).contains("node 1: warn");
+    } finally {
+      run("log-level", "info");
+    }
+  }
+
+  @Test
   void availabilityShowsAllSources() {
     assertThat(run("availability", "--since", "30d"))
         .contains(

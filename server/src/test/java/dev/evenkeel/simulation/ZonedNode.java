@@ -46,6 +46,7 @@ public final class ZonedNode {
   private static final long ROUND_TRIP_NANOS_MAX = 400_000;
 
   private final ZonedRegion region;
+  private Zones knownZones = new Zones(Map.of());
   private final int number;
   private final SimulatedNode<Database> machine;
   private final Set<Request> inFlight = new LinkedHashSet<>();
@@ -159,6 +160,11 @@ public final class ZonedNode {
     return number;
   }
 
+  /// Returns the nodes that the latest incarnation knows.
+  public Zones knownZones() {
+    return knownZones;
+  }
+
   /// Returns the node's zone, or an empty string for a router.
   public String zone() {
     return membership == null ? region.zones().zones().getOrDefault(number, "") : membership.zone();
@@ -245,6 +251,7 @@ public final class ZonedNode {
             affiliation);
     // A shared instance would keep every former incarnation in memory through its listeners.
     Zones zones = membership == null ? new Zones(region.zones().zones()) : membership.open();
+    knownZones = zones;
     StorageNode opened =
         StorageNode.open(
             new StorageNode.Setup(

@@ -45,6 +45,14 @@ public sealed interface AvailabilityMessage extends NodeMessage {
   /// [Received].
   record AvoidLeadership(Duration duration) implements AvailabilityMessage {}
 
+  /// Sets the receiver's log level. Since cluster version 4.
+  ///
+  /// @param level a level's label; any other text leaves the level unchanged
+  record SetLogLevel(String level) implements AvailabilityMessage {}
+
+  /// The response to [SetLogLevel].
+  record CurrentLogLevel(int node, String level) implements AvailabilityMessage {}
+
   /// Makes the node send a test page to its alarm receivers. Since cluster version 4.
   record SendTestAlarm() implements AvailabilityMessage {}
 

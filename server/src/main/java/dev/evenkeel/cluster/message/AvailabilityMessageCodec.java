@@ -22,6 +22,8 @@ final class AvailabilityMessageCodec {
   static final int RECENT_ACTIVITY = 65;
   static final int SEND_TEST_ALARM = 80;
   static final int TEST_ALARM_SENT = 81;
+  static final int SET_LOG_LEVEL = 78;
+  static final int CURRENT_LOG_LEVEL = 79;
 
   private AvailabilityMessageCodec() {}
 
@@ -62,6 +64,14 @@ final class AvailabilityMessageCodec {
             ActivityCodec.write(view, body);
             yield RECENT_ACTIVITY;
           }
+          case AvailabilityMessage.SetLogLevel(var level) -> {
+            body.text(level);
+            yield SET_LOG_LEVEL;
+          }
+          case AvailabilityMessage.CurrentLogLevel(int node, var level) -> {
+            body.int64(node).text(level);
+            yield CURRENT_LOG_LEVEL;
+          }
           case AvailabilityMessage.SendTestAlarm() -> SEND_TEST_ALARM;
           case AvailabilityMessage.TestAlarmSent(int node, var deliveries) -> {
             body.int64(node);
@@ -88,6 +98,9 @@ final class AvailabilityMessageCodec {
           new AvailabilityMessage.AvoidLeadership(Duration.ofMillis(in.int64()));
       case GET_ACTIVITY -> new AvailabilityMessage.GetActivity(in.int64(), in.int64());
       case RECENT_ACTIVITY -> new AvailabilityMessage.RecentActivity(ActivityCodec.view(in));
+      case SET_LOG_LEVEL -> new AvailabilityMessage.SetLogLevel(in.text());
+      case CURRENT_LOG_LEVEL ->
+          new AvailabilityMessage.CurrentLogLevel((int) in.int64(), in.text());
       case SEND_TEST_ALARM -> new AvailabilityMessage.SendTestAlarm();
       case TEST_ALARM_SENT ->
           new AvailabilityMessage.TestAlarmSent(

@@ -99,6 +99,8 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
           AvailabilityMessageCodec.SHARE_ALARMS,
           AvailabilityMessageCodec.AVOID_LEADERSHIP,
           AvailabilityMessageCodec.GET_ACTIVITY,
+          AvailabilityMessageCodec.SET_LOG_LEVEL,
+          AvailabilityMessageCodec.CURRENT_LOG_LEVEL,
           AvailabilityMessageCodec.SEND_TEST_ALARM,
           AvailabilityMessageCodec.TEST_ALARM_SENT,
           AvailabilityMessageCodec.RECENT_ACTIVITY ->

@@ -3,19 +3,26 @@ package dev.evenkeel.control.alarm;
 import dev.evenkeel.data.monitoring.Alarm;
 import dev.evenkeel.data.monitoring.AlarmReceiver;
 import dev.evenkeel.data.monitoring.AlarmState;
+import dev.evenkeel.data.monitoring.Symptom;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.task.BackgroundTask;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The tasks that send alarms to their receivers, while this monitor is the evaluating one. Each
 /// receiver has its own task, which retries until it succeeds.
 ///
+/// @param pending returns the symptoms that have not raised their alarms yet
 /// @param time the region clock
-public record AlarmDelivery(AlarmBook book, BooleanSupplier isEvaluating, Clock time) {
+public record AlarmDelivery(
+    AlarmBook book, BooleanSupplier isEvaluating, Supplier<List<Symptom>> pending, Clock time) {
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
   /// Alertmanager ends an alert that is not sent again.
@@ -33,7 +40,7 @@ public record AlarmDelivery(AlarmBook book, BooleanSupplier isEvaluating, Clock 
         "alarm-webhook",
         POLL_INTERVAL,
         () -> {
-          for (Alarm alarm : due(WEBHOOK_PATIENCE)) {
+          for (Alarm alarm : due(WEBHOOK_PATIENCE, List.of())) {
             if (!alarm.isDelivered()) {
               webhook.send(List.of(alarm));
               book.update(state -> {
@@ -53,16 +60,38 @@ public record AlarmDelivery(AlarmBook book, BooleanSupplier isEvaluating, Clock 
         "alarm-alertmanager-" + number, POLL_INTERVAL, new Repeater(this, alertmanager));
   }
 
-  private List<Alarm> due(Duration patience) {
+  /// @param sent the alarms that the receiver already has, which it is too late to inhibit
+  private List<Alarm> due(Duration patience, List<Alarm> sent) {
+    if (!isEvaluating.getAsBoolean()) {
+      return List.of();
+    }
     AlarmState state = book.get();
     long now = time.wallMillis();
+    Map<String, String> inhibited = Inhibition.of(state, now);
+    Predicate<Alarm> isWithheld =
+        alarm ->
+            sent.stream().noneMatch(alarm::isSameState)
+                && (inhibited.containsKey(alarm.id())
+                    || Inhibition.awaitsCause(alarm, pending.get(), now));
     return state.alarms().values().stream()
-        .filter(_ -> isEvaluating.getAsBoolean())
         .filter(each ->
             each.isFiring()
-                ? !state.isSilenced(each, now)
+                ? !state.isSilenced(each, now) && !isWithheld.test(each)
                 : now - each.resolvedMillis() < patience.toMillis())
+        .map(each -> withRelated(each, Collections.frequency(inhibited.values(), each.id())))
         .toList();
+  }
+
+  private static Alarm withRelated(Alarm alarm, int count) {
+    Symptom own = alarm.symptom();
+    String summary =
+        own.summary()
+            + "; 'evenkeel alarms' lists "
+            + count
+            + (count == 1 ? " related alarm" : " related alarms");
+    return count == 0
+        ? alarm
+        : alarm.with(new Symptom(own.name(), own.subject(), summary, own.cause()));
   }
 
   private static final class Repeater implements BackgroundTask.Body {
@@ -78,7 +107,7 @@ public record AlarmDelivery(AlarmBook book, BooleanSupplier isEvaluating, Clock 
 
     @Override
     public void runOnce() throws IOException {
-      List<Alarm> due = delivery.due(ALERTMANAGER_PATIENCE);
+      List<Alarm> due = delivery.due(ALERTMANAGER_PATIENCE, sent);
       long now = delivery.time.monotonicMillis();
       boolean isRecent = now - sentMillis < REPEAT_MILLIS;
       if (!due.stream().allMatch(each -> isRecent && sent.stream().anyMatch(each::isSameState))) {

@@ -78,10 +78,13 @@ public final class AlarmTransitions {
         alarms.put(id, Alarm.raised(observed.symptom, since));
       }
     });
+    Map<String, String> inhibited = Inhibition.of(before, wallMillis);
     for (Alarm alarm : before.firing()) {
       if (nowMillis - lastSeenMillis.getOrDefault(alarm.id(), nowMillis) >= HOLD_MILLIS) {
         Alarm resolved = alarm.resolved(Math.max(wallMillis, alarm.sinceMillis()));
-        boolean wasWithheld = !alarm.isDelivered() && before.isSilenced(alarm, wallMillis);
+        boolean wasWithheld =
+            !alarm.isDelivered()
+                && (before.isSilenced(alarm, wallMillis) || inhibited.containsKey(alarm.id()));
         alarms.put(alarm.id(), wasWithheld ? resolved.delivered() : resolved);
       }
     }

@@ -77,12 +77,32 @@ public record OperationalRules(
         .filter(node ->
             node == region.localNodes().self() || region.localNodes().first().isReachable(node))
         .forEach(node -> missing.remove(NodeIdentity.node(node)));
-    String numbers = missing.stream().map(String::valueOf).collect(Collectors.joining(", "));
-    return switch (missing.size()) {
-      case 0 -> otherwise;
-      case 1 -> "node " + numbers + " is unreachable";
-      default -> "nodes " + numbers + " are unreachable";
-    };
+    SortedSet<Integer> full = new TreeSet<>();
+    region
+        .peers()
+        .stable()
+        .forEach((node, status) -> {
+          if (status.disks().full()
+              || status.disks().stalled()
+              || status.report().hasReachedReserve()) {
+            full.add(NodeIdentity.node(node));
+          }
+        });
+    List<String> causes = new ArrayList<>();
+    if (!missing.isEmpty()) {
+      causes.add(nodes(missing, "is unreachable", "are unreachable"));
+    }
+    if (!full.isEmpty()) {
+      causes.add(nodes(full, "has a full or failed disk", "have full or failed disks"));
+    }
+    return causes.isEmpty() ? otherwise : String.join("; ", causes);
+  }
+
+  private static String nodes(SortedSet<Integer> nodes, String singular, String plural) {
+    String numbers = nodes.stream().map(String::valueOf).collect(Collectors.joining(", "));
+    return nodes.size() == 1
+        ? "node " + numbers + " " + singular
+        : "nodes " + numbers + " " + plural;
   }
 
   private static void add(

@@ -10,6 +10,11 @@ import java.util.SortedSet;
 
 /// Builds the problem messages of a [HealthAssessment].
 public final class HealthProblems {
+  /// The beginnings of two kinds of subject.
+  public static final String LOSS_OF = "loss of ";
+
+  public static final String REPLICAS_OF = "replicas of ";
+
   private static final int GROUPS_NAMED = 10;
 
   private HealthProblems() {}
@@ -29,7 +34,7 @@ public final class HealthProblems {
   /// 1`.
   static Problem atRisk(String domain, SortedSet<Long> groups) {
     return new Problem(
-        "loss of " + domain,
+        LOSS_OF + domain,
         "must not be lost",
         "the loss of "
             + domain
@@ -42,7 +47,7 @@ public final class HealthProblems {
 
   static Problem incomplete(int node, SortedSet<Long> groups) {
     return new Problem(
-        "replicas of node " + node,
+        REPLICAS_OF + "node " + node,
         "incomplete",
         "node " + node + " is still rebuilding or catching up " + text(groups),
         "the replicas of node " + node + " are complete");

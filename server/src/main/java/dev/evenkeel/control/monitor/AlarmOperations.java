@@ -1,6 +1,7 @@
 package dev.evenkeel.control.monitor;
 
 import dev.evenkeel.cluster.message.AvailabilityMessage;
+import dev.evenkeel.control.alarm.Inhibition;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.monitoring.Alarm;
 import dev.evenkeel.data.monitoring.AlarmKind;
@@ -14,6 +15,7 @@ import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
 import dev.evenkeel.platform.environment.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -43,9 +45,11 @@ record AlarmOperations(Monitors monitors, Clock time) {
     AlarmState state = view.alarms();
     long now = time.wallMillis();
     JsonOut out = JsonOut.start().bool("evaluated", view.isEvaluating()).array("alarms");
+    Map<String, String> inhibited = Inhibition.of(state, now);
     for (Alarm alarm : state.alarms().values()) {
       out.object();
       alarm.fields().forEach(out::string);
+      out.string("inhibitor", inhibited.getOrDefault(alarm.id(), ""));
       out.bool("silenced", state.isSilenced(alarm, now)).end();
     }
     out.endArray().array("silences");

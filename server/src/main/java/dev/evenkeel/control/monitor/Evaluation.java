@@ -3,10 +3,12 @@ package dev.evenkeel.control.monitor;
 import dev.evenkeel.control.alarm.Blame;
 import dev.evenkeel.control.alarm.BudgetRules;
 import dev.evenkeel.control.alarm.CanaryRules;
+import dev.evenkeel.control.alarm.Inhibition;
 import dev.evenkeel.control.alarm.OperationalRules;
 import dev.evenkeel.control.availability.LiveReports;
 import dev.evenkeel.control.availability.WindowRecord;
 import dev.evenkeel.data.monitoring.Alarm;
+import dev.evenkeel.data.monitoring.AlarmKind;
 import dev.evenkeel.data.monitoring.AlarmState;
 import dev.evenkeel.data.monitoring.PathCounts;
 import dev.evenkeel.data.monitoring.Series;
@@ -17,6 +19,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /// The symptoms that a monitor finds at one time.
@@ -48,8 +52,20 @@ record Evaluation(List<Symptom> symptoms, boolean isComplete, @Nullable Blame bl
       if (stored == null) {
         isComplete = false;
       } else {
+        SortedMap<Long, WindowRecord> records = WindowRecord.merge(stored, segments, table);
+        LongPredicate burnsAfter =
+            millis ->
+                rules
+                    .burn(
+                        table,
+                        new TreeMap<>(records.tailMap(WindowSegment.windowOf(millis) + 1)),
+                        window,
+                        null)
+                    .filter(each -> each.is(AlarmKind.ERROR_BUDGET_BURN))
+                    .isPresent();
         rules
-            .burn(table, WindowRecord.merge(stored, segments, table), window, suspicion)
+            .burn(table, records, window, suspicion)
+            .map(burn -> Inhibition.markAftermath(burn, alarms, burnsAfter))
             .ifPresent(symptoms::add);
       }
     }

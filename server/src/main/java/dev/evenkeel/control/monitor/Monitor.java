@@ -13,10 +13,12 @@ import dev.evenkeel.data.monitoring.Alarm;
 import dev.evenkeel.data.monitoring.AlarmState;
 import dev.evenkeel.data.monitoring.MonitorView;
 import dev.evenkeel.data.monitoring.Series;
+import dev.evenkeel.data.monitoring.Symptom;
 import dev.evenkeel.data.monitoring.TestDelivery;
 import dev.evenkeel.data.monitoring.WindowSegment;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.telemetry.LogLevel;
 import dev.evenkeel.platform.telemetry.Tally;
 import dev.evenkeel.replication.storagenode.LocalNodes;
 import java.time.Duration;
@@ -59,6 +61,8 @@ final class Monitor {
 
   private volatile boolean isEvaluating;
 
+  private volatile List<Symptom> pending = List.of();
+
   /// Accessed only by the sharing task.
   private int adoptionsLeft = ADOPTIONS;
 
@@ -92,6 +96,11 @@ final class Monitor {
     return isEvaluating;
   }
 
+  /// Returns the symptoms whose alarms were not firing before the latest evaluation.
+  List<Symptom> pending() {
+    return pending;
+  }
+
   boolean isMonitor() {
     return monitors.current().contains(nodes.self());
   }
@@ -120,6 +129,11 @@ final class Monitor {
       }
       case AvailabilityMessage.AvoidLeadership(var duration) ->
           nodes.peers().avoidLeadership(duration);
+      case AvailabilityMessage.SetLogLevel(var level) -> {
+        LogLevel.labelled(level).ifPresent(options.logThreshold()::set);
+        return new AvailabilityMessage.CurrentLogLevel(
+            NodeIdentity.node(nodes.self()), options.logThreshold().get().label());
+      }
       case AvailabilityMessage.SendTestAlarm() -> {
         int node = NodeIdentity.node(nodes.self());
         return new AvailabilityMessage.TestAlarmSent(
@@ -128,6 +142,7 @@ final class Monitor {
                 options.webhook(), options.alertmanagers(), "node " + node, time.wallMillis()));
       }
       case AvailabilityMessage.Received _,
+          AvailabilityMessage.CurrentLogLevel _,
           AvailabilityMessage.TestAlarmSent _,
           AvailabilityMessage.CurrentView _,
           AvailabilityMessage.RecentActivity _ ->
@@ -182,6 +197,8 @@ final class Monitor {
     AlarmState before = book.get();
     Evaluation evaluation = Evaluation.of(health, live, history, before, options.rules(), now);
     transitions.observe(evaluation.symptoms(), evaluation.isComplete(), before);
+    List<String> firing = before.firing().stream().map(Alarm::id).toList();
+    pending = evaluation.symptoms().stream().filter(each -> !firing.contains(each.id())).toList();
     if (!isEvaluating) {
       return;
     }

@@ -176,7 +176,8 @@ public final class Monitoring implements AutoCloseable {
             () -> keeper.store(monitor.isEvaluating() || !setup.isMultiProcess)));
     runner.start(task("availability-reader", () -> keeper.load(monitor.watched())));
     runner.start(task("canary-table", this::maintainCanaryTable));
-    AlarmDelivery delivery = new AlarmDelivery(book, monitor::isEvaluating, region.peers().time());
+    AlarmDelivery delivery =
+        new AlarmDelivery(book, monitor::isEvaluating, monitor::pending, region.peers().time());
     Optional.ofNullable(setup.options.webhook()).map(delivery::toWebhook).ifPresent(runner::start);
     List<AlarmReceiver> alertmanagers = setup.options.alertmanagers();
     for (int i = 0; i < alertmanagers.size(); i++) {
@@ -251,6 +252,7 @@ public final class Monitoring implements AutoCloseable {
                 setup.version,
                 setup.options.rules())
             .all());
+    all.addAll(new LogLevelOperations(region, monitors).all());
     all.add(new TestAlarms(region, monitors).operation());
     all.add(new DescribeActivity(region, monitors).operation());
     all.add(new DescribeSlowRequests(slowRequests, setup.options.slowRequest()).operation());

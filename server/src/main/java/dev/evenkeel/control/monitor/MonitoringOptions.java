@@ -2,6 +2,7 @@ package dev.evenkeel.control.monitor;
 
 import dev.evenkeel.control.alarm.BudgetRules;
 import dev.evenkeel.data.monitoring.AlarmReceiver;
+import dev.evenkeel.platform.telemetry.LogThreshold;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,8 @@ public record MonitoringOptions(
     boolean mitigates,
     @Nullable AlarmReceiver webhook,
     List<AlarmReceiver> alertmanagers,
-    Duration slowRequest) {
+    Duration slowRequest,
+    LogThreshold logThreshold) {
   /// The interval between reports, and between evaluations.
   static final Duration INTERVAL = Duration.ofSeconds(5);
 }

@@ -5,7 +5,11 @@ import dev.evenkeel.cluster.message.HealthVerdict.Problem;
 import dev.evenkeel.control.status.RegionHealth.Report;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -15,15 +19,20 @@ import java.util.function.Supplier;
 public final class HealthMonitor {
   public static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
+  /// The number of consecutive checks that must confirm the end of a problem, so that an
+  /// intermittent problem is logged once.
+  static final int CONFIRMATIONS = 10;
+
   private final Supplier<Report> reports;
   private final Consumer<String> onProblem;
   private final Consumer<String> onRecovery;
 
-  /// The problems found by the previous check, by subject. This field and the next are accessed
+  /// The problems found by the previous check, by subject. This field and the next two are accessed
   /// only by the monitoring task.
   private Map<String, Problem> seen = Map.of();
 
   private final Map<String, Problem> logged = new LinkedHashMap<>();
+  private final Map<String, Integer> confirmations = new LinkedHashMap<>();
 
   /// Not completed until the first check has finished.
   private volatile CompletableFuture<Report> latest = new CompletableFuture<>();
@@ -63,15 +72,20 @@ public final class HealthMonitor {
         onProblem.accept(problem.message());
       }
     });
-    logged
-        .values()
-        .removeIf(problem -> {
-          boolean isResolved = !now.containsKey(problem.subject());
-          if (isResolved) {
-            onRecovery.accept(problem.resolvedMessage());
-          }
-          return isResolved;
-        });
+    Set<String> endings = new LinkedHashSet<>();
+    for (Problem problem : List.copyOf(logged.values())) {
+      String subject = problem.subject();
+      Optional<String> ending =
+          now.containsKey(subject) ? Optional.empty() : report.endings().apply(problem);
+      if (ending.isEmpty()) {
+        confirmations.remove(subject);
+      } else if (confirmations.merge(subject, 1, Integer::sum) == CONFIRMATIONS) {
+        confirmations.remove(subject);
+        logged.remove(subject);
+        endings.add(ending.get());
+      }
+    }
+    endings.forEach(onRecovery);
     seen = now;
   }
 

@@ -19,15 +19,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The health report of this process: the region's verdict, followed by the problems that only this
 /// process can see, such as its own broken connections.
 public final class RegionHealth {
+
+  static final String ROUTES = "routes";
 
   private final Zones zones;
   private final LocalNodes nodes;
@@ -41,10 +45,13 @@ public final class RegionHealth {
   ///
   /// @param problems all current problems, most severe first
   /// @param serves whether clients should send requests to this process
-  public record Report(State state, List<Problem> problems, boolean serves) {
-    Report(State state, List<Problem> problems) {
-      this(state, problems, true);
-    }
+  /// @param endings returns the line that ends an earlier problem, or nothing if it could not be
+  ///   checked
+  public record Report(
+      State state,
+      List<Problem> problems,
+      boolean serves,
+      Function<Problem, Optional<String>> endings) {
 
     /// Returns the details shown by `GET /health`.
     public Map<String, String> details() {
@@ -94,7 +101,10 @@ public final class RegionHealth {
     problems.addAll(limits.problems());
     boolean serves = !fleet.isRouterOnly() || reachesMostLeaders(problems);
     boolean isAtRisk = verdict.state() == State.HEALTHY && scrub.hasFaults();
-    return new Report(isAtRisk ? State.AT_RISK : verdict.state(), problems, serves);
+    Map<Integer, Peers.NodeStatus> stable = new LinkedHashMap<>();
+    nodes.peers().stable().forEach((node, status) -> stable.put(NodeIdentity.node(node), status));
+    Recoveries recoveries = new Recoveries(verdict.state(), zones.zones().keySet(), stable);
+    return new Report(isAtRisk ? State.AT_RISK : verdict.state(), problems, serves, recoveries::of);
   }
 
   /// Whether this router reaches the leaders of most groups. Adds to `problems` if any leader is
@@ -105,7 +115,7 @@ public final class RegionHealth {
     if (groups > 0) {
       problems.add(
           new Problem(
-              "routes",
+              ROUTES,
               "lead nowhere",
               "this router cannot reach the leaders of "
                   + groups
@@ -135,7 +145,8 @@ public final class RegionHealth {
   /// Adds the disk and clock problems of a connected node.
   private void addNodeProblems(long identity, Peers.NodeStatus status, List<Problem> problems) {
     int number = NodeIdentity.node(identity);
-    String node = "node " + number + " (zone " + status.report().zone() + ")";
+    String zone = status.report().zone();
+    String node = "node " + number + (zone.isEmpty() ? "" : " (zone " + zone + ")");
     if (status.disks().full()) {
       problems.add(
           new Problem(

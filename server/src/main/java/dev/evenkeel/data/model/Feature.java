@@ -32,6 +32,7 @@ public enum Feature {
   BACKUP_POSITIONS(4, "backups at fixed log positions"),
   LOG_CUTS(4, "restores and exports up to a log position"),
   EXTENDED_POLICIES(4, "the condition keys and AWS managed policies that release 0.4.0 adds"),
+  LOG_LEVELS(4, "changing the log level"),
   SESSION_TAGS(4, "session tags"),
   APPLIED_BOUNDS(4, "capacity outside the bounds of a scalable target");
 

@@ -151,7 +151,7 @@ final class SegmentAllocator {
       spaceLow = low;
       metrics.hit(low ? LogMetrics.DISK_FULL : LogMetrics.DISK_SPACE_RECOVERED);
       LOG.log(
-          Level.WARNING,
+          low ? Level.WARNING : Level.INFO,
           low ? "the disk is nearly full: rejecting writes" : "disk space is available again");
     }
     tryPrepare();

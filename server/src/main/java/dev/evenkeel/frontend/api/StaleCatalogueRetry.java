@@ -8,6 +8,7 @@ import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.telemetry.RequestTrace;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /// Wraps an operation in a multi-node cluster. If a request fails in a way that a stale catalogue
 /// view could explain, refreshes the view and retries once. As a result, once one node reports a
@@ -19,6 +20,10 @@ import java.util.Map;
 /// also make it succeed wrongly: enabling a setting that the view still shows as enabled writes
 /// nothing.
 public final class StaleCatalogueRetry implements Operation {
+  /// Changes that do not involve the catalogue, and that an operator needs during an outage.
+  private static final Set<String> WITHOUT_QUORUM =
+      Set.of("SetLogLevel", "SilenceAlarm", "TestAlarms");
+
   private final Operation operation;
   private final Tasks tasks;
   private final CatalogueRefresher catalogue;
@@ -33,7 +38,8 @@ public final class StaleCatalogueRetry implements Operation {
   public static StaleCatalogueRetry ofControlPlane(
       Operation operation, Tasks tasks, CatalogueRefresher catalogue) {
     boolean isReadOnly = !AuditLog.isChange(operation.name());
-    return new StaleCatalogueRetry(operation, tasks, catalogue, !isReadOnly);
+    return new StaleCatalogueRetry(
+        operation, tasks, catalogue, !isReadOnly && !WITHOUT_QUORUM.contains(operation.name()));
   }
 
   private StaleCatalogueRetry(

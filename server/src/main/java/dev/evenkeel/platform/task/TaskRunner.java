@@ -19,15 +19,13 @@ import org.jspecify.annotations.Nullable;
 /// - An `IOException` or [ExpectedException] fails one run. A periodic task is retried at its next
 ///   interval, and an on-demand task after [#RETRY_DELAY]. Any other exception is a bug and stops
 ///   the process.
-/// - Each distinct failure is logged once, and so is the recovery. An `ExpectedException` usually
-///   means that a group is electing a leader, so it is logged only after [#QUIET_PERIOD].
+/// - A [FailureLog] summarizes the failures. An `ExpectedException` usually means that a group is
+///   electing a leader, so it is logged only after [#QUIET_PERIOD].
 /// - Two gauges per task show when it last succeeded and how long it has been failing.
 
 public final class TaskRunner implements AutoCloseable {
   static final Duration RETRY_DELAY = Duration.ofSeconds(1);
   static final Duration QUIET_PERIOD = Duration.ofSeconds(10);
-
-  private static final System.Logger LOGGER = System.getLogger(TaskRunner.class.getName());
 
   private final Tasks tasks;
   private final Clock clock;
@@ -84,8 +82,7 @@ public final class TaskRunner implements AutoCloseable {
   private final class Loop implements Runnable {
     private final BackgroundTask task;
 
-    /// The failures that were logged since the last success; null if there are none.
-    private @Nullable LogThrottle logged;
+    private final FailureLog log;
 
     private volatile long succeededMillis;
 
@@ -94,6 +91,7 @@ public final class TaskRunner implements AutoCloseable {
 
     Loop(BackgroundTask task) {
       this.task = task;
+      this.log = new FailureLog(task.name(), tasks, clock);
       telemetry.gauge(
           "task.last.success.seconds",
           "Unix time of the background task's last successful run, or 0 if there was none.",
@@ -118,12 +116,14 @@ public final class TaskRunner implements AutoCloseable {
         Thread.currentThread().interrupt();
       } finally {
         reset();
+        log.stopped();
       }
     }
 
     private void runOnce() throws InterruptedException {
       if (task.standsBy(isSystemLeader)) {
         reset();
+        log.stopped();
         return;
       }
       List<BackgroundTask.Failure> failures = task.runOnce();
@@ -135,9 +135,7 @@ public final class TaskRunner implements AutoCloseable {
     }
 
     private void onSuccess() {
-      if (logged != null) {
-        LOGGER.log(System.Logger.Level.INFO, "task " + task.name() + " has recovered");
-      }
+      log.succeeded();
       reset();
       succeededMillis = clock.wallMillis();
     }
@@ -147,32 +145,16 @@ public final class TaskRunner implements AutoCloseable {
         failingSince = clock.monotonicNanos();
       }
       failing.put(task.name(), failures.getFirst().message());
-      boolean isLasting = failingNanos() >= QUIET_PERIOD.toNanos();
-      for (BackgroundTask.Failure failure : failures) {
-        if (isLasting || !(failure.cause() instanceof ExpectedException)) {
-          log(failure);
-        }
-      }
+      log.failed(failures, failingNanos() >= QUIET_PERIOD.toNanos());
       if (task.isOnDemand() && !failures.stream().allMatch(BackgroundTask.Failure::isDeferred)) {
         tasks.pause(RETRY_DELAY);
         task.wake();
       }
     }
 
-    private void log(BackgroundTask.Failure failure) {
-      String message = failure.message();
-      if (logged == null) {
-        logged = new LogThrottle();
-      }
-      if (logged.isNew(message, clock.monotonicNanos())) {
-        LOGGER.log(System.Logger.Level.WARNING, message);
-      }
-    }
-
     private void reset() {
       failing.remove(task.name());
       failingSince = null;
-      logged = null;
     }
 
     private long failingNanos() {

@@ -18,7 +18,9 @@
 /// - [Probes] counts named events, such as `wal.torn-tail-truncated`. A simulation campaign fails
 ///   if an expected event never occurred. Operators see the same events as `evenkeel_events_total`.
 /// - [JsonLines] formats a log record as one line of JSON, and [Logs] installs it for the whole
-///   process. Code logs through `System.Logger` and attaches values as [Field] parameters.
+///   process. Code logs through `System.Logger` and attaches values as [Field] parameters. Log a
+///   problem as a warning and its end as `INFO`, so that [SummarizingHandler] can count the
+///   repeats.
 ///
 /// Metric names are lowercase, dotted and unprefixed: `wal.syncs` is exposed as
 /// `evenkeel_wal_syncs_total`. Label values come only from fixed sets (operations, error names,

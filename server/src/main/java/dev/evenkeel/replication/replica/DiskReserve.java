@@ -67,7 +67,7 @@ public final class DiskReserve {
     onReport(self, spareBytes);
     if (isReached() != wasReached) {
       LOGGER.log(
-          System.Logger.Level.WARNING,
+          wasReached ? System.Logger.Level.INFO : System.Logger.Level.WARNING,
           wasReached
               ? "the disk has space for more data again"
               : "the disk has only its reserve of "

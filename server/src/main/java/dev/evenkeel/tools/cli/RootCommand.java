@@ -16,6 +16,7 @@ import dev.evenkeel.tools.cli.admin.HealthCommand;
 import dev.evenkeel.tools.cli.admin.HotCommand;
 import dev.evenkeel.tools.cli.admin.ImportErrorsCommand;
 import dev.evenkeel.tools.cli.admin.JobsCommand;
+import dev.evenkeel.tools.cli.admin.LogLevelCommand;
 import dev.evenkeel.tools.cli.admin.MoveCommand;
 import dev.evenkeel.tools.cli.admin.NodesCommand;
 import dev.evenkeel.tools.cli.admin.PartitionsCommand;
@@ -171,6 +172,7 @@ public final class RootCommand implements Runnable {
     commands.add("status", () -> new StatusCommand(context));
     commands.add("health", () -> new HealthCommand(context));
     commands.add("alarms", () -> AlarmsCommand.line(context));
+    commands.add("log-level", () -> new LogLevelCommand(context));
     commands.add("availability", () -> new AvailabilityCommand(context));
     commands.add("slow", () -> new SlowCommand(context));
     commands.add("hot", () -> new HotCommand(context));

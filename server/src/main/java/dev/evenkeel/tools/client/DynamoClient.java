@@ -127,7 +127,7 @@ public final class DynamoClient {
       hasResponded = true;
       return members(response);
     }
-    throw toFailure(status, response);
+    throw toFailure(operation, status, response);
   }
 
   private HttpURLConnection open(String operation, byte[] body) throws IOException {
@@ -158,7 +158,8 @@ public final class DynamoClient {
   }
 
   /// Converts an error response to a failure.
-  private ClientException toFailure(int status, byte[] response) throws TransientFailure {
+  private ClientException toFailure(String operation, int status, byte[] response)
+      throws TransientFailure {
     String code = "";
     String message = "";
     try {
@@ -170,7 +171,12 @@ public final class DynamoClient {
       // The response is not JSON, so report only its status.
     }
     hasResponded |= !code.isEmpty();
-    String reason = message.isEmpty() ? code : message;
+    String name = operation.substring(operation.indexOf('.') + 1);
+    String outcome =
+        code.equals("UnknownOperationException")
+            ? " runs a release that does not support " + name
+            : " returned " + code + " for " + name;
+    String reason = message.isEmpty() ? target.endpoint() + outcome : message;
     ClientException failure =
         new ClientException(
             code.isEmpty() ? ClientException.UNREACHABLE : code,

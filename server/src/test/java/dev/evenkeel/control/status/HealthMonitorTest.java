@@ -7,6 +7,7 @@ import dev.evenkeel.cluster.message.HealthVerdict.State;
 import dev.evenkeel.control.status.RegionHealth.Report;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /// Verifies that each change in a health problem is logged once.
@@ -18,7 +19,12 @@ class HealthMonitorTest {
   private final List<Problem> problems = new ArrayList<>();
   private final List<String> log = new ArrayList<>();
   private final HealthMonitor monitor =
-      new HealthMonitor(() -> new Report(State.AT_RISK, problems), log::add, log::add);
+      new HealthMonitor(
+          () ->
+              new Report(
+                  State.AT_RISK, problems, true, problem -> Optional.of(problem.resolvedMessage())),
+          log::add,
+          log::add);
 
   private void poll(int times) {
     for (int i = 0; i < times; i++) {
@@ -32,7 +38,11 @@ class HealthMonitorTest {
     poll(5);
     assertThat(log).containsExactly("2 refuses");
     problems.clear();
-    poll(5);
+    poll(HealthMonitor.CONFIRMATIONS - 1);
+    problems.add(REFUSED);
+    poll(2);
+    problems.clear();
+    poll(2 * HealthMonitor.CONFIRMATIONS);
     assertThat(log).containsExactly("2 refuses", "2 is back");
   }
 

@@ -119,7 +119,7 @@ class TaskRunnerTest {
     assertThat(gauge("last_success")).isZero();
 
     body = () -> {};
-    passSeconds(5);
+    passSeconds(65);
     assertThat(runs).isEqualTo(7);
     assertThat(gauge("failing")).isZero();
 
@@ -127,6 +127,37 @@ class TaskRunnerTest {
     task.wake();
     passSeconds(3);
     assertThat(warnings.messages()).hasSize(2);
+  }
+
+  @Test
+  void idleRunsDoNotEndAnOutage() {
+    start(BackgroundTask.every("test", INTERVAL, this::runOnce));
+    body =
+        () -> {
+          if (runs % 8 == 1) {
+            throw new IOException("cannot write object-" + runs);
+          }
+        };
+    passSeconds(360);
+    assertThat(warnings.messages())
+        .hasSize(3)
+        .startsWith("task test failed, will retry: cannot write object-1")
+        .last()
+        .asString()
+        .startsWith("task test has failed 13 times in ");
+  }
+
+  @Test
+  void failuresOfManyTablesAreLimited() {
+    BackgroundTask task = start(BackgroundTask.every("test", INTERVAL, this::runOnce));
+    body =
+        () -> {
+          for (int table = 0; table < 200; table++) {
+            task.failed("cannot split table t" + table, new IOException("no disk"));
+          }
+        };
+    passSeconds(70);
+    assertThat(warnings.messages()).hasSize(11).anyMatch(line -> line.endsWith("(and 199 more)"));
   }
 
   @Test

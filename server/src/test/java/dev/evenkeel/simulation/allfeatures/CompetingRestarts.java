@@ -29,5 +29,7 @@ record CompetingRestarts(Cluster cluster) {
     }
     calls.await("all processes serve", cluster.region::serves);
     calls.ok("TestAlarms", "{}");
+    calls.ok("SetLogLevel", "{'Level':'warn'}");
+    calls.ok("ListLogLevels", "{}");
   }
 }

@@ -57,6 +57,9 @@ class AlarmsTest {
   @Tag("slow")
   @Tag("long")
   void onePercentOfErrorsPagesWithinTenMinutesAndOnlyOnce() {
+    // Otherwise the region's page could inhibit the table's.
+    observed.admin(
+        observed.router, "SilenceAlarm", "{'Alarm':'ErrorBudgetBurn/region','Seconds':86400}");
     for (int minute = 0; minute < 30; minute++) {
       observed.reportCalls("good-" + minute, 60_000, 0);
       observed.sleep(MINUTE);
@@ -86,6 +89,9 @@ class AlarmsTest {
     restartOneByOne();
     observed.reportCalls("bad", 100, 100);
     observed.awaitDelivery("ErrorBudgetBurn/region", true, MINUTE);
+    // Otherwise the region's page would inhibit the table's.
+    observed.admin(
+        observed.router, "SilenceAlarm", "{'Alarm':'ErrorBudgetBurn/region','Seconds':3600}");
     observed.sleep(MINUTE);
     assertThat(deliveries(BURN)).isZero();
 

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// A simulated cluster with production timeouts, a router, canaries, a webhook and a client that
 /// counts its own outcomes.
@@ -47,10 +48,16 @@ final class ObservedRegion {
   boolean isLoading = true;
 
   ObservedRegion(long seed, int count) {
-    Simulator simulator = new Simulator(seed);
-    region = new ZonedRegion(simulator, count);
-    calls = new RegionCalls(simulator, region);
-    router = region.addRouter();
+    this(new ZonedRegion(new Simulator(seed), count), false);
+  }
+
+  /// @param region has not been started
+  /// @param isGrowing whether its processes discover each other
+  ObservedRegion(ZonedRegion region, boolean isGrowing) {
+    this.region = region;
+    int count = region.nodes().size();
+    calls = new RegionCalls(region.simulator(), region);
+    @Nullable ZonedNode configured = isGrowing ? null : region.addRouter();
     nodes = List.copyOf(region.nodes()).subList(0, count);
     canaries = new Canaries(region);
     region.partitions(3);
@@ -59,6 +66,7 @@ final class ObservedRegion {
     region.archiveOptions(ArchiveOptions.DEFAULT);
     region.monitoring(DatabaseBuilder.monitoring(Duration.ofDays(35), this::receive));
     region.start();
+    router = configured == null ? region.join("") : configured;
     calls.await(region::serves);
     calls.createTable(TABLE);
     sleep(2 * MINUTE);

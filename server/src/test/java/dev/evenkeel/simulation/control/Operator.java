@@ -62,6 +62,7 @@ final class Operator {
   /// Splits, backs up and moves replicas while the releases are mixed. No zone is stopped, because
   /// the health of older nodes is only an estimate.
   void actAmidUpgrade() {
+    calls.once(calls.anyProcess(), "SetLogLevel", "{'Level':'warn'}");
     witness.split();
     witness.checkBackup();
     admin.tryOnce("VerifyArchive", "{}");
@@ -98,6 +99,8 @@ final class Operator {
     calls.until(() -> first, "ReportObservations", report, ClientResponse::isOk);
     calls.once(first, "ReportObservations", report);
     calls.ok("TestAlarms", "{}");
+    calls.ok("SetLogLevel", "{'Level':'debug'}");
+    calls.ok("ListLogLevels", "{}");
     calls.ok("SilenceAlarm", "{'Alarm':'CanarySilent','Seconds':600}");
     for (ZonedNode process : region.nodes()) {
       calls.until(

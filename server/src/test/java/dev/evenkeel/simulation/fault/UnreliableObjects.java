@@ -27,6 +27,9 @@ public final class UnreliableObjects implements ObjectStore {
   /// Whether requests are spared the random failures.
   public boolean isReliable;
 
+  /// Whether every request fails, each with its own message.
+  public boolean isDown;
+
   private final ObjectStore objects;
   private final Simulator simulator;
   private final RandomGenerator random;
@@ -52,6 +55,10 @@ public final class UnreliableObjects implements ObjectStore {
         "object store",
         () -> elapsed.complete(null));
     elapsed.join();
+    if (isDown) {
+      throw new IOException(
+          "archive/" + Long.toHexString(simulator.nowNanos()) + ".tmp: Input/output error");
+    }
     if (happens(probability)) {
       throw new IOException("the object store does not answer");
     }

@@ -48,6 +48,8 @@ public final class AdminOperations {
           Map.entry("/admin/v1/activity", SERVICE + ".DescribeActivity"),
           Map.entry("/admin/v1/canaries", SERVICE + ".DescribeCanaries"),
           Map.entry("/admin/v1/observations", SERVICE + ".ReportObservations"),
+          Map.entry("/admin/v1/log-levels", SERVICE + ".ListLogLevels"),
+          Map.entry("/admin/v1/log-level-set", SERVICE + ".SetLogLevel"),
           Map.entry("/admin/v1/alarms", SERVICE + ".ListAlarms"),
           Map.entry("/admin/v1/alarm-silence", SERVICE + ".SilenceAlarm"),
           Map.entry("/admin/v1/alarm-test", SERVICE + ".TestAlarms"),

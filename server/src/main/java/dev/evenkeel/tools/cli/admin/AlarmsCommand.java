@@ -86,7 +86,8 @@ public final class AlarmsCommand extends ClientCommand {
 
   private void printAlarm(Alarms.Alarm alarm) {
     print("\n" + alarm.id() + " (" + alarm.severity() + (alarm.isSilenced() ? ", silenced)" : ")"));
-    for (String field : List.of("since", "resolved", "summary", "cause", "mitigation", "runbook")) {
+    for (String field :
+        List.of("since", "resolved", "summary", "cause", "mitigation", "inhibitor", "runbook")) {
       if (!alarm.detail(field).isEmpty()) {
         print(String.format(Locale.ROOT, "  %-11s %s", field, alarm.detail(field)));
       }

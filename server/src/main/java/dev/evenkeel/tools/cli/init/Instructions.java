@@ -135,7 +135,13 @@ record Instructions(Path root, Inventory inventory, CommandContext context) {
     for (Machine machine : inventory.all()) {
       Path home = root.resolve(machine.name());
       if (!Files.exists(home)) {
-        warn("skipped " + machine.name() + ", because " + home + " is missing");
+        // The manual has operators delete the directory of a decommissioned node.
+        print(
+            "  # "
+                + machine.name()
+                + " counts as removed and gets no new files, because "
+                + home
+                + " is missing");
       } else if (!isLocal()) {
         print("  " + command(machine));
       }

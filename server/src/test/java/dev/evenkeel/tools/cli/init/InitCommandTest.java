@@ -246,7 +246,7 @@ class InitCommandTest {
     Files.writeString(root.resolve("load-balancer/tls/server.crt"), foreign);
     Files.move(root.resolve("node-2"), directory.resolve("moved"));
     assertThat(init("renew").orFail())
-        .contains("Renewed some of", "warning: skipped node-2", "server.crt, because another CA");
+        .contains("Renewed some of", "node-2 counts as removed", "server.crt, because another CA");
     assertThat(read("load-balancer/tls/server.crt")).isEqualTo(foreign);
   }
 
