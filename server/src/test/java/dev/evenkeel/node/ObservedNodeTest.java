@@ -20,6 +20,7 @@ import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.client.Target;
+import dev.evenkeel.tools.cluster.ClusterClient;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -223,6 +224,13 @@ class ObservedNodeTest {
     assertThat(run("alarms"))
         .contains("ErrorBudgetBurn/table/orders (page, silenced)", ": a test")
         .endsWith("status 0");
+  }
+
+  @Test
+  void anUnknownOperationIsNamed() {
+    assertThatThrownBy(
+            () -> ClusterClient.of(new DynamoClient(target, Duration.ZERO)).admin("Future"))
+        .hasMessageEndingWith("runs a release that does not support Future");
   }
 
   @Test

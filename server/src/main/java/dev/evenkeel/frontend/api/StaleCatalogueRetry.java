@@ -38,8 +38,9 @@ public final class StaleCatalogueRetry implements Operation {
   public static StaleCatalogueRetry ofControlPlane(
       Operation operation, Tasks tasks, CatalogueRefresher catalogue) {
     boolean isReadOnly = !AuditLog.isChange(operation.name());
-    return new StaleCatalogueRetry(
-        operation, tasks, catalogue, !isReadOnly && !WITHOUT_QUORUM.contains(operation.name()));
+    return WITHOUT_QUORUM.contains(operation.name())
+        ? new StaleCatalogueRetry(operation, tasks, catalogue)
+        : new StaleCatalogueRetry(operation, tasks, catalogue, !isReadOnly);
   }
 
   private StaleCatalogueRetry(

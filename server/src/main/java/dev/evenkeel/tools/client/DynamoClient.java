@@ -171,12 +171,11 @@ public final class DynamoClient {
       // The response is not JSON, so report only its status.
     }
     hasResponded |= !code.isEmpty();
-    String name = operation.substring(operation.indexOf('.') + 1);
-    String outcome =
-        code.equals("UnknownOperationException")
-            ? " runs a release that does not support " + name
-            : " returned " + code + " for " + name;
-    String reason = message.isEmpty() ? target.endpoint() + outcome : message;
+    if (message.isEmpty() && code.equals("UnknownOperationException")) {
+      String name = operation.substring(operation.indexOf('.') + 1);
+      message = target.endpoint() + " runs a release that does not support " + name;
+    }
+    String reason = message.isEmpty() ? code : message;
     ClientException failure =
         new ClientException(
             code.isEmpty() ? ClientException.UNREACHABLE : code,
