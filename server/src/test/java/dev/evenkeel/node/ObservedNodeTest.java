@@ -228,8 +228,9 @@ class ObservedNodeTest {
 
   @Test
   void anUnknownOperationIsNamed() {
-    assertThatThrownBy(
-            () -> ClusterClient.of(new DynamoClient(target, Duration.ZERO)).admin("Future"))
+    assertThatThrownBy(() ->
+            ClusterClient.of(new DynamoClient(Objects.requireNonNull(target), Duration.ZERO))
+                .admin("Future"))
         .hasMessageEndingWith("runs a release that does not support Future");
   }
 
