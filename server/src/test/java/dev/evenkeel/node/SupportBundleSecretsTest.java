@@ -83,7 +83,7 @@ class SupportBundleSecretsTest {
             "start",
             "--port=0",
             "--zones=1",
-"--slow-request=0ms",
+            "--slow-request=0ms",
             "--ready-file=ready",
             "--exit-with-parent",
             "--initial-key-id=root",

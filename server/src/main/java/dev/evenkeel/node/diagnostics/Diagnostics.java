@@ -27,9 +27,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -74,7 +74,8 @@ public final class Diagnostics {
     parts.put("log.jsonl", _ -> log());
     parts.put("status.json", sources -> redactor().json(sources.status.get()));
     parts.put("alarms.json", responseOf("ListAlarms", "{}"));
-parts.put("slow-requests.json", responseOf("DescribeSlowRequests", "{\"Local\":true,\"Limit\":500}"));
+    parts.put(
+        "slow-requests.json", responseOf("DescribeSlowRequests", "{\"Local\":true,\"Limit\":500}"));
     parts.put("upgrade.json", responseOf("DescribeUpgrade", "{}"));
   }
 

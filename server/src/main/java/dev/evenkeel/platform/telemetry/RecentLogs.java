@@ -18,6 +18,9 @@ public final class RecentLogs extends Handler {
   /// The lines of this process, once [#install] has been called.
   public static final RecentLogs PROCESS = new RecentLogs();
 
+  /// Repeats would displace the start of an incident.
+  private static final Handler SUMMARIZED = new SummarizingHandler(PROCESS, () -> true);
+
   /// Replaces omitted text.
   public static final String REDACTED = "[redacted]";
 
@@ -47,8 +50,8 @@ public final class RecentLogs extends Handler {
   /// Starts keeping this process's lines. Call it after [Logs] has replaced the handlers.
   public static void install() {
     Logger root = Logger.getLogger("");
-    root.removeHandler(PROCESS);
-    root.addHandler(PROCESS);
+    root.removeHandler(SUMMARIZED);
+    root.addHandler(SUMMARIZED);
   }
 
   @Override
