@@ -1,11 +1,11 @@
 package dev.evenkeel.chaos;
 
+import dev.evenkeel.data.model.Bytes;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.BlockingQueue;
@@ -21,7 +21,7 @@ final class DelayedLink implements AutoCloseable {
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final Supplier<Duration> delay;
 
-  private record Chunk(long dueNanos, ByteBuffer bytes) {}
+  private record Chunk(long dueNanos, Bytes bytes) {}
 
   DelayedLink(Supplier<Duration> delay) throws IOException {
     this.delay = delay;
@@ -68,7 +68,7 @@ final class DelayedLink implements AutoCloseable {
         chunks.add(
             new Chunk(
                 System.nanoTime() + delay.get().toNanos(),
-                ByteBuffer.wrap(Arrays.copyOf(buffer, count))));
+                new Bytes(Arrays.copyOf(buffer, count))));
       }
     }
     throw new EOFException();

@@ -123,7 +123,8 @@ class TracedNodeTest {
     Span server = spans.getFirst();
     assertThat(server.getName()).isEqualTo("DeleteItem orders");
     assertThat(server.getKind()).isEqualTo(Span.SpanKind.SPAN_KIND_SERVER);
-    assertThat(server.getParentSpanId()).isEqualTo(ByteString.fromHex(SPAN));
+    assertThat(server.getParentSpanId())
+        .isEqualTo(ByteString.copyFrom(HexFormat.of().parseHex(SPAN)));
     assertThat(server.getAttributesList())
         .map(each -> each.getKey() + "=" + each.getValue().getStringValue())
         .contains(
@@ -141,7 +142,9 @@ class TracedNodeTest {
             .firstValue("x-amzn-RequestId")
             .orElseThrow();
 
-    assertThat(nextSpans()).map(Span::getTraceId).containsOnly(ByteString.fromHex(TRACE));
+    assertThat(nextSpans())
+        .map(Span::getTraceId)
+        .containsOnly(ByteString.copyFrom(HexFormat.of().parseHex(TRACE)));
     assertThat(
             call("EvenkeelAdmin_1.DescribeSlowRequests", "{'RequestId':'" + id + "'}", "").body())
         .containsOnlyOnce("requestId")
