@@ -13,6 +13,7 @@ import dev.evenkeel.data.expression.Operand;
 import dev.evenkeel.data.expression.Path;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.PartitionSchema;
+import dev.evenkeel.platform.telemetry.CallTimer;
 import dev.evenkeel.replication.replica.OnePartition;
 import java.io.IOException;
 import java.util.Collections;
@@ -58,7 +59,7 @@ public class PendingEvaluationTest {
   private static CompletableFuture<WriteOutcome> write(
       OnePartition partition, Condition condition) {
     CompletableFuture<WriteOutcome> outcome = new CompletableFuture<>();
-    partition.replica().write(delete(condition), Long.MAX_VALUE, outcome::complete);
+    partition.replica().write(delete(condition), Long.MAX_VALUE, CallTimer.NONE, outcome::complete);
     return outcome;
   }
 

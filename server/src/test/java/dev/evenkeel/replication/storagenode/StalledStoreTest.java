@@ -6,6 +6,7 @@ import dev.evenkeel.cluster.message.ItemWrite;
 import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.engine.storage.MemoryItemStore.Writes;
+import dev.evenkeel.platform.telemetry.CallTimer;
 import dev.evenkeel.replication.replica.OnePartition;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
@@ -41,6 +42,7 @@ class StalledStoreTest {
         .write(
             new ItemWrite(OnePartition.TABLE, pk, null, null, change),
             Long.MAX_VALUE,
+            CallTimer.NONE,
             outcome::complete);
     return outcome;
   }
