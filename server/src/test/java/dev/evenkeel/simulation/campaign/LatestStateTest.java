@@ -55,6 +55,25 @@ class LatestStateTest {
     assertThat(region.restoreRegion()).isEqualTo(region.written);
   }
 
+  @Test
+  void startOfArchivingInsideAClockGapIsNoLostLog() throws IOException {
+    RecoverableRegion region = new RecoverableRegion(1);
+    region.calls.sleep(6 * SECOND);
+    for (int hours : List.of(2, 0)) {
+      setClocks(region, hours, false);
+      region.put(1);
+      region.calls.sleep(5 * SECOND);
+    }
+    String clock = "/gaps/7fffffffffffffff";
+    String ofTable =
+        region.archive.names(clock).getFirst().replace(clock, "/gaps/%016x".formatted(2));
+    region.archive.objects.put(ofTable, new byte[0]);
+
+    assertThat(region.verify())
+        .contains("known gap in all tables")
+        .doesNotContain("missing the log");
+  }
+
   /// Release 0.3.0 leaves such an archive.
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
