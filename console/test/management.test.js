@@ -161,15 +161,6 @@ test('shows the release of every node in a single process', { skip }, async () =
   }
 });
 
-test('keeps the theme after a reload', { skip }, async () => {
-  await visit('sql');
-  await button('Theme: system').click();
-  await button('Theme: light').click();
-  await page.reload();
-  await button('Theme: dark').waitFor();
-  assert.equal(await page.evaluate(() => getComputedStyle(document.body).colorScheme), 'dark');
-});
-
 test('a throttled request is explained without its key', { skip }, async () => {
   const TableName = await tableWith([], { Tags: [{ Key: 'evenkeel:throttle', Value: '1' }] });
   await assert.rejects(api('GetItem', { TableName, Key: { id: { S: 'secret' } } }));
@@ -184,4 +175,13 @@ test('a throttled request is explained without its key', { skip }, async () => {
   await inspect(page, 'slow-requests');
   await page.getByLabel('Request ID or trace ID').fill('ZZZ');
   await shows('No matching request');
+});
+
+test('keeps the theme after a reload', { skip }, async () => {
+  await visit('sql');
+  await button('Theme: system').click();
+  await button('Theme: light').click();
+  await page.reload();
+  await button('Theme: dark').waitFor();
+  assert.equal(await page.evaluate(() => getComputedStyle(document.body).colorScheme), 'dark');
 });
