@@ -40,9 +40,12 @@ class DocumentedMetricsTest {
   private static final Pattern FULL_NAME = Pattern.compile("\\bevenkeel_[a-z_]+\\b");
   private static final Pattern QUOTED = Pattern.compile("`([a-z]+(?:_[a-z]+)+)[`{]");
 
-  /// These exist only while an alarm fires or a canary runs; see `ObservedNodeTest`.
+  /// These exist only while an alarm fires, a canary runs or traces are sent.
   private static final Set<String> CONDITIONAL =
-      Set.of("evenkeel_alarm_firing", "evenkeel_canary_success_ratio");
+      Set.of(
+          "evenkeel_alarm_firing",
+          "evenkeel_canary_success_ratio",
+          "evenkeel_traces_dropped_total");
 
   private static final Pattern ALERT = Pattern.compile("alert: (\\w+)");
 
