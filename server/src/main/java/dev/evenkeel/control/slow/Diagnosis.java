@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
+import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +26,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param router the number of the process that served the request
 /// @param delays returns the recent delays of a node, by number
-record Diagnosis(RequestRecord request, int router, IntFunction<List<NodeDelay>> delays) {
+/// @param absent returns the number of an unreachable node that the partition may need, or 0
+record Diagnosis(
+    RequestRecord request, int router, IntFunction<List<NodeDelay>> delays, IntSupplier absent) {
   /// A step can meet the same delay about this often, as when it waits for one sync after another.
   private static final int REPEATS_MAX = 4;
 
@@ -96,7 +99,7 @@ record Diagnosis(RequestRecord request, int router, IntFunction<List<NodeDelay>>
         replica(),
         "has a hot key in partition %d; 'evenkeel hot %s' shows it",
         call().partition(),
-        request.table());
+        request.table().contains(",") ? "TABLE" : request.table());
   }
 
   private Cause failed() {
@@ -128,6 +131,14 @@ record Diagnosis(RequestRecord request, int router, IntFunction<List<NodeDelay>>
   }
 
   private Cause routing() {
+    int member = call().silent() != 0 || call().failure().isEmpty() ? 0 : absent.getAsInt();
+    if (member != 0) {
+      return on(
+          Kind.UNRESPONSIVE,
+          member,
+          "is unreachable, and partition %d has no leader",
+          call().partition());
+    }
     return call().silent() != 0
         ? silent()
         : measured(cpu(router))
@@ -135,7 +146,9 @@ record Diagnosis(RequestRecord request, int router, IntFunction<List<NodeDelay>>
                 on(
                     Kind.NO_LEADER,
                     router,
-                    "had to wait or retry before partition %d served it, as during an election, a split or a conflict",
+                    call().failure().isEmpty()
+                        ? "had to wait for partition %d, as during an election, a split or a conflict"
+                        : "found no leader for partition %d",
                     call().partition()));
   }
 
@@ -229,6 +242,10 @@ record Diagnosis(RequestRecord request, int router, IntFunction<List<NodeDelay>>
         };
     return Arrays.stream(candidates)
         .filter(Objects::nonNull)
+        // A request can meet the end of a pause, but not a small part of a round trip.
+        .filter(each ->
+            each.delay.source() != Source.LINK
+                || each.delay.millis() <= REPEATS_MAX * stageMillis())
         .max(Comparator.comparingInt(each -> each.delay.millis()))
         .filter(each -> each.delay.millis() * repeats >= stageMillis())
         .map(each -> explain(each.node, each.delay));

@@ -1,11 +1,14 @@
 package dev.evenkeel.control.slow;
 
+import dev.evenkeel.cluster.message.Route;
 import dev.evenkeel.cluster.message.SlowRequestMessage;
 import dev.evenkeel.control.slow.SlowRequest.Kind;
 import dev.evenkeel.data.monitoring.DataOperations;
 import dev.evenkeel.data.monitoring.SpanReceiver;
 import dev.evenkeel.data.monitoring.TraceParent;
+import dev.evenkeel.engine.paxos.Member;
 import dev.evenkeel.engine.rpc.NodeIdentity;
+import dev.evenkeel.engine.rpc.UnreachablePeer;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.telemetry.Counter;
@@ -27,6 +30,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Receives every finished request of this process. It counts the stages, passes sampled requests
@@ -152,8 +156,25 @@ public final class RequestRecorder implements RequestTrace.Listener, AutoCloseab
   }
 
   private Cause diagnose(SlowRequest slow) {
-    return new Diagnosis(slow.request(), self(), nodes.peers()::delaysOf)
+    return new Diagnosis(
+            slow.request(),
+            self(),
+            nodes.peers()::delaysOf,
+            () -> absentMember(slow.request().call().partition()))
         .cause(slow.kind(), slowNanos);
+  }
+
+  /// Without a route, any unreachable node may be a member.
+  private int absentMember(long partition) {
+    @Nullable Route route = nodes.routes().peek(partition);
+    Stream<Integer> absent =
+        route == null
+            ? nodes.messenger().unreachablePeers().stream().map(UnreachablePeer::node)
+            : route.configuration().members().stream()
+                .map(Member::node)
+                .filter(member -> member != nodes.self() && !nodes.first().isReachable(member))
+                .map(NodeIdentity::node);
+    return absent.findFirst().orElse(0);
   }
 
   private void poll(boolean isLast) {

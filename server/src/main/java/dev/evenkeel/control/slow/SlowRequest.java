@@ -29,7 +29,7 @@ record SlowRequest(Kind kind, long millis, long endNanos, String traceId, Reques
 
   boolean matches(SlowRequestMessage.Find query, long now) {
     return now - endNanos <= TimeUnit.SECONDS.toNanos(query.seconds())
-        && (query.table().isEmpty() || query.table().equals(request.table()))
+        && (query.table().isEmpty() || request.names(query.table()))
         && Stream.of(request.id(), traceId)
             .anyMatch(id -> id.regionMatches(true, 0, query.id(), 0, query.id().length()));
   }

@@ -25,7 +25,8 @@ public class MeteredRequest {
     return null;
   }
 
-  public final void setTrace(RequestTrace started) {
+  /// @param started null if the request is not traced
+  public final void setTrace(@Nullable RequestTrace started) {
     trace = started;
   }
 

@@ -6,7 +6,7 @@ import java.util.Map;
 
 /// A finished request. It contains no keys or values.
 ///
-/// @param table the first table that the request names, or empty
+/// @param table the tables that the request names, separated by commas
 /// @param error the error name, or empty on success
 /// @param stages the nanoseconds of each stage that took any time; they add up to `nanos`
 /// @param steps the calls and retries that the request waited for, one after another
@@ -47,6 +47,14 @@ public record RequestRecord(
   ///
   /// @param skipped deleted entries, which are not included in `scanned`
   public record Entries(long scanned, long returned, long skipped) {}
+
+  public boolean names(String name) {
+    return lists(table, name);
+  }
+
+  static boolean lists(String tables, String name) {
+    return tables.equals(name) || ("," + tables + ",").contains("," + name + ",");
+  }
 
   public long nanos(Stage stage) {
     return stages.getOrDefault(stage, 0L);

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// *critical path* counts, so the stages add up to the request's duration.
 public final class RequestTrace {
   private static final ScopedValue<RequestTrace> CURRENT = ScopedValue.newInstance();
+  private static final int TABLES_CHARS_MAX = 1_000;
 
   private final LongSupplier clock;
   private final Listener listener;
@@ -76,7 +77,11 @@ public final class RequestTrace {
   }
 
   void nameTable(String name) {
-    table = table.isEmpty() ? name : table;
+    if (table.isEmpty()) {
+      table = name;
+    } else if (table.length() < TABLES_CHARS_MAX && !RequestRecord.lists(table, name)) {
+      table += "," + name;
+    }
   }
 
   public String operation() {

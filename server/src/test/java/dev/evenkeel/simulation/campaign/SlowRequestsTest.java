@@ -111,6 +111,25 @@ class SlowRequestsTest {
   }
 
   @Test
+  void aLostQuorumIsNotBlamedOnTheSurvivor() {
+    calls.createTable("other");
+    followers.forEach(node -> node.machine().pause(60 * SECOND));
+    calls.sleep(5 * SECOND);
+    write(6);
+    String put = "[{'PutRequest':{'Item':{'p':{'S':'a'}}}}]";
+    calls.once(
+        all.get(3),
+        "BatchWriteItem",
+        "{'RequestItems':{'tab':%s,'other':%s}}".formatted(put, put).replace('\'', '"'));
+
+    assertThat(mainCause())
+        .isIn(followers.stream().map(node -> "unresponsive " + node.number()).toList());
+    assertThat(calls.once(leader, "DescribeSlowRequests", "{\"TableName\":\"other\"}").body())
+        .contains("tab,other")
+        .doesNotContain("PutItem");
+  }
+
+  @Test
   void lateThreadsAreNotMistakenForASlowLink() {
     for (int i = 0; i < 20; i++) {
       leader.machine().pause(150 * MILLI);

@@ -137,11 +137,13 @@ public final class ItemService {
     @Nullable MeteredRequest request = caller.metered();
     @Nullable Table table = catalogue.find(nameOrArn);
     if (request != null && table != null) {
-      request.nameTable(table.name());
       RequestMeters meters = admission.meters();
       // Canaries report their own requests.
       request.setRegion(table.isInternal() ? null : meters.region(isWrite));
-      if (!table.isInternal()) {
+      if (table.isInternal()) {
+        request.setTrace(null);
+      } else {
+        request.nameTable(table.name());
         request.addTable(meters.of(table.name(), isWrite));
       }
     }

@@ -64,7 +64,7 @@ public final class SlowCommand extends ClientCommand {
   @Option(
       names = "--limit",
       paramLabel = "N",
-      description = "List the newest N requests (default: 20).")
+      description = "List the newest N requests, at most 500 (default: 20).")
   private int limit = 20;
 
   @Option(names = "--json", description = "Print the result as JSON.")
@@ -87,7 +87,13 @@ public final class SlowCommand extends ClientCommand {
       requests.forEach(this::printDetails);
     } else if (requests.isEmpty()) {
       print(
-          "No request failed, was throttled or took " + threshold + " in the last " + since + ".");
+          "No request"
+              + (tableName.isEmpty() ? "" : " to a table named " + tableName)
+              + " failed, was throttled or took "
+              + threshold
+              + " in the last "
+              + since
+              + ".");
     } else {
       printCauses(objects(found.get("causes")));
       printList(requests);
@@ -103,11 +109,11 @@ public final class SlowCommand extends ClientCommand {
     if (requests.isEmpty() && !id.isEmpty()) {
       throw CommandException.withExitCode(
           ExitCodes.NOT_FOUND,
-          "no process has request "
+          "no reachable process has request "
               + id
-              + ": it took less than "
+              + ": it may have taken less than "
               + threshold
-              + " on the server, or is no longer in memory; search the logs for it");
+              + " on the server, or be too old; check the ID, and search the logs for it");
     }
     return ExitCodes.OK;
   }
@@ -170,7 +176,7 @@ public final class SlowCommand extends ClientCommand {
         cell(request, "operation")
             + " took "
             + time(request.get("micros"))
-            + ", because "
+            + ": "
             + cell(request, "message"));
     TextTable facts = new TextTable(CELL_CHARS_MAX);
     Stream.of(

@@ -114,7 +114,13 @@ final class Discovery {
     switch (probe) {
       case Reached process when process.node() == node -> add(process);
       case Reached other ->
-          known.put(node, other.endpoint.url() + " is node " + other.node() + advice(node));
+          known.put(
+              node,
+              "it is down or its URL is unknown, and "
+                  + other.endpoint.url()
+                  + " is node "
+                  + other.node()
+                  + advice(node));
       case Failed(var cause) when cause.code().equals("UnknownOperationException") ->
           known.put(node, "it runs a release without support bundles");
       case Failed(var cause) ->
