@@ -1,6 +1,5 @@
 package dev.evenkeel.chaos;
 
-import dev.evenkeel.data.model.Bytes;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -21,7 +20,8 @@ final class DelayedLink implements AutoCloseable {
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final Supplier<Duration> delay;
 
-  private record Chunk(long dueNanos, Bytes bytes) {}
+  @SuppressWarnings("ArrayRecordComponent")
+  private record Chunk(long dueNanos, byte[] bytes) {}
 
   DelayedLink(Supplier<Duration> delay) throws IOException {
     this.delay = delay;
@@ -57,7 +57,7 @@ final class DelayedLink implements AutoCloseable {
       while (true) {
         Chunk chunk = chunks.take();
         Thread.sleep(Duration.ofNanos(chunk.dueNanos - System.nanoTime()));
-        to.getOutputStream().write(chunk.bytes.array());
+        to.getOutputStream().write(chunk.bytes);
       }
     });
     try (from;
@@ -66,9 +66,7 @@ final class DelayedLink implements AutoCloseable {
       byte[] buffer = new byte[65_536];
       for (int count = 0; count >= 0; count = from.getInputStream().read(buffer)) {
         chunks.add(
-            new Chunk(
-                System.nanoTime() + delay.get().toNanos(),
-                new Bytes(Arrays.copyOf(buffer, count))));
+            new Chunk(System.nanoTime() + delay.get().toNanos(), Arrays.copyOf(buffer, count)));
       }
     }
     throw new EOFException();
