@@ -87,7 +87,8 @@ accessKey:
 # TLS for clients.
 tls:
   enabled: true
-  # A Secret with tls.crt, tls.key and ca.crt. Default: generate one.
+  # A Secret with tls.crt, tls.key and ca.crt. With a private CA, it must name the Service and the storage pods
+  # (*.evenkeel-nodes.NAMESPACE.svc.cluster.local). Default: generate one.
   existingSecret: ""
   # Set to false if a public CA has issued the certificate and the Secret has no ca.crt.
   privateCa: true

@@ -85,6 +85,14 @@ env:
     {{- end }}
 {{- end }}
 
+{{/* The `env` entries that announce the IP address of the pod, which its certificate does not need to name. */}}
+{{- define "evenkeel.addressEnv" -}}
+- name: POD_IP
+  valueFrom:
+    fieldRef: {fieldPath: status.podIP}
+- {name: EVENKEEL_CLIENT_URL, value: "{{ include "evenkeel.scheme" . }}://$(POD_IP):8000"}
+{{- end }}
+
 {{/* The `env` entries for the archive. */}}
 {{- define "evenkeel.archiveEnv" -}}
 {{- with .Values.archive }}

@@ -15,10 +15,7 @@ spec:
       containers:
         - {{ include "evenkeel.container" $router | indent 10 | trim }}
             - {name: EVENKEEL_CONFIG, value: /etc/evenkeel/router.properties}
-            - name: POD_IP
-              valueFrom:
-                fieldRef: {fieldPath: status.podIP}
-            - {name: EVENKEEL_CLIENT_URL, value: "{{ include "evenkeel.scheme" . }}://$(POD_IP):8000"}
+            {{- include "evenkeel.addressEnv" . | nindent 12 }}
             {{- include "evenkeel.archiveEnv" . | trim | nindent 12 }}
           args: [start]
           ports:

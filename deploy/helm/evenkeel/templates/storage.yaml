@@ -15,6 +15,10 @@ spec:
           valueFrom:
             secretKeyRef: {name: {{ include "evenkeel.accessKeySecret" . | quote }}, key: AWS_ACCESS_KEY_ID}
         - {name: EVENKEEL_INITIAL_KEY_SECRET_FILE, value: /run/evenkeel/access-key/AWS_SECRET_ACCESS_KEY}
+        {{- if and .Values.tls.enabled (not .Values.tls.privateCa) }}
+        {{- /* A public CA does not certify the names of pods. */}}
+        {{- include "evenkeel.addressEnv" . | nindent 8 }}
+        {{- end }}
         {{- include "evenkeel.archiveEnv" . | trim | nindent 8 }}
       {{- if .Values.storage.maintenance }}
       {{- /* The first process of a container ignores a signal that it does not handle. */}}

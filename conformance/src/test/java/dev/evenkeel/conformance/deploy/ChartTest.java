@@ -108,6 +108,14 @@ class ChartTest {
   }
 
   @Test
+  void storagePodsAnnounceTheirAddressOnlyWithAPublicCa() throws Exception {
+    String command = "template --show-only templates/storage.yaml public";
+    assertThat(helm(command, "tls.privateCa=false," + OWN_SECRETS).orFail().output())
+        .contains("EVENKEEL_CLIENT_URL, value: \"https://$(POD_IP):8000\"");
+    assertThat(helm(command, OWN_SECRETS).orFail().output()).doesNotContain("EVENKEEL_CLIENT_URL");
+  }
+
+  @Test
   void podsGetTheirArchiveMemoryAndAddress() throws Exception {
     helm(
             "install s3",
