@@ -3,6 +3,7 @@ package dev.evenkeel.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
@@ -33,9 +34,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Injects six faults into node 3 of a secure cluster, and checks that `evenkeel slow` names the
-/// cause and the node of most slow requests. Each fault has its own table, which clients reach
-/// through node 1.
+/// Injects six faults into a secure cluster, and checks that `evenkeel slow` names the cause and
+/// the node of most slow requests. Each fault has its own table, which clients reach through node
+/// 1.
 @Tag("chaos")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SlowCausesTest {
@@ -58,7 +59,7 @@ class SlowCausesTest {
     assumeTrue(compiled.status() != 127, "no C compiler (cc) is installed");
     assertThat(compiled.status()).as(compiled.output()).isZero();
     cluster = lifecycle.add(new SecureCluster(directory, "local"));
-    cluster.configure("slow-request=20ms");
+    cluster.configure("slow-request=15ms");
     for (int node = 0; node < SecureCluster.NODES; node++) {
       pids.add(
           Long.toString(
@@ -68,6 +69,9 @@ class SlowCausesTest {
     }
     cluster.launch(SecureCluster.ROUTER, Map.of());
     cluster.awaitReady();
+    // New processes are truly short of CPU time, while they compile their code.
+    create("warm");
+    write("warm", 15);
   }
 
   /// Returns a node's list of nodes, with a proxy on each link to the victim.
@@ -116,6 +120,7 @@ class SlowCausesTest {
   @Test
   void slowLink() throws Exception {
     create("link");
+    lead("link");
     linkDelay = Duration.ofMillis(75);
     write("link", 25);
     String status = cluster.attempt("status", "--text").output();
@@ -128,6 +133,7 @@ class SlowCausesTest {
   @Test
   void pausedLeader() throws Exception {
     create("pause");
+    lead("pause");
     execute("kill", "-STOP", pids.getLast());
     load(1, 16, "PutItem", n -> item("pause", "k" + n, 1));
     execute("kill", "-CONT", pids.getLast());
@@ -142,32 +148,36 @@ class SlowCausesTest {
   @Test
   void hotKey() throws Exception {
     create("hot");
-    load(4, 4, "PutItem", _ -> item("hot", "secret", 100_000));
+    load(4, 16, "PutItem", _ -> item("hot", "secret", 100_000));
 
-    assertThat(mainCause("hot")).matches("hot-key +node 3 .*");
+    assertThat(mainCause("hot")).matches("hot-key +node " + leader("hot") + " .*");
   }
 
   @Test
   void scanOverDeletedItems() throws Exception {
     create("queue");
     for (String request : List.of("'PutRequest':{'Item'", "'DeleteRequest':{'Key'")) {
-      for (int batch = 0; batch < 2_000; batch++) {
+      for (int batch = 0; batch < 1_200; batch++) {
         String items =
             IntStream.range(25 * batch, 25 * batch + 25)
-                .mapToObj(n -> "{%s:{'p':{'S':'k%d'}}}}".formatted(request, n))
+                .mapToObj(n -> "{%s:{'p':{'S':'k'},'s':{'N':'%d'}}}}".formatted(request, n))
                 .collect(Collectors.joining(","));
         attempt("BatchWriteItem", "'RequestItems':{'queue':[" + items + "]}");
+        // Stay below the partition's limit.
+        Thread.sleep(25);
       }
     }
-    lead("queue");
+    attempt("PutItem", item("queue", "k", 1));
     load(10, 1, "Scan", _ -> "'TableName':'queue','ConsistentRead':true");
 
-    assertThat(mainCause("queue", "--since", "10s")).matches("deleted-items +node 3 .*");
+    assertThat(mainCause("queue", "--since", "10s"))
+        .matches("deleted-items +node " + leader("queue") + " .*");
   }
 
   @Test
   void starvedCpu() throws Exception {
     create("cpu");
+    lead("cpu");
     String last = Integer.toString(Runtime.getRuntime().availableProcessors() - 1);
     List<Process> hogs = new ArrayList<>();
     try {
@@ -191,27 +201,26 @@ class SlowCausesTest {
 
   private void create(String table) throws Exception {
     cluster.run("status", "--wait");
-    cluster.run("create", table, "p");
+    cluster.run("create", table, "p", "s:N");
     // Nodes report a delay for up to eight seconds after the previous fault.
     Await.sleep(Duration.ofSeconds(9));
-    lead(table);
   }
 
-  /// Makes the victim the leader of a table's partitions.
+  private List<Map<String, AttributeValue>> partitions(String table) throws Exception {
+    return Responses.objects(
+        cluster
+            .call(0, DynamoClient.ADMIN + "ListPartitions", "'TableName':'" + table + "'")
+            .get("Partitions"));
+  }
+
+  /// Makes the victim the leader of a table's partitions, until the cluster rebalances them.
   private void lead(String table) throws Exception {
     Await.until(
         LIMIT,
         "the leadership of " + table,
         () -> {
           var others =
-              Responses.objects(
-                      cluster
-                          .call(
-                              0,
-                              DynamoClient.ADMIN + "ListPartitions",
-                              "'TableName':'" + table + "'")
-                          .get("Partitions"))
-                  .stream()
+              partitions(table).stream()
                   .filter(each -> Responses.number(each.get("leader")) != VICTIM)
                   .toList();
           for (var each : others) {
@@ -223,8 +232,17 @@ class SlowCausesTest {
         });
   }
 
+  /// Returns the leader of the only partition that has items.
+  private long leader(String table) throws Exception {
+    return partitions(table).stream()
+        .filter(each -> Responses.number(each.get("items")) > 0)
+        .mapToLong(each -> Responses.number(each.get("leader")))
+        .findFirst()
+        .orElseThrow();
+  }
+
   private static String item(String table, String key, int bytes) {
-    return "'TableName':'%s','Item':{'p':{'S':'%s'},'v':{'S':'%s'}}"
+    return "'TableName':'%s','Item':{'p':{'S':'%s'},'s':{'N':'0'},'v':{'S':'%s'}}"
         .formatted(table, key, "v".repeat(bytes));
   }
 

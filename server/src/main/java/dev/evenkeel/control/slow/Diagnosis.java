@@ -38,7 +38,12 @@ record Diagnosis(
   /// A high estimate of the time to step over one deleted entry and its old versions.
   private static final long NANOS_PER_TOMBSTONE = 20_000;
 
-  private record Evidence(int node, NodeDelay delay) {}
+  private record Evidence(int node, NodeDelay delay) {
+    /// Late threads delay both directions of a round trip.
+    int weight() {
+      return delay.source() == Source.LINK ? delay.millis() / 2 : delay.millis();
+    }
+  }
 
   Cause cause(SlowRequest.Kind kind, long slowNanos) {
     if (kind == SlowRequest.Kind.THROTTLED) {
@@ -246,7 +251,7 @@ record Diagnosis(
         .filter(each ->
             each.delay.source() != Source.LINK
                 || each.delay.millis() <= REPEATS_MAX * stageMillis())
-        .max(Comparator.comparingInt(each -> each.delay.millis()))
+        .max(Comparator.comparingInt(Evidence::weight))
         .filter(each -> each.delay.millis() * repeats >= stageMillis())
         .map(each -> explain(each.node, each.delay));
   }
