@@ -121,12 +121,13 @@ class SupportBundleTest {
   @Test
   void needsAnOperatorsPermission() throws Exception {
     try (KeyedNode node = new KeyedNode(directory.resolve("data"), "zones=1")) {
+      // First, because waiting for a new key uses up the audit log's limit for unknown callers.
+      assertDenied(node.root().as(node.root().id(), SECRET), "signature");
       CollectedBundle.of(node.addKey("--policy", "operator"), directory).exitedWith(0);
       assertDenied(node.addKey("--policy", "monitoring"), "evenkeel:GetDiagnostics");
       assertDenied(
           node.root().newUser("app", AccessClient.allow("dynamodb:*", "*")),
           "evenkeel:GetDiagnostics");
-      assertDenied(node.root().as(node.root().id(), SECRET), "signature");
       AccessClient.await(
           "the denials are audited",
           () ->

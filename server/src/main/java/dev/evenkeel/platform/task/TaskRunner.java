@@ -3,7 +3,6 @@ package dev.evenkeel.platform.task;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.Tasks;
-import dev.evenkeel.platform.telemetry.ExpectedException;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import java.time.Duration;
 import java.util.List;
@@ -16,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Runs [BackgroundTask]s, each on its own virtual thread, under one failure policy.
 ///
-/// - An `IOException` or [ExpectedException] fails one run. A periodic task is retried at its next
+/// - An `IOException` or `ExpectedException` fails one run. A periodic task is retried at its next
 ///   interval, and an on-demand task after [#RETRY_DELAY]. Any other exception is a bug and stops
 ///   the process.
 /// - A [FailureLog] summarizes the failures. An `ExpectedException` usually means that a group is
