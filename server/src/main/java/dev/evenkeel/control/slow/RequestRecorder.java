@@ -37,6 +37,14 @@ import org.jspecify.annotations.Nullable;
 /// to the tracer, and keeps and logs those that were slow, failed or were throttled. Thread-safe.
 public final class RequestRecorder implements RequestTrace.Listener, AutoCloseable {
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+  /// The stages of faster requests are sampled, because counting them is a noticeable part of their
+  /// cost.
+  private static final long SAMPLED_BELOW_NANOS = 200_000;
+
+  /// The duration selects the sample. A prime number works with any resolution of the clock.
+  private static final int SAMPLE_INTERVAL = 31;
+
   private static final int SERVER_ERROR = 500;
   private static final Set<String> THROTTLING =
       Set.of(
@@ -102,8 +110,9 @@ public final class RequestRecorder implements RequestTrace.Listener, AutoCloseab
   public void onFinished(
       RequestTrace trace, MeteredRequest request, long nanos, int status, String error) {
     boolean isData = DataOperations.contains(trace.operation());
-    if (isData) {
-      countStages(trace);
+    if (isData && (nanos >= SAMPLED_BELOW_NANOS || nanos % SAMPLE_INTERVAL == 0)) {
+      trace.divide(nanos);
+      countStages(trace, nanos < SAMPLED_BELOW_NANOS ? SAMPLE_INTERVAL : 1);
     }
     @Nullable SpanReceiver tracer = spans;
     if (tracer != null && (isData || request.traceHeader() != null)) {
@@ -125,11 +134,11 @@ public final class RequestRecorder implements RequestTrace.Listener, AutoCloseab
     return nanos >= slowNanos ? Kind.SLOW : null;
   }
 
-  private void countStages(RequestTrace trace) {
+  private void countStages(RequestTrace trace, int weight) {
     for (int i = 0; i < stages.size(); i++) {
       long nanos = trace.nanos(Stage.ALL.get(i));
       if (nanos > 0) {
-        stages.get(i).record(nanos);
+        stages.get(i).record(nanos, weight);
       }
     }
   }

@@ -45,6 +45,12 @@ public final class LatencyHistogram {
     sumNanos.add(nanos);
   }
 
+  /// Records a sample that stands for several durations.
+  public void record(long nanos, int weight) {
+    buckets[bucket(nanos)].add(weight);
+    sumNanos.add(nanos * weight);
+  }
+
   /// Returns the number of recorded durations.
   public long count() {
     long count = 0;

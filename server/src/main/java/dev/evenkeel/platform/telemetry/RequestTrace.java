@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// *critical path* counts, so the stages add up to the request's duration.
 public final class RequestTrace {
   private static final ScopedValue<RequestTrace> CURRENT = ScopedValue.newInstance();
+  private static final long[] UNDIVIDED = {};
   private static final int TABLES_CHARS_MAX = 1_000;
 
   private final LongSupplier clock;
@@ -22,7 +23,7 @@ public final class RequestTrace {
   /// The call that ended last.
   private final AtomicReference<@Nullable CallTimer> calls = new AtomicReference<>();
 
-  private final long[] nanos = new long[Stage.ALL.size()];
+  private long[] nanos = UNDIVIDED;
   private String table = "";
   private int steps;
   private @Nullable CallTimer slowest;
@@ -88,8 +89,17 @@ public final class RequestTrace {
     return operation;
   }
 
-  /// Follows the critical path backwards from the response.
   void finish(MeteredRequest request, long totalNanos, int status, String error) {
+    listener.onFinished(this, request, totalNanos, status, error);
+  }
+
+  /// Divides a request that has just finished into stages, by following the critical path
+  /// backwards. Only the first call has an effect.
+  public void divide(long totalNanos) {
+    if (nanos.length > 0) {
+      return;
+    }
+    nanos = new long[Stage.ALL.size()];
     long cursor = clock.getAsLong();
     long start = cursor - totalNanos;
     long longest = -1;
@@ -112,7 +122,6 @@ public final class RequestTrace {
       gap = call.isCall() ? Stage.ROUTING : Stage.ADMISSION;
     }
     nanos[Stage.ADMISSION.index()] += cursor - start;
-    listener.onFinished(this, request, totalNanos, status, error);
   }
 
   /// Adds a call's stages, scaled to the part of it that no later call overlaps.
@@ -123,13 +132,14 @@ public final class RequestTrace {
     }
   }
 
-  /// Returns the time of a stage, once the request has finished.
+  /// Returns the time of a stage, after [#divide].
   public long nanos(Stage stage) {
     return nanos[stage.index()];
   }
 
-  /// Describes the request, once it has finished.
+  /// Describes a request that has just finished.
   public RequestRecord toRecord(String id, long totalNanos, int status, String error) {
+    divide(totalNanos);
     Map<Stage, Long> stages = new EnumMap<>(Stage.class);
     Stage.ALL.stream()
         .filter(stage -> nanos(stage) > 0)

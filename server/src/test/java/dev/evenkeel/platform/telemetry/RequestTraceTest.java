@@ -18,7 +18,6 @@ class RequestTraceTest {
   }
 
   private RequestRecord finish(String error) {
-    trace.finish(new MeteredRequest(), now + 50, 200, error);
     return trace.toRecord("ID", now + 50, 200, error);
   }
 
