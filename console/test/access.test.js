@@ -60,13 +60,14 @@ test('hides the actions that a key may not perform', { skip }, async () => {
   await addKey('writer', '--policy', 'read-write', '--table', 'orders');
 
   assert.ok((await buttonsOf(await signIn('operator'), 'cluster', 'Zone a')).includes('Drain…'));
-  assert.deepEqual(await buttonsOf(await signIn('watcher'), 'cluster', 'Zone a'), []);
+  const watcher = await signIn('watcher');
+  assert.deepEqual(await buttonsOf(watcher, 'cluster', 'Zone a'), []);
+  assert.deepEqual(await buttonsOf(watcher, 'backups', 'nightly'), []);
   assert.ok((await buttonsOf(await signIn('writer'), 'table/orders', 'No items')).includes('Create item'));
   const reader = await signIn('reader');
   assert.ok(!(await buttonsOf(reader, 'table/orders', 'No items')).includes('Create item'));
   assert.deepEqual(await buttonsOf(reader, 'table/orders/settings', 'Deletion protection'), []);
   assert.deepEqual(await buttonsOf(reader, 'cluster', 'evenkeel:GetStatus'), []);
-  assert.deepEqual(await buttonsOf(reader, 'backups', 'nightly'), []);
 
   for (const name of ['status', 'permissions', 'parse', 'format']) {
     const response = await fetch(`${endpoint}/console/calls/${name}`, { method: 'POST', body: '{}' });
