@@ -16,25 +16,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// Measures every performance target of the project and reports each result next to its target.
 public final class BenchSuite {
   private static final String ONLY = "--only=";
   private static final String COMMIT = "--commit=";
+  private static final String ROWS = "--rows=";
+
+  /// Runs without other parts, because it needs other JVM options and an otherwise idle machine.
+  private static final String PREDICTABILITY = "predictability";
 
   /// Parts that run only on request, because they take long or build another commit.
   private static final Set<String> EXTRA =
       Set.of(
-          "emptied",
-          "against",
-          "tables",
-          "partitions",
-          "scrub",
-          "global",
-          "transfers",
-          "counting",
-          "predictability");
+          "emptied", "against", "tables", "partitions", "scrub", "global", "transfers", "counting");
 
   private final Plan plan;
   private final Set<String> chosen;
@@ -68,7 +65,6 @@ public final class BenchSuite {
     parts.put("indexes", few -> Indexes.measure(plan, few));
     parts.put("backups", _ -> Backups.measure(plan));
     parts.put("archiving", _ -> Archiving.measure(plan));
-    parts.put("predictability", _ -> Predictability.measure(plan));
     parts.put("tables", _ -> ManyTables.measure(plan));
     parts.put("partitions", _ -> ManyPartitions.measure(plan));
     parts.put("scrub", _ -> ScrubCost.measure(plan));
@@ -81,12 +77,14 @@ public final class BenchSuite {
   /// Runs the suite and prints the report.
   ///
   /// @param arguments the repository root, optionally followed by `--quick` for a short run,
-  ///   `--only=PART,PART` to select parts, and `--commit=COMMIT` for the `against` part
+  ///   `--only=PART,PART` to select parts, `--rows=ROW,ROW` to select rows of `predictability`, and
+  ///   `--commit=COMMIT` for that part or `against`
   public static void main(String[] arguments) throws IOException {
     Path root = Path.of(arguments[0]).toAbsolutePath().normalize();
     Path work = root.resolve("bench/target/suite");
     boolean isQuick = false;
     Set<String> chosen = new TreeSet<>();
+    Set<String> rows = new TreeSet<>();
     String commit = "";
     List<String> invalid = new ArrayList<>();
     for (String flag : Arrays.asList(arguments).subList(1, arguments.length)) {
@@ -94,6 +92,9 @@ public final class BenchSuite {
         isQuick = true;
       } else if (flag.startsWith(ONLY)) {
         chosen.addAll(List.of(flag.substring(ONLY.length()).split(",", -1)));
+      } else if (flag.startsWith(ROWS)) {
+        chosen.add(PREDICTABILITY);
+        rows.addAll(List.of(flag.substring(ROWS.length()).split(",", -1)));
       } else if (flag.startsWith(COMMIT)) {
         commit = flag.substring(COMMIT.length());
       } else {
@@ -102,19 +103,22 @@ public final class BenchSuite {
     }
     BenchSuite suite =
         new BenchSuite(isQuick ? Plan.quick(root, work) : Plan.full(root, work), chosen, commit);
-    chosen.stream().filter(name -> !suite.parts.containsKey(name)).forEach(invalid::add);
-    if (chosen.contains("against") == commit.isEmpty()) {
-      invalid.add("'against' without --commit, or vice versa");
+    if (!chosen.equals(Set.of(PREDICTABILITY))) {
+      chosen.stream().filter(name -> !suite.parts.containsKey(name)).forEach(invalid::add);
+      if (chosen.contains("against") == commit.isEmpty()) {
+        invalid.add("'against' without --commit, or vice versa");
+      }
     }
     if (!invalid.isEmpty()) {
       System.err.println(
           Text.of(
-              "bench: options are --quick, --only=PART,PART of %s, and --commit=COMMIT; not %s",
+              "bench: options are --quick, --only=PART,PART of %s, --only=predictability,"
+                  + " --rows=ROW,ROW and --commit=COMMIT; not %s",
               String.join(", ", suite.parts.keySet()), String.join(" ", invalid)));
       System.exit(2);
     }
     try {
-      suite.run();
+      suite.run(rows, commit);
       System.exit(0);
     } catch (BenchFailure e) {
       System.err.println("bench: " + e.getMessage());
@@ -122,27 +126,44 @@ public final class BenchSuite {
     }
   }
 
-  private void run() throws IOException, BenchFailure {
+  private void run(Set<String> rows, String commit) throws IOException, BenchFailure {
     Path data = plan.work().resolve("data");
     delete(data);
     Files.createDirectories(data);
     Path report = plan.work().resolve("report.md");
     Files.deleteIfExists(report);
     String loadBefore = Report.loadAverage();
+    // Saves every result at once, so that a later failure does not lose it.
+    Consumer<Figure> save =
+        figure -> {
+          System.err.println(Text.of("bench: %s: %s", figure.name(), figure.value()));
+          figures.add(figure);
+          try {
+            Files.writeString(report, Report.of(plan, loadBefore, figures), UTF_8);
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        };
+    if (chosen.contains(PREDICTABILITY)) {
+      Predictability.measure(plan, rows, commit, save);
+    } else {
+      runParts(save);
+    }
+    delete(data);
+    System.out.println(Files.readString(report, UTF_8));
+  }
+
+  private void runParts(Consumer<Figure> save) throws IOException, BenchFailure {
     try (Server few = Server.start(plan, "few")) {
       Load.of(few.process(), few.port(), Workload.LOAD, "few", plan.fewItems()).prepare();
       for (Map.Entry<String, Part> part : parts.entrySet()) {
         boolean isDefault = chosen.isEmpty() && !EXTRA.contains(part.getKey());
         if (isDefault || chosen.contains(part.getKey())) {
           System.err.println("bench: " + part.getKey());
-          figures.addAll(part.getValue().measure(few));
-          // Saved after every part, so that a later failure does not lose the results.
-          Files.writeString(report, Report.of(plan, loadBefore, figures), UTF_8);
+          part.getValue().measure(few).forEach(save);
         }
       }
     }
-    delete(data);
-    System.out.println(Files.readString(report, UTF_8));
   }
 
   private List<Figure> items(Server few) throws IOException, BenchFailure {

@@ -41,6 +41,15 @@ final class ChildProcess implements AutoCloseable {
     return new ChildProcess(process, log);
   }
 
+  long pid() {
+    return process.pid();
+  }
+
+  /// Ends the process without a graceful shutdown.
+  void kill() {
+    process.destroyForcibly().onExit().join();
+  }
+
   boolean isAlive() {
     return process.isAlive();
   }
@@ -66,6 +75,24 @@ final class ChildProcess implements AutoCloseable {
     String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
     long ticks = Long.parseLong(fields[USER_TIME]) + Long.parseLong(fields[SYSTEM_TIME]);
     return ticks * NANOS_PER_TICK;
+  }
+
+  /// Returns the time so far in which the JIT compilers ran or waited for a core.
+  long compilerNanos() throws IOException {
+    long nanos = 0;
+    try (DirectoryStream<Path> threads = Files.newDirectoryStream(proc("task"))) {
+      for (Path thread : threads) {
+        try {
+          if (Files.readString(thread.resolve("comm"), UTF_8).contains("Compiler")) {
+            String[] times = Files.readString(thread.resolve("schedstat"), UTF_8).split(" ", -1);
+            nanos += Long.parseLong(times[0]) + Long.parseLong(times[1]);
+          }
+        } catch (IOException _) {
+          // The thread has just ended.
+        }
+      }
+    }
+    return nanos;
   }
 
   /// Returns the context switches so far of the threads that are running now.

@@ -2,8 +2,6 @@ package dev.evenkeel.suite;
 
 import dev.evenkeel.tools.bench.BenchFailure;
 import java.io.IOException;
-import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -12,33 +10,30 @@ import java.util.regex.Pattern;
 final class Disturbances {
   private static final String ADMIN = "EvenkeelAdmin_1.";
 
-  /// Lets the load start first, so that it covers even the shortest work.
-  private static final Duration DELAY = Duration.ofMillis(500);
-
-  /// How long a restarted node stays a follower.
-  private static final Duration WARM_UP = Duration.ofSeconds(20);
-
   /// The first partition, and its replica in zone a, which has nodes 1 and 4.
   private static final Pattern REPLICA =
       Pattern.compile("\"partition\":\"(\\d+)\".*?\"node\":([14]),\"zone\"");
 
-  private final Region region;
+  private final Testbed bed;
   private final Server router;
   private final String table;
+  private final Transfers transfers;
 
-  Disturbances(Region region) {
-    this.region = region;
-    this.router = region.router();
-    this.table = Tables.named(region.name());
+  /// The description of the latest export.
+  private String export = "";
+
+  Disturbances(Testbed bed) {
+    this.bed = bed;
+    this.router = bed.server();
+    this.transfers = new Transfers(router, Testbed.ITEMS);
+    this.table = Tables.named(Testbed.QUIET);
   }
 
-  void flushRoutes() throws IOException {
-    LockSupport.parkNanos(DELAY.toNanos());
-    region.forgetRoutes();
+  void flushRoutes() throws IOException, BenchFailure {
+    router.call(ADMIN + "ForgetRoutes", "{}");
   }
 
   void split() throws IOException, BenchFailure {
-    LockSupport.parkNanos(DELAY.toNanos());
     router.call(ADMIN + "SplitPartition", table);
   }
 
@@ -48,34 +43,44 @@ final class Disturbances {
   }
 
   void backUp() throws IOException, BenchFailure {
-    String backup = "{\"BackupArn\":\"" + Backups.create(router, region.name()) + "\"}";
+    String backup = "{\"BackupArn\":\"" + Backups.create(router, Testbed.QUIET) + "\"}";
     Tables.awaitSlowly(router, "DescribeBackup", backup, text -> text.contains("\"AVAILABLE\""));
   }
 
   void backfill() throws IOException, BenchFailure {
-    router.call("UpdateTable", Indexes.addition(region.name()));
+    router.call("UpdateTable", Indexes.addition(Testbed.QUIET));
     Tables.awaitSlowly(
         router, "DescribeTable", table, text -> text.contains("\"IndexStatus\":\"ACTIVE\""));
   }
 
-  /// Follows the manual's procedure for a rolling restart.
-  void restartNodes() throws IOException, BenchFailure {
-    for (int node = 1; node <= region.nodes().size(); node++) {
-      Tables.awaitSlowly(
-          router,
-          ADMIN + "DescribeSafeToStop",
-          "{\"Node\":" + node + "}",
-          text -> text.contains("\"safe\":true"));
-      region.restart(node);
-      Tables.awaitSlowly(
-          router, ADMIN + "DescribeHealth", "{}", text -> text.contains("\"sound\""));
-      LockSupport.parkNanos(WARM_UP.toNanos());
-    }
+  void enableRecovery() throws IOException, BenchFailure {
+    transfers.enableRecovery(Testbed.QUIET);
+  }
+
+  void export() throws IOException, BenchFailure {
+    export = transfers.export(Testbed.QUIET);
+  }
+
+  void prepareImport() throws IOException, BenchFailure {
+    enableRecovery();
+    export();
+  }
+
+  void importTable() throws IOException, BenchFailure {
+    transfers.importTable(export);
+  }
+
+  void backfillAndExport() throws IOException, BenchFailure {
+    Background backfill = new Background(this::backfill);
+    export();
+    backfill.join();
   }
 
   /// Adds a node to zone a, because a replica moves only within its zone.
   void addSpareNode() throws IOException, BenchFailure {
-    region.addNode("a");
+    bed.nodes().add("a");
+    bed.warmUp();
+    awaitJobs();
   }
 
   void move() throws IOException, BenchFailure {
@@ -92,17 +97,21 @@ final class Disturbances {
     awaitJobs();
   }
 
-  /// Deletes the index if there is one, and waits for the jobs that the work has caused.
+  /// Deletes any index and imported table, and waits for the jobs that the work has caused.
   void cleanUp() throws IOException, BenchFailure {
     if (router.call("DescribeTable", table).contains("IndexStatus")) {
       router.call(
           "UpdateTable",
           Text.of(
               "{\"TableName\":\"%s\",\"GlobalSecondaryIndexUpdates\":[{\"Delete\":{\"IndexName\":\"index\"}}]}",
-              region.name()));
+              Testbed.QUIET));
       Tables.awaitSlowly(router, "DescribeTable", table, text -> !text.contains("IndexStatus"));
     }
+    if (router.call("ListTables", "{}").contains(Transfers.IMPORTED)) {
+      bed.delete(Transfers.IMPORTED);
+    }
     awaitJobs();
+    bed.awaitIdle();
   }
 
   private void awaitJobs() throws IOException, BenchFailure {

@@ -13,6 +13,16 @@ record Figure(String name, String value, String target, boolean met, String deta
     return new Figure(name, value, "", true, detail);
   }
 
+  /// Returns a copy with a further detail.
+  Figure with(String more) {
+    return new Figure(name, value, target, met, detail + "; " + more);
+  }
+
+  /// Returns a copy that is labeled as the result of another commit.
+  Figure at(String commit) {
+    return new Figure(name + ", at " + commit, value, target, met, detail);
+  }
+
   /// Returns the one-word verdict for the report.
   String verdict() {
     return target.isEmpty() ? "" : met ? "met" : "**missed**";

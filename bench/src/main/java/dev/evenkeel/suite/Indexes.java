@@ -14,7 +14,6 @@ final class Indexes {
   private static final double THROUGHPUT_MIN = 0.6;
   private static final double LAG_MILLIS_MAX = 100;
   private static final double BACKFILL_RATE_MIN = 20_000;
-  private static final double FOREGROUND_MAX = 2;
   private static final int SMALL_ITEM_BYTES = 100;
 
   /// The foreground write rate, as a fraction of the table's maximum throughput.
@@ -117,22 +116,15 @@ final class Indexes {
     Load foreground = load.withWorkload(Workload.WRITE_ONLY);
     foreground.run(plan.warmup());
     double rate = FOREGROUND_SHARE * foreground.run(plan.round()).throughput();
-    List<Load.Sample> normal = new ArrayList<>();
-    for (int i = 0; i < plan.rounds(); i++) {
-      normal.add(foreground.run(SLICE, rate));
-    }
     long from = System.nanoTime();
     server.call("UpdateTable", addition("filled"));
     Background backfill = new Background(this::awaitBackfill);
-    List<Load.Sample> during = new ArrayList<>();
     do {
-      during.add(foreground.run(SLICE, rate));
+      foreground.run(SLICE, rate);
     } while (!backfill.isDone());
     backfill.join();
     double seconds = (backfilledAt - from) / 1e9;
     double perSecond = plan.smallItems() / seconds;
-    double before = Median.of(normal, each -> each.millis(99));
-    double meanwhile = Median.of(during, each -> each.millis(99));
     figures.add(
         new Figure(
             "backfill of a new global index, 100-byte items",
@@ -140,13 +132,6 @@ final class Indexes {
             "≥ 20,000/s",
             perSecond >= BACKFILL_RATE_MIN,
             Text.of("%,d items in %.1f s, %,.0f PutItem/s due", plan.smallItems(), seconds, rate)));
-    figures.add(
-        new Figure(
-            "p99 of PutItem during a backfill, against before",
-            Text.of("%.1f ×", meanwhile / before),
-            "≤ 2 ×",
-            meanwhile <= FOREGROUND_MAX * before,
-            Text.of("%.1f ms, before %.1f ms", meanwhile, before)));
   }
 
   private void awaitBackfill() throws IOException, BenchFailure {

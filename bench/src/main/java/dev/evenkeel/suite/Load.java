@@ -127,6 +127,15 @@ record Load(ChildProcess process, BenchOptions options) {
     return run(pace(connections, 0, Duration.ZERO));
   }
 
+  /// Runs with several requests in flight on each connection, and tolerates failures.
+  BenchResult overload(int pipeline, Duration length) throws BenchFailure {
+    return Bench.drive(
+        options.withPace(
+            new BenchOptions.Pace(
+                options.pace().connections(), pipeline, 1, 0, Duration.ZERO, length, 0)),
+        SILENT);
+  }
+
   /// Creates the table and loads it.
   void prepare() throws BenchFailure {
     BenchResult loaded = Bench.measure(options.withWorkload(Workload.LOAD), SILENT);

@@ -1,112 +1,192 @@
 package dev.evenkeel.suite;
 
 import dev.evenkeel.tools.bench.BenchFailure;
-import dev.evenkeel.tools.bench.Workload;
 import java.io.IOException;
-import java.time.Duration;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
-import org.HdrHistogram.Histogram;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
-/// Compares the p99 latency during each kind of background work with the steady state just before
-/// it. Three nodes and a router serve equal numbers of reads and writes at a fixed rate.
+/// Measures how neighbors, deleted items, background jobs and restarts affect latency. Each row can
+/// run alone, and the selected rows with the same layout share one [Testbed].
 final class Predictability {
-  private static final long ITEMS = 50_000;
-  private static final double RATE = 500;
-  private static final int CONNECTIONS = 32;
-  private static final int ROUNDS_MAX = 5;
-  private static final double RATIO_MAX = 1.5;
+  private static final String SATURATION = "saturation";
+  private static final String CLUSTER_SATURATION = "cluster-saturation";
+  private static final int JOB_ROUNDS_MAX = 5;
+  private static final double JOB_RATIO_MAX = 1.5;
 
-  /// The load runs in slices until the work has ended.
-  private static final Duration SLICE = Duration.ofSeconds(2);
+  private interface Measurement {
+    List<Figure> run(Testbed bed) throws IOException, BenchFailure;
+  }
 
-  private static final Duration STEADY = Duration.ofSeconds(4);
+  private interface Job {
+    void run(Disturbances cluster) throws IOException, BenchFailure;
+  }
 
-  private final int rounds;
-  private final Load load;
-  private final Disturbances disturbances;
-  private final List<Figure> figures = new ArrayList<>();
+  private record Row(String name, Testbed.Layout layout, Measurement measurement) {}
+
+  private final Plan plan;
+  private final String name;
+  private final List<Row> rows = new ArrayList<>();
   private final RatioChart chart =
-      new RatioChart("p99 latency during background work, relative to the steady state", RATIO_MAX);
+      new RatioChart(
+          "p99 latency during background work, relative to the steady state", JOB_RATIO_MAX);
 
-  private Predictability(Plan plan, Region region) {
-    rounds = Math.min(plan.rounds(), ROUNDS_MAX);
-    Server router = region.router();
-    load =
-        Load.of(router.process(), router.port(), Workload.A, region.name(), ITEMS)
-            .withUniformKeys()
-            .withConnections(CONNECTIONS);
-    disturbances = new Disturbances(region);
+  /// @param name the prefix of the directories and logs
+  private Predictability(Plan plan, String name) {
+    this.plan = plan;
+    this.name = name;
+    onServer("itself", Neighbors::none);
+    onServer("large-item", Neighbors::largeItem);
+    onServer("hot-key", Neighbors::hotKey);
+    onServer("scan", Neighbors::scan);
+    onServer("sessions", Neighbors::sessions);
+    onServer("queue", Queues::drained);
+    onServer("busy-queue", Queues::busy);
+    onServer("polled-queue", Queues::polled);
+    onCluster("cluster-itself", Neighbors::none);
+    onCluster("cluster-large-item", Neighbors::largeItem);
+    onCluster("overload", Overload::measure);
+    job("flush", "Route cache flush", _ -> {}, Disturbances::flushRoutes);
+    job("scrub", "Scrub", _ -> {}, Disturbances::scrub);
+    job("backup", "Backup", _ -> {}, Disturbances::backUp);
+    job("backfill", "Index backfill", _ -> {}, Disturbances::backfill);
+    job("export", "Export", Disturbances::enableRecovery, Disturbances::export);
+    job("import", "Import", Disturbances::prepareImport, Disturbances::importTable);
+    job(
+        "two-jobs",
+        "Backfill and export",
+        Disturbances::enableRecovery,
+        Disturbances::backfillAndExport);
+    // These rows change the cluster, so they come last.
+    job("split", "Split", _ -> {}, Disturbances::split);
+    onCluster("restart", bed -> new RollingRestart(bed).measure());
+    job("move", "Replica move", Disturbances::addSpareNode, Disturbances::move);
+    rows.add(new Row("compactions", Testbed.Layout.ONE_ZONE, Compactions::measure));
   }
 
-  static List<Figure> measure(Plan plan) throws IOException, BenchFailure {
-    List<String> flags = new ArrayList<>(Region.COUNTING);
-    flags.addAll(
-        List.of("--partitions", "3", "--archive", "file:" + plan.work().resolve("data/archive")));
-    try (Region region = new Region(plan, "steady", 3, flags)) {
-      Predictability self = new Predictability(plan, region);
-      self.run(plan);
-      self.chart.write(plan.root().resolve("docs/images/predictability.svg"));
-      return self.figures;
+  private void onServer(String row, Measurement measurement) {
+    rows.add(new Row(row, Testbed.Layout.THREE_ZONES, measurement));
+  }
+
+  private void onCluster(String row, Measurement measurement) {
+    rows.add(new Row(row, Testbed.Layout.THREE_NODES, measurement));
+  }
+
+  private void job(String row, String title, Job preparation, Job job) {
+    onCluster(
+        row,
+        bed -> {
+          Disturbances cluster = new Disturbances(bed);
+          preparation.run(cluster);
+          bed.awaitIdle();
+          return List.of(compare(bed, cluster, title, job));
+        });
+  }
+
+  /// @param chosen the names of the rows, or none for all
+  /// @param commit a commit or the directory of a checkout to measure as well, or empty
+  /// @param report receives each result as soon as it is known
+  static void measure(Plan plan, Set<String> chosen, String commit, Consumer<Figure> report)
+      throws IOException, BenchFailure {
+    Predictability here = new Predictability(plan, "here");
+    List<String> names =
+        Stream.concat(here.rows.stream().map(Row::name), Stream.of(SATURATION, CLUSTER_SATURATION))
+            .toList();
+    if (!names.containsAll(chosen)) {
+      throw new BenchFailure("unknown row in %s; choose from %s", chosen, names);
+    }
+    Collection<String> selected = chosen.isEmpty() ? names : chosen;
+    here.run(selected, report);
+    if (chosen.isEmpty()) {
+      here.chart.write(plan.root().resolve("docs/images/predictability.svg"));
+    }
+    if (commit.isEmpty()) {
+      here.saturate(selected, plan, "the same build", report);
+    } else if (Files.isRegularFile(Path.of(commit, "evenkeel"))) {
+      here.runOther(selected, plan.in(Path.of(commit)), commit, report);
+    } else {
+      try (Checkout checkout = Checkout.of(plan, commit)) {
+        here.runOther(selected, plan.in(checkout.root()), commit, report);
+      }
     }
   }
 
-  private void run(Plan plan) throws IOException, BenchFailure {
-    load.prepare();
-    warmUp(plan);
-    compare("Route cache flush", disturbances::flushRoutes);
-    compare("Scrub", disturbances::scrub);
-    compare("Backup", disturbances::backUp);
-    compare("Index backfill", disturbances::backfill);
-    compare("Split", disturbances::split);
-    compare("Rolling restart", disturbances::restartNodes);
-    disturbances.addSpareNode();
-    warmUp(plan);
-    compare("Replica move", disturbances::move);
+  private void runOther(
+      Collection<String> selected, Plan other, String commit, Consumer<Figure> report)
+      throws IOException, BenchFailure {
+    new Predictability(other, "there").run(selected, figure -> report.accept(figure.at(commit)));
+    saturate(selected, other, commit, report);
   }
 
-  /// Four processes compile their code on the same cores, which takes longer than for one server.
-  private void warmUp(Plan plan) throws IOException, BenchFailure {
-    load.run(plan.warmup().multipliedBy(2));
-    load.run(plan.warmup(), RATE);
-  }
-
-  private void compare(String name, Background.Work work) throws IOException, BenchFailure {
-    double[] steady = new double[rounds];
-    double[] during = new double[rounds];
-    double[] seconds = new double[rounds];
-    for (int round = 0; round < rounds; round++) {
-      steady[round] = load.run(STEADY, RATE).millis(99);
-      long from = System.nanoTime();
-      during[round] = p99During(new Background(work));
-      seconds[round] = (System.nanoTime() - from) / 1e9;
-      disturbances.cleanUp();
-      load.run(SLICE, RATE);
+  private void run(Collection<String> selected, Consumer<Figure> report)
+      throws IOException, BenchFailure {
+    for (Testbed.Layout layout : Testbed.Layout.values()) {
+      List<Row> due =
+          rows.stream().filter(row -> row.layout == layout && selected.contains(row.name)).toList();
+      if (due.isEmpty()) {
+        continue;
+      }
+      try (Testbed bed = new Testbed(plan, name + "-" + layout, layout)) {
+        for (Row row : due) {
+          System.err.println("bench: " + row.name);
+          bed.awaitIdle();
+          row.measurement.run(bed).forEach(report);
+        }
+      }
     }
-    double ratio = Median.ofRatios(during, steady);
-    chart.add(name, during, steady);
-    Figure figure =
-        new Figure(
-            name + ": p99 against the steady state",
-            Text.of("%.2f ×", ratio),
-            "≤ 1.5 ×",
-            ratio <= RATIO_MAX,
-            Text.of(
-                "%s; %s ms, against %s ms; for %s s",
-                Median.spread(during, steady),
-                Text.range(during),
-                Text.range(steady),
-                Text.range(seconds)));
-    System.err.println("bench: " + figure.name() + " " + figure.value() + "; " + figure.detail());
-    figures.add(figure);
   }
 
-  private double p99During(Background work) throws IOException, BenchFailure {
-    Histogram all = load.run(SLICE, RATE).result().overall();
-    while (!work.isDone()) {
-      all.add(load.run(SLICE, RATE).result().overall());
+  /// Both builds get new servers, so that their stores have the same history.
+  private void saturate(
+      Collection<String> selected, Plan other, String otherName, Consumer<Figure> report)
+      throws IOException, BenchFailure {
+    for (String row :
+        Stream.of(SATURATION, CLUSTER_SATURATION).filter(selected::contains).toList()) {
+      Testbed.Layout layout =
+          row.equals(SATURATION) ? Testbed.Layout.THREE_ZONES : Testbed.Layout.THREE_NODES;
+      try (Testbed here = new Testbed(plan, "here-" + row, layout);
+          Testbed there = new Testbed(other, "there-" + row, layout)) {
+        Saturation.measure(here, there, otherName).forEach(report);
+      }
     }
-    work.join();
-    return all.getValueAtPercentile(99) / 1e6;
+  }
+
+  private Figure compare(Testbed bed, Disturbances cluster, String title, Job job)
+      throws IOException, BenchFailure {
+    WindowPairs pairs = new WindowPairs();
+    double[] seconds = new double[Math.min(plan.rounds(), JOB_ROUNDS_MAX)];
+    for (int round = 0; round < seconds.length; round++) {
+      try (Traffic quiet = bed.quietTraffic()) {
+        Latencies steady = quiet.window(plan.round().multipliedBy(2));
+        int from = quiet.position();
+        seconds[round] = time(cluster, job);
+        // Even the shortest job needs enough requests for a p99.
+        pairs.add(steady, quiet.between(from, Math.max(quiet.position(), from + 2 * Testbed.RATE)));
+      }
+      cluster.cleanUp();
+    }
+    // Jobs accelerate only some time after the last request.
+    Traffic.pause(plan.round());
+    double idle = time(cluster, job);
+    cluster.cleanUp();
+    pairs.draw(chart, title);
+    return pairs.figure(
+        title,
+        0,
+        JOB_RATIO_MAX,
+        Text.of(
+            "took %.1f s (%s), and %.1f s without requests",
+            Median.of(seconds), Text.range(seconds), idle));
+  }
+
+  private static double time(Disturbances cluster, Job job) throws IOException, BenchFailure {
+    long from = System.nanoTime();
+    job.run(cluster);
+    return (System.nanoTime() - from) / 1e9;
   }
 }

@@ -35,6 +35,19 @@ final class Probe {
     }
   }
 
+  /// Whether a load balancer would send requests to the endpoint.
+  static boolean isReady(int port) {
+    try (Socket socket = new Socket()) {
+      connect(socket, port);
+      socket
+          .getOutputStream()
+          .write("GET /health/ready HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(ISO_8859_1));
+      return new String(response(socket.getInputStream()), ISO_8859_1).startsWith("HTTP/1.1 200");
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
   /// Sends one request on a new connection and returns the complete response in wire format.
   static byte[] exchange(int port, String operation, String body) throws IOException {
     try (Socket socket = new Socket()) {
@@ -57,7 +70,7 @@ final class Probe {
     return response(socket.getInputStream());
   }
 
-  private static String request(int port, String operation, String body) {
+  static String request(int port, String operation, String body) {
     return "POST / HTTP/1.1\r\nHost: 127.0.0.1:"
         + port
         + "\r\nContent-Type: application/x-amz-json-1.0\r\nX-Amz-Target: "

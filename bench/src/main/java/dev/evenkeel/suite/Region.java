@@ -7,7 +7,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
@@ -21,12 +20,7 @@ final class Region implements AutoCloseable {
   private final String name;
 
   private final HttpClient client = HttpClient.newHttpClient();
-  private final List<Server> nodes = new ArrayList<>();
-  private final List<List<String>> nodeFlags = new ArrayList<>();
-
-  /// The flags of a process that joins the first nodes.
-  private final List<String> joinFlags;
-
+  private final Nodes nodes;
   private final List<String> routerFlags;
   private Server router;
 
@@ -35,51 +29,16 @@ final class Region implements AutoCloseable {
   Region(Plan plan, String name, int size, List<String> flags) throws IOException, BenchFailure {
     this.plan = plan;
     this.name = name;
-    List<String> all = new ArrayList<>();
-    List<String> addresses = new ArrayList<>();
-    for (int node = 1; node <= size; node++) {
-      addresses.add("127.0.0.1:" + Probe.freePort());
-      all.add(node + "=" + (char) ('a' + node - 1) + "@" + addresses.getLast());
-    }
-    for (int node = 1; node <= size; node++) {
-      List<String> own = new ArrayList<>(flags);
-      own.addAll(List.of("--node", Integer.toString(node), "--nodes", String.join(",", all)));
-      launchNode(own);
-    }
-    joinFlags = new ArrayList<>(flags);
-    joinFlags.addAll(List.of("--join", String.join(",", addresses)));
-    routerFlags = new ArrayList<>(joinFlags);
-    routerFlags.addAll(List.of("--roles", "router", "--zone", "a"));
+    nodes = new Nodes(plan, name);
+    nodes.bootstrap(size, flags);
+    routerFlags = nodes.joining("--roles", "router", "--zone", "a");
     try {
       router = Server.start(plan, name + "-router", routerFlags);
       load(router, Workload.LOAD).prepare();
     } catch (BenchFailure | IOException e) {
-      nodes.forEach(Server::close);
+      nodes.close();
       throw e;
     }
-  }
-
-  private void launchNode(List<String> flags) throws IOException {
-    nodeFlags.add(flags);
-    nodes.add(Server.launch(plan, name + nodeFlags.size(), flags));
-  }
-
-  /// Adds a node with the next number, and waits until it responds.
-  void addNode(String zone) throws IOException, BenchFailure {
-    List<String> flags = new ArrayList<>(joinFlags);
-    flags.addAll(
-        List.of(
-            "--node=" + (nodes.size() + 1),
-            "--zone=" + zone,
-            "--listen=127.0.0.1:" + Probe.freePort()));
-    launchNode(flags);
-    Server.await(nodes.getLast().process(), nodes.getLast().port());
-  }
-
-  /// Shuts a node down gracefully, starts it again and waits until it responds.
-  void restart(int node) throws IOException, BenchFailure {
-    nodes.get(node - 1).close();
-    nodes.set(node - 1, Server.start(plan, name + node, nodeFlags.get(node - 1)));
   }
 
   /// Returns the table name.
@@ -93,7 +52,7 @@ final class Region implements AutoCloseable {
   }
 
   List<Server> nodes() {
-    return nodes;
+    return nodes.all();
   }
 
   Server router() {
@@ -108,7 +67,7 @@ final class Region implements AutoCloseable {
   /// Returns the total CPU time of all processes.
   long cpuNanos() throws IOException {
     long nanos = router.process().cpuNanos();
-    for (Server node : nodes) {
+    for (Server node : nodes.all()) {
       nanos += node.process().cpuNanos();
     }
     return nanos;
@@ -136,7 +95,7 @@ final class Region implements AutoCloseable {
   /// Returns the sums of several counters, using one request per node.
   double[] totals(List<String> counters) throws IOException {
     double[] totals = new double[counters.size()];
-    for (Server node : nodes) {
+    for (Server node : nodes.all()) {
       double[] values = node.metrics(counters);
       Arrays.setAll(totals, i -> totals[i] + values[i]);
     }
@@ -159,7 +118,7 @@ final class Region implements AutoCloseable {
   @Override
   public void close() {
     router.close();
-    nodes.forEach(Server::close);
+    nodes.close();
     client.close();
   }
 }

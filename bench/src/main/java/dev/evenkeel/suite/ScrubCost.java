@@ -10,17 +10,12 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 
 /// Measures what scrub costs with three zones in one process: CPU time and memory for a large
-/// partition, the latency of requests meanwhile, and CPU time for many idle partitions.
+/// partition, and CPU time for many idle partitions.
 final class ScrubCost {
   private static final int ZONES = 3;
   private static final int ROUNDS = 5;
-  private static final double RATE = 2_000;
-  private static final Duration ROUND = Duration.ofSeconds(10);
   private static final Duration IDLE_ROUND = Duration.ofSeconds(60);
   private static final Duration POLL = Duration.ofMillis(250);
-
-  /// Longer than the time for which a replica continues a check that was replaced.
-  private static final Duration CANCELLATION = Duration.ofSeconds(12);
 
   static final Pattern ENDED = Pattern.compile("\"request\":\\{[^}]*\"running\":false");
   private static final Pattern EQUAL = Pattern.compile("\"request\":\\{[^}]*\"equal\":1,");
@@ -32,38 +27,14 @@ final class ScrubCost {
   static List<Figure> measure(Plan plan) throws IOException, BenchFailure {
     List<Figure> figures = new ArrayList<>();
     try (Server server = start(plan, "scrub", "--scrub-interval=0")) {
-      load(server, Workload.LOAD, "tiny", 1).prepare();
       load(server, Workload.LOAD, "small", plan.manyItems() / 10).prepare();
       load(server, Workload.LOAD, "large", plan.manyItems()).prepare();
-      Load foreground = load(server, Workload.B, "large", plan.manyItems());
-      foreground.run(plan.warmup(), RATE);
+      Tables.awaitIdle(server);
       scrub(server, "small");
-      figures.add(latency(server, foreground));
       figures.add(rate(plan, scrub(server, "small"), scrub(server, "large")));
     }
     figures.add(idle(plan));
     return figures;
-  }
-
-  private static Figure latency(Server server, Load load) throws IOException, BenchFailure {
-    double[] without = new double[ROUNDS];
-    double[] with = new double[ROUNDS];
-    for (int round = 0; round < ROUNDS; round++) {
-      without[round] = load.run(ROUND, RATE).millis(99);
-      request(server, "large");
-      with[round] = load.run(ROUND, RATE).millis(99);
-      request(server, "tiny");
-      LockSupport.parkNanos(CANCELLATION.toNanos());
-    }
-    double ratio = Median.ofRatios(with, without);
-    return new Figure(
-        "p99 during a scrub, against without",
-        Text.of("%.2f ×", ratio),
-        "≤ 1.3 ×",
-        ratio <= 1.3,
-        Text.of(
-            "%s; %s ms, against %s ms",
-            Median.spread(with, without), Text.range(with), Text.range(without)));
   }
 
   private static Figure rate(Plan plan, Usage small, Usage large) {

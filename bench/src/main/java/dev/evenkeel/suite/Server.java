@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
 /// A server started as users start it: a child process running `./evenkeel start`.
 ///
@@ -57,8 +58,8 @@ record Server(ChildProcess process, int port, Duration timeToFirstResponse)
     return server;
   }
 
-  private static Server launch(
-      Plan plan, String data, int port, List<String> wrapper, List<String> flags)
+  /// Launches a server through another command, such as `env`.
+  static Server launch(Plan plan, String data, int port, List<String> wrapper, List<String> flags)
       throws IOException {
     List<String> command = new ArrayList<>(wrapper);
     command.add(plan.root().resolve("evenkeel").toString());
@@ -116,15 +117,25 @@ record Server(ChildProcess process, int port, Duration timeToFirstResponse)
     return values;
   }
 
+  /// Waits until the readiness check passes.
+  void awaitReady() throws IOException, BenchFailure {
+    await(process, () -> Probe.isReady(port), 50 * POLL_NANOS);
+  }
+
   static void await(ChildProcess process, int port) throws IOException, BenchFailure {
+    await(process, () -> Probe.responds(port), POLL_NANOS);
+  }
+
+  private static void await(ChildProcess process, BooleanSupplier isUp, long pollNanos)
+      throws IOException, BenchFailure {
     long deadline = System.nanoTime() + START_MAX.toNanos();
-    while (!Probe.responds(port)) {
+    while (!isUp.getAsBoolean()) {
       if (!process.isAlive() || System.nanoTime() - deadline > 0) {
         String output = process.output();
         process.close();
         throw new BenchFailure("%s", "server failed to start: " + output.strip());
       }
-      LockSupport.parkNanos(POLL_NANOS);
+      LockSupport.parkNanos(pollNanos);
     }
   }
 

@@ -20,11 +20,7 @@ final class Tables {
   /// Fills a temporary table through BatchWriteItem and returns the rate in thousands of items per
   /// second.
   static double batchWriteRate(Server server, long items) throws IOException, BenchFailure {
-    server.call(
-        "CreateTable",
-        "{\"TableName\":\"written\",\"BillingMode\":\"PAY_PER_REQUEST\",\"AttributeDefinitions\":"
-            + "[{\"AttributeName\":\"pk\",\"AttributeType\":\"S\"}],"
-            + "\"KeySchema\":[{\"AttributeName\":\"pk\",\"KeyType\":\"HASH\"}]}");
+    server.call("CreateTable", Requests.table("written", false));
     awaitActive(server, "written");
     double rate =
         Load.of(server.process(), server.port(), Workload.BATCH, "written", items)

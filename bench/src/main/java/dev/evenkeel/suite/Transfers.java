@@ -11,6 +11,8 @@ import java.util.regex.Pattern;
 /// Measures an export's CPU time, and compares importing it with BatchWriteItem. The server has
 /// three zones, and the bucket is a directory.
 record Transfers(Server server, long items) {
+  static final String IMPORTED = "imported";
+
   private static final int PAIRS = 5;
   private static final long POLL_NANOS = 50_000_000;
 
@@ -22,9 +24,7 @@ record Transfers(Server server, long items) {
 
   private List<Figure> measure() throws IOException, BenchFailure {
     Load.of(server.process(), server.port(), Workload.LOAD, "source", items).prepare();
-    server.call(
-        "UpdateContinuousBackups",
-        "{\"TableName\":\"source\",\"PointInTimeRecoverySpecification\":{\"PointInTimeRecoveryEnabled\":true}}");
+    enableRecovery("source");
     Tables.awaitIdle(server);
     double[] exported = new double[PAIRS];
     double[] imported = new double[PAIRS];
@@ -32,14 +32,9 @@ record Transfers(Server server, long items) {
     // Pair -1 warms up all paths.
     for (int pair = -1; pair < PAIRS; pair++) {
       long cpuBefore = server.process().cpuNanos();
-      String export =
-          run(
-              "Export",
-              "ExportTableToPointInTime",
-              "{\"TableArn\":\"arn:aws:dynamodb:local:000000000000:table/source\",\"S3Bucket\":\"bench\"}");
+      String export = export("source");
       exported[Math.max(0, pair)] = items * 1_024 * 1e3 / (server.process().cpuNanos() - cpuBefore);
-      imported[Math.max(0, pair)] =
-          importRate(member(export, "ExportManifest").replace("manifest-summary.json", "data/"));
+      imported[Math.max(0, pair)] = importRate(export);
       written[Math.max(0, pair)] = Tables.batchWriteRate(server, items);
     }
     double megabytes = Median.of(Arrays.stream(exported).boxed().toList(), Double::doubleValue);
@@ -61,23 +56,46 @@ record Transfers(Server server, long items) {
                 Median.spread(imported, written), Text.range(imported), Text.range(written))));
   }
 
+  /// Enables point-in-time recovery, which an export requires.
+  void enableRecovery(String table) throws IOException, BenchFailure {
+    server.call(
+        "UpdateContinuousBackups",
+        "{\"TableName\":\""
+            + table
+            + "\",\"PointInTimeRecoverySpecification\":{\"PointInTimeRecoveryEnabled\":true}}");
+  }
+
+  /// Returns the description of the completed export.
+  String export(String table) throws IOException, BenchFailure {
+    return run(
+        "Export",
+        "ExportTableToPointInTime",
+        "{\"TableArn\":\"arn:aws:dynamodb:local:000000000000:table/"
+            + table
+            + "\",\"S3Bucket\":\"bench\"}");
+  }
+
   /// Returns thousands of items per second.
-  private double importRate(String prefix) throws IOException, BenchFailure {
+  private double importRate(String export) throws IOException, BenchFailure {
     long from = System.nanoTime();
+    importTable(export);
+    double rate = items * 1e6 / (System.nanoTime() - from);
+    Tables.delete(server, IMPORTED);
+    return rate;
+  }
+
+  /// @param export the description of the export to read
+  void importTable(String export) throws IOException, BenchFailure {
     run(
         "Import",
         "ImportTable",
         Text.of(
             """
             {"S3BucketSource":{"S3Bucket":"bench","S3KeyPrefix":"%s"},"InputFormat":"DYNAMODB_JSON",
-             "InputCompressionType":"GZIP","TableCreationParameters":{"TableName":"imported","BillingMode":"PAY_PER_REQUEST",
-             "AttributeDefinitions":[{"AttributeName":"pk","AttributeType":"S"}],
-             "KeySchema":[{"AttributeName":"pk","KeyType":"HASH"}]}}
+             "InputCompressionType":"GZIP","TableCreationParameters":%s}
             """,
-            prefix));
-    double rate = items * 1e6 / (System.nanoTime() - from);
-    Tables.delete(server, "imported");
-    return rate;
+            member(export, "ExportManifest").replace("manifest-summary.json", "data/"),
+            Requests.table(IMPORTED, false)));
   }
 
   /// Starts a transfer, and returns its description once it has completed.

@@ -13,7 +13,8 @@
 /// - [Routers]: the cost of a separate router process
 /// - [EmptyRouteCache]: the impact of clearing a router's route cache
 /// - [Backups]: restoring a table against writing it
-/// - [ScrubCost]: the CPU time, memory and latency cost of scrub
+/// - [ScrubCost]: the CPU time and memory of scrub
+/// - [Predictability]: latency beside other tables, background jobs and restarts
 /// - [CommitComparison]: GetItem in this checkout against another commit
 ///
 /// The main metric is the **CPU time of the server process** per operation. It is read from `/proc`

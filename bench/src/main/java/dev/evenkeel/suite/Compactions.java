@@ -1,0 +1,39 @@
+package dev.evenkeel.suite;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+
+/// Measures how steady writes are just after a large load, while the store compacts.
+final class Compactions {
+  private static final int RATE = 5_000;
+  private static final int WINDOW_SECONDS = 5;
+  private static final int ITEMS_MAX = 3_000_000;
+
+  private Compactions() {}
+
+  static List<Figure> measure(Testbed bed) throws IOException {
+    int items = (int) Math.min(ITEMS_MAX, 10 * bed.plan().manyItems());
+    long from = System.nanoTime();
+    bed.write(Testbed.QUIET, items, i -> Requests.putRequest(Requests.item(i)));
+    double loadSeconds = (System.nanoTime() - from) / 1e9;
+    Latencies all;
+    try (Traffic writes = bed.traffic(128, RATE, (client, _) -> Testbed.overwrite(client, items))) {
+      Traffic.pause(Duration.ofSeconds(1));
+      all = writes.window(Duration.ofSeconds(3L * bed.plan().rounds() * WINDOW_SECONDS));
+    }
+    double[] p99 =
+        all.windows(RATE * WINDOW_SECONDS).stream().mapToDouble(Latencies::flooredP99).toArray();
+    double ratio = Arrays.stream(p99).max().orElseThrow() / Median.of(p99);
+    return List.of(
+        new Figure(
+            Text.of("Steady writes to %,d items: worst p99 of 5 s against the median", items),
+            Text.of("%.1f ×", ratio),
+            "≤ 3 ×",
+            ratio <= 3 && all.failures() == 0,
+            Text.of(
+                "loaded in %.0f s; %d failed; p99 of each window: %s",
+                loadSeconds, all.failures(), all.timeline(RATE * WINDOW_SECONDS, 99))));
+  }
+}
