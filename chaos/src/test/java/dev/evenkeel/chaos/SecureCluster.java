@@ -223,7 +223,7 @@ final class SecureCluster implements AutoCloseable {
         Duration.ofMinutes(1));
   }
 
-  /// Sends a request to a process.
+  /// Sends a request to a process. Thread-safe, because each call uses a copy of the client.
   ///
   /// @param members the members of the JSON body, with single quotes for double quotes
   Map<String, AttributeValue> call(int node, String operation, String members)
@@ -233,8 +233,9 @@ final class SecureCluster implements AutoCloseable {
       client = client(node);
       clients.put(node, client);
     }
-    return client.call(
-        operation, ("{" + members + "}").replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+    return client
+        .withRetryTimeout(Duration.ofMinutes(1))
+        .call(operation, ("{" + members + "}").replace('\'', '"').getBytes(StandardCharsets.UTF_8));
   }
 
   void awaitActive(String table) throws Exception {

@@ -160,6 +160,8 @@ class SlowCausesTest {
       for (int batch = 0; batch < 1_200; batch++) {
         String items =
             IntStream.range(25 * batch, 25 * batch + 25)
+                // Scans learn to seek past long runs of deleted items, so keep the runs short.
+                .filter(n -> request.contains("Put") || n % 25 != 0)
                 .mapToObj(n -> "{%s:{'p':{'S':'k'},'s':{'N':'%d'}}}}".formatted(request, n))
                 .collect(Collectors.joining(","));
         attempt("BatchWriteItem", "'RequestItems':{'queue':[" + items + "]}");

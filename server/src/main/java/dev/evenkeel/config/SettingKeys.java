@@ -175,7 +175,7 @@ public final class SettingKeys {
           "SIZE",
           4 * Runtime.getRuntime().availableProcessors() + "MB",
           value -> value.bytesAtLeast(1 << 20, "1 MB per second"),
-          "Maximum bytes per second that this process reads for scrub (default: 4MB per CPU).");
+          "Maximum bytes per second that this process reads for scrub (default: 4MB per CPU while it serves clients, otherwise unlimited).");
 
   public static final SettingKey<ArchiveLocation> ARCHIVE =
       optional(

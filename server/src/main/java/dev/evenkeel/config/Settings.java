@@ -117,6 +117,11 @@ public record Settings(
     return !inMemory && !isRouterOnly();
   }
 
+  /// Whether `scrubbedPerSecond` was configured explicitly.
+  public boolean isScrubLimitConfigured() {
+    return shown.containsKey(SettingKeys.SCRUB_MAX.name());
+  }
+
   /// Whether the archive location was configured explicitly.
   public boolean isArchiveConfigured() {
     return !archive.equals(new ArchiveLocation.None())

@@ -31,8 +31,11 @@ import dev.evenkeel.platform.runtime.FileObjectStore;
 import dev.evenkeel.platform.runtime.MemoryObjectStore;
 import dev.evenkeel.platform.runtime.S3Bucket;
 import dev.evenkeel.platform.runtime.S3ObjectStore;
+import dev.evenkeel.platform.task.BackgroundScheduler;
 import dev.evenkeel.platform.task.Lifecycle;
+import dev.evenkeel.platform.task.Pace;
 import dev.evenkeel.platform.task.TaskRunner;
+import dev.evenkeel.platform.task.Work;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.replica.DiskReserve;
 import dev.evenkeel.replication.storagenode.ArchiveBacklog;
@@ -45,7 +48,6 @@ import dev.evenkeel.service.archive.ArchiveReaders;
 import dev.evenkeel.service.archive.ArchiveRecords;
 import dev.evenkeel.service.archive.ArchiveWatch;
 import dev.evenkeel.service.archive.ArchivedRegions;
-import dev.evenkeel.service.archive.BackupPace;
 import dev.evenkeel.service.archive.LatestStates;
 import dev.evenkeel.service.archive.LogArchiver;
 import dev.evenkeel.service.archive.RecoveryWindowCache;
@@ -272,6 +274,7 @@ final class ArchiveWiring {
   /// @return the source of the archive's status; thread-safe and non-blocking
   Supplier<ArchiveReport> start(
       TaskRunner runner,
+      BackgroundScheduler scheduler,
       Lifecycle lifecycle,
       Telemetry telemetry,
       Autoadmin autoadmin,
@@ -291,8 +294,9 @@ final class ArchiveWiring {
             readers,
             options.log,
             options.stores,
-            new BackupPace(
-                environment, options.log.backedUpPerSecond(), region.localNodes()::clientRequests),
+            scheduler,
+            scheduler.newPace(
+                Work.BACKUP, Pace.Limit.whileBusy((double) options.log.backedUpPerSecond())),
             region::isSystemLeader,
             this::isFull,
             region.catalogue().select(options.log::covers),

@@ -23,6 +23,7 @@ import dev.evenkeel.frontend.auth.AccessKey;
 import dev.evenkeel.frontend.auth.Issuer;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.PeerTransport;
+import dev.evenkeel.platform.task.BackgroundScheduler;
 import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.replication.storagenode.LocalNodes;
@@ -59,6 +60,7 @@ public final class GlobalWiring {
 
   GlobalWiring(
       Database.Options all,
+      BackgroundScheduler scheduler,
       TableService service,
       StartupState state,
       SystemPartition system,
@@ -85,6 +87,7 @@ public final class GlobalWiring {
     this.sending =
         new SendContext(
             service.environment(),
+            scheduler,
             all.telemetry(),
             options.sending,
             catalogue,

@@ -6,17 +6,14 @@ import dev.evenkeel.config.ServerTls;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.control.fleet.RegionFleet;
 import dev.evenkeel.control.status.HealthMonitor;
-import dev.evenkeel.control.status.RegionHealth;
 import dev.evenkeel.control.status.RegionStatus;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.engine.wal.LogOptions;
-import dev.evenkeel.frontend.api.Origin;
 import dev.evenkeel.frontend.api.table.TableOperations;
 import dev.evenkeel.frontend.auth.AccessKeys;
 import dev.evenkeel.frontend.auth.ArchivedKeys;
 import dev.evenkeel.frontend.http.AllowedOrigins;
 import dev.evenkeel.frontend.http.Backend;
-import dev.evenkeel.frontend.http.Health;
 import dev.evenkeel.frontend.http.HttpEndpoint;
 import dev.evenkeel.frontend.http.HttpOptions;
 import dev.evenkeel.frontend.http.NodeState;
@@ -51,7 +48,6 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -193,7 +189,7 @@ final class Node implements Launcher.Running {
     topology.shareKeys(accessKeys, environment.tasks(), runner);
     access.provideKeys(accessKeys, topology, environment.tasks(), isNewCluster);
     topology.ready();
-    State state = startHealthMonitor(database, topology, environment, runner);
+    NodeState state = startHealthMonitor(database, topology, environment, runner);
     MallocTrimmer memory =
         MallocTrimmer.ofProcess(() -> database.nodes().forEach(StorageNode::requestFlush));
     runner.start(BackgroundTask.every("malloc-trimmer", MallocTrimmer.POLL_INTERVAL, memory::poll));
@@ -249,7 +245,7 @@ final class Node implements Launcher.Running {
     return database;
   }
 
-  private State startHealthMonitor(
+  private NodeState startHealthMonitor(
       Database database, Topology topology, RealEnvironment environment, TaskRunner runner) {
     RegionStatus status = database.status(settings.region(), topology.zones());
     HealthMonitor monitor =
@@ -268,7 +264,18 @@ final class Node implements Launcher.Running {
                   BackgroundTask.every(
                       "health-monitor", HealthMonitor.POLL_INTERVAL, monitor::runOnce));
             });
-    return new State(status, monitor, database);
+    status.registerGauges(telemetry);
+    telemetry.gauge(
+        "region.sound",
+        "1 if the region's health verdict is sound, else 0.",
+        () -> monitor.isHealthy() ? 1 : 0);
+    return new ServingState(
+        status,
+        monitor,
+        database,
+        settings.access().isMonitoringPrivate(),
+        stopped,
+        () -> accessKeys() > 0);
   }
 
   /// @param early the endpoint, if it was opened before the database
@@ -365,7 +372,10 @@ final class Node implements Launcher.Running {
         opened.affiliation(),
         settings.tablesMax(),
         new ScrubOptions(
-            settings.scrubInterval(), settings.scrubbedPerSecond(), ScrubOptions.POLL_INTERVAL),
+            settings.scrubInterval(),
+            settings.scrubbedPerSecond(),
+            settings.isScrubLimitConfigured(),
+            ScrubOptions.POLL_INTERVAL),
         opened.repairs(),
         MonitoringWiring.options(settings),
         iam,
@@ -424,88 +434,6 @@ final class Node implements Launcher.Running {
     @Nullable String certified = certifiedHost();
     String host = certified == null ? address.getAddress().getHostAddress() : certified;
     return host + ":" + address.getPort();
-  }
-
-  /// Backs the `GET /health`, `GET /status` and `POST /ttl/sweep` endpoints.
-  private final class State implements NodeState {
-    private final RegionStatus region;
-    private final HealthMonitor monitor;
-    private final Database database;
-    private final ConsoleCalls console;
-
-    State(RegionStatus region, HealthMonitor monitor, Database database) {
-      this.region = region;
-      this.monitor = monitor;
-      this.database = database;
-      this.console =
-          new ConsoleCalls(
-              database.iam().authorizer(),
-              settings.access().isMonitoringPrivate(),
-              () -> region.summaryJson(database.verdicts().recent()));
-      region.registerGauges(telemetry);
-      telemetry.gauge(
-          "region.sound",
-          "1 if the region's health verdict is sound, else 0.",
-          () -> monitor.isHealthy() ? 1 : 0);
-    }
-
-    @Override
-    public Health health() {
-      return Node.this.health(monitor.latest());
-    }
-
-    @Override
-    public void checkReadiness(Consumer<Health> done) {
-      if (stopped.isDone()) {
-        done.accept(stopping());
-      } else {
-        database.readiness().check(done);
-      }
-    }
-
-    @Override
-    public Health redundancy(boolean isOfNode) {
-      if (stopped.isDone()) {
-        return stopping();
-      }
-      return (isOfNode
-              ? database.updateReadiness().obstacle()
-              : database.verdicts().recent().whyNotRedundant())
-          .map(reason -> new Health(false, Map.of("reason", reason)))
-          .orElse(Health.READY);
-    }
-
-    @Override
-    public String status() {
-      return region.json(database.verdicts().fresh());
-    }
-
-    @Override
-    public byte[] serveConsole(String name, Origin origin, byte[] body) {
-      return console.serve(name, origin, body);
-    }
-
-    @Override
-    public long sweep(String table) {
-      // This endpoint is unauthenticated and a sweep is expensive.
-      if (accessKeys() > 0) {
-        throw ApiException.of(
-            ApiException.Kind.ACCESS_DENIED,
-            "manual TTL sweeps are disabled on a node with access keys");
-      }
-      return database.sweep(table);
-    }
-  }
-
-  /// Returns this node's health, which is separate from the region's. An isolated node still serves
-  /// eventually consistent reads. A router-only node that reaches few leaders reports itself as
-  /// unhealthy.
-  private Health health(RegionHealth.Report region) {
-    return stopped.isDone() ? stopping() : new Health(region.serves(), region.details());
-  }
-
-  private Health stopping() {
-    return new Health(false, Map.of("reason", stopped.join().orElse("stopping")));
   }
 
   /// Stops the node after an unexpected exception. In-memory state cannot be trusted, so there is

@@ -18,6 +18,7 @@ import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.control.alarm.OperationalRules;
 import dev.evenkeel.control.autoadmin.Autoadmin;
 import dev.evenkeel.control.fleet.RegionFleet;
+import dev.evenkeel.control.membership.ClientTraffic;
 import dev.evenkeel.control.membership.NodeRegistry;
 import dev.evenkeel.control.membership.RegionReplicas;
 import dev.evenkeel.control.membership.RegionView;
@@ -67,6 +68,7 @@ import dev.evenkeel.platform.environment.Bucket;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.Tasks;
+import dev.evenkeel.platform.task.BackgroundScheduler;
 import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.replication.replica.StorageReplica;
@@ -77,7 +79,6 @@ import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.replication.storagenode.StreamRetention;
 import dev.evenkeel.service.backup.RestoreJobs;
 import dev.evenkeel.service.expiry.ExpiryBackfiller;
-import dev.evenkeel.service.expiry.ExpiryOptions;
 import dev.evenkeel.service.expiry.ExpirySweeper;
 import dev.evenkeel.service.expiry.TableSweep;
 import dev.evenkeel.service.index.IndexOptions;
@@ -125,6 +126,7 @@ final class Wiring {
 
   private final Lifecycle lifecycle;
   private final TaskRunner runner;
+  private final BackgroundScheduler scheduler;
 
   /// Blocks until the system partition responds.
   ///
@@ -148,6 +150,12 @@ final class Wiring {
     this.lifecycle = lifecycle;
     this.runner =
         lifecycle.add(new TaskRunner(environment, options.telemetry(), region::isSystemLeader));
+    this.scheduler =
+        new BackgroundScheduler(
+            environment,
+            options.telemetry(),
+            new ClientTraffic(environment.clock(), nodes, catalogue)::isBusy);
+    nodes.forEach(node -> node.jobs().scheduleWith(scheduler));
     this.refresher = new CatalogueRefresher(environment, catalogue);
     this.scrubs = new ScrubStore(system, catalogue);
     this.identities = new IamStore(system, catalogue.iam(), refresher, startupState.version());
@@ -204,6 +212,7 @@ final class Wiring {
     Propagator propagator =
         new Propagator(
             environment,
+            scheduler,
             nodes,
             router,
             catalogue,
@@ -224,6 +233,7 @@ final class Wiring {
     GlobalWiring global =
         new GlobalWiring(
             options,
+            scheduler,
             tables,
             startupState,
             system,
@@ -344,10 +354,8 @@ final class Wiring {
               replica -> !replica.progress().archived().isBehind()));
     }
     runner.start(
-        new ExpirySweeper(environment, options.telemetry(), nodes, catalogue, ExpiryOptions.DEFAULT)
-            .task());
-    runner.start(
-        new ExpiryBackfiller(environment, nodes, router, catalogue, ExpiryOptions.DEFAULT).task());
+        new ExpirySweeper(environment, options.telemetry(), nodes, catalogue, scheduler).task());
+    runner.start(new ExpiryBackfiller(environment, nodes, router, catalogue, scheduler).task());
   }
 
   private TableAdmission startAdmission() {
@@ -453,7 +461,7 @@ final class Wiring {
       return new ArchiveStatus(nodes, null);
     }
     Supplier<ArchiveReport> report =
-        archiving.start(runner, lifecycle, options.telemetry(), autoadmin, transfers);
+        archiving.start(runner, scheduler, lifecycle, options.telemetry(), autoadmin, transfers);
     if (isMultiProcess) {
       nodes.peers().setArchiveReportSource(report);
     }
@@ -476,7 +484,8 @@ final class Wiring {
               scrubs,
               propagator,
               archiving == null ? null : archiving.references());
-      Scrub.start(context, options.repairs(), fleet.verdicts()::fresh, runner, lifecycle);
+      Scrub.start(
+          context, options.repairs(), fleet.verdicts()::fresh, runner, scheduler, lifecycle);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.evenkeel.simulation;
 
+import dev.evenkeel.platform.environment.LongStep;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.Executor;
@@ -29,7 +30,11 @@ final class SimulatedExecutor implements Executor {
 
   @Override
   public void execute(Runnable task) {
-    if (mayRunInline && !running && waiting.isEmpty() && random.nextBoolean()) {
+    if (mayRunInline
+        && !(task instanceof LongStep)
+        && !running
+        && waiting.isEmpty()
+        && random.nextBoolean()) {
       run(task);
       if (!waiting.isEmpty()) {
         schedule();

@@ -65,6 +65,11 @@ final class SimulatedTasks implements Tasks {
   }
 
   @Override
+  public boolean isOnVirtualThread() {
+    return Thread.currentThread().isVirtual();
+  }
+
+  @Override
   public void fork(String name, Runnable body) {
     Executor carrier =
         stretch -> incarnation.after(SimulatedExecutor.delay(random), "thread " + name, stretch);

@@ -61,6 +61,8 @@ final class LoadShedder {
   /// Whether any table is being throttled. Usually false.
   private volatile boolean isShedding;
 
+  private volatile boolean isShared;
+
   /// @param clock the node's monotonic clock, in nanoseconds
   /// @param pressure the node's load as a fraction of its capacity; must be fast and thread-safe
   /// @param isDeleted tests whether a table has been deleted
@@ -161,8 +163,8 @@ final class LoadShedder {
     return shares;
   }
 
-  int requestCount() {
-    return requestCount;
+  boolean isShared() {
+    return isShared;
   }
 
   private void count() {
@@ -199,7 +201,8 @@ final class LoadShedder {
             .filter(each -> each.getKey() != 0 && each.getValue().isActive(now))
             .filter(each -> !isInternal.test(each.getKey()))
             .count();
-    if (active < 2 || pressure.getAsDouble() < 1) {
+    isShared = active > 1;
+    if (!isShared || pressure.getAsDouble() < 1) {
       overloadedPolls = 0;
       all.forEach(tenant -> tenant.scaleShare(Math.pow(INCREASE_FACTOR, polls)));
     } else if (isShedding || ++overloadedPolls >= OVERLOADED_POLLS_MIN) {

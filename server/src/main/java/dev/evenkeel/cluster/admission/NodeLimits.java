@@ -73,14 +73,13 @@ public final class NodeLimits {
     loadShedder.tenant(table).consumed.add(halves);
   }
 
-  /// Returns an approximate count of the client requests and replicated writes so far, which may
-  /// overflow.
-  public int clientRequests() {
-    return loadShedder.requestCount();
-  }
-
   public CommitDelay commitDelay() {
     return commitDelay;
+  }
+
+  /// Whether several client tables have recently used this node.
+  public boolean isShared() {
+    return loadShedder.isShared();
   }
 
   /// Adjusts load shedding. Call this regularly, because even a few expensive requests can overload

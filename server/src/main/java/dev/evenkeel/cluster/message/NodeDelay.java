@@ -20,7 +20,9 @@ public record NodeDelay(Source source, int peer, int millis, boolean isLasting) 
     /// The average time of a log sync.
     DISK,
     /// The average round trip, which includes the delay of both nodes' threads.
-    LINK
+    LINK,
+    /// Like [#DISK], but the lowest recent value, which a short stall does not raise.
+    DISK_MIN
   }
 
   /// Encodes the first [#REPORTED_MAX] delays.

@@ -342,7 +342,7 @@ public final class OutcomeCodec {
   }
 
   private static Page page(WireReader in) throws IOException {
-    List<BinaryItem> items = new ArrayList<>();
+    List<BinaryItem> items = new PageItems();
     for (int left = in.count(); left > 0; left--) {
       items.add(in.item());
     }

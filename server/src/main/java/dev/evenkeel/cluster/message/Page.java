@@ -1,7 +1,6 @@
 package dev.evenkeel.cluster.message;
 
 import dev.evenkeel.data.codec.BinaryItem;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +26,8 @@ public record Page(
     if (evaluated == 0) {
       return next;
     }
-    List<BinaryItem> all = new ArrayList<>(items);
+    List<BinaryItem> all = new PageItems();
+    all.addAll(items);
     all.addAll(next.items);
     return new Page(
         all,

@@ -62,11 +62,6 @@ public record PageRead(
         fetch);
   }
 
-  /// Whether filtering this many bytes is expensive.
-  public boolean isCostly(long bytes) {
-    return filter != null && filter.isExpensive(bytes);
-  }
-
   public boolean matches(BinaryItem item) {
     return filter == null || filter.test(item);
   }

@@ -366,7 +366,7 @@ public final class RegionFleet implements Fleet {
       throw ApiException.validation(
           "Node "
               + to
-              + " avoids leadership, because it loses packets or an alarm's mitigation applies to it");
+              + " avoids leadership, because it is stopping, it loses packets or an alarm's mitigation applies to it");
     }
     Plan done = new Plan(0, "node " + to + " leads partition " + partition);
     if (isDryRun) {

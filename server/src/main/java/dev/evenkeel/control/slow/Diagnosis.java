@@ -258,7 +258,7 @@ record Diagnosis(
 
   private static Cause explain(int node, NodeDelay delay) {
     return switch (delay.source()) {
-      case DISK -> slowDisk(node, delay.millis());
+      case DISK, DISK_MIN -> slowDisk(node, delay.millis());
       case LINK ->
           on(
               Kind.SLOW_LINK,

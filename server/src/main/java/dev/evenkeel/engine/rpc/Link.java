@@ -5,10 +5,12 @@ import dev.evenkeel.engine.rpc.CallOutcome.Failed;
 import dev.evenkeel.engine.rpc.CallOutcome.Reason;
 import dev.evenkeel.platform.environment.ConnectionFailure;
 import dev.evenkeel.platform.environment.ConnectionFailure.Kind;
+import dev.evenkeel.platform.environment.LongStep;
 import dev.evenkeel.platform.environment.Network;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +49,9 @@ final class Link<M> implements Network.ConnectionListener {
 
   private final PendingCalls<M> calls;
 
+  /// Decodes and delivers large requests and responses, whose items take long to validate.
+  private final Executor largeFrames;
+
   /// The number of requests from the peer that this node has not yet responded to.
   private final AtomicInteger requests = new AtomicInteger();
 
@@ -81,6 +86,7 @@ final class Link<M> implements Network.ConnectionListener {
   Link(NetworkMessenger<M> messenger, int expected, int relay) {
     this.messenger = messenger;
     this.relay = relay;
+    this.largeFrames = messenger.environment().tasks().serial("large-frames");
     this.expected = expected;
     this.calls =
         new PendingCalls<>(messenger.environment(), messenger.limits(), messenger.metrics());
@@ -257,7 +263,7 @@ final class Link<M> implements Network.ConnectionListener {
       case MESSAGE -> message(from, frame);
       case RELAY -> relayFrame(frame);
       case REQUEST -> request(from, frame);
-      case RESPONSE -> onResponse(frame);
+      case RESPONSE -> deliver(frame, () -> onResponse(frame));
       case FAILURE -> failure(frame);
       case PING -> {}
       case REJECTION -> onRejected(Handshake.decode(new MessageInput(frame.body())));
@@ -283,9 +289,21 @@ final class Link<M> implements Network.ConnectionListener {
     if (requests.incrementAndGet() > messenger.limits().callsMax()) {
       messenger.metrics().hit(RpcMetrics.REQUEST_REJECTED);
       sendFailure(frame.id(), Reason.OVERLOADED);
-      return;
+    } else {
+      deliver(frame, () -> onRequest(from, frame));
     }
-    @Nullable M message = retired ? null : decode(frame);
+  }
+
+  private void deliver(Frame frame, Runnable delivery) {
+    if (frame.body().remaining() > LongStep.SHORT_BYTES_MAX) {
+      largeFrames.execute(new LongStep(delivery));
+    } else {
+      delivery.run();
+    }
+  }
+
+  private void onRequest(long from, Frame frame) {
+    @Nullable M message = retired || ended ? null : decode(frame);
     if (message == null) {
       sendFailure(frame.id(), Reason.NOT_SENT);
       return;

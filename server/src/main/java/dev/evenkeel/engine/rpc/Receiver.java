@@ -3,7 +3,8 @@ package dev.evenkeel.engine.rpc;
 import java.util.function.Consumer;
 
 /// Handles messages from other nodes. Called on a transport thread, in the order in which each peer
-/// sent them. Must not block.
+/// sent them. Large requests are the exception: they arrive on another thread, and may be
+/// overtaken. Must not block.
 ///
 /// @param <M> the message type
 public interface Receiver<M> {

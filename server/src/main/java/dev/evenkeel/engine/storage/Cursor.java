@@ -21,6 +21,21 @@ public interface Cursor extends AutoCloseable {
   /// after [#next] returned false.
   boolean isCutShort();
 
+  /// Makes [#next] pause after it has visited about this many more entries, including deleted ones
+  /// and old versions. Each slice may run on another thread, which must not park during it. Not for
+  /// [ItemStore#scanOnce].
+  default void startSlice(int entries) {}
+
+  /// Whether [#next] returned false because the slice has ended. The next slice continues the scan.
+  default boolean isPaused() {
+    return false;
+  }
+
+  /// Returns how many deleted entries the current slice has stepped over.
+  default long skippedTombstones() {
+    return 0;
+  }
+
   /// Moves back before the first item of the same snapshot.
   void rewind();
 

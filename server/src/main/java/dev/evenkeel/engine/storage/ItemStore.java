@@ -45,7 +45,8 @@ public interface ItemStore extends AutoCloseable {
   Cursor scan(byte[] from, byte[] to, boolean descending) throws IOException;
 
   /// Opens an ascending cursor that does not fill the cache, so that a large one-time scan does not
-  /// evict frequently read data.
+  /// evict frequently read data. It reads every entry, and relies on nothing that other cursors
+  /// have found.
   default Cursor scanOnce(byte[] from, byte[] to) throws IOException {
     return scan(from, to, false);
   }
@@ -54,18 +55,26 @@ public interface ItemStore extends AutoCloseable {
   /// the disk; see [Cursor#isCutShort].
   Cursor scanMemory(byte[] from, byte[] to, boolean descending);
 
-  /// Returns how many deleted entries the cursors on this OS thread have stepped over. A virtual
-  /// thread must not park between two calls that it compares.
-  default long skippedTombstones() {
-    return 0;
-  }
-
   /// Blocks until all earlier writes are durable.
   void flush() throws IOException;
 
   /// Frees the disk space of deleted and replaced values. Blocks, for hours if the store is large,
   /// but ends soon after [#retire].
   default void compact() throws IOException {}
+
+  /// Estimates the space that [#compact] would free. May block on the disk.
+  default long deletedBytes() throws IOException {
+    return 0;
+  }
+
+  /// Adapts the speed of flushes and compactions to the load since the last call. Call this a few
+  /// times per second, from one thread at a time. They run at full speed until the first call.
+  ///
+  /// @param nanos the time on the monotonic clock
+  default void pace(long nanos) {}
+
+  /// Lets flushes and compactions run at full speed until the next call of [#pace].
+  default void stopPacing() {}
 
   /// Whether the store has a flush or compaction backlog. Background work should then wait, so that
   /// urgent writes are not stalled.

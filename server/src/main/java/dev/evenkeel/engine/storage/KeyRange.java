@@ -14,6 +14,23 @@ public record KeyRange(byte[] from, byte[] to) {
     return Arrays.copyOf(key, key.length + 1);
   }
 
+  /// Returns the part of this range before a key.
+  KeyRange below(byte[] key) {
+    return Arrays.compareUnsigned(key, to) < 0 ? new KeyRange(from, key) : this;
+  }
+
+  /// Returns the part of this range from a key onwards.
+  KeyRange startingAt(byte[] key) {
+    return Arrays.compareUnsigned(key, from) > 0 ? new KeyRange(key, to) : this;
+  }
+
+  /// Returns the smallest range that includes both.
+  KeyRange span(KeyRange other) {
+    return new KeyRange(
+        Arrays.compareUnsigned(from, other.from) < 0 ? from : other.from,
+        Arrays.compareUnsigned(to, other.to) > 0 ? to : other.to);
+  }
+
   boolean isEmpty() {
     return Arrays.compareUnsigned(from, to) >= 0;
   }

@@ -12,6 +12,8 @@ final class MemoryCursor implements Cursor {
   private Iterator<Map.Entry<byte[], Version>> entries;
   private byte @Nullable [] key;
   private byte @Nullable [] value;
+  private long entriesLeft = Long.MAX_VALUE;
+  private long skipped;
   private boolean closed;
 
   MemoryCursor(Iterable<Map.Entry<byte[], Version>> range, long sequence, Runnable whenClosed) {
@@ -26,17 +28,35 @@ final class MemoryCursor implements Cursor {
     if (closed) {
       throw new IllegalStateException("the cursor is closed");
     }
-    while (entries.hasNext()) {
+    while (entriesLeft > 0 && entries.hasNext()) {
+      entriesLeft--;
       Map.Entry<byte[], Version> entry = entries.next();
       value = Version.visible(entry.getValue(), sequence);
       if (value != null) {
         key = entry.getKey();
         return true;
       }
+      skipped++;
     }
     key = null;
     value = null;
     return false;
+  }
+
+  @Override
+  public void startSlice(int entries) {
+    entriesLeft = entries;
+    skipped = 0;
+  }
+
+  @Override
+  public boolean isPaused() {
+    return entries.hasNext();
+  }
+
+  @Override
+  public long skippedTombstones() {
+    return skipped;
   }
 
   @Override

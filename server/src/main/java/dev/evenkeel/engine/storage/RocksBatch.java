@@ -1,12 +1,25 @@
 package dev.evenkeel.engine.storage;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
 /// A batch held in RocksDB's native memory.
 final class RocksBatch implements Batch {
   private final WriteBatch changes = new WriteBatch();
+  private final List<KeyRange> keys = new ArrayList<>();
+  private final List<KeyRange> deletedRanges = new ArrayList<>();
+
+  /// Returns the keys that each change affects.
+  List<KeyRange> keys() {
+    return keys;
+  }
+
+  List<KeyRange> deletedRanges() {
+    return deletedRanges;
+  }
 
   WriteBatch changesForWrite() {
     return changes;
@@ -16,6 +29,7 @@ final class RocksBatch implements Batch {
   public void put(byte[] key, byte[] value) {
     try {
       changes.put(key, value);
+      keys.add(KeyRange.closed(key, key));
     } catch (RocksDBException e) {
       throw rejected(e);
     }
@@ -25,6 +39,7 @@ final class RocksBatch implements Batch {
   public void delete(byte[] key) {
     try {
       changes.delete(key);
+      keys.add(KeyRange.closed(key, key));
     } catch (RocksDBException e) {
       throw rejected(e);
     }
@@ -37,6 +52,8 @@ final class RocksBatch implements Batch {
     }
     try {
       changes.deleteRange(from, to);
+      keys.add(new KeyRange(from, to));
+      deletedRanges.add(keys.getLast());
     } catch (RocksDBException e) {
       throw rejected(e);
     }
@@ -50,6 +67,8 @@ final class RocksBatch implements Batch {
   @Override
   public void clear() {
     changes.clear();
+    keys.clear();
+    deletedRanges.clear();
   }
 
   @Override

@@ -5,6 +5,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.CompressionOptions;
 import org.rocksdb.EnvOptions;
 import org.rocksdb.IngestExternalFileOptions;
@@ -26,13 +27,18 @@ final class RocksBulk implements BulkWriter {
   private final ReferenceCount references;
   private final Path file;
   private final SstFileWriter writer;
+  private final EmptyRanges empty;
+  private byte @Nullable [] firstKey;
+  private byte[] lastKey = new byte[0];
 
   /// @param references the reference count of the database, which may be closed while this writer
   ///   is open
-  RocksBulk(RocksDB database, ReferenceCount references, Options options, Path file)
+  RocksBulk(
+      RocksDB database, ReferenceCount references, EmptyRanges empty, Options options, Path file)
       throws IOException {
     this.database = database;
     this.references = references;
+    this.empty = empty;
     this.file = file;
     try (EnvOptions files = new EnvOptions().setBytesPerSync(options.bytesPerSync());
         CompressionOptions quick = new CompressionOptions().setLevel(-ACCELERATION);
@@ -66,6 +72,8 @@ final class RocksBulk implements BulkWriter {
   public void put(byte[] key, byte[] value) throws IOException {
     try {
       writer.put(key, value);
+      firstKey = firstKey == null ? key : firstKey;
+      lastKey = key;
     } catch (RocksDBException e) {
       throw failed(e);
     }
@@ -85,11 +93,15 @@ final class RocksBulk implements BulkWriter {
     if (!references.acquire()) {
       throw new IOException("the ordered store is closed");
     }
+    List<KeyRange> keys =
+        firstKey == null ? List.of() : List.of(KeyRange.closed(firstKey, lastKey));
+    empty.beginWrite(keys);
     try (IngestExternalFileOptions options = new IngestExternalFileOptions().setMoveFiles(true)) {
       database.ingestExternalFile(List.of(file.toString()), options);
     } catch (RocksDBException e) {
       throw failed(e);
     } finally {
+      empty.endWrite(keys);
       references.release();
     }
   }

@@ -1,6 +1,7 @@
 package dev.evenkeel.engine.storage;
 
 import java.io.IOException;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
@@ -10,32 +11,58 @@ import org.rocksdb.Slice;
 
 /// A cursor backed by a bounded RocksDB iterator. RocksDB pins the store's state when it creates an
 /// iterator, which provides the snapshot.
+///
+/// With [EmptyRanges], RocksDB interrupts each step that skips too many entries. The cursor then
+/// records the run of deleted entries so far, and seeks past the part that is known to follow.
 final class RocksCursor implements Cursor {
-  private final RocksFailure failure;
-  private final Runnable whenClosed;
-  private final boolean descending;
+  /// Must exceed the entries that RocksDB visits for two keys. It seeks past a key's versions after
+  /// eight of them, at most three times per key.
+  static final int STEP_ENTRIES_MAX = 64;
+
+  private final RocksStoreHandle store;
+  private final ScanRange range;
   private final Slice from;
   private final Slice to;
   private final ReadOptions options;
+  private final @Nullable EmptyRanges empty;
+  private final long mark;
   private final RocksIterator items;
   private @Nullable CacheCounts cache;
-  private boolean started;
+  private @Nullable SliceMeter slice;
+  private State state = State.SEEKING;
 
-  /// Whether the cursor is positioned at an item.
-  private boolean valid;
+  /// The key at which to continue, or null at the start of the range and at an item.
+  private byte @Nullable [] target;
 
-  private boolean cutShort;
+  /// The bound since which the cursor has found no item, or null at an item.
+  private byte @Nullable [] runStart;
+
   private boolean closed;
 
+  private enum State {
+    SEEKING,
+    AT_ITEM,
+    CUT_SHORT,
+    ENDED
+  }
+
   /// @param options owned and closed by this cursor
-  RocksCursor(RocksStoreHandle store, ReadOptions options, ScanRange range) {
-    this.failure = store.failure();
-    this.whenClosed = store.cursorClosed();
-    this.descending = range.descending();
+  /// @param empty null to read every entry, in steps of any length
+  RocksCursor(
+      RocksStoreHandle store, ReadOptions options, ScanRange range, @Nullable EmptyRanges empty) {
+    this.store = store;
+    this.range = range;
     this.from = new Slice(range.from());
     this.to = new Slice(range.to());
-    this.options = options.setIterateLowerBound(from).setIterateUpperBound(to);
+    this.options =
+        options
+            .setIterateLowerBound(from)
+            .setIterateUpperBound(to)
+            .setMaxSkippableInternalKeys(empty == null ? 0 : STEP_ENTRIES_MAX);
+    this.empty = empty;
+    this.mark = empty == null ? 0 : empty.mark();
     this.items = store.database().newIterator(options);
+    rewind();
   }
 
   /// Counts this memory-only scan as one hit or miss when it is closed.
@@ -46,55 +73,115 @@ final class RocksCursor implements Cursor {
 
   @Override
   public boolean next() throws IOException {
-    if (started && !valid) {
-      return false;
+    while (hasMore() && (slice == null || slice.tryStep())) {
+      move();
+      if (items.isValid()) {
+        state = State.AT_ITEM;
+        target = null;
+        runStart = null;
+        return true;
+      }
+      onStopped();
     }
-    if (started) {
-      step();
-    } else {
-      started = true;
-      start();
-    }
-    valid = items.isValid();
-    if (!valid) {
-      requireEnd();
-    }
-    return valid;
+    return false;
   }
 
-  /// Distinguishes the end of the range from a cache miss and from an error.
-  private void requireEnd() throws IOException {
+  private boolean hasMore() {
+    return state == State.SEEKING || state == State.AT_ITEM;
+  }
+
+  private void move() {
+    if (!range.descending()) {
+      if (state == State.AT_ITEM) {
+        items.next();
+      } else {
+        items.seek(target == null ? range.from() : target);
+      }
+    } else if (state == State.AT_ITEM) {
+      items.prev();
+    } else if (target == null) {
+      items.seekToLast();
+    } else {
+      items.seekForPrev(target);
+    }
+  }
+
+  /// Distinguishes the end of the range from an interrupted step, a cache miss and an error.
+  private void onStopped() throws IOException {
+    state = State.ENDED;
     try {
       items.status();
     } catch (RocksDBException e) {
-      cutShort = RocksFailure.isOutsideMemory(e);
-      if (cutShort) {
-        return;
+      if (RocksFailure.isInterruptedStep(e)) {
+        continueAt(interruptedKey(e));
+      } else if (RocksFailure.isOutsideMemory(e)) {
+        state = State.CUT_SHORT;
+      } else {
+        throw store.failure().of("scan", e);
       }
-      throw failure.of("scan", e);
     }
   }
 
-  private void start() {
-    if (descending) {
-      items.seekToLast();
-    } else {
-      items.seekToFirst();
+  /// Returns the key that an interrupted step had reached, which may be an item's. RocksDB provides
+  /// it as the property `rocksdb.iterator.internal-key`. The Java API lacks iterator properties,
+  /// but `key()` returns the same field; `DeletedEntriesTest` checks that.
+  private byte[] interruptedKey(RocksDBException interruption) throws IOException {
+    byte[] key = items.key();
+    int order = Arrays.compareUnsigned(key, target == null ? range.start() : target);
+    if (range.descending() ? order >= 0 : order <= 0) {
+      throw store.failure().of("resuming a scan", interruption);
+    }
+    return key;
+  }
+
+  private void continueAt(byte[] key) {
+    if (slice != null) {
+      // The exception and the seek cost about as much as the step.
+      slice.update(STEP_ENTRIES_MAX);
+    }
+    byte[] bound = range.descending() ? KeyRange.successor(key) : key;
+    if (runStart == null) {
+      runStart = bound;
+    } else if (empty != null) {
+      empty.add(
+          range.descending() ? new KeyRange(bound, runStart) : new KeyRange(runStart, bound), mark);
+    }
+    target = key;
+    seekBeyond(bound);
+    if (slice != null) {
+      slice.resume();
     }
   }
 
-  private void step() {
-    if (descending) {
-      items.prev();
-    } else {
-      items.next();
+  /// Moves the target past the range that is known to be empty at a bound, if there is one.
+  private void seekBeyond(byte[] bound) {
+    state = State.SEEKING;
+    KeyRange known = empty == null ? null : empty.beyond(bound, range.descending(), mark);
+    if (known != null) {
+      target = range.descending() ? known.from() : known.to();
     }
   }
 
   @Override
+  public void startSlice(int entries) {
+    slice = new SliceMeter(store.database(), entries);
+  }
+
+  @Override
+  public boolean isPaused() {
+    return hasMore();
+  }
+
+  @Override
+  public long skippedTombstones() {
+    return slice == null ? 0 : slice.tombstones();
+  }
+
+  @Override
   public void rewind() {
-    started = false;
-    cutShort = false;
+    target = null;
+    runStart = range.start();
+    seekBeyond(range.start());
   }
 
   @Override
@@ -109,7 +196,7 @@ final class RocksCursor implements Cursor {
 
   @Override
   public boolean isCutShort() {
-    return cutShort;
+    return state == State.CUT_SHORT;
   }
 
   @Override
@@ -123,14 +210,18 @@ final class RocksCursor implements Cursor {
     to.close();
     from.close();
     if (cache != null) {
-      cache.count(!cutShort);
+      cache.count(!isCutShort());
     }
-    whenClosed.run();
+    store.cursorClosed().run();
   }
 
   /// The range `[from, to)` and direction of a scan.
   @SuppressWarnings("ArrayRecordComponent")
-  record ScanRange(byte[] from, byte[] to, boolean descending) {}
+  record ScanRange(byte[] from, byte[] to, boolean descending) {
+    byte[] start() {
+      return descending ? to : from;
+    }
+  }
 
   /// The parts of the store that a cursor uses.
   record RocksStoreHandle(RocksDB database, RocksFailure failure, Runnable cursorClosed) {}

@@ -83,6 +83,11 @@ record RocksFailure(Path directory, Consumer<IOException> onFailure) {
     return status != null && status.getSubCode() == Status.SubCode.NoSpace;
   }
 
+  /// Whether an iterator stopped because one step skipped too many entries.
+  static boolean isInterruptedStep(RocksDBException cause) {
+    return is(cause, Status.Code.Incomplete) && text(cause).contains("Too many internal keys");
+  }
+
   /// Whether a memory-only read failed because it needs the disk.
   static boolean isOutsideMemory(RocksDBException cause) {
     return is(cause, Status.Code.Incomplete);

@@ -3,13 +3,15 @@ package dev.evenkeel.engine.storage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.CompactRangeOptions;
+import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
 import org.rocksdb.FlushOptions;
-import org.rocksdb.PerfLevel;
 import org.rocksdb.Range;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.ReadTier;
@@ -31,6 +33,8 @@ public final class RocksItemStore implements ItemStore {
   /// The stores of a process usually share a disk, whose reserve has room for one compaction.
   private static final ReentrantLock COMPACTING = new ReentrantLock(true);
 
+  private static final int UNMEASURED_RANGES_MAX = 16_384;
+
   private final Path directory;
   private final RocksTuning tuning;
   private final RocksFailure failure;
@@ -49,6 +53,15 @@ public final class RocksItemStore implements ItemStore {
   private final ReferenceCount references = new ReferenceCount();
   private final CacheCounts cache = new CacheCounts();
   private final LongAdder writeStalls = new LongAdder();
+  private final LongAdder calls = new LongAdder();
+  private final LongAdder writtenBytes = new LongAdder();
+  private final CompactionPace pace = new CompactionPace();
+  private final EmptyRanges empty = new EmptyRanges();
+
+  /// The deleted ranges that `deletedRangeBytes` does not include yet. Measuring may read the disk.
+  private final Queue<KeyRange> unmeasured = new LinkedBlockingQueue<>(UNMEASURED_RANGES_MAX);
+
+  private final LongAdder deletedRangeBytes = new LongAdder();
   private final ReentrantLock closing = new ReentrantLock();
 
   /// Guarded by `closing`.
@@ -158,7 +171,8 @@ public final class RocksItemStore implements ItemStore {
   public BulkWriter bulkWriter() throws IOException {
     begin();
     try {
-      return new RocksBulk(database, references, tuning.options(), RocksBulk.file(directory));
+      return new RocksBulk(
+          database, references, empty, tuning.options(), RocksBulk.file(directory));
     } finally {
       references.release();
     }
@@ -166,18 +180,22 @@ public final class RocksItemStore implements ItemStore {
 
   @Override
   public void write(Batch batch) throws IOException {
-    write(batch, nonBlocking);
+    write((RocksBatch) batch, nonBlocking);
   }
 
   @Override
   public void writeBlocking(Batch batch) throws IOException {
-    write(batch, blocking);
+    write((RocksBatch) batch, blocking);
   }
 
-  private void write(Batch batch, WriteOptions options) throws IOException {
+  private void write(RocksBatch batch, WriteOptions options) throws IOException {
     begin();
+    empty.beginWrite(batch.keys());
     try {
-      database.write(options, ((RocksBatch) batch).changesForWrite());
+      database.write(options, batch.changesForWrite());
+      calls.increment();
+      writtenBytes.add(batch.changesForWrite().getDataSize());
+      batch.deletedRanges().forEach(unmeasured::offer);
     } catch (RocksDBException e) {
       IOException error = failure.ofWrite("write", e);
       if (error instanceof StalledStoreException) {
@@ -185,6 +203,7 @@ public final class RocksItemStore implements ItemStore {
       }
       throw error;
     } finally {
+      empty.endWrite(batch.keys());
       references.release();
     }
   }
@@ -192,7 +211,8 @@ public final class RocksItemStore implements ItemStore {
   @Override
   public Cursor scan(byte[] from, byte[] to, boolean descending) throws IOException {
     begin();
-    return cursor(new ReadOptions(), new RocksCursor.ScanRange(from, to, descending));
+    calls.increment();
+    return cursor(new ReadOptions(), new RocksCursor.ScanRange(from, to, descending), empty);
   }
 
   @Override
@@ -200,7 +220,8 @@ public final class RocksItemStore implements ItemStore {
     begin();
     return cursor(
         new ReadOptions().setFillCache(false).setReadaheadSize(READ_AHEAD_BYTES),
-        new RocksCursor.ScanRange(from, to, false));
+        new RocksCursor.ScanRange(from, to, false),
+        null);
   }
 
   /// Closing this cursor may release files that a compaction has replaced. They are deleted in the
@@ -214,27 +235,17 @@ public final class RocksItemStore implements ItemStore {
         new ReadOptions()
             .setReadTier(ReadTier.BLOCK_CACHE_TIER)
             .setBackgroundPurgeOnIteratorCleanup(true);
-    return cursor(options, new RocksCursor.ScanRange(from, to, descending)).countedIn(cache);
-  }
-
-  @Override
-  public long skippedTombstones() {
-    if (!references.acquire()) {
-      return 0;
-    }
-    try {
-      // The level and the context belong to the thread.
-      database.setPerfLevel(PerfLevel.ENABLE_COUNT);
-      return database.getPerfContext().getInternalDeleteSkippedCount();
-    } finally {
-      references.release();
-    }
+    return cursor(options, new RocksCursor.ScanRange(from, to, descending), empty).countedIn(cache);
   }
 
   /// Creates a cursor that releases the caller's database reference when it is closed.
-  private RocksCursor cursor(ReadOptions options, RocksCursor.ScanRange range) {
+  private RocksCursor cursor(
+      ReadOptions options, RocksCursor.ScanRange range, @Nullable EmptyRanges known) {
     return new RocksCursor(
-        new RocksCursor.RocksStoreHandle(database, failure, references::release), options, range);
+        new RocksCursor.RocksStoreHandle(database, failure, references::release),
+        options,
+        range,
+        known);
   }
 
   @Override
@@ -252,48 +263,133 @@ public final class RocksItemStore implements ItemStore {
   /// Works through the last level file by file, so that each step needs little space.
   @Override
   public void compact() throws IOException {
+    long rangeBytes = deletedRangeBytes.sum();
     flush();
-    List<TableFile> files = new RocksFiles(database, references, failure).tables();
-    int last = files.stream().mapToInt(TableFile::level).max().orElse(0);
     byte[] from = RocksFiles.ALL_KEYS.from();
-    for (TableFile file : files) {
-      if (last > 0 && file.level() == last) {
-        compact(from, file.keys().to());
-        from = file.keys().to();
+    for (TableFile file : lastLevel()) {
+      compact(from, file.keys().to(), BottommostLevelCompaction.kSkip);
+      from = file.keys().to();
+    }
+    compact(from, RocksFiles.ALL_KEYS.to(), BottommostLevelCompaction.kSkip);
+    // A file that overlaps no other moves down with its tombstones.
+    for (TableFile file : lastLevel()) {
+      if (file.tombstones() > 0) {
+        compact(file.keys().from(), file.keys().to(), BottommostLevelCompaction.kForceOptimized);
       }
     }
-    compact(from, RocksFiles.ALL_KEYS.to());
+    deletedRangeBytes.add(-rangeBytes);
   }
 
-  private void compact(byte[] from, byte[] to) throws IOException {
-    begin();
+  private List<TableFile> lastLevel() throws IOException {
+    List<TableFile> files = new RocksFiles(database, references, failure).tables();
+    int last = files.stream().mapToInt(TableFile::level).max().orElse(0);
+    return files.stream().filter(file -> last > 0 && file.level() == last).toList();
+  }
+
+  /// Holds no reference while it waits for another store, so that this one can be closed.
+  private void compact(byte[] from, byte[] to, BottommostLevelCompaction lastLevel)
+      throws IOException {
     COMPACTING.lock();
+    try {
+      compactNow(from, to, lastLevel);
+    } finally {
+      COMPACTING.unlock();
+    }
+  }
+
+  private void compactNow(byte[] from, byte[] to, BottommostLevelCompaction lastLevel)
+      throws IOException {
+    begin();
     try {
       long pinned = gauge("rocksdb.total-sst-files-size") - gauge("rocksdb.live-sst-files-size");
       if (pinned > RocksTuning.FILE_BYTES) {
         throw new IOException("a backup, a scrub or a compaction is still reading replaced files");
       }
-      database.compactRange(database.getDefaultColumnFamily(), from, to, compaction);
+      database.compactRange(
+          database.getDefaultColumnFamily(),
+          from,
+          to,
+          compaction.setBottommostLevelCompaction(lastLevel));
     } catch (RocksDBException e) {
       throw failure.ofWrite("compaction", e);
     } finally {
-      COMPACTING.unlock();
+      references.release();
+    }
+  }
+
+  /// Assumes that each tombstone hides one value of average size.
+  @Override
+  public long deletedBytes() throws IOException {
+    begin();
+    try {
+      measureDeletedRanges();
+      long bytes = gauge("rocksdb.cur-size-active-mem-table");
+      long entries = gauge("rocksdb.num-entries-active-mem-table");
+      long tombstones = gauge("rocksdb.num-deletes-active-mem-table");
+      for (TableFile file : TableFile.all(database)) {
+        bytes += file.bytes();
+        entries += file.entries();
+        tombstones += file.tombstones();
+      }
+      double share = Math.min(1, (double) tombstones / Math.max(1, entries - tombstones));
+      return (long) (share * bytes) + deletedRangeBytes.sum();
+    } finally {
+      references.release();
+    }
+  }
+
+  /// Ignores ranges that have been filled again, such as those of a rebuilt replica.
+  private void measureDeletedRanges() throws IOException {
+    for (KeyRange range = unmeasured.poll(); range != null; range = unmeasured.poll()) {
+      long bytes = approximateBytes(range.from(), range.to(), SizeApproximationFlag.INCLUDE_FILES);
+      if (bytes > 0) {
+        try (Cursor cursor = scanOnce(range.from(), range.to())) {
+          deletedRangeBytes.add(cursor.next() ? 0 : bytes);
+        }
+      }
+    }
+  }
+
+  @Override
+  public void pace(long nanos) {
+    if (!references.acquire()) {
+      return;
+    }
+    try {
+      long allCalls = calls.sum() + cache.hits().sum() + cache.misses().sum();
+      tuning.setRate(
+          pace.next(
+              new CompactionPace.Sample(nanos, allCalls, writtenBytes.sum()),
+              new CompactionPace.Backlog(
+                  gauge("rocksdb.num-immutable-mem-table"),
+                  level0Files(),
+                  gauge("rocksdb.estimate-pending-compaction-bytes"))));
+    } finally {
+      references.release();
+    }
+  }
+
+  @Override
+  public void stopPacing() {
+    if (references.acquire()) {
+      tuning.setRate(CompactionPace.FULL_SPEED);
       references.release();
     }
   }
 
   @Override
   public long approximateBytes(byte[] from, byte[] to) {
+    return approximateBytes(
+        from, to, SizeApproximationFlag.INCLUDE_FILES, SizeApproximationFlag.INCLUDE_MEMTABLES);
+  }
+
+  private long approximateBytes(byte[] from, byte[] to, SizeApproximationFlag... parts) {
     if (!references.acquire()) {
       return 0;
     }
     try (Slice start = new Slice(from);
         Slice limit = new Slice(to)) {
-      return database
-          .getApproximateSizes(
-              List.of(new Range(start, limit)),
-              SizeApproximationFlag.INCLUDE_FILES,
-              SizeApproximationFlag.INCLUDE_MEMTABLES)[0];
+      return database.getApproximateSizes(List.of(new Range(start, limit)), parts)[0];
     } finally {
       references.release();
     }
@@ -332,12 +428,17 @@ public final class RocksItemStore implements ItemStore {
     }
     try {
       return gauge("rocksdb.num-immutable-mem-table") > 0
-          || Integer.parseInt(database.getProperty("rocksdb.num-files-at-level0"))
-              >= RocksTuning.LEVEL0_BUSY_FILES;
-    } catch (RocksDBException e) {
-      throw new IllegalStateException("cannot read the number of level 0 files from RocksDB", e);
+          || level0Files() >= RocksTuning.LEVEL0_BUSY_FILES;
     } finally {
       references.release();
+    }
+  }
+
+  private int level0Files() {
+    try {
+      return Integer.parseInt(database.getProperty("rocksdb.num-files-at-level0"));
+    } catch (RocksDBException e) {
+      throw new IllegalStateException("cannot read the number of level 0 files from RocksDB", e);
     }
   }
 

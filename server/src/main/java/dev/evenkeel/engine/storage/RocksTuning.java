@@ -9,6 +9,8 @@ import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.Options;
+import org.rocksdb.RateLimiter;
+import org.rocksdb.RateLimiterMode;
 import org.rocksdb.RocksDB;
 
 /// The RocksDB configuration and the reasons for it. Owns the native option objects, which must
@@ -54,6 +56,17 @@ final class RocksTuning implements AutoCloseable {
   /// Keeps looking for a deleted file's blocks in the cache even if very few are found.
   private static final String EVICTION_EFFORT = "1000";
 
+  /// The first read after a range deletion sorts all those in the memtable, so it is flushed once
+  /// it has this many.
+  private static final int MEMTABLE_RANGE_DELETIONS_MAX = 2_000;
+
+  /// A paced flush or compaction gets its share in periods of this length, and sleeps for the rest
+  /// of each.
+  private static final long PACE_PERIOD_MICROS = 2_000;
+
+  /// Writes are paced only when this buffer is full.
+  private static final long FILE_BUFFER_BYTES = 256 << 10;
+
   private static final int LOG_FILES = 4;
   private static final long LOG_FILE_BYTES = 4 << 20;
   private static final long MANIFEST_BYTES = 16 << 20;
@@ -61,6 +74,12 @@ final class RocksTuning implements AutoCloseable {
   private final StoreMemory memory;
   private final BloomFilter filter;
   private final Options options;
+  private final RateLimiter limiter =
+      new RateLimiter(
+          CompactionPace.FULL_SPEED,
+          PACE_PERIOD_MICROS,
+          RateLimiter.DEFAULT_FAIRNESS,
+          RateLimiterMode.ALL_IO);
 
   RocksTuning(RocksSettings settings, StoreMemory memory) {
     this.memory = memory;
@@ -75,6 +94,11 @@ final class RocksTuning implements AutoCloseable {
 
   Options options() {
     return options;
+  }
+
+  /// See [CompactionPace].
+  void setRate(long bytesPerSecond) {
+    limiter.setBytesPerSecond(bytesPerSecond);
   }
 
   /// Changes the options to open a store that has unreadable files, and keep compactions away from
@@ -120,6 +144,7 @@ final class RocksTuning implements AutoCloseable {
         .setMaxWriteBufferNumber(settings.memtables())
         .setMaxBackgroundJobs(settings.backgroundJobs())
         .setAllowConcurrentMemtableWrite(false)
+        .setMemtableMaxRangeDeletions(MEMTABLE_RANGE_DELETIONS_MAX)
         .setMemtableWholeKeyFiltering(true)
         .setMemtablePrefixBloomSizeRatio(MEMTABLE_FILTER_SHARE);
   }
@@ -149,6 +174,8 @@ final class RocksTuning implements AutoCloseable {
         .setMaxOpenFiles(-1)
         .setParanoidChecks(true)
         .setAvoidFlushDuringShutdown(true)
+        .setRateLimiter(limiter)
+        .setWritableFileMaxBufferSize(FILE_BUFFER_BYTES)
         .setBytesPerSync(WRITE_BACK_BYTES)
         .setMaxManifestFileSize(MANIFEST_BYTES);
   }
@@ -165,6 +192,7 @@ final class RocksTuning implements AutoCloseable {
   @Override
   public void close() {
     options.close();
+    limiter.close();
     filter.close();
   }
 }

@@ -128,7 +128,8 @@ public final class StoreSalvage {
           new RocksCursor(
               new RocksCursor.RocksStoreHandle(original, failure, () -> {}),
               new ReadOptions().setFillCache(false),
-              new RocksCursor.ScanRange(range.from(), range.to(), false))) {
+              new RocksCursor.ScanRange(range.from(), range.to(), false),
+              null)) {
         long bytes = 0;
         while (hasNext(cursor, new KeyRange(next, range.to()))) {
           byte[] key = cursor.key();

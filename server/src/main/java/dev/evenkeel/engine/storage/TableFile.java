@@ -13,7 +13,7 @@ import org.rocksdb.SstFileReader;
 import org.rocksdb.SstFileReaderIterator;
 
 /// One of RocksDB's sorted files. It is read on its own, so the block cache is never involved.
-record TableFile(Path path, int level, long bytes, KeyRange keys) {
+record TableFile(Path path, int level, long bytes, KeyRange keys, long entries, long tombstones) {
   static List<TableFile> all(RocksDB database) {
     return database.getLiveFilesMetaData().stream().map(TableFile::of).toList();
   }
@@ -23,7 +23,9 @@ record TableFile(Path path, int level, long bytes, KeyRange keys) {
         Path.of(file.path(), file.fileName()),
         file.level(),
         file.size(),
-        KeyRange.closed(file.smallestKey(), file.largestKey()));
+        KeyRange.closed(file.smallestKey(), file.largestKey()),
+        file.numEntries(),
+        file.numDeletions());
   }
 
   String name() {

@@ -25,6 +25,10 @@
 /// paths see the latest write. [ItemStore#scan] iterates over a snapshot taken at the time of the
 /// call. [ItemStore#scanMemory] does the same but stops when it would need the disk.
 ///
+/// **Deleted data.** On disk, a deletion leaves a tombstone until it is compacted. Cursors seek
+/// past known runs of tombstones ([EmptyRanges]), and [Cursor#startSlice] limits the work on the
+/// others. [CompactionPace] spreads compactions over time.
+///
 /// **Memory.** All stores in a process share one memory budget ([StoreMemory]) for cached blocks
 /// and memtables.
 ///

@@ -9,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// The log writer. Commits the records of all groups in batches, with one write and one sync in
@@ -62,6 +63,8 @@ final class GroupCommit implements SegmentAllocator.Listener {
 
   /// Set once. Read by appending threads.
   private volatile @Nullable IOException failure;
+
+  private final CompletableFuture<IOException> failed = new CompletableFuture<>();
 
   /// Free bytes in the active segment. Read by appending threads.
   private volatile int freeBytes;
@@ -171,6 +174,10 @@ final class GroupCommit implements SegmentAllocator.Listener {
 
   @Nullable IOException failure() {
     return failure;
+  }
+
+  void onFailure(Consumer<IOException> listener) {
+    var _ = failed.thenAccept(listener);
   }
 
   int freeBytes() {
@@ -304,6 +311,7 @@ final class GroupCommit implements SegmentAllocator.Listener {
       backlog.clear();
       batch.clear();
       acknowledgements.failed(cause);
+      failed.complete(cause);
     }
   }
 

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// The node's write-ahead log.
@@ -250,6 +251,11 @@ public final class Log implements AutoCloseable {
   /// Returns the error that failed the log, or null if it is healthy.
   public @Nullable IOException failure() {
     return commit.failure();
+  }
+
+  /// Calls the listener once when the log fails, or at once if it has failed. It must not block.
+  public void onFailure(Consumer<IOException> listener) {
+    commit.onFailure(listener);
   }
 
   /// Rejects further appends, writes the pending records and closes the files. The future completes

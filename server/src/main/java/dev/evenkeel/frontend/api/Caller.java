@@ -23,6 +23,11 @@ public interface Caller extends Consumer<Response> {
     return null;
   }
 
+  /// Runs work that is too long for the current thread, which other requests may share.
+  default void offload(Runnable work) {
+    work.run();
+  }
+
   /// Whether the client appears to have disconnected. Long-running work may then end early, but
   /// must still return a correct response, because a client that only half-closed its connection is
   /// still waiting.

@@ -2,6 +2,7 @@ package dev.evenkeel.frontend.api;
 
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.ResponseBudget;
+import dev.evenkeel.platform.environment.LongStep;
 import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.telemetry.RequestTrace;
 import java.util.function.Consumer;
@@ -102,6 +103,15 @@ public final class Reply {
   /// Like [#complete], but on a new virtual thread, so that `work` may block.
   public void completeBlocking(Tasks tasks, Supplier<Response> work) {
     tasks.fork(operation, RequestTrace.continued(() -> complete(work)));
+  }
+
+  /// Like [#complete], but on another thread if `work` reads large items.
+  public void completeWithItems(int itemBytes, Supplier<Response> work) {
+    if (itemBytes > LongStep.SHORT_BYTES_MAX) {
+      caller.offload(() -> complete(work));
+    } else {
+      complete(work);
+    }
   }
 
   /// Responds with the result of `work`, or with the error that it throws.

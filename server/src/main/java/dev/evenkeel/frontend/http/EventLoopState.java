@@ -38,6 +38,7 @@ final class EventLoopState {
   private final EndpointContext service;
   private final ResponseWriter writer;
   private final Routes routes;
+  private final FairQueues queues = new FairQueues(this::nanos, this::inNextIteration);
   private final Set<Connection> connections = new HashSet<>();
   private final Map<String, OperationMeter> meters = new HashMap<>();
 
@@ -87,6 +88,10 @@ final class EventLoopState {
 
   Routes routes() {
     return routes;
+  }
+
+  FairQueues queues() {
+    return queues;
   }
 
   ResponseWriter writer() {
@@ -197,11 +202,13 @@ final class EventLoopState {
     timerDueNanos = nanos() + TICK.toNanos();
   }
 
-  /// Checks the deadlines of all connections and updates the `Date` header.
+  /// Checks the deadlines of all connections and queues, and updates the `Date` header.
   void tick() {
     tickNanos = nanos();
     Instant now = Instant.ofEpochMilli(service.backend().clock().wallMillis());
     writer.setDate(DATE.format(now.atOffset(ZoneOffset.UTC)));
+    NodeState node = service.backend().state();
+    queues.tick(tickNanos, node.commitNanos(), node.isShared());
     for (Connection connection : connections()) {
       connection.checkDeadlines(tickNanos);
     }

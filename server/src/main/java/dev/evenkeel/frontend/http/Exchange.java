@@ -41,7 +41,7 @@ final class Exchange extends MeteredRequest implements Caller, ResponseBudget {
   private static final int COMPRESSED_BYTES_MIN = 4 * 1024 + 1;
 
   /// The minimum size at which compression is offloaded from the event loop.
-  private static final int OFFLOAD_BYTES_MIN = 64 * 1024;
+  private static final int OFFLOAD_BYTES_MIN = 16 * 1024;
 
   private final Connection connection;
   private final boolean bodyless;
@@ -79,6 +79,7 @@ final class Exchange extends MeteredRequest implements Caller, ResponseBudget {
   /// that the responding thread wrote.
   private boolean ready;
 
+  private FairQueues.@Nullable Request queued;
   private @Nullable Exchange next;
 
   /// The headers and method that a CORS preflight requested.
@@ -123,8 +124,13 @@ final class Exchange extends MeteredRequest implements Caller, ResponseBudget {
     } else if (toSend.length() < OFFLOAD_BYTES_MIN) {
       complete(compressed(toSend));
     } else {
-      connection.loop().service().offloadExecutor().execute(() -> complete(compressed(toSend)));
+      offload(() -> complete(compressed(toSend)));
     }
+  }
+
+  @Override
+  public void offload(Runnable work) {
+    connection.loop().service().offloadExecutor().execute(work);
   }
 
   @Override
@@ -153,6 +159,11 @@ final class Exchange extends MeteredRequest implements Caller, ResponseBudget {
   @Override
   public @Nullable String traceHeader() {
     return traceHeader;
+  }
+
+  /// Sets the request whose queue is notified of the response.
+  void setQueued(FairQueues.Request request) {
+    queued = request;
   }
 
   void setWritten() {
@@ -296,6 +307,10 @@ final class Exchange extends MeteredRequest implements Caller, ResponseBudget {
   }
 
   void setReady() {
+    if (queued != null) {
+      connection.loop().queues().finish(queued, response == null || response.status() >= 500);
+      queued = null;
+    }
     ready = true;
   }
 

@@ -13,6 +13,7 @@ final class HttpMetrics {
   final Counter sentBytes;
   final Counter malformed;
   final Counter timeouts;
+  final Counter queueRejections;
   final LatencyHistogram loopDelay;
   final AtomicInteger open = new AtomicInteger();
 
@@ -26,6 +27,10 @@ final class HttpMetrics {
     malformed = telemetry.counter("http.malformed", "Malformed HTTP requests.");
     timeouts =
         telemetry.counter("http.timeouts", "Connections closed because the client timed out.");
+    queueRejections =
+        telemetry.counter(
+            "http.queue.rejections",
+            "Requests rejected because too many were waiting for their table.");
     loopDelay = telemetry.loopDelay("http");
     telemetry.gauge("http.connections", "Open connections.", open::get);
     telemetry.gauge(

@@ -26,6 +26,16 @@ public interface NodeState {
     return health();
   }
 
+  /// Returns how long a write may currently wait for disks and links, even if nothing is queued.
+  default long commitNanos() {
+    return 0;
+  }
+
+  /// Whether several client tables have recently used this process.
+  default boolean isShared() {
+    return true;
+  }
+
   /// Returns the JSON object for `GET /status`. Called off the event loop; blocks for a fresh
   /// check.
   default String status() {

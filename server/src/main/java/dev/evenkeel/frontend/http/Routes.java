@@ -1,11 +1,13 @@
 package dev.evenkeel.frontend.http;
 
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.monitoring.DataOperations;
 import dev.evenkeel.frontend.api.Dispatcher;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.admin.AdminOperations;
 import dev.evenkeel.frontend.auth.Authenticator;
 import dev.evenkeel.frontend.policy.Principal;
+import dev.evenkeel.platform.environment.LongStep;
 import dev.evenkeel.platform.environment.PeerTransport;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -13,6 +15,7 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.util.AsciiString;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -30,9 +33,14 @@ final class Routes {
   private static final int FORBIDDEN = 403;
   private static final int NOT_FOUND = 404;
 
-  /// Bodies of at least this size are parsed off the event loop. Parsing them takes milliseconds,
-  /// which would delay all other clients of the loop.
-  private static final int OFFLOAD_BYTES_MIN = 512 << 10;
+  /// The signature of a body of at least this size is verified off the event loop.
+  private static final int OFFLOADED_HASH_BYTES_MIN = 256 << 10;
+
+  /// The part of a form that is searched for its operation.
+  private static final int FORM_BYTES_MAX = 512 << 10;
+
+  /// A transaction writes its ledger entry, prepares, decides and commits.
+  private static final int TRANSACTION_COMMITS = 4;
 
   /// The operation label in metrics for requests with an unknown target.
   private static final String UNKNOWN_OPERATION = "Unknown";
@@ -128,31 +136,36 @@ final class Routes {
   private void query(Exchange exchange, ParsedHead head, byte[] body, Gate gate) {
     exchange.setMediaType(MediaTypes.XML);
     String target =
-        new String(body, 0, Math.min(body.length, OFFLOAD_BYTES_MIN), StandardCharsets.ISO_8859_1);
+        new String(body, 0, Math.min(body.length, FORM_BYTES_MAX), StandardCharsets.ISO_8859_1);
     String operation = gate.identities().operation(target);
-    if (admit(
-        exchange,
-        head,
-        gate.identities(),
-        operation,
-        () -> gate.authenticator().authenticate(head, body))) {
+    if (begin(exchange, gate.identities(), operation)
+        && authenticate(
+            exchange,
+            head,
+            gate.identities(),
+            operation,
+            () -> gate.authenticator().authenticate(head, body))) {
       gate.identities().dispatch(operation, body, exchange);
     }
   }
 
-  /// Starts counting a request, and authenticates it. Returns false if it has been rejected.
-  private boolean admit(
+  /// Starts counting a request. Returns false if it has been rejected.
+  private boolean begin(Exchange exchange, Dispatcher dispatcher, String operation) {
+    boolean known = !operation.isEmpty();
+    exchange.start(loop.meter(known ? operation : UNKNOWN_OPERATION), loop.nanos());
+    if (!known) {
+      exchange.accept(dispatcher.error(ApiException.of(ApiException.Kind.UNKNOWN_OPERATION, null)));
+    }
+    return known;
+  }
+
+  /// Returns false if the request has been rejected. May run on any thread.
+  private boolean authenticate(
       Exchange exchange,
       ParsedHead head,
       Dispatcher dispatcher,
       String operation,
       Supplier<Principal> authentication) {
-    boolean known = !operation.isEmpty();
-    exchange.start(loop.meter(known ? operation : UNKNOWN_OPERATION), loop.nanos());
-    if (!known) {
-      exchange.accept(dispatcher.error(ApiException.of(ApiException.Kind.UNKNOWN_OPERATION, null)));
-      return false;
-    }
     try {
       if (dispatcher.needsSignature(operation)) {
         exchange.setPrincipal(authentication.get());
@@ -168,29 +181,27 @@ final class Routes {
   /// Serves another region. Only a peer's key is accepted, even if clients need no key.
   private void peer(Exchange exchange, ParsedHead head, byte[] body, Backend backend) {
     exchange.start(loop.meter(PEER_OPERATION), loop.nanos());
-    loop.service()
-        .offloadExecutor()
-        .execute(() ->
-            guarded(
-                exchange,
-                backend.dispatcher(),
-                PEER_OPERATION,
-                () -> {
-                  try {
-                    byte[] response = backend.regions().servePeer(head, body);
-                    exchange.accept(new Response(OK, response, response.length, ""));
-                  } catch (ApiException error) {
-                    // Only authentication throws. Other failures are responses.
-                    exchange.setPrincipal(backend.gate().sessions().claimant(head));
-                    backend
-                        .gate()
-                        .rejections()
-                        .record(exchange.origin(), "evenkeel:PeerRequest", error);
-                    throw error;
-                  } catch (InterruptedException _) {
-                    throw ApiException.internal("the node is shutting down");
-                  }
-                }));
+    exchange.offload(() ->
+        guarded(
+            exchange,
+            backend.dispatcher(),
+            PEER_OPERATION,
+            () -> {
+              try {
+                byte[] response = backend.regions().servePeer(head, body);
+                exchange.accept(new Response(OK, response, response.length, ""));
+              } catch (ApiException error) {
+                // Only authentication throws. Other failures are responses.
+                exchange.setPrincipal(backend.gate().sessions().claimant(head));
+                backend
+                    .gate()
+                    .rejections()
+                    .record(exchange.origin(), "evenkeel:PeerRequest", error);
+                throw error;
+              } catch (InterruptedException _) {
+                throw ApiException.internal("the node is shutting down");
+              }
+            }));
   }
 
   private void consoleCall(Exchange exchange, ParsedHead head, byte[] body, Backend backend) {
@@ -201,16 +212,17 @@ final class Routes {
           exchange.respond(
               OK, MediaTypes.JSON, backend.state().serveConsole(name, exchange.origin(), body));
         };
-    loop.service()
-        .offloadExecutor()
-        .execute(() -> guarded(exchange, backend.dispatcher(), "a console call", call));
+    exchange.offload(() -> guarded(exchange, backend.dispatcher(), "a console call", call));
   }
 
   /// One request for an operation that has a JSON body.
-  private final class Call {
+  private final class Call extends FairQueues.Request {
     private final Exchange exchange;
     private final Dispatcher dispatcher;
     private final String operation;
+
+    /// The decoded body, while the request waits in its queue.
+    private byte @Nullable [] waiting;
 
     Call(Exchange exchange, Dispatcher dispatcher, @Nullable String target) {
       this.exchange = exchange;
@@ -219,41 +231,91 @@ final class Routes {
     }
 
     void serve(ParsedHead head, byte[] body, Authenticator authenticator) {
-      if (!admit(
-          exchange, head, dispatcher, operation, () -> authenticator.authenticate(head, body))) {
+      if (!begin(exchange, dispatcher, operation)) {
         return;
       }
+      Supplier<Principal> signer = () -> authenticator.authenticate(head, body);
+      if (body.length >= OFFLOADED_HASH_BYTES_MIN) {
+        offload(() -> {
+          if (authenticate(exchange, head, dispatcher, operation, signer)) {
+            loop.execute(() -> decode(head, body));
+          }
+        });
+      } else if (authenticate(exchange, head, dispatcher, operation, signer)) {
+        decode(head, body);
+      }
+    }
+
+    private void decode(ParsedHead head, byte[] body) {
       String coding = head.header("content-encoding");
       if (coding == null) {
-        dispatch(body);
+        submit(body);
       } else {
         loop.service()
             .decompressor()
             .start(
                 body,
                 coding,
-                inflated -> loop.execute(() -> dispatchInflated(inflated)),
+                inflated -> loop.execute(() -> submitInflated(inflated)),
                 error -> dispatcher.reject(operation, error, exchange));
       }
     }
 
-    private void dispatchInflated(byte[] body) {
+    private void submitInflated(byte[] body) {
       if (exchange.holdBody(body.length)) {
-        dispatch(body);
+        submit(body);
       } else {
         dispatcher.reject(operation, RequestDecompressor.busy(), exchange);
       }
     }
 
-    private void dispatch(byte[] body) {
-      Runnable work = () -> dispatcher.dispatch(operation, body, exchange);
-      if (body.length < OFFLOAD_BYTES_MIN) {
-        guarded(exchange, dispatcher, operation, work);
+    /// Only data requests are queued, so that an overloaded cluster can still be managed.
+    private void submit(byte[] body) {
+      waiting = body;
+      if (DataOperations.contains(operation)) {
+        exchange.setQueued(this);
+        loop.queues()
+            .submit(31 * TableHint.hash(operation, body) + operation.hashCode(), body.length, this);
       } else {
-        loop.service()
-            .offloadExecutor()
-            .execute(() -> guarded(exchange, dispatcher, operation, work));
+        start(0);
       }
+    }
+
+    @Override
+    void start(long waitedNanos) {
+      byte[] body = Objects.requireNonNull(waiting);
+      waiting = null;
+      exchange.setQueuedNanos(waitedNanos);
+      Runnable work = () -> dispatcher.dispatch(operation, body, exchange);
+      if (body.length > LongStep.SHORT_BYTES_MAX) {
+        offload(work);
+      } else {
+        guarded(exchange, dispatcher, operation, work);
+      }
+    }
+
+    @Override
+    void reject(long waitedNanos) {
+      exchange.setQueuedNanos(waitedNanos);
+      loop.service().metrics().queueRejections.increment();
+      dispatcher.reject(
+          operation,
+          ApiException.of(
+              ApiException.Kind.SERVICE_UNAVAILABLE,
+              "Too many requests are waiting for this table. This one was not executed. Try again later."),
+          exchange);
+    }
+
+    @Override
+    int commits() {
+      return switch (operation) {
+        case "TransactWriteItems", "ExecuteTransaction" -> TRANSACTION_COMMITS;
+        default -> 1;
+      };
+    }
+
+    private void offload(Runnable work) {
+      exchange.offload(() -> guarded(exchange, dispatcher, operation, work));
     }
   }
 

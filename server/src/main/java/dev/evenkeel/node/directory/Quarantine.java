@@ -144,7 +144,11 @@ public final class Quarantine implements NodeRepair {
   }
 
   /// Completes a salvage once the node is open, and starts recording damage to its log.
-  public StorageNode watch(StorageNode node) throws IOException {
+  ///
+  /// @param stopped called if the log fails, after which the node stores nothing until it is
+  ///   reopened
+  public StorageNode watch(StorageNode node, Consumer<StoppedStoreException> stopped)
+      throws IOException {
     if (wasQuarantined()) {
       node.disableBootstrap();
     }
@@ -157,6 +161,9 @@ public final class Quarantine implements NodeRepair {
       marking.unlock();
     }
     node.onCorruption(this::onDamage);
+    String prefix = "cannot write the log in " + directory + ": ";
+    node.log()
+        .onFailure(cause -> stopped.accept(new StoppedStoreException(prefix + cause.getMessage())));
     return node;
   }
 

@@ -67,8 +67,8 @@ public final class EmbeddedNode implements AutoCloseable {
 
   /// Opens the node at process start, when no other node of the region can be running.
   ///
-  /// @param stopped called when the store stops accepting writes, on any thread and possibly more
-  ///   than once
+  /// @param stopped called when the store or the log stops accepting writes, on any thread and
+  ///   possibly more than once
   public StorageNode open(Consumer<StoppedStoreException> stopped) throws IOException {
     return open(UnaryOperator.identity(), stopped);
   }
@@ -134,7 +134,7 @@ public final class EmbeddedNode implements AutoCloseable {
                 shared.zones,
                 memory == null ? LogOptions.DEFAULT.inMemory() : LogOptions.DEFAULT,
                 shared.storage));
-    return memory == null ? node : quarantine.watch(node);
+    return memory == null ? node : quarantine.watch(node, stopped);
   }
 
   /// Stops the threads of the current environment. The storage node must already be closed.

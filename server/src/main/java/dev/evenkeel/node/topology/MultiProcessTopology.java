@@ -161,7 +161,11 @@ public final class MultiProcessTopology implements Topology {
           RealEnvironment environment =
               lifecycle.add(RealEnvironment.open(setup.directory, network(), stopHandlers.fatal()));
           StorageNode node = open(environment, affiliation, stores, LogOptions.DEFAULT);
-          return opened(environment, quarantine.watch(node), affiliation, List.of(quarantine));
+          return opened(
+              environment,
+              quarantine.watch(node, this::onStoreStopped),
+              affiliation,
+              List.of(quarantine));
         });
   }
 
@@ -248,8 +252,8 @@ public final class MultiProcessTopology implements Topology {
     return new Opened(environment, List.of(node), affiliation, repairs);
   }
 
-  /// Stops the process after its store has stopped. The node must not continue without its writes,
-  /// and its peers have the data.
+  /// Stops the process after its store or log has stopped. The node must not continue without its
+  /// writes, and its peers have the data.
   private void onStoreStopped(StoppedStoreException reason) {
     stopHandlers
         .stop()

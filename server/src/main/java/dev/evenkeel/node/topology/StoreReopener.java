@@ -11,7 +11,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Handles a storage node whose store has stopped accepting writes, or whose files are damaged.
+/// Handles a storage node whose store or log has stopped accepting writes, or whose files are
+/// damaged.
 ///
 /// If the store ran out of file descriptors or quota, the node is closed and reopened in place,
 /// recovering from the store and the log as on any start. It serves nothing meanwhile, and other

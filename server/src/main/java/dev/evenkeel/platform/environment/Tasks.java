@@ -7,7 +7,7 @@ import java.util.concurrent.Executor;
 public interface Tasks {
   /// Returns an executor that runs tasks one at a time, in submission order. An idle executor may
   /// run a task immediately on the calling thread. Tasks must therefore not assume that they run
-  /// later or on another thread, and must not block.
+  /// later or on another thread, and must not block. Wrap expensive work in a [LongStep].
   Executor serial(String name);
 
   /// Returns an executor with its own thread, for work that blocks on disk I/O, such as writing the
@@ -17,9 +17,19 @@ public interface Tasks {
   /// Returns the small thread pool for reads that may access the disk.
   Executor reads();
 
+  /// Returns the number of threads in [#reads].
+  default int readThreads() {
+    return 4;
+  }
+
   /// Runs sequential code on a new virtual thread. It may block on futures and
   /// `java.util.concurrent` locks, but never on a monitor (`synchronized`).
   void fork(String name, Runnable body);
+
+  /// Whether the caller can wait without occupying a thread that other work needs.
+  default boolean isOnVirtualThread() {
+    return false;
+  }
 
   /// Parks the calling virtual thread for at least the given time.
   ///

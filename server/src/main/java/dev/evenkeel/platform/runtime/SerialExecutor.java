@@ -1,12 +1,14 @@
 package dev.evenkeel.platform.runtime;
 
+import dev.evenkeel.platform.environment.LongStep;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/// Runs tasks one at a time, in order, on the threads that submit them.
+/// Runs tasks one at a time, in order, on the threads that submit them. At a [LongStep], the queue
+/// passes to a thread of the long step pool. Executors take turns there, one long step at a time.
 ///
 /// `waiting` counts the tasks that have been submitted and have not finished. The thread that
 /// raises it from 0 runs its own task, followed by any that other threads queue in the meantime.
@@ -20,20 +22,22 @@ final class SerialExecutor implements Executor {
   static final int DRAIN_TASKS_MAX = 64;
 
   private final Executor pool;
+  private final Executor longSteps;
   private final FatalErrors fatal;
   private final Queue<Runnable> queue;
 
   /// Invariant: a task is queued before it is counted here. The exceptions are a task that runs
-  /// inline, and one whose thread raised the count from 0 but found the queue non-empty.
+  /// inline, and one whose thread raised the count from 0 but could not run it inline.
   private final AtomicInteger waiting = new AtomicInteger();
 
-  SerialExecutor(Executor pool, FatalErrors fatal) {
-    this(pool, fatal, new ConcurrentLinkedQueue<>());
+  SerialExecutor(Executor pool, Executor longSteps, FatalErrors fatal) {
+    this(pool, longSteps, fatal, new ConcurrentLinkedQueue<>());
   }
 
   /// @param queue an empty, thread-safe queue that nothing else uses
-  SerialExecutor(Executor pool, FatalErrors fatal, Queue<Runnable> queue) {
+  SerialExecutor(Executor pool, Executor longSteps, FatalErrors fatal, Queue<Runnable> queue) {
     this.pool = pool;
+    this.longSteps = longSteps;
     this.fatal = fatal;
     this.queue = queue;
   }
@@ -41,16 +45,22 @@ final class SerialExecutor implements Executor {
   @Override
   public void execute(Runnable task) {
     if (waiting.get() == 0 && waiting.compareAndSet(0, 1)) {
-      if (!queue.isEmpty()) {
+      if (!queue.isEmpty() || task instanceof LongStep) {
         queue.add(task);
         drain();
-      } else if (fatal.run(task) && waiting.decrementAndGet() > 0) {
-        drain();
+      } else {
+        runAndDrain(task);
       }
       return;
     }
     queue.add(task);
     if (waiting.getAndIncrement() == 0) {
+      drain();
+    }
+  }
+
+  private void runAndDrain(Runnable task) {
+    if (fatal.run(task) && waiting.decrementAndGet() > 0) {
       drain();
     }
   }
@@ -62,6 +72,10 @@ final class SerialExecutor implements Executor {
       @Nullable Runnable task = queue.poll();
       if (task == null) {
         throw new AssertionError("a serial executor counted a task that is not in its queue");
+      }
+      if (task instanceof LongStep) {
+        longSteps.execute(() -> runAndDrain(task));
+        return;
       }
       if (!fatal.run(task) || waiting.decrementAndGet() == 0) {
         return;

@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 /// The production [Tasks], backed by platform and virtual threads.
 final class SystemTasks implements Tasks, AutoCloseable {
   /// The number of threads that can block on disk reads concurrently.
-  static final int READ_THREADS = 4;
+  static final int READ_THREADS = Math.max(4, 2 * Runtime.getRuntime().availableProcessors());
 
   /// How long [#close] waits for threads to exit.
   static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
@@ -26,6 +26,7 @@ final class SystemTasks implements Tasks, AutoCloseable {
 
   private final FatalErrors fatal;
   private final ThreadPoolExecutor serialRuns;
+  private final ThreadPoolExecutor longSteps;
   private final ThreadPoolExecutor reads;
   private final ScheduledThreadPoolExecutor timers;
   private final List<DedicatedExecutor> dedicated = new CopyOnWriteArrayList<>();
@@ -35,6 +36,7 @@ final class SystemTasks implements Tasks, AutoCloseable {
   SystemTasks(FatalErrors fatal) {
     this.fatal = fatal;
     this.serialRuns = pool("serial", Runtime.getRuntime().availableProcessors());
+    this.longSteps = pool("long-step", Runtime.getRuntime().availableProcessors());
     this.reads = pool("read", READ_THREADS);
     this.timers = new ScheduledThreadPoolExecutor(1, daemons("timer"));
     timers.setRemoveOnCancelPolicy(true);
@@ -44,7 +46,7 @@ final class SystemTasks implements Tasks, AutoCloseable {
 
   @Override
   public Executor serial(String name) {
-    return new SerialExecutor(serialRuns, fatal);
+    return new SerialExecutor(serialRuns, longSteps, fatal);
   }
 
   @Override
@@ -57,6 +59,16 @@ final class SystemTasks implements Tasks, AutoCloseable {
   @Override
   public Executor reads() {
     return task -> reads.execute(() -> fatal.run(task));
+  }
+
+  @Override
+  public int readThreads() {
+    return READ_THREADS;
+  }
+
+  @Override
+  public boolean isOnVirtualThread() {
+    return Thread.currentThread().isVirtual();
   }
 
   @Override
@@ -91,6 +103,7 @@ final class SystemTasks implements Tasks, AutoCloseable {
     closed = true;
     timers.shutdown();
     serialRuns.shutdown();
+    longSteps.shutdown();
     reads.shutdown();
     forked.forEach(Thread::interrupt);
     dedicated.forEach(DedicatedExecutor::close);
@@ -102,7 +115,7 @@ final class SystemTasks implements Tasks, AutoCloseable {
   }
 
   private void awaitTermination(long deadlineNanos) throws InterruptedException {
-    for (ThreadPoolExecutor pool : List.of(timers, serialRuns, reads)) {
+    for (ThreadPoolExecutor pool : List.of(timers, serialRuns, longSteps, reads)) {
       if (!pool.awaitTermination(remaining(deadlineNanos).toNanos(), TimeUnit.NANOSECONDS)) {
         return;
       }

@@ -1,4 +1,4 @@
-/// Background tasks, component lifecycle and retry delays.
+/// Background tasks and their scheduler, component lifecycle and retry delays.
 @NullMarked
 package dev.evenkeel.platform.task;
 

@@ -14,6 +14,7 @@ public class MeteredRequest {
   private @Nullable List<RequestMeter> otherTables;
 
   private @Nullable RequestTrace trace;
+  private long queuedNanos;
 
   /// Returns the ID that the client receives. Valid during [#count].
   public String id() {
@@ -28,6 +29,15 @@ public class MeteredRequest {
   /// @param started null if the request is not traced
   public final void setTrace(@Nullable RequestTrace started) {
     trace = started;
+  }
+
+  /// Sets how long the request waited before it was parsed.
+  public final void setQueuedNanos(long nanos) {
+    queuedNanos = nanos;
+  }
+
+  final long queuedNanos() {
+    return queuedNanos;
   }
 
   /// Names a table in the trace.

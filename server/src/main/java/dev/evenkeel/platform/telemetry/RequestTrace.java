@@ -12,7 +12,9 @@ import org.jspecify.annotations.Nullable;
 /// times each call to a partition. Calls may run in parallel and end on any thread. Only the
 /// *critical path* counts, so the stages add up to the request's duration.
 public final class RequestTrace {
-  private static final ScopedValue<RequestTrace> CURRENT = ScopedValue.newInstance();
+  /// Not a scoped value, which allocates and calls into the JVM for every binding.
+  private static final ThreadLocal<@Nullable RequestTrace> CURRENT = new ThreadLocal<>();
+
   private static final long[] UNDIVIDED = {};
   private static final int TABLES_CHARS_MAX = 1_000;
 
@@ -26,6 +28,7 @@ public final class RequestTrace {
   private long[] nanos = UNDIVIDED;
   private String table = "";
   private int steps;
+  private long queuedNanos;
   private @Nullable CallTimer slowest;
 
   /// Receives finished requests.
@@ -45,15 +48,21 @@ public final class RequestTrace {
 
   /// Runs work in this trace's scope.
   public void run(Runnable work) {
-    ScopedValue.where(CURRENT, this).run(work);
+    @Nullable RequestTrace outer = CURRENT.get();
+    CURRENT.set(this);
+    try {
+      work.run();
+    } finally {
+      CURRENT.set(outer);
+    }
   }
 
   /// Returns a task that continues the current request, if there is one, on another thread.
   public static Runnable continued(Runnable work) {
-    if (!CURRENT.isBound()) {
+    @Nullable RequestTrace trace = CURRENT.get();
+    if (trace == null) {
       return work;
     }
-    RequestTrace trace = CURRENT.get();
     CallTimer wait = trace.newTimer();
     return () -> {
       wait.lap(Stage.QUEUE);
@@ -64,7 +73,8 @@ public final class RequestTrace {
 
   /// Starts timing a call for the current request, if there is one.
   public static CallTimer startCall() {
-    return CURRENT.isBound() ? CURRENT.get().newTimer() : CallTimer.NONE;
+    @Nullable RequestTrace trace = CURRENT.get();
+    return trace == null ? CallTimer.NONE : trace.newTimer();
   }
 
   private CallTimer newTimer() {
@@ -90,6 +100,7 @@ public final class RequestTrace {
   }
 
   void finish(MeteredRequest request, long totalNanos, int status, String error) {
+    queuedNanos = request.queuedNanos();
     listener.onFinished(this, request, totalNanos, status, error);
   }
 
@@ -101,7 +112,8 @@ public final class RequestTrace {
     }
     nanos = new long[Stage.ALL.size()];
     long cursor = clock.getAsLong();
-    long start = cursor - totalNanos;
+    nanos[Stage.QUEUE.index()] = queuedNanos;
+    long start = cursor - totalNanos + queuedNanos;
     long longest = -1;
     Stage gap = Stage.RESPONSE;
     for (CallTimer call = calls.get(); call != null; call = call.previous) {

@@ -5,7 +5,7 @@ import java.util.Locale;
 
 /// Where a request spends its time. The order is part of the wire format.
 public enum Stage {
-  /// Waiting for a thread, or behind other work on the partition.
+  /// Waiting for a thread, or behind other work on the table or partition.
   QUEUE,
   /// Authentication, parsing, authorization and admission control.
   ADMISSION,

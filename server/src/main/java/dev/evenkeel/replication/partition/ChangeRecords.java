@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Reads a partition's change records in log order. All reads block on disk I/O.
 public final class ChangeRecords {
@@ -84,9 +85,15 @@ public final class ChangeRecords {
     return StoredKeys.changeRecord(group, position.slot(), position.number());
   }
 
-  /// Returns the key range of all records up to and including the position.
-  static StoredKeys.Range upTo(long group, ChangePosition position) {
-    byte[] from = StoredKeys.all(group, StoredKeys.Kind.CHANGE_RECORD).from();
+  /// Returns the key range of the remaining records up to and including the position. Overlapping
+  /// range deletions would cost the store quadratic time.
+  ///
+  /// @param trimmed the stored position of the previous trim, if any
+  static StoredKeys.Range upTo(long group, byte @Nullable [] trimmed, ChangePosition position) {
+    byte[] from =
+        trimmed == null
+            ? StoredKeys.all(group, StoredKeys.Kind.CHANGE_RECORD).from()
+            : StoredKeys.successor(key(group, position(trimmed)));
     return new StoredKeys.Range(from, StoredKeys.successor(key(group, position)));
   }
 

@@ -57,6 +57,19 @@ public final class LockTable {
     return locks;
   }
 
+  /// Loads the state of a partition that has applied nothing since the split that created it. A
+  /// split waits until no transaction is pending, so a scan would find only the tombstones of the
+  /// parent's locks, which may be very many.
+  public static LockTable ofNewChild(ItemStore store, long group) throws IOException {
+    LockTable locks = new LockTable();
+    byte[] key = StoredKeys.transactionEpoch(group);
+    byte[] epoch = store.get(key);
+    if (epoch != null) {
+      locks.put(key, epoch);
+    }
+    return locks;
+  }
+
   LockTable copy() {
     LockTable copy = new LockTable();
     copy.locks.putAll(locks);

@@ -1,29 +1,47 @@
 package dev.evenkeel.replication.partition;
 
 import dev.evenkeel.cluster.message.Page;
+import dev.evenkeel.cluster.message.PageItems;
 import dev.evenkeel.cluster.message.PageRead;
 import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.expression.Condition;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.engine.storage.Cursor;
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.engine.storage.Lookup;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// Reads one page from a snapshot of the store.
-public final class PageReader {
-  /// The maximum number of items evaluated by an in-memory read, because other work waits for its
-  /// thread.
-  private static final int MEMORY_ITEMS_MAX = 256;
+/// Reads one page from a snapshot of the store, in slices. A slice is limited by the entries that
+/// it visits, the bytes that it decodes and the work of the filter, whatever it returns. One thread
+/// may use a reader at a time.
+public final class PageReader implements AutoCloseable {
+  /// The entries that the first slice may visit, including deleted ones and old versions.
+  static final int SLICE_ENTRIES = 768;
 
-  /// The maximum number of bytes evaluated by an in-memory read. The last item may exceed it.
-  private static final long MEMORY_BYTES_MAX = 64 << 10;
+  /// The work of the first slice, about 200 µs. A unit of work is one byte of an unfiltered item.
+  private static final long SLICE_WORK = 64 << 10;
 
+  /// Later slices run on the read pool, and are longer because each costs a thread switch.
+  static final int LATER_SLICE_FACTOR = 8;
+
+  private static final int ITEM_WORK_MIN = 256;
+  private static final int FETCH_WORK = 512;
+
+  /// Each comparison of a filter costs this much, plus the item's size divided by the next value.
+  private static final int COMPARISON_WORK = 32;
+
+  private static final int COMPARED_BYTES_PER_WORK = 2;
+
+  private final ItemStore store;
+  private final Cursor cursor;
+  private final LongConsumer onSkipped;
+  private final int comparisons;
   private final PageRead read;
-  private final List<BinaryItem> items = new ArrayList<>();
+  private final List<BinaryItem> items = new PageItems();
   private int evaluated;
   private long bytes;
   private long fetchedBytes;
@@ -31,63 +49,108 @@ public final class PageReader {
   /// The size of the entries and fetched items that the page holds in memory.
   private long held;
 
-  private PageReader(PageRead read) {
+  private int sliceFactor = 1;
+
+  private PageReader(ItemStore store, Cursor cursor, PageRead read, LongConsumer onSkipped) {
+    this.store = store;
+    this.cursor = cursor;
     this.read = read;
+    this.onSkipped = onSkipped;
+    this.comparisons = read.filter() == null ? 0 : comparisons(read.filter());
   }
 
-  /// Reads a page. May block on disk I/O.
+  /// Takes the snapshot.
+  ///
+  /// @param onSkipped receives the number of deleted entries that each slice has stepped over
+  public static PageReader open(ItemStore store, PageRead read, LongConsumer onSkipped)
+      throws IOException {
+    Cursor cursor = store.scan(read.range().from(), read.range().to(), read.descending());
+    return new PageReader(store, cursor, read, onSkipped);
+  }
+
+  /// Reads the next slice. May block on disk I/O.
   ///
   /// @param abandoned once this returns true, the page may end early
-  public static Page read(ItemStore store, PageRead read, BooleanSupplier abandoned)
-      throws IOException {
-    PageReader page = new PageReader(read);
-    try (Cursor cursor = store.scan(read.range().from(), read.range().to(), read.descending())) {
-      while (cursor.next()) {
+  /// @return null if the page needs another slice
+  public @Nullable Page readSlice(BooleanSupplier abandoned) throws IOException {
+    long workLeft = SLICE_WORK * sliceFactor;
+    cursor.startSlice(SLICE_ENTRIES * sliceFactor);
+    sliceFactor = LATER_SLICE_FACTOR;
+    try {
+      while (workLeft > 0) {
+        if (!cursor.next()) {
+          return cursor.isPaused() ? null : endingWith(null);
+        }
         BinaryItem entry = BinaryItem.wrap(cursor.value());
         byte @Nullable [] fetched =
             read.fetch() == null ? null : store.get(read.fetch().storedKey(entry));
-        page.evaluate(entry, fetched);
-        if (page.isFull() || abandoned.getAsBoolean()) {
-          return page.endingWith(entry);
+        workLeft -= work(entry, fetched);
+        evaluate(entry, fetched);
+        if (isFull() || abandoned.getAsBoolean()) {
+          return endingWith(entry);
         }
       }
+      return null;
+    } finally {
+      onSkipped.accept(cursor.skippedTombstones());
     }
-    return page.endingWith(null);
   }
 
-  /// Reads a page from memory. Never blocks, and limits the time spent on the caller's thread.
+  /// Reads a page from memory. Never blocks.
   ///
-  /// @return null if the page is large or requires a disk read
-  /// @throws IOException as for [#read]
-  public static @Nullable Page readMemory(ItemStore store, PageRead read) throws IOException {
-    PageReader page = new PageReader(read);
+  /// @return null if the page needs more than one slice or a disk read
+  public static @Nullable Page readMemory(ItemStore store, PageRead read, LongConsumer onSkipped)
+      throws IOException {
     try (Cursor cursor =
         store.scanMemory(read.range().from(), read.range().to(), read.descending())) {
+      return new PageReader(store, cursor, read, onSkipped).readFromMemory();
+    }
+  }
+
+  private @Nullable Page readFromMemory() throws IOException {
+    long workLeft = SLICE_WORK;
+    cursor.startSlice(SLICE_ENTRIES);
+    try {
       while (cursor.next()) {
-        if (page.evaluated == MEMORY_ITEMS_MAX || page.held >= MEMORY_BYTES_MAX) {
-          return null;
-        }
         BinaryItem entry = BinaryItem.wrap(cursor.value());
-        byte @Nullable [] fetched = null;
-        if (read.fetch() != null) {
-          switch (store.lookup(read.fetch().storedKey(entry))) {
-            case Lookup.Found found -> fetched = found.value();
-            case Lookup.Absent _ -> {}
-            case Lookup.OnDisk _ -> {
-              return null;
-            }
-          }
-        }
-        if (read.isCostly(page.held + (fetched == null ? entry.size() : fetched.length))) {
+        Lookup lookup =
+            read.fetch() == null ? Lookup.ABSENT : store.lookup(read.fetch().storedKey(entry));
+        byte @Nullable [] fetched = lookup instanceof Lookup.Found found ? found.value() : null;
+        workLeft -= work(entry, fetched);
+        if (workLeft < 0 || lookup instanceof Lookup.OnDisk) {
           return null;
         }
-        page.evaluate(entry, fetched);
-        if (page.isFull()) {
-          return page.endingWith(entry);
+        evaluate(entry, fetched);
+        if (isFull()) {
+          return endingWith(entry);
         }
       }
-      return cursor.isCutShort() ? null : page.endingWith(null);
+      return cursor.isCutShort() || cursor.isPaused() ? null : endingWith(null);
+    } finally {
+      onSkipped.accept(cursor.skippedTombstones());
     }
+  }
+
+  @Override
+  public void close() {
+    cursor.close();
+  }
+
+  private long work(BinaryItem entry, byte @Nullable [] fetched) {
+    long size = (long) entry.size() + (fetched == null ? 0 : fetched.length);
+    return Math.max(ITEM_WORK_MIN, size)
+        + (read.fetch() == null ? 0 : FETCH_WORK)
+        + comparisons * (COMPARISON_WORK + size / COMPARED_BYTES_PER_WORK);
+  }
+
+  private static int comparisons(Condition filter) {
+    return switch (filter) {
+      case Condition.And(var terms) -> terms.stream().mapToInt(PageReader::comparisons).sum();
+      case Condition.Or(var terms) -> terms.stream().mapToInt(PageReader::comparisons).sum();
+      case Condition.Not(var term) -> comparisons(term);
+      case Condition.In(_, var candidates) -> candidates.size();
+      case Condition.Comparison _, Condition.Between _, Condition.Predicate _ -> 1;
+    };
   }
 
   /// @param fetched the item fetched for an index entry, or null if none was requested or found

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 public final class RangeCounter implements AutoCloseable {
   private static final int INDEX_NUMBER_AT = Long.BYTES + 1;
 
+  /// Visiting an entry costs about as much as reading this many bytes.
+  private static final long ENTRY_BYTES = 256;
+
   private final Partition subrange;
 
   /// The unfinished cursors over the stored data, one per key kind.
@@ -57,7 +60,7 @@ public final class RangeCounter implements AutoCloseable {
     try {
       for (StoredKeys.Range range : PartitionKeys.ofItems(subrange)) {
         if (isOfItem(range.from())) {
-          cursors.add(store.scan(range.from(), range.to(), false));
+          cursors.add(store.scanOnce(range.from(), range.to()));
         }
       }
     } catch (IOException e) {
@@ -113,11 +116,14 @@ public final class RangeCounter implements AutoCloseable {
   /// Scans some more of the stored data. Blocks on disk I/O.
   ///
   /// @return whether any data remains to be scanned
-  public boolean step(int itemsMax) throws IOException {
-    for (int seen = 0; seen < itemsMax && !cursors.isEmpty(); seen++) {
+  public boolean step(int bytesMax) throws IOException {
+    long bytes = 0;
+    while (bytes < bytesMax && !cursors.isEmpty()) {
       Cursor cursor = cursors.getFirst();
       if (cursor.next()) {
-        stored = plus(stored, cursor.key(), cursor.value(), 1);
+        byte[] value = cursor.value();
+        stored = plus(stored, cursor.key(), value, 1);
+        bytes += ENTRY_BYTES + value.length;
       } else {
         cursors.removeFirst().close();
       }

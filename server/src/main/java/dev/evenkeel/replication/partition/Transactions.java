@@ -109,7 +109,7 @@ final class Transactions {
     }
 
     @Override
-    public Verdict evaluate(long micros, boolean mayTouchDisk) throws IOException {
+    public Verdict evaluate(long micros, boolean isLongStep) throws IOException {
       List<byte[]> keys = writes.stream().map(ItemWrite::storedKey).toList();
       if (!evaluator.containsAll(keys)) {
         return Verdict.WRONG_PARTITION;
@@ -118,9 +118,9 @@ final class Transactions {
       if (replication != null && replication.mode() != Replication.Mode.WRITABLE) {
         return new Verdict.Respond(Versioning.readOnly(), null);
       }
-      List<WriteEvaluator.LatestItem> known = evaluator.lookUpAll(writes, keys, mayTouchDisk);
+      List<WriteEvaluator.LatestItem> known = evaluator.lookUpAll(writes, keys, isLongStep);
       if (known == null) {
-        return new Verdict.OnDisk(evaluator.keysToLoad(writes));
+        return evaluator.postponed(evaluator.keysToLoad(writes));
       }
       if (isExpensive(known)) {
         return new Verdict.Expensive(() -> evaluations = evaluated(known));
@@ -225,12 +225,15 @@ final class Transactions {
 
   /// See [Request.Finish].
   WriteEvaluator.Evaluation finish(Request.Finish request) {
-    return (micros, mayTouchDisk) -> {
+    return (micros, isLongStep) -> {
       Finisher finisher =
-          new Finisher(entries(Math.max(micros, request.commitMicros())), mayTouchDisk);
+          new Finisher(entries(Math.max(micros, request.commitMicros())), isLongStep);
       Collection<byte[]> locks = evaluator.locks().of(request.transaction());
       for (byte[] lock : locks) {
         finisher.end(lock, request.commits());
+        if (finisher.isTooLong()) {
+          return new Verdict.TooLong();
+        }
       }
       if (locks.isEmpty()) {
         // The transaction was already finished, possibly by an entry that is still in flight.
@@ -238,7 +241,7 @@ final class Transactions {
       }
       return finisher.onDisk.isEmpty()
           ? new Verdict.Propose(finisher.entries.finish(), Verdict.CHANGED)
-          : new Verdict.OnDisk(finisher.onDisk);
+          : evaluator.postponed(finisher.onDisk);
     };
   }
 
@@ -246,14 +249,18 @@ final class Transactions {
   /// evaluated, but derived state such as collection sizes may have.
   private final class Finisher {
     private final Entries entries;
-    private final boolean mayTouchDisk;
+    private final boolean isLongStep;
 
     /// Keys that are not in memory. If there are any, the entries are incomplete.
     private final List<byte[]> onDisk = new ArrayList<>(0);
 
-    Finisher(Entries entries, boolean mayTouchDisk) {
+    Finisher(Entries entries, boolean isLongStep) {
       this.entries = entries;
-      this.mayTouchDisk = mayTouchDisk;
+      this.isLongStep = isLongStep;
+    }
+
+    boolean isTooLong() {
+      return !isLongStep && evaluator.budget().isExceeded();
     }
 
     void end(byte[] lock, boolean commits) throws IOException {
@@ -266,17 +273,21 @@ final class Transactions {
 
     private void apply(byte[] lock, CommandBuilder builder) throws IOException {
       byte[] key = StoredKeys.locked(lock);
-      if (!(evaluator.newest().lookUp(lock, mayTouchDisk)
+      if (!(evaluator.newest().lookUp(lock, isLongStep)
           instanceof SpeculativeState.Known.Value locked)) {
         onDisk.addAll(List.of(lock, key));
         return;
       }
       byte[] stored = locked.value();
+      evaluator.budget().add(stored == null ? 0 : stored.length, true);
+      if (isTooLong()) {
+        return;
+      }
       ItemWrite write = stored == null ? null : LockRecord.decode(stored).write();
       if (write == null) {
         throw new IllegalStateException("lock is in memory but missing from the store");
       }
-      WriteEvaluator.@Nullable LatestItem known = evaluator.lookUp(write, key, mayTouchDisk);
+      WriteEvaluator.@Nullable LatestItem known = evaluator.lookUp(write, key, isLongStep);
       if (known == null) {
         onDisk.addAll(evaluator.keysToLoad(List.of(write)));
         return;

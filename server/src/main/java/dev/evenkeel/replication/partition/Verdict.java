@@ -35,6 +35,9 @@ public sealed interface Verdict {
   /// @param keys the stored keys to load
   record OnDisk(List<byte[]> keys) implements Verdict {}
 
+  /// The request takes too long for a shared thread. Evaluate it again in a long step.
+  record TooLong() implements Verdict {}
+
   /// The conditions are too expensive for the serial executor. Run `task` on any thread, then
   /// evaluate the request again.
   record Expensive(Runnable task) implements Verdict {}

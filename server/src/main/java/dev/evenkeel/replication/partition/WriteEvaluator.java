@@ -35,6 +35,7 @@ public final class WriteEvaluator {
   private final Supplier<PartitionStats> applied;
   private final Transactions transactions;
   private final ReplicationEvaluator replication;
+  private final StepBudget budget = new StepBudget();
 
   // State as of the latest command proposed under the current leadership.
   private PartitionSchema schema = PartitionSchema.NONE;
@@ -46,8 +47,9 @@ public final class WriteEvaluator {
     /// Attempts to evaluate the request.
     ///
     /// @param micros the commit time for an entry proposed now, in epoch microseconds
-    /// @param mayTouchDisk whether to block on the disk for items that are not in memory
-    Verdict evaluate(long micros, boolean mayTouchDisk) throws IOException;
+    /// @param isLongStep whether the attempt may exceed its [StepBudget], and block on the disk for
+    ///   items that are not in memory
+    Verdict evaluate(long micros, boolean isLongStep) throws IOException;
   }
 
   /// @param applied supplies the totals of the applied state
@@ -102,17 +104,35 @@ public final class WriteEvaluator {
     return schema.isRetired();
   }
 
+  /// Makes one attempt with a new budget; see [Evaluation#evaluate].
+  public Verdict attempt(Evaluation evaluation, long micros, boolean isLongStep)
+      throws IOException {
+    budget.reset();
+    return evaluation.evaluate(micros, isLongStep);
+  }
+
+  /// Returns the verdict for an attempt in which a lookup has returned null.
+  Verdict postponed(List<byte[]> keysToLoad) {
+    return budget.isExceeded() ? new Verdict.TooLong() : new Verdict.OnDisk(keysToLoad);
+  }
+
+  /// For requests that read an unknown amount from the store.
+  private static Evaluation inLongStep(Evaluation evaluation) {
+    return (micros, isLongStep) ->
+        isLongStep ? evaluation.evaluate(micros, true) : new Verdict.TooLong();
+  }
+
   public Evaluation of(ItemWrite write) {
     return new OneItem(new PendingEvaluation(write));
   }
 
   public Evaluation of(Correction correction) {
-    return (micros, _) -> {
+    return inLongStep((micros, _) -> {
       Correction.Effect effect = correction.evaluate(key -> newest.value(key).value(), schema);
       return effect.mutations().isEmpty()
           ? new Verdict.Respond(new WriteOutcome.ConditionFailed(null), null)
           : changed(micros, effect.statsDelta(), effect.mutations());
-    };
+    });
   }
 
   public Evaluation of(Request.Change change) {
@@ -122,10 +142,12 @@ public final class WriteEvaluator {
       case Request.Configure(_, var next) ->
           (micros, _) -> configure(next, micros, PartitionStats.NONE, List.of());
       case Request.Retire _ -> (micros, _) -> retire(micros);
-      case Request.TrimChanges trimChanges -> (micros, _) -> trimChanges(trimChanges, micros);
-      case Request.ApplyIndexBatch(_, var batch) -> (micros, _) -> applyIndexBatch(batch, micros);
+      case Request.TrimChanges trimChanges ->
+          inLongStep((micros, _) -> trimChanges(trimChanges, micros));
+      case Request.ApplyIndexBatch(_, var batch) ->
+          (micros, isLongStep) -> applyIndexBatch(batch, micros, isLongStep);
       case Request.BackfillExpiry backfillExpiry ->
-          (micros, _) -> backfillExpiry(backfillExpiry, micros);
+          inLongStep((micros, _) -> backfillExpiry(backfillExpiry, micros));
       case Request.Synchronize request ->
           (micros, _) ->
               replication.synchronize(request, schema.replication(), !locks.isEmpty(), micros);
@@ -150,7 +172,7 @@ public final class WriteEvaluator {
     }
 
     @Override
-    public Verdict evaluate(long micros, boolean mayTouchDisk) throws IOException {
+    public Verdict evaluate(long micros, boolean isLongStep) throws IOException {
       ItemWrite write = evaluation.write();
       byte[] key = write.storedKey();
       if (!PartitionKeys.isIn(partition, key)) {
@@ -159,9 +181,9 @@ public final class WriteEvaluator {
       if (locks.isLocked(key)) {
         return new Verdict.Respond(new WriteOutcome.Conflict(), null);
       }
-      @Nullable LatestItem known = lookUp(write, key, mayTouchDisk);
+      @Nullable LatestItem known = lookUp(write, key, isLongStep);
       if (known == null) {
-        return new Verdict.OnDisk(keysToLoad(List.of(write)));
+        return postponed(keysToLoad(List.of(write)));
       }
       BinaryItem before = known.item();
       if (evaluation.isExpensive(before)) {
@@ -178,9 +200,9 @@ public final class WriteEvaluator {
   /// Evaluates a bulk load; see [Request.BatchWrite#isBulkLoad].
   private Evaluation load(List<ItemWrite> writes) {
     Evaluation batch = batch(writes);
-    return (micros, mayTouchDisk) ->
+    return (micros, isLongStep) ->
         schema.generation() == PartitionSchema.NONE.generation()
-            ? batch.evaluate(micros, mayTouchDisk)
+            ? batch.evaluate(micros, isLongStep)
             : new Verdict.Respond(
                 new WriteOutcome.Rejected(
                     ApiException.internal("the table has already been loaded")),
@@ -191,13 +213,13 @@ public final class WriteEvaluator {
   /// index entries can make the result too large for one log entry.
   private Evaluation batch(List<ItemWrite> writes) {
     List<byte[]> keys = writes.stream().map(ItemWrite::storedKey).toList();
-    return (micros, mayTouchDisk) -> {
+    return (micros, isLongStep) -> {
       if (!containsAll(keys)) {
         return Verdict.WRONG_PARTITION;
       }
-      List<LatestItem> known = lookUpBatch(writes, keys, mayTouchDisk);
+      List<LatestItem> known = lookUpBatch(writes, keys, isLongStep);
       if (known == null) {
-        return new Verdict.OnDisk(keysToLoad(writes));
+        return postponed(keysToLoad(writes));
       }
       Entries entries = new Entries(CommandBuilder.open(group()), micros);
       List<WriteOutcome.Part> parts = new ArrayList<>(writes.size());
@@ -222,13 +244,13 @@ public final class WriteEvaluator {
   /// This bounds the memory: a small batch of tombstones can replace far more data than the batch
   /// of a client.
   private @Nullable List<LatestItem> lookUpBatch(
-      List<ItemWrite> writes, List<byte[]> keys, boolean mayTouchDisk) throws IOException {
+      List<ItemWrite> writes, List<byte[]> keys, boolean isLongStep) throws IOException {
     List<LatestItem> known = new ArrayList<>(keys.size());
     long bytes = 0;
     for (int i = 0;
         i < keys.size() && (bytes < Request.BATCH_BYTES || !writes.get(i).isOfReplication());
         i++) {
-      @Nullable LatestItem latest = lookUp(writes.get(i), keys.get(i), mayTouchDisk);
+      @Nullable LatestItem latest = lookUp(writes.get(i), keys.get(i), isLongStep);
       if (latest == null) {
         return null;
       }
@@ -312,7 +334,7 @@ public final class WriteEvaluator {
     if (before.value() != null && ChangeRecords.position(before.value()).compareTo(upTo) >= 0) {
       return new Verdict.Respond(Verdict.CHANGED, before.dependsOn());
     }
-    StoredKeys.Range range = ChangeRecords.upTo(group(), upTo);
+    StoredKeys.Range range = ChangeRecords.upTo(group(), before.value(), upTo);
     List<Command.Mutation> mutations = new ArrayList<>();
     mutations.add(new Command.Mutation.DeleteRange(range.from(), range.to()));
     mutations.add(new Command.Mutation.Put(key, ChangeRecords.encode(upTo)));
@@ -329,7 +351,15 @@ public final class WriteEvaluator {
   }
 
   /// See [Request.ApplyIndexBatch].
-  private Verdict applyIndexBatch(IndexBatch batch, long micros) throws IOException {
+  private Verdict applyIndexBatch(IndexBatch batch, long micros, boolean isLongStep)
+      throws IOException {
+    for (IndexBatch.Change change : batch.changes()) {
+      byte @Nullable [] entry = change.item();
+      budget.add(entry == null ? 0 : entry.length, false);
+    }
+    if (!isLongStep && budget.isExceeded()) {
+      return new Verdict.TooLong();
+    }
     return IndexBatches.evaluate(
         group(), batch, newest.value(IndexBatches.positionKey(group(), batch)), micros);
   }
@@ -354,6 +384,10 @@ public final class WriteEvaluator {
   /// Returns the latest schema.
   PartitionSchema schema() {
     return schema;
+  }
+
+  StepBudget budget() {
+    return budget;
   }
 
   SpeculativeState newest() {
@@ -398,12 +432,12 @@ public final class WriteEvaluator {
   /// Looks up the latest states of the items to be written.
   ///
   /// @param keys the items' stored keys, in the same order as the writes
-  /// @return one state per write, or null if some required state is not in memory
+  /// @return one state per write, or null if the attempt must be [#postponed]
   @Nullable List<LatestItem> lookUpAll(
-      List<ItemWrite> writes, List<byte[]> keys, boolean mayTouchDisk) throws IOException {
+      List<ItemWrite> writes, List<byte[]> keys, boolean isLongStep) throws IOException {
     List<LatestItem> known = new ArrayList<>(keys.size());
     for (int i = 0; i < keys.size(); i++) {
-      @Nullable LatestItem latest = lookUp(writes.get(i), keys.get(i), mayTouchDisk);
+      @Nullable LatestItem latest = lookUp(writes.get(i), keys.get(i), isLongStep);
       if (latest == null) {
         return null;
       }
@@ -412,15 +446,19 @@ public final class WriteEvaluator {
     return known;
   }
 
-  /// Returns null if some required state is not in memory.
-  @Nullable LatestItem lookUp(ItemWrite write, byte[] key, boolean mayTouchDisk)
-      throws IOException {
-    if (!(newest.lookUp(key, mayTouchDisk) instanceof SpeculativeState.Known.Value known)) {
+  /// Returns null if the attempt must be [#postponed].
+  @Nullable LatestItem lookUp(ItemWrite write, byte[] key, boolean isLongStep) throws IOException {
+    if (!(newest.lookUp(key, isLongStep) instanceof SpeculativeState.Known.Value known)) {
+      return null;
+    }
+    @Nullable BinaryItem item = known.item();
+    budget.addWrite(write, BinaryItem.sizeOf(item), schema);
+    if (!isLongStep && budget.isExceeded()) {
       return null;
     }
     long collectionBytes = -1;
     if (!write.table().localIndexes().isEmpty()) {
-      if (!(newest.lookUp(CommandBuilder.collectionKey(write), mayTouchDisk)
+      if (!(newest.lookUp(CommandBuilder.collectionKey(write), isLongStep)
           instanceof SpeculativeState.Known.Value(var size, _))) {
         return null;
       }
@@ -428,13 +466,13 @@ public final class WriteEvaluator {
     }
     @Nullable ItemVersion version = known.value() == null ? null : ItemVersion.ZERO;
     if (schema.replication() != null) {
-      if (!(newest.lookUp(StoredKeys.version(key), mayTouchDisk)
+      if (!(newest.lookUp(StoredKeys.version(key), isLongStep)
           instanceof SpeculativeState.Known.Value(var stored, _))) {
         return null;
       }
       version = stored == null ? version : VersionRecord.decode(stored).version();
     }
-    return new LatestItem(key, known.item(), collectionBytes, version, known.dependsOn());
+    return new LatestItem(key, item, collectionBytes, version, known.dependsOn());
   }
 
   /// Returns the keys to load from disk before these writes can be evaluated.

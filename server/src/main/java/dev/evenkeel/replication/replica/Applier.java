@@ -43,6 +43,11 @@ final class Applier implements ChosenEntry.Observer {
   /// small batches sooner.
   private static final long BATCH_BYTES_MAX = 1 << 20;
 
+  private static final long SHORT_STEP_BYTES_MAX = 192 << 10;
+
+  /// Inserting a key takes about as long as copying this many bytes.
+  private static final long ENTRY_OVERHEAD_BYTES = 2 << 10;
+
   private final ItemStore store;
   private final long group;
   private final byte[] stateKey;
@@ -200,11 +205,15 @@ final class Applier implements ChosenEntry.Observer {
     byte[] stored = store.get(schemaKey);
     schema = stored == null ? PartitionSchema.NONE : SchemaCodec.decodePartition(stored);
     replication = ReplicationState.decode(store.get(StoredKeys.replicationState(group)));
-    locks = LockTable.load(store, state.partition());
+    ParentRecord parent = ParentRecord.load(store, state.partition());
+    parentRecord = parent;
+    locks =
+        parent != null && parent.slot() == state.appliedSlot()
+            ? LockTable.ofNewChild(store, group)
+            : LockTable.load(store, state.partition());
     hasPendingTransactions = !locks.isEmpty();
     recent = null;
     changedKeys = changedKeys == null ? null : new ChangedKeys(state.appliedSlot());
-    parentRecord = ParentRecord.load(store, state.partition());
     splitRecord = SplitRecord.load(store, state.partition());
   }
 
@@ -353,6 +362,20 @@ final class Applier implements ChosenEntry.Observer {
 
   List<Proposal> orphans() {
     return List.copyOf(orphans);
+  }
+
+  /// Whether the queued entries take too long to apply on a shared thread.
+  boolean needsLongStep() {
+    long bytes = 0;
+    for (Entry entry : chosen) {
+      bytes +=
+          ENTRY_OVERHEAD_BYTES
+              + (entry.value() instanceof Value.Command(var command) ? command.length : 0);
+      if (bytes > SHORT_STEP_BYTES_MAX) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /// Applies all queued entries.

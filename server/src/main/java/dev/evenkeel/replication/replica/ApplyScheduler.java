@@ -1,6 +1,7 @@
 package dev.evenkeel.replication.replica;
 
 import dev.evenkeel.engine.storage.StalledStoreException;
+import dev.evenkeel.platform.environment.LongStep;
 import dev.evenkeel.platform.task.Backoff;
 import java.io.IOException;
 import java.time.Duration;
@@ -27,7 +28,9 @@ final class ApplyScheduler {
   private final Applier applier;
   private final Executor serial;
   private @Nullable String problem;
-  private boolean isRetryScheduled;
+
+  /// Whether a retry or a long step will apply the entries.
+  private boolean isScheduled;
 
   /// The number of consecutive attempts that found the store stalled.
   private int stalls;
@@ -40,9 +43,30 @@ final class ApplyScheduler {
   }
 
   void apply() {
-    if (isRetryScheduled || !replica.state().isServing() || replica.hasFailed()) {
+    if (!mayApply()) {
       return;
     }
+    if (applier.needsLongStep()) {
+      isScheduled = true;
+      serial.execute(new LongStep(this::applyInLongStep));
+    } else {
+      applyNow();
+    }
+  }
+
+  private boolean mayApply() {
+    return !isScheduled && replica.state().isServing() && !replica.hasFailed();
+  }
+
+  private void applyInLongStep() {
+    isScheduled = false;
+    if (mayApply()) {
+      applyNow();
+      replica.afterStep(node.environment().clock().monotonicNanos());
+    }
+  }
+
+  private void applyNow() {
     try {
       applier.apply();
       problem(null);
@@ -75,12 +99,12 @@ final class ApplyScheduler {
   }
 
   private void retry(Duration delay) {
-    isRetryScheduled = true;
+    isScheduled = true;
     node.environment().tasks().after(delay, () -> serial.execute(this::retry));
   }
 
   private void retry() {
-    isRetryScheduled = false;
+    isScheduled = false;
     apply();
   }
 

@@ -14,6 +14,7 @@ import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.engine.storage.Lookup;
 import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.environment.LongStep;
 import dev.evenkeel.replication.partition.ChangedKeys;
 import dev.evenkeel.replication.partition.LockTable;
 import dev.evenkeel.replication.partition.RecentChanges;
@@ -64,6 +65,7 @@ final class MultiReads {
     read(
         keys,
         1,
+        false,
         outcome -> {
           if (outcome instanceof MultiReadOutcome.Items(_, var items)) {
             items.forEach(item ->
@@ -120,7 +122,8 @@ final class MultiReads {
     return new MultiReadOutcome.Updates(appliedSlot, true, keys, items);
   }
 
-  private void read(List<byte[]> keys, int attempts, Consumer<MultiReadOutcome> done) {
+  private void read(
+      List<byte[]> keys, int attempts, boolean isLongStep, Consumer<MultiReadOutcome> done) {
     MultiReadOutcome rejection = rejection(keys);
     if (rejection != null) {
       done.accept(rejection);
@@ -132,6 +135,10 @@ final class MultiReads {
     List<@Nullable BinaryItem> items = new ArrayList<>(keys.size());
     long bytes = 0;
     for (byte[] key : keys) {
+      if (!isLongStep && bytes > LongStep.SHORT_BYTES_MAX) {
+        replica.serial().execute(new LongStep(() -> read(keys, attempts, true, done)));
+        return;
+      }
       switch (store.lookup(key)) {
         case Lookup.Found found -> items.add(BinaryItem.wrap(found.value()));
         case Lookup.Absent _ -> items.add(null);
@@ -173,7 +180,7 @@ final class MultiReads {
           if (validation instanceof MultiReadOutcome.Items) {
             done.accept(new MultiReadOutcome.Items(slot, items));
           } else if (validation instanceof MultiReadOutcome.Conflict && attempts < ATTEMPTS_MAX) {
-            read(keys, attempts + 1, done);
+            read(keys, attempts + 1, false, done);
           } else {
             done.accept(validation);
           }

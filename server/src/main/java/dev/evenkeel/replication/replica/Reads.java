@@ -31,6 +31,7 @@ import dev.evenkeel.engine.storage.Lookup;
 import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.telemetry.CallTimer;
 import dev.evenkeel.platform.telemetry.Counter;
+import dev.evenkeel.platform.telemetry.Stage;
 import dev.evenkeel.replication.partition.ChangeRecords;
 import dev.evenkeel.replication.partition.LoadSample;
 import dev.evenkeel.replication.partition.PageReader;
@@ -39,6 +40,8 @@ import dev.evenkeel.replication.partition.StreamBounds;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -51,6 +54,7 @@ final class Reads {
   private final StorageReplica replica;
   private final ItemStore store;
   private final Tasks tasks;
+  private final Executor slices;
   private final long self;
   private final Counter skippedTombstones;
   private final LoadSample load = new LoadSample();
@@ -62,6 +66,7 @@ final class Reads {
     this.self = node.self();
     this.skippedTombstones = node.skippedTombstones();
     this.tasks = node.environment().tasks();
+    this.slices = slice -> node.pages().execute(replica.partition().table(), slice);
     this.limiter = new PartitionLimiter(node.limits(), replica.partition().table());
   }
 
@@ -142,9 +147,7 @@ final class Reads {
       return null;
     }
     try {
-      long skipped = store.skippedTombstones();
-      Page page = PageReader.readMemory(store, read);
-      countSkipped(skipped, timer);
+      Page page = PageReader.readMemory(store, read, skipped -> countSkipped(skipped, timer));
       if (page != null) {
         sample(read);
         recordUsage(page.bytes() + page.fetchedBytes(), consistent);
@@ -159,39 +162,103 @@ final class Reads {
   /// See [StorageReplica#read(PageRead, boolean, BooleanSupplier, CallTimer)].
   PageOutcome page(PageRead read, boolean consistent, BooleanSupplier abandoned, CallTimer timer) {
     onArrival(timer);
-    sample(read);
-    if (!limiter.mayRead() && !cannotServe(consistent, replica.lease())) {
-      return new ReadRejected(ApiException.busyPartition());
-    }
-    long skipped = store.skippedTombstones();
-    PageOutcome page = unthrottledPage(read, consistent, abandoned);
-    countSkipped(skipped, timer);
-    if (page instanceof PageOutcome.Read(var found)) {
-      recordUsage(found.bytes() + found.fetchedBytes(), consistent);
-    }
-    return page;
+    CompletableFuture<PageOutcome> outcome = new CompletableFuture<>();
+    admit(read, consistent, new PageCall(abandoned, timer, mayAwaitPool(), outcome::complete));
+    return outcome.join();
   }
 
-  private void countSkipped(long before, CallTimer timer) {
-    long skipped = store.skippedTombstones() - before;
+  /// Reads a page on the read pool.
+  void page(PageRead read, boolean consistent, CallTimer timer, Consumer<PageOutcome> done) {
+    onArrival(timer);
+    timer.submit(
+        slices, () -> admit(read, consistent, new PageCall(() -> false, timer, true, done)));
+  }
+
+  /// Reads a page without admission control. Blocks.
+  PageOutcome unthrottledPage(PageRead read, boolean consistent, BooleanSupplier abandoned) {
+    CompletableFuture<PageOutcome> outcome = new CompletableFuture<>();
+    start(
+        read,
+        consistent,
+        new PageCall(abandoned, CallTimer.NONE, mayAwaitPool(), outcome::complete));
+    return outcome.join();
+  }
+
+  /// Waiting frees a virtual thread's carrier. Any other thread may itself belong to the pool.
+  private boolean mayAwaitPool() {
+    return tasks.isOnVirtualThread();
+  }
+
+  /// The caller of a page.
+  ///
+  /// @param yields whether the slices after the first go through the [PageQueue]
+  private record PageCall(
+      BooleanSupplier abandoned, CallTimer timer, boolean yields, Consumer<PageOutcome> done) {}
+
+  private void admit(PageRead read, boolean consistent, PageCall call) {
+    sample(read);
+    if (!limiter.mayRead() && !cannotServe(consistent, replica.lease())) {
+      call.done.accept(new ReadRejected(ApiException.busyPartition()));
+      return;
+    }
+    Consumer<PageOutcome> charge =
+        page -> {
+          if (page instanceof PageOutcome.Read(var found)) {
+            recordUsage(found.bytes() + found.fetchedBytes(), consistent);
+          }
+        };
+    start(
+        read,
+        consistent,
+        new PageCall(call.abandoned, call.timer, call.yields, charge.andThen(call.done)));
+  }
+
+  private void start(PageRead read, boolean consistent, PageCall call) {
+    Lease lease = consistent ? replica.lease() : null;
+    if (isOutOfRange(read) || !replica.state().hasItems() || cannotServe(consistent, lease)) {
+      call.done.accept(notLeader());
+      return;
+    }
+    try {
+      readSlices(
+          PageReader.open(store, read, skipped -> countSkipped(skipped, call.timer)), lease, call);
+    } catch (IOException e) {
+      call.done.accept(failedPage(e));
+    }
+  }
+
+  private void readSlices(PageReader reader, @Nullable Lease lease, PageCall call) {
+    PageOutcome outcome;
+    try {
+      Page page = reader.readSlice(call.abandoned);
+      while (page == null && !call.yields) {
+        page = reader.readSlice(call.abandoned);
+      }
+      if (page == null) {
+        call.timer.lap(Stage.STORAGE);
+        call.timer.submit(slices, () -> readSlices(reader, lease, call));
+        return;
+      }
+      outcome = isValid(lease) ? new PageOutcome.Read(page) : notLeader();
+    } catch (IOException e) {
+      outcome = failedPage(e);
+    } catch (RuntimeException e) {
+      reader.close();
+      throw e;
+    }
+    reader.close();
+    call.done.accept(outcome);
+  }
+
+  private PageOutcome failedPage(IOException failure) {
+    return redirects(failure) ? notLeader() : new ReadFailed(String.valueOf(failure.getMessage()));
+  }
+
+  private void countSkipped(long skipped, CallTimer timer) {
     if (skipped > 0) {
       skippedTombstones.add(skipped);
       timer.onSkipped(skipped);
     }
-  }
-
-  /// Reads a page without admission control.
-  PageOutcome unthrottledPage(PageRead read, boolean consistent, BooleanSupplier abandoned) {
-    if (isOutOfRange(read) || !replica.state().hasItems()) {
-      return notLeader();
-    }
-    PageOutcome page =
-        fromDisk(
-            consistent,
-            () -> new PageOutcome.Read(PageReader.read(store, read, abandoned)),
-            notLeader(),
-            ReadFailed::new);
-    return replica.schema().isRetired() ? notLeader() : page;
   }
 
   /// See `Request.ReadChanges`. Blocks on disk I/O.

@@ -23,6 +23,7 @@ import java.util.List;
 public record ReplicaContext(
     Environment environment,
     ItemStore store,
+    PageQueue pages,
     Log log,
     Messenger<NodeMessage> messenger,
     Support support,
@@ -30,7 +31,7 @@ public record ReplicaContext(
     Options protocol,
     Probes probes,
     Counter skippedTombstones,
-    SnapshotRateLimiter snapshotLimiter,
+    ReplicaJobs jobs,
     boolean isArchived,
     NodeLimits limits,
     DiskReserve reserve,

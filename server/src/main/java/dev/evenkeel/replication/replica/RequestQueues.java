@@ -33,7 +33,7 @@ final class RequestQueues {
       case Request.Read(_, var key, var consistent) ->
           reads.item(key, consistent, timer, done::accept);
       case Request.ReadPage(_, var page, var consistent) ->
-          blocking(timer, done, () -> reads.page(page, consistent, () -> false, timer));
+          reads.page(page, consistent, timer, done::accept);
       case Request.Describe(_, var consistent) ->
           blocking(timer, done, () -> reads.description(consistent));
       case Request.FindSplitKey(_, var byLoad) ->

@@ -11,6 +11,7 @@ import dev.evenkeel.engine.paxos.Participant;
 import dev.evenkeel.engine.storage.Batch;
 import dev.evenkeel.replication.partition.PartitionStats;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /// crash and with any source.
 final class SnapshotInstaller {
   private static final System.Logger LOGGER = System.getLogger(SnapshotInstaller.class.getName());
-  private static final int CHUNK_BYTES = 512 << 10;
+  private static final int REPLAY_BYTES = 512 << 10;
   private static final Duration FETCH_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration RETRY_DELAY = Duration.ofMillis(100);
 
@@ -222,14 +223,14 @@ final class SnapshotInstaller {
         boolean moved =
             Cursor.decode(replica.state().cursor()).isComplete
                 ? replay()
-                : !isBeingPreloaded() && node.snapshotLimiter().copy(this::fetchChunk) >= 0;
+                : !isBeingPreloaded() && node.jobs().copyChunk(this::fetchChunk);
         if (moved) {
           progressedAt = now();
         } else {
           node.environment().tasks().pause(RETRY_DELAY);
         }
       }
-    } catch (InterruptedException _) {
+    } catch (InterruptedException | InterruptedIOException _) {
       Thread.currentThread().interrupt();
     }
   }
@@ -248,14 +249,14 @@ final class SnapshotInstaller {
   }
 
   /// @return the chunk's size, or a negative value if no usable chunk arrived
-  private int fetchChunk() {
+  private int fetchChunk(int bytesMax) {
     Cursor cursor = Cursor.decode(replica.state().cursor());
     for (long source : sources()) {
       ReplicaMessage.SnapshotChunk chunk =
           SnapshotChunks.fetch(
               node,
               source,
-              new ReplicaMessage.Fetch(replica.group(), cursor.next, CHUNK_BYTES),
+              new ReplicaMessage.Fetch(replica.group(), cursor.next, bytesMax),
               FETCH_TIMEOUT);
       if (chunk != null && chunk.problem().equals(SnapshotChunks.GROUP_SPLIT)) {
         node.host().onMissedSplit(replica);
@@ -342,7 +343,7 @@ final class SnapshotInstaller {
     long to = onSerial(replica::delivered) + 1;
     try {
       if (from < to) {
-        LogFetch.Found found = LogFetch.read(replica.log(), from, to, CHUNK_BYTES);
+        LogFetch.Found found = LogFetch.read(replica.log(), from, to, REPLAY_BYTES);
         if (found.gone()) {
           LOGGER.log(
               System.Logger.Level.WARNING,

@@ -7,6 +7,7 @@ import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.task.Pace;
 import dev.evenkeel.replication.partition.RangeCounter;
 import dev.evenkeel.replication.partition.SpeculativeState;
 import dev.evenkeel.replication.partition.SplitEntry;
@@ -35,8 +36,8 @@ final class SplitProposer {
   private static final Duration CLOSED_DURATION_MAX = Duration.ofMillis(500);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(2);
 
-  /// The number of items to count before yielding the read pool to other tasks.
-  private static final int ITEMS_PER_STEP = 1_000;
+  /// The most to count before yielding the read pool to other tasks.
+  private static final int STEP_BYTES = 1 << 20;
 
   private final StorageReplica replica;
   private final ReplicaContext node;
@@ -120,8 +121,11 @@ final class SplitProposer {
         .reads()
         .execute(() -> {
           try {
-            boolean hasMore = current.count.step(ITEMS_PER_STEP);
-            replica.serial().execute(() -> onStepDone(current, hasMore));
+            Pace pace = node.jobs().split();
+            int bytes = pace.stepSize(STEP_BYTES);
+            boolean hasMore = current.count.step(bytes);
+            Duration delay = hasMore ? pace.delayAfter(bytes) : Duration.ZERO;
+            replica.serial().execute(() -> onStepDone(current, hasMore, delay));
           } catch (IOException e) {
             replica
                 .serial()
@@ -133,12 +137,12 @@ final class SplitProposer {
         });
   }
 
-  private void onStepDone(Attempt current, boolean hasMore) {
+  private void onStepDone(Attempt current, boolean hasMore, Duration delay) {
     if (attempt != current) {
       // The attempt was aborted while this step was running.
       current.count.close();
     } else if (hasMore) {
-      count(current);
+      environment.tasks().after(delay, () -> count(current));
     } else {
       current.stage = Stage.CLOSED;
       current.deadline = environment.clock().monotonicNanos() + CLOSED_DURATION_MAX.toNanos();

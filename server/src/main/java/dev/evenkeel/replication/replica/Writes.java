@@ -13,6 +13,7 @@ import dev.evenkeel.data.model.RecoveryWindow;
 import dev.evenkeel.data.model.Replication;
 import dev.evenkeel.engine.paxos.Lease;
 import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.environment.LongStep;
 import dev.evenkeel.platform.telemetry.CallTimer;
 import dev.evenkeel.platform.telemetry.Stage;
 import dev.evenkeel.replication.partition.Command;
@@ -91,6 +92,14 @@ final class Writes {
     this.splitProposer = new SplitProposer(replica, node, evaluator, speculative);
   }
 
+  private enum Attempt {
+    FIRST,
+    /// The request's items have been loaded from disk.
+    LOADED,
+    /// In a [LongStep].
+    LONG
+  }
+
   /// The kind of change that a request makes.
   private enum Kind {
     ITEMS,
@@ -160,12 +169,12 @@ final class Writes {
 
   void write(ItemWrite write, Caller done) {
     if (write.change() instanceof ItemWrite.Change.Expire) {
-      process(evaluator.of(write), Kind.EXPIRY, done, false);
+      process(evaluator.of(write), Kind.EXPIRY, done, Attempt.FIRST);
       return;
     }
     reads.sample(write);
     if (mayWrite()) {
-      process(evaluator.of(write), Kind.ITEMS, done, false);
+      process(evaluator.of(write), Kind.ITEMS, done, Attempt.FIRST);
     } else {
       done.accept(throttled());
     }
@@ -183,7 +192,7 @@ final class Writes {
               evaluator.of(change),
               kind == Kind.ITEMS && isFilling() ? Kind.LOAD : kind,
               done,
-              false);
+              Attempt.FIRST);
         } else {
           done.accept(throttle);
         }
@@ -193,7 +202,7 @@ final class Writes {
 
   /// See [ScrubAccess#propose].
   void correct(Correction correction, Caller done) {
-    process(evaluator.of(correction), Kind.OTHER, done, true);
+    process(evaluator.of(correction), Kind.OTHER, done, Attempt.FIRST);
   }
 
   /// Returns a throttling outcome, or null if the request is admitted. Requests that finish a
@@ -274,8 +283,7 @@ final class Writes {
     }
   }
 
-  private void process(
-      WriteEvaluator.Evaluation request, Kind kind, Caller done, boolean mayTouchDisk) {
+  private void process(WriteEvaluator.Evaluation request, Kind kind, Caller done, Attempt attempt) {
     WriteOutcome rejection =
         kind == Kind.FINISH || kind == Kind.BACKFILL || kind == Kind.OTHER
             ? rejection()
@@ -287,9 +295,8 @@ final class Writes {
       done.accept(rejection);
       return;
     }
-    Runnable retry = () -> process(request, kind, done, true);
     try {
-      switch (request.evaluate(nextMicros(), mayTouchDisk)) {
+      switch (evaluator.attempt(request, nextMicros(), attempt == Attempt.LONG)) {
         case Verdict.Respond(var outcome, var dependsOn) -> {
           count(kind, outcome);
           respond(outcome, dependsOn, done);
@@ -303,8 +310,17 @@ final class Writes {
           count(kind, outcome);
           propose(entries, outcome, done);
         }
-        case Verdict.OnDisk(var keys) -> warm(keys, done, retry);
-        case Verdict.Expensive(var evaluation) -> evaluateOnReadPool(evaluation, done, retry);
+        case Verdict.OnDisk(var keys) when attempt == Attempt.FIRST ->
+            warm(keys, done, () -> process(request, kind, done, Attempt.LOADED));
+        case Verdict.OnDisk _, Verdict.TooLong _ -> continueInLongStep(request, kind, done);
+        case Verdict.Expensive(var evaluation) ->
+            // On the read pool, the conditions do not block the partition's other writes.
+            done.continueOn(
+                environment.tasks().reads(),
+                () -> {
+                  evaluation.run();
+                  continueInLongStep(request, kind, done);
+                });
       }
     } catch (IOException e) {
       done.accept(failure(e));
@@ -334,19 +350,14 @@ final class Writes {
         : new WriteOutcome.Unavailable(String.valueOf(cause.getMessage()));
   }
 
-  /// Evaluates expensive conditions on the read pool, where they block no other writes, then
-  /// continues on the serial executor.
-  private void evaluateOnReadPool(Runnable evaluation, Caller done, Runnable then) {
+  private void continueInLongStep(WriteEvaluator.Evaluation request, Kind kind, Caller done) {
     done.continueOn(
-        environment.tasks().reads(),
-        () -> {
-          evaluation.run();
-          done.continueOn(replica.serial(), then);
-        });
+        work -> replica.serial().execute(new LongStep(work)),
+        () -> process(request, kind, done, Attempt.LONG));
   }
 
   /// Loads items from disk on the read pool, so that the serial executor finds them in memory. If
-  /// one has been evicted again by then, the second evaluation reads it from disk.
+  /// one has been evicted again by then, a long step reads it from disk.
   private void warm(List<byte[]> keys, Caller done, Runnable then) {
     done.continueOn(
         environment.tasks().reads(),

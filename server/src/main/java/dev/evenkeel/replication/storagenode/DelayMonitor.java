@@ -14,7 +14,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
 /// Measures the delays of a node's threads, disk and links, for its heartbeats; see [NodeDelay].
-/// They explain slow requests and appear in the status, but affect no decision. Thread-safe.
+/// They explain slow requests, appear in the status, and tell slow hardware from a queue.
+/// Thread-safe.
 final class DelayMonitor {
   /// A peak is reported for one to two of these periods.
   private static final long PEAK_NANOS = Duration.ofSeconds(4).toNanos();
@@ -35,16 +36,18 @@ final class DelayMonitor {
   private final LatencyHistogram timerDelay;
   private final LatencyHistogram networkDelay;
 
-  /// Guards the next three fields.
+  /// Guards the next four fields.
   private final ReentrantLock lock = new ReentrantLock();
 
   private final Series threads;
   private final Series disk;
+  private final Minimum diskMin;
 
   /// By node number.
   private final Map<Integer, Link> links = new TreeMap<>();
 
   private volatile List<NodeDelay> delays = List.of();
+  private volatile long roundTripNanos;
 
   /// The recent values of one delay.
   private static final class Series {
@@ -80,9 +83,33 @@ final class DelayMonitor {
 
     void report(NodeDelay.Source source, int peer, List<NodeDelay> into) {
       if (peak() >= NOTICEABLE_NANOS) {
-        int millis = Math.clamp(TimeUnit.NANOSECONDS.toMillis(peak()), 0, Integer.MAX_VALUE);
-        into.add(new NodeDelay(source, peer, millis, isLasting));
+
+        into.add(new NodeDelay(source, peer, millis(peak()), isLasting));
       }
+    }
+  }
+
+  /// The lowest value of the last one to two seconds.
+  private static final class Minimum {
+    private long periodStart;
+    private long current;
+    private long earlier;
+
+    Minimum(long now) {
+      periodStart = now;
+    }
+
+    void add(long nanos, long now) {
+      if (now - periodStart >= TimeUnit.SECONDS.toNanos(1)) {
+        periodStart = now;
+        earlier = current;
+        current = nanos;
+      }
+      current = Math.min(current, nanos);
+    }
+
+    long nanos() {
+      return Math.min(current, earlier);
     }
   }
 
@@ -92,9 +119,12 @@ final class DelayMonitor {
     private long sum;
     private int count;
     private long lastAverage;
+    private final Minimum recent;
+    private long shortestEver = Long.MAX_VALUE;
 
     Link(long now) {
       series = new Series(now);
+      recent = new Minimum(now);
       periodStart = now;
     }
 
@@ -102,10 +132,13 @@ final class DelayMonitor {
       if (now - periodStart >= ROUND_TRIP_NANOS) {
         series.add(Math.min(sum / count, lastAverage), threadNanos, now);
         lastAverage = sum / count;
+
         periodStart = now;
         sum = 0;
         count = 0;
       }
+      recent.add(nanos, now);
+      shortestEver = Math.min(shortestEver, nanos);
       sum += nanos;
       count++;
     }
@@ -115,6 +148,7 @@ final class DelayMonitor {
     this.self = self;
     this.threads = new Series(now);
     this.disk = new Series(now);
+    this.diskMin = new Minimum(now);
     this.timerDelay = telemetry.loopDelay("timer");
     this.networkDelay = telemetry.loopDelay("network");
   }
@@ -139,12 +173,27 @@ final class DelayMonitor {
       threads.add(networkNanos, Long.MAX_VALUE, now);
       disk.add(syncNanos, threads.peak(), now);
       links.values().removeIf(link -> now - link.periodStart > 2 * PEAK_NANOS);
+      roundTripNanos =
+          links.values().stream()
+              .mapToLong(
+                  link -> Math.max(link.shortestEver, link.recent.nanos() - 2 * threads.peak()))
+              .max()
+              .orElse(0);
       threads.report(NodeDelay.Source.CPU, 0, all);
       disk.report(NodeDelay.Source.DISK, 0, all);
+      diskMin.add(syncNanos, now);
+      if (diskMin.nanos() >= NOTICEABLE_NANOS) {
+        all.add(new NodeDelay(NodeDelay.Source.DISK_MIN, 0, millis(diskMin.nanos()), false));
+      }
       links.forEach((peer, link) -> link.series.report(NodeDelay.Source.LINK, peer, all));
     });
     all.sort(Comparator.comparingInt(NodeDelay::millis).reversed());
     delays = List.copyOf(all);
+  }
+
+  /// Returns the round trip to the most distant peer, without the part that busy threads may cause.
+  long roundTripNanos() {
+    return roundTripNanos;
   }
 
   List<NodeDelay> delays() {
@@ -161,6 +210,10 @@ final class DelayMonitor {
                 Integer.toString(self),
                 "peer",
                 Integer.toString(peer))));
+  }
+
+  private static int millis(long nanos) {
+    return Math.clamp(TimeUnit.NANOSECONDS.toMillis(nanos), 0, Integer.MAX_VALUE);
   }
 
   private void locked(Runnable work) {

@@ -1,5 +1,6 @@
 package dev.evenkeel.replication.storagenode;
 
+import dev.evenkeel.cluster.message.LivenessMessage;
 import dev.evenkeel.cluster.message.Route;
 import dev.evenkeel.engine.paxos.Member;
 import dev.evenkeel.replication.replica.ReplicaContext;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Transfers leadership of all groups away from a node before a planned shutdown. The groups are
@@ -43,6 +45,7 @@ final class LeadershipDrain {
   /// Blocks until this node leads no group that another member could lead, or until the timeout.
   void run() throws InterruptedException {
     long deadline = now() + TIMEOUT.toNanos();
+    announce();
     node.replicas().forEach(replica -> replica.prepareShutdown(0));
     int pending = poll();
     while (pending > 0 && now() - deadline < 0) {
@@ -52,6 +55,14 @@ final class LeadershipDrain {
     // Keep the replicas from taking back the leadership that they have transferred.
     node.replicas().forEach(replica -> replica.prepareShutdown(0));
     context.probes().hit(pending == 0 ? "replica.handed-over" : "replica.hand-over-given-up");
+  }
+
+  /// Reports that this node avoids leadership, before any peer takes over. The rebalancer would
+  /// otherwise return groups to it, and each would have no leader until an election timeout.
+  private void announce() {
+    node.reporter().onStopping();
+    LivenessMessage.Heartbeat heartbeat = context.heartbeat();
+    context.messenger().connected().forEach(peer -> context.messenger().send(peer, heartbeat));
   }
 
   /// Keeps the connections open after the node has announced its shutdown, so that requests that
@@ -94,18 +105,23 @@ final class LeadershipDrain {
     if (last == null || now() - last.deadline >= 0) {
       int number = last == null ? 0 : last.number + 1;
       attempts.put(replica.group(), new Attempt(number, now() + ATTEMPT_TIMEOUT.toNanos()));
-      List<Long> candidates = number == 0 ? preferWarm(successors) : successors;
+      List<Long> candidates = number == 0 ? preferred(successors) : successors;
       replica.prepareShutdown(
           candidates.get(Math.floorMod(replica.group() + number, candidates.size())));
     }
     return true;
   }
 
-  /// In a rolling restart, this spares the node that has just been restarted.
-  private List<Long> preferWarm(List<Long> successors) {
+  /// Avoids a node that is also stopping, and then one that has just been restarted.
+  private List<Long> preferred(List<Long> successors) {
     FailureDetector detector = node.healer().failureDetector();
-    List<Long> warm = successors.stream().filter(each -> detector.isWarm(each, now())).toList();
-    return warm.isEmpty() ? successors : warm;
+    List<Long> willing = prefer(successors, each -> !detector.report(each).lossy());
+    return prefer(willing, each -> detector.isWarm(each, now()));
+  }
+
+  private static List<Long> prefer(List<Long> nodes, Predicate<Long> condition) {
+    List<Long> matching = nodes.stream().filter(condition).toList();
+    return matching.isEmpty() ? nodes : matching;
   }
 
   /// Returns the members that could take over: storage replicas that are reachable in both

@@ -70,11 +70,6 @@ public final class LocalNodes implements Iterable<StorageNode>, AutoCloseable {
     return first().limits();
   }
 
-  /// See [NodeLimits#clientRequests].
-  public long clientRequests() {
-    return stream().mapToLong(node -> node.limits().clientRequests()).sum();
-  }
-
   /// Returns the replicas of all nodes.
   public List<StorageReplica> replicas() {
     return stream().flatMap(node -> node.replicas().stream()).toList();

@@ -58,6 +58,7 @@ final class NodeReporter {
   private volatile long avoidUntil;
 
   private volatile boolean avoids;
+  private volatile boolean isStopping;
   private volatile Supplier<@Nullable ArchiveReport> archiveReportSource = () -> null;
 
   /// @param keepsMap whether the node keeps the partition map
@@ -109,7 +110,7 @@ final class NodeReporter {
         admits,
         archiveReportSource.get(),
         NodeReport.VERSION,
-        avoidsLeadership(),
+        avoidsLeadership() || isStopping,
         reserve.spareBytes(),
         delays.delays());
   }
@@ -173,6 +174,10 @@ final class NodeReporter {
 
   void avoidLeadership(Duration duration) {
     avoidUntil = clock.monotonicNanos() + duration.toNanos();
+  }
+
+  void onStopping() {
+    isStopping = true;
   }
 
   boolean avoidsLeadership() {

@@ -75,6 +75,21 @@ public final class Peers {
             .toList();
   }
 
+  /// Estimates the time of a write that meets the slowest disk and link, but no queue. It travels
+  /// to the leader and to a follower, and waits for the current sync and its own.
+  public long commitNanos() {
+    int syncMillis =
+        Stream.concat(
+                delays().delays().stream(),
+                node.messenger().connected().stream()
+                    .flatMap(peer -> status(peer).report().delays().stream()))
+            .filter(each -> each.source() == NodeDelay.Source.DISK_MIN)
+            .mapToInt(NodeDelay::millis)
+            .max()
+            .orElse(0);
+    return 2 * (delays().roundTripNanos() + Duration.ofMillis(syncMillis).toNanos());
+  }
+
   /// Adds the round trip to each peer to a gauge, in seconds.
   public void addRoundTrips(Metric metric) {
     delays().addRoundTrips(metric);

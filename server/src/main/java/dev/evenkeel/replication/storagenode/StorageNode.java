@@ -20,8 +20,9 @@ import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.replica.ClockOffsets;
 import dev.evenkeel.replication.replica.DiskReserve;
 import dev.evenkeel.replication.replica.GroupRecovery;
+import dev.evenkeel.replication.replica.PageQueue;
 import dev.evenkeel.replication.replica.ReplicaContext;
-import dev.evenkeel.replication.replica.SnapshotRateLimiter;
+import dev.evenkeel.replication.replica.ReplicaJobs;
 import dev.evenkeel.replication.replica.StorageReplica;
 import java.io.IOException;
 import java.time.Duration;
@@ -111,6 +112,8 @@ public final class StorageNode implements AutoCloseable {
         new ReplicaContext(
             setup.environment,
             setup.store,
+            new PageQueue(
+                setup.environment.tasks().reads(), setup.environment.tasks().readThreads()),
             log,
             setup.messenger,
             support,
@@ -119,7 +122,7 @@ public final class StorageNode implements AutoCloseable {
             setup.telemetry.probes(),
             setup.telemetry.counter(
                 "store.tombstones.skipped", "Deleted entries that queries and scans stepped over."),
-            new SnapshotRateLimiter(setup.environment, setup.storage.copiedPerSecond()),
+            new ReplicaJobs(setup.environment, setup.storage.copiedPerSecond()),
             setup.storage.backlog().isEnabled(),
             new NodeLimits(setup.environment.clock()::monotonicNanos, this::pressure),
             new DiskReserve(
@@ -343,6 +346,10 @@ public final class StorageNode implements AutoCloseable {
     return conditions.isAnyStalled() ? 1 : NodeLoad.of(context);
   }
 
+  public ReplicaJobs jobs() {
+    return context.jobs();
+  }
+
   public Preloading preloading() {
     return preloading;
   }
@@ -525,6 +532,7 @@ public final class StorageNode implements AutoCloseable {
       return false;
     }
     leave();
+    context.store().stopPacing();
     checkpointer.close();
     runner.close();
     context.messenger().close();
@@ -548,12 +556,14 @@ public final class StorageNode implements AutoCloseable {
     }
   }
 
-  /// Takes over the listeners, handlers, limits and loader of this node's previous instance.
+  /// Takes over the listeners, handlers, limits, loader and scheduler of this node's previous
+  /// instance.
   public void takeOverFrom(StorageNode previous) {
     changeListeners.addAll(previous.changeListeners);
     dispatcher.takeOverFrom(previous.dispatcher);
     limits().enableLike(previous.limits());
     preloading.takeOverFrom(previous.preloading);
+    jobs().takeOverFrom(previous.jobs());
     replicas.all().stream().filter(StorageReplica::serves).forEach(this::notifyChangeListeners);
   }
 }

@@ -13,6 +13,8 @@ import dev.evenkeel.data.model.Table;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.ObjectStore;
+import dev.evenkeel.platform.task.BackgroundScheduler;
+import dev.evenkeel.platform.task.Pace;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.LocalNodes;
 import java.util.List;
@@ -26,6 +28,7 @@ import java.util.stream.Stream;
 /// @param localNodes the storage nodes in this process
 /// @param objects the archive
 /// @param stores opens scratch stores for rebuilding partitions
+/// @param backupPace shared by backups and archive snapshots
 /// @param isSystemLeader whether this process is the system leader, which runs the region's
 ///   singleton tasks
 /// @param isFull whether any node has found the archive full
@@ -45,7 +48,8 @@ public record ArchiveContext(
     ArchiveReaders readers,
     ArchiveOptions options,
     ScratchStore.Opener stores,
-    BackupPace pace,
+    BackgroundScheduler scheduler,
+    Pace backupPace,
     BooleanSupplier isSystemLeader,
     BooleanSupplier isFull,
     TableSelection covered,

@@ -10,7 +10,8 @@ import java.util.List;
 /// @param archivesAll whether everything is archived, so that the region can be restored from
 ///   scratch; otherwise only tables with point-in-time recovery are archived
 /// @param snapshotBytes minimum amount of log between two snapshots of a partition
-/// @param backedUpPerSecond see [BackupPace]
+/// @param backedUpPerSecond the most bytes per second that a process reads for backups and
+///   snapshots while it serves clients
 public record ArchiveOptions(
     boolean archivesAll, Timing timing, long snapshotBytes, long backedUpPerSecond) {
   public static final ArchiveOptions DEFAULT =

@@ -5,8 +5,8 @@ import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.platform.environment.DamagedObjectException;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.environment.Tasks;
-import dev.evenkeel.platform.task.ByteRate;
 import dev.evenkeel.platform.task.Prefetch;
+import dev.evenkeel.platform.task.Work;
 import dev.evenkeel.replication.replica.Replay;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -155,7 +155,7 @@ record ArchivedHistory(Tasks tasks, RegionArchive archive, JournalTail tail, lon
     long bytes = 0;
     for (int to = 1; to <= records.size(); to++) {
       bytes += records.get(to - 1).length;
-      if (to == records.size() || (bytes >= ByteRate.SLICE_BYTES && to % step == 0)) {
+      if (to == records.size() || (bytes >= Work.REPLAY.slice() && to % step == 0)) {
         progress.onRead(bytes);
         if (!reader.accept(from, to)) {
           return false;

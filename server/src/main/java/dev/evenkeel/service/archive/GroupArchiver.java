@@ -276,7 +276,7 @@ final class GroupArchiver {
               session.archive().sink(),
               id,
               begun.chain,
-              context.pace());
+              context.backupPace()::charge);
     }
     lock.lock();
     try {

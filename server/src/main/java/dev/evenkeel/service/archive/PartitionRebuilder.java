@@ -32,6 +32,7 @@ public final class PartitionRebuilder {
   private long baseMicros;
 
   private Replay.Observer observer = _ -> {};
+  private Progress progress = Progress.IGNORED;
 
   /// Receives a rebuilt partition. The store is deleted after the call returns.
   public interface Visitor {
@@ -74,6 +75,12 @@ public final class PartitionRebuilder {
   public PartitionRebuilder observing(long sinceMicros, Replay.Observer next) {
     baseMicros = sinceMicros;
     observer = next;
+    return this;
+  }
+
+  /// Makes the rebuild report the bytes that it reads.
+  public PartitionRebuilder reportingTo(Progress next) {
+    progress = next;
     return this;
   }
 
@@ -164,7 +171,7 @@ public final class PartitionRebuilder {
       Replay replay =
           snapshot == null || manifest == null
               ? Replay.ofNew(store, partition)
-              : history.load(snapshot, manifest, store, Progress.IGNORED);
+              : history.load(snapshot, manifest, store, progress);
       replayLog(replay, chain, plan);
       take(replay, store, wanted, visitor);
     }
@@ -197,10 +204,7 @@ public final class PartitionRebuilder {
                 + replay.appliedSlot());
       }
       if (history.read(
-          plan,
-          chain,
-          Progress.IGNORED,
-          entries -> apply(replay, entries) && !isComplete.getAsBoolean())) {
+          plan, chain, progress, entries -> apply(replay, entries) && !isComplete.getAsBoolean())) {
         String clockError =
             cut != null || isComplete.getAsBoolean()
                 ? ""

@@ -8,6 +8,7 @@ import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.platform.environment.DamagedObjectException;
+import dev.evenkeel.platform.task.Work;
 import dev.evenkeel.replication.replica.Replay;
 import dev.evenkeel.replication.replica.ReplicaState;
 import java.io.IOException;
@@ -152,8 +153,14 @@ public final class ReferenceReplicas {
       long slot) {}
 
   private <T> T rebuild(
-      Source source, Partition partition, long itemBytes, Progress progress, Visitor<T> visitor)
+      Source source, Partition partition, long itemBytes, Progress caller, Visitor<T> visitor)
       throws IOException {
+    // A replayed byte costs several times as much as the reads for which callers are paced.
+    Progress progress =
+        bytes -> {
+          caller.onRead(bytes);
+          context.scheduler().pace(Work.REPLAY).charge(bytes);
+        };
     ArchivedHistory history = source.history;
     @Nullable PartitionSnapshot snapshot = source.snapshot;
     PartitionSnapshot.@Nullable Manifest manifest =

@@ -15,7 +15,9 @@ import dev.evenkeel.data.model.PartitionSet;
 import dev.evenkeel.engine.storage.Cursor;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.task.BackgroundTask;
+import dev.evenkeel.platform.task.Pace;
 import dev.evenkeel.platform.task.RetryCooldown;
+import dev.evenkeel.platform.task.Work;
 import dev.evenkeel.platform.telemetry.Bugs;
 import dev.evenkeel.replication.replica.ArchivedLog;
 import dev.evenkeel.replication.replica.ReplicaState;
@@ -278,7 +280,7 @@ public final class BackupWriter {
         && state.items().bytes() == position.bytes();
   }
 
-  /// Limits the rate unless another backup is waiting, whose snapshots pin memory and files.
+  /// Applies the limit unless another backup is waiting, whose snapshots pin memory and files.
   private void pace(long bytes) throws IOException {
     if (hasChanged.getAndSet(false)) {
       try {
@@ -288,9 +290,8 @@ public final class BackupWriter {
         hasSeveral = true;
       }
     }
-    if (!hasSeveral) {
-      context.pace().onRead(bytes);
-    }
+    Pace pace = hasSeveral ? context.scheduler().pace(Work.BACKUP) : context.backupPace();
+    pace.charge(bytes);
   }
 
   /// Returns the local replicas that lead a partition of the backup's table.

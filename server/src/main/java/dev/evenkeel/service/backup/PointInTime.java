@@ -8,6 +8,7 @@ import dev.evenkeel.data.model.LogCut;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.engine.storage.Cursor;
+import dev.evenkeel.platform.task.Work;
 import dev.evenkeel.replication.partition.OrphanedLocks;
 import dev.evenkeel.service.archive.ArchiveContext;
 import dev.evenkeel.service.archive.ArchiveReader;
@@ -71,6 +72,7 @@ public final class PointInTime implements AutoCloseable {
               cut == null
                   ? new PartitionRebuilder(reader, table, moment.micros(), stores)
                   : new PartitionRebuilder(reader, table, cut, stores))
+          .reportingTo(context.scheduler().pace(Work.REPLAY)::charge)
           .rebuild(
               wanted,
               (store, partition) -> {

@@ -6,6 +6,7 @@ import dev.evenkeel.data.model.RestoreState;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.platform.environment.Tasks;
+import dev.evenkeel.platform.task.Work;
 import dev.evenkeel.platform.telemetry.Bugs;
 import dev.evenkeel.replication.partition.Command;
 import dev.evenkeel.replication.replica.Preload;
@@ -228,7 +229,8 @@ public final class Preloader implements AutoCloseable {
       try {
         while (!pending.isEmpty() && !isOver()) {
           preload.add(pending.getFirst());
-          pending.removeFirst();
+          long bytes = pending.removeFirst().statsDelta().pair(0).bytes();
+          context.scheduler().pace(Work.RESTORE).charge(bytes);
         }
         if (isOver()) {
           throw new IOException("the preload has ended");

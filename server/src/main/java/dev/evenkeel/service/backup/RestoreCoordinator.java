@@ -11,10 +11,10 @@ import dev.evenkeel.data.model.RestoreState.Phase;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.RetryCooldown;
+import dev.evenkeel.platform.task.Work;
 import dev.evenkeel.platform.telemetry.Bugs;
 import dev.evenkeel.service.archive.ArchiveContext;
 import dev.evenkeel.service.archive.Coverage;
-import dev.evenkeel.service.archive.Progress;
 import dev.evenkeel.service.archive.RegionArchive;
 import java.io.IOException;
 import java.time.Duration;
@@ -276,7 +276,12 @@ public final class RestoreCoordinator {
   /// nothing else.
   private void build(Backup backup, Backup.Moment moment) throws IOException {
     BackupParts parts =
-        new BackupParts(context, backup, random.nextInt(), task::isStopped, Progress.IGNORED);
+        new BackupParts(
+            context,
+            backup,
+            random.nextInt(),
+            task::isStopped,
+            context.scheduler().pace(Work.RESTORE)::charge);
     try (PointInTime archive = new PointInTime(context, moment)) {
       archive.read(
           backup.table().schema().partitioning(),

@@ -11,7 +11,10 @@ import dev.evenkeel.data.model.Expiry;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.task.BackgroundScheduler;
 import dev.evenkeel.platform.task.BackgroundTask;
+import dev.evenkeel.platform.task.Pace;
+import dev.evenkeel.platform.task.Work;
 import dev.evenkeel.replication.partition.ExpiryBackfill;
 import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.storagenode.LocalNodes;
@@ -26,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// Backfills expiry entries in locally led partitions for items that predate the table's TTL
 /// attribute. Marks TTL as ENABLED when all partitions are done.
 public final class ExpiryBackfiller {
-  /// Number of items scanned per step.
+  /// The most items scanned per step.
   private static final int ITEMS_PER_STEP = 500;
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
@@ -35,7 +38,7 @@ public final class ExpiryBackfiller {
   private final LocalNodes nodes;
   private final RequestRouter router;
   private final Catalogue catalogue;
-  private final ExpiryOptions options;
+  private final Pace pace;
   private final BackgroundTask task;
   private final TableSelection expiring;
 
@@ -47,12 +50,12 @@ public final class ExpiryBackfiller {
       LocalNodes nodes,
       RequestRouter router,
       Catalogue catalogue,
-      ExpiryOptions options) {
+      BackgroundScheduler scheduler) {
     this.environment = environment;
     this.nodes = nodes;
     this.router = router;
     this.catalogue = catalogue;
-    this.options = options;
+    this.pace = scheduler.pace(Work.TTL_BACKFILL);
     this.expiring = catalogue.select(ExpiryBackfiller::mayNeedBackfill);
     this.task = BackgroundTask.every("expiry-backfiller", POLL_INTERVAL, this::runOnce);
   }
@@ -144,20 +147,20 @@ public final class ExpiryBackfiller {
       throws InterruptedException {
     try {
       while (!task.isStopped() && replica.serves()) {
+        int items = pace.stepSize(ITEMS_PER_STEP);
         Request.BackfillExpiry step =
-            ExpiryBackfill.next(replica.store(), replica.partition(), attribute, ITEMS_PER_STEP);
+            ExpiryBackfill.next(replica.store(), replica.partition(), attribute, items);
         if (step == null) {
           return true;
         }
         CompletableFuture<WriteOutcome> outcome = new CompletableFuture<>();
-        replica.change(step, ExpiryOptions.deadline(environment.clock()), outcome::complete);
+        long deadline = environment.clock().monotonicNanos() + Request.DEADLINE.toNanos();
+        replica.change(step, deadline, outcome::complete);
         if (!(outcome.join() instanceof WriteOutcome.Applied)) {
           return false;
         }
         if (step.next().length > 0) {
-          environment
-              .tasks()
-              .pause(ExpiryOptions.delay(ITEMS_PER_STEP, options.backfillsPerSecondMax()));
+          environment.tasks().pause(pace.delayAfter(items));
         }
       }
     } catch (IOException e) {

@@ -2,12 +2,16 @@ package dev.evenkeel.service.expiry;
 
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.message.ItemWrite;
+import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.task.BackgroundScheduler;
 import dev.evenkeel.platform.task.BackgroundTask;
+import dev.evenkeel.platform.task.Pace;
+import dev.evenkeel.platform.task.Work;
 import dev.evenkeel.platform.telemetry.CallTimer;
 import dev.evenkeel.platform.telemetry.Counter;
 import dev.evenkeel.platform.telemetry.Probes;
@@ -17,6 +21,8 @@ import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -28,12 +34,13 @@ public final class ExpirySweeper {
   /// Number of expiry entries read per page, which also bounds the deletions in flight.
   private static final int PAGE = 100;
 
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
   private static final long MICROS_PER_SECOND = 1_000_000L;
 
   private final Environment environment;
   private final LocalNodes nodes;
   private final Catalogue catalogue;
-  private final ExpiryOptions options;
+  private final Pace pace;
   private final Probes probes;
   private final Counter deleted;
 
@@ -47,13 +54,12 @@ public final class ExpirySweeper {
       Telemetry telemetry,
       LocalNodes nodes,
       Catalogue catalogue,
-      ExpiryOptions options) {
+      BackgroundScheduler scheduler) {
     this.environment = environment;
     this.nodes = nodes;
     this.catalogue = catalogue;
-    this.options = options;
-    this.task =
-        BackgroundTask.every("expiry-sweeper", options.pollInterval(), this::sweepAndRecordLag);
+    this.pace = scheduler.pace(Work.TTL);
+    this.task = BackgroundTask.every("expiry-sweeper", POLL_INTERVAL, this::sweepAndRecordLag);
     this.probes = telemetry.probes();
     this.deleted = telemetry.counter("expiry.deleted.items", "Items deleted because they expired.");
     telemetry.gauge(
@@ -66,14 +72,14 @@ public final class ExpirySweeper {
     return task;
   }
 
-  private void sweepAndRecordLag() throws InterruptedException {
+  private void sweepAndRecordLag() {
     lagSeconds = runOnce();
   }
 
   /// Sweeps every locally led partition once.
   ///
   /// @return how many seconds overdue the oldest expired item was
-  long runOnce() throws InterruptedException {
+  long runOnce() {
     long lag = 0;
     for (StorageNode node : nodes) {
       for (StorageReplica replica : node.needingMaintenance()) {
@@ -90,7 +96,7 @@ public final class ExpirySweeper {
   /// Deletes all expired items in a locally led partition.
   ///
   /// @return how many seconds overdue the oldest one was
-  private long sweep(StorageReplica replica) throws InterruptedException {
+  private long sweep(StorageReplica replica) {
     Table table = table(replica.partition().table());
     if (table == null) {
       return 0;
@@ -113,16 +119,17 @@ public final class ExpirySweeper {
   }
 
   private void delete(StorageReplica replica, TableSchema table, List<BinaryItem> items, long now)
-      throws InterruptedException {
+      throws InterruptedIOException {
     List<CompletableFuture<WriteOutcome>> outcomes = new ArrayList<>(items.size());
     for (BinaryItem item : items) {
       CompletableFuture<WriteOutcome> outcome = new CompletableFuture<>();
       replica.write(
           deletion(table, item, now),
-          ExpiryOptions.deadline(environment.clock()),
+          environment.clock().monotonicNanos() + Request.DEADLINE.toNanos(),
           CallTimer.NONE,
           outcome::complete);
       outcomes.add(outcome);
+      pace.charge(1);
     }
     for (CompletableFuture<WriteOutcome> outcome : outcomes) {
       switch (outcome.join()) {
@@ -134,9 +141,6 @@ public final class ExpirySweeper {
         // For any other outcome, the next sweep checks the item again.
         default -> probes.hit("expiry.deletion-not-applied");
       }
-    }
-    if (!items.isEmpty()) {
-      environment.tasks().pause(ExpiryOptions.delay(items.size(), options.deletionsPerSecondMax()));
     }
   }
 

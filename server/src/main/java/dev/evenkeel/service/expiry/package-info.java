@@ -13,7 +13,7 @@
 /// - A deletion is an ordinary log entry, marked as made by the service.
 /// - All state is in the partitions, so a new leader resumes where the previous one stopped.
 ///
-/// Deletions and backfill are rate-limited per node so that they do not crowd out client requests.
+/// The background scheduler paces deletions and backfill, so that they do not delay requests.
 /// Overdue deletions show up in the lag metric.
 ///
 /// Threading: blocking code on virtual threads. Failed work is retried on the next poll.

@@ -13,6 +13,7 @@ import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.GlobalIndex;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.task.Pace;
 import dev.evenkeel.replication.partition.ChangeRecords;
 import dev.evenkeel.replication.partition.ParentRecord;
 import dev.evenkeel.replication.partition.SplitRecord;
@@ -77,7 +78,8 @@ final class IndexFollower {
   private @Nullable Session session;
   private Partitioning partitioning;
 
-  private final BackfillPace pace;
+  /// When the next backfill page may be read, on the monotonic clock.
+  private long nextPageAt;
 
   /// When the latest timer fires, on the monotonic clock, or null if it has fired.
   private @Nullable Long timerAt;
@@ -89,9 +91,7 @@ final class IndexFollower {
     this.index = index;
     this.base = base;
     this.partitioning = index.partitioning();
-    this.pace =
-        new BackfillPace(
-            options, () -> base.limiter().readDemand() + base.limiter().writeDemand(), now());
+    this.nextPageAt = now();
   }
 
   StorageReplica base() {
@@ -223,7 +223,7 @@ final class IndexFollower {
       }
     }
     targets.compact();
-    List<Target> due = targets.due(applied, now() - pace.nextPageAt() >= 0);
+    List<Target> due = targets.due(applied, now() - nextPageAt >= 0);
     if (!due.isEmpty()) {
       Round round = read(Targets.start(due), applied, split == null);
       if (!round.records().isEmpty()) {
@@ -283,8 +283,8 @@ final class IndexFollower {
   }
 
   private Round read(IndexPosition from, long applied, boolean hasItems) throws IOException {
-    Round round =
-        new RoundReader(base, index, options, pace.pageBytes(now())).read(from, applied, hasItems);
+    Pace pace = propagator.backfillPace();
+    Round round = new RoundReader(base, index, options, pace).read(from, applied, hasItems);
     requireLeadership();
     if (ChangeRecords.trimmed(base.store(), base.group()).compareTo(from.upTo()) > 0) {
       session = null;
@@ -292,8 +292,8 @@ final class IndexFollower {
     }
     Round.Backfill page = round.page();
     if (page != null) {
-      pace.onPage(
-          page.items().size(), page.items().stream().mapToLong(BinaryItem::size).sum(), now());
+      long bytes = page.items().stream().mapToLong(BinaryItem::size).sum();
+      nextPageAt = now() + pace.delayAfter(bytes).toNanos();
     }
     return round;
   }
@@ -369,7 +369,7 @@ final class IndexFollower {
       return;
     }
     if (!targets.due(applied, true).isEmpty()) {
-      wakeAt(pace.nextPageAt());
+      wakeAt(nextPageAt);
     }
     idleUpTo = targets.awaitsChanges() ? applied : Long.MAX_VALUE;
   }

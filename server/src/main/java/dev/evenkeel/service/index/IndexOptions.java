@@ -8,7 +8,6 @@ import java.time.Duration;
 /// @param bytesMax size limit for a batch's records and, separately, for a backfill page; the last
 ///   item may exceed it
 /// @param backfillItemsMax maximum number of items per backfill page
-/// @param backfillItemsPerSecond backfill read rate limit per index
 /// @param backlogMax approximate index lag, in changes, above which the table rejects writes
 /// @param positionLagMax how many slots a stored position may trail the actual progress while the
 ///   cluster version has no checkpoints
@@ -17,12 +16,11 @@ public record IndexOptions(
     int recordsMax,
     long bytesMax,
     int backfillItemsMax,
-    int backfillItemsPerSecond,
     long backlogMax,
     long positionLagMax,
     Duration retryAfter) {
   public static final IndexOptions DEFAULT =
-      new IndexOptions(2_000, 512L << 10, 250, 25_000, 100_000, 10_000, Duration.ofMillis(50));
+      new IndexOptions(2_000, 512L << 10, 250, 100_000, 10_000, Duration.ofMillis(50));
 
   /// A batch must fit in one log record, so `bytesMax` is limited to a small fraction of it. A
   /// batch holds both records and a page, and each entry's stored key repeats its key attributes at
@@ -35,7 +33,6 @@ public record IndexOptions(
         recordsMax,
         Math.min(bytesMax, logRecordBytesMax / LOG_RECORD_DIVISOR),
         backfillItemsMax,
-        backfillItemsPerSecond,
         backlogMax,
         positionLagMax,
         retryAfter);

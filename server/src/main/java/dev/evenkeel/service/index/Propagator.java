@@ -14,8 +14,11 @@ import dev.evenkeel.data.model.GlobalIndex;
 import dev.evenkeel.data.model.PartitionSchema;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.task.BackgroundScheduler;
 import dev.evenkeel.platform.task.BackgroundTask;
+import dev.evenkeel.platform.task.Pace;
 import dev.evenkeel.platform.task.TaskRunner;
+import dev.evenkeel.platform.task.Work;
 import dev.evenkeel.platform.telemetry.Counter;
 import dev.evenkeel.platform.telemetry.LatencyHistogram;
 import dev.evenkeel.platform.telemetry.Telemetry;
@@ -79,6 +82,7 @@ public final class Propagator implements ChangeRetention.ChangeConsumer {
   }
 
   private final Environment environment;
+  private final Pace backfillPace;
   private final LocalNodes localNodes;
   private final RequestRouter router;
   private final Catalogue catalogue;
@@ -116,6 +120,7 @@ public final class Propagator implements ChangeRetention.ChangeConsumer {
 
   public Propagator(
       Environment environment,
+      BackgroundScheduler scheduler,
       LocalNodes localNodes,
       RequestRouter router,
       Catalogue catalogue,
@@ -123,6 +128,7 @@ public final class Propagator implements ChangeRetention.ChangeConsumer {
       IndexOptions options,
       Telemetry telemetry) {
     this.environment = environment;
+    this.backfillPace = scheduler.pace(Work.INDEX_BACKFILL);
     this.localNodes = localNodes;
     this.router = router;
     this.catalogue = catalogue;
@@ -259,6 +265,10 @@ public final class Propagator implements ChangeRetention.ChangeConsumer {
 
   Environment environment() {
     return environment;
+  }
+
+  Pace backfillPace() {
+    return backfillPace;
   }
 
   IndexOptions options() {

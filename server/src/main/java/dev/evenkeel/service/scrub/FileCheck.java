@@ -9,6 +9,7 @@ import dev.evenkeel.engine.wal.CorruptLogException;
 import dev.evenkeel.platform.environment.Disk;
 import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.replication.storagenode.StorageNode;
+import dev.evenkeel.service.archive.Progress;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -29,7 +30,7 @@ final class FileCheck {
   private static final String STORE = "store/";
 
   private final ScrubContext context;
-  private final Throttle throttle;
+  private final Progress progress;
   private final DamageHandler damage;
 
   /// The node's index among the local nodes.
@@ -51,9 +52,9 @@ final class FileCheck {
   private long savedAt;
 
   FileCheck(
-      ScrubContext context, Throttle throttle, DamageHandler damage, int index, Executor reads) {
+      ScrubContext context, Progress progress, DamageHandler damage, int index, Executor reads) {
     this.context = context;
-    this.throttle = throttle;
+    this.progress = progress;
     this.damage = damage;
     this.index = index;
     this.reads = reads;
@@ -74,7 +75,7 @@ final class FileCheck {
     return NodeIdentity.node(node().self());
   }
 
-  private void runOnce() throws IOException, InterruptedException {
+  private void runOnce() throws IOException {
     if (!context.isEnabled()) {
       return;
     }
@@ -112,7 +113,7 @@ final class FileCheck {
     return files.values().stream().mapToLong(Long::longValue).sum();
   }
 
-  private void advance(FilePass before) throws IOException, InterruptedException {
+  private void advance(FilePass before) throws IOException {
     FilePass now = before;
     double share = context.options().dueShare(now.startedMillis(), context.nowMillis());
     while (!remaining.isEmpty()
@@ -133,7 +134,7 @@ final class FileCheck {
     }
   }
 
-  private void fulfill(long request, FilePass before) throws IOException, InterruptedException {
+  private void fulfill(long request, FilePass before) throws IOException {
     FilePass now =
         new FilePass(
             number(), context.nowMillis(), "", before.verifiedMillis(), before.request(), "");
@@ -184,7 +185,7 @@ final class FileCheck {
   }
 
   /// Returns why the file could not be verified, or null if it is intact or no longer needed.
-  private @Nullable IOException verify(String name, long bytes) throws InterruptedException {
+  private @Nullable IOException verify(String name, long bytes) throws IOException {
     CompletableFuture<@Nullable IOException> result = new CompletableFuture<>();
     StorageNode node = node();
     reads.execute(() -> {
@@ -199,7 +200,7 @@ final class FileCheck {
     if (failure instanceof CorruptLogException) {
       damage.onLogDamage(index, failure);
     }
-    throttle.charge(bytes);
+    progress.onRead(bytes);
     return failure;
   }
 

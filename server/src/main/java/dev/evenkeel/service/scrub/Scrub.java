@@ -2,8 +2,13 @@ package dev.evenkeel.service.scrub;
 
 import dev.evenkeel.cluster.message.HealthVerdict;
 import dev.evenkeel.cluster.message.ScrubMessage;
+import dev.evenkeel.platform.task.BackgroundScheduler;
 import dev.evenkeel.platform.task.Lifecycle;
+import dev.evenkeel.platform.task.Pace;
 import dev.evenkeel.platform.task.TaskRunner;
+import dev.evenkeel.platform.task.Work;
+import dev.evenkeel.platform.telemetry.Counter;
+import dev.evenkeel.service.archive.Progress;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -19,15 +24,16 @@ public final class Scrub {
       List<NodeRepair> repairs,
       Supplier<HealthVerdict> verdicts,
       TaskRunner runner,
+      BackgroundScheduler scheduler,
       Lifecycle lifecycle) {
-    Throttle throttle = new Throttle(context);
+    Progress progress = progress(context, scheduler);
     Findings findings = new Findings(context);
-    ScrubServer server = lifecycle.add(new ScrubServer(context, throttle, findings));
+    ScrubServer server = lifecycle.add(new ScrubServer(context, progress, findings));
     DamageHandler damage = new DamageHandler(context, findings, repairs, verdicts);
     Executor reads = context.environment().tasks().dedicated("scrub-reads");
     for (int index = 0; index < context.nodes().size(); index++) {
       context.nodes().get(index).dispatcher().register(ScrubMessage.class, server.handler(index));
-      runner.start(new FileCheck(context, throttle, damage, index, reads).task());
+      runner.start(new FileCheck(context, progress, damage, index, reads).task());
     }
     if (!repairs.isEmpty()) {
       runner.start(damage.task());
@@ -36,5 +42,18 @@ public final class Scrub {
     if (!context.options().interval().isZero()) {
       runner.start(new ScrubCoordinator(context, server.client(), true).task());
     }
+  }
+
+  /// Returns the receiver that counts and paces the reads of all tasks.
+  private static Progress progress(ScrubContext context, BackgroundScheduler scheduler) {
+    Pace pace = scheduler.newPace(Work.SCRUB, context.options().limit());
+    Counter bytesRead =
+        context
+            .telemetry()
+            .counter("scrub.read.bytes", "Bytes that scrub has read in this process.");
+    return bytes -> {
+      bytesRead.add(bytes);
+      pace.charge(bytes);
+    };
   }
 }

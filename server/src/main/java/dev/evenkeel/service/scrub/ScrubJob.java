@@ -6,10 +6,11 @@ import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.engine.storage.Cursor;
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.platform.task.Backoff;
-import dev.evenkeel.platform.task.ByteRate;
+import dev.evenkeel.platform.task.Work;
 import dev.evenkeel.replication.replica.ScrubAccess;
 import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.storagenode.StorageNode;
+import dev.evenkeel.service.archive.Progress;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -26,11 +27,12 @@ final class ScrubJob {
   private static final int CHECKS_PER_POLL = 20;
 
   private final ScrubContext context;
-  private final Throttle throttle;
+  private final Progress progress;
   private final StorageNode node;
   private final StorageReplica replica;
   private final BooleanSupplier isAbandoned;
 
+  /// The bytes that scans have read since the last [#charge].
   private long uncharged;
 
   /// Receives the pairs of a scan in key order.
@@ -40,12 +42,12 @@ final class ScrubJob {
 
   ScrubJob(
       ScrubContext context,
-      Throttle throttle,
+      Progress progress,
       StorageNode node,
       StorageReplica replica,
       BooleanSupplier isAbandoned) {
     this.context = context;
-    this.throttle = throttle;
+    this.progress = progress;
     this.node = node;
     this.replica = replica;
     this.isAbandoned = isAbandoned;
@@ -55,7 +57,7 @@ final class ScrubJob {
   ScrubJob branch(BooleanSupplier isCanceled) {
     return new ScrubJob(
         context,
-        throttle,
+        progress,
         node,
         replica,
         () -> isAbandoned.getAsBoolean() || isCanceled.getAsBoolean());
@@ -92,15 +94,8 @@ final class ScrubJob {
 
   /// Accounts for a read, and pauses if the rate requires it.
   void charge(long bytes) throws IOException {
-    uncharged += bytes;
-    if (uncharged >= ByteRate.SLICE_BYTES) {
-      try {
-        throttle.charge(uncharged);
-      } catch (InterruptedException e) {
-        throw interrupted(e);
-      }
-      uncharged = 0;
-    }
+    progress.onRead(uncharged + bytes);
+    uncharged = 0;
     requireWanted();
   }
 
@@ -117,7 +112,7 @@ final class ScrubJob {
       byte[] value = cursor.value();
       visitor.visit(key, value);
       uncharged += (long) key.length + value.length;
-      if (uncharged >= ByteRate.SLICE_BYTES) {
+      if (uncharged >= Work.SCRUB.slice()) {
         charge(0);
       }
     }

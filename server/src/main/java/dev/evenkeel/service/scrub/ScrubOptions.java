@@ -1,5 +1,6 @@
 package dev.evenkeel.service.scrub;
 
+import dev.evenkeel.platform.task.Pace;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -8,13 +9,23 @@ import java.util.List;
 ///
 /// @param interval the length of a cycle; zero disables scheduled cycles
 /// @param bytesPerSecond the most that a process reads for scrub
+/// @param isLimitedWhenIdle whether that limit also applies without clients
 /// @param pollInterval how often the background tasks look for work; also the unit of their
 ///   timeouts
-public record ScrubOptions(Duration interval, long bytesPerSecond, Duration pollInterval) {
+public record ScrubOptions(
+    Duration interval, long bytesPerSecond, boolean isLimitedWhenIdle, Duration pollInterval) {
   public static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
   private static final int POLLS_PER_WAIT = 10;
   private static final int STEPS_PER_CYCLE = 100;
+
+  public ScrubOptions(Duration interval, long bytesPerSecond, Duration pollInterval) {
+    this(interval, bytesPerSecond, true, pollInterval);
+  }
+
+  Pace.Limit limit() {
+    return new Pace.Limit((double) bytesPerSecond, isLimitedWhenIdle);
+  }
 
   /// Returns how long a check waits for another replica or an index to catch up.
   Duration catchUpTimeout() {

@@ -7,6 +7,7 @@ import dev.evenkeel.cluster.message.ScrubMessage;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.storagenode.StorageNode;
+import dev.evenkeel.service.archive.Progress;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Objects;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// Thread-safe.
 final class ScrubServer implements AutoCloseable {
   private final ScrubContext context;
-  private final Throttle throttle;
+  private final Progress progress;
   private final ScrubClient client;
   private final ReplicaCheck replicas;
   private final IndexCheck indexes;
@@ -41,9 +42,9 @@ final class ScrubServer implements AutoCloseable {
     private volatile long polledAt;
   }
 
-  ScrubServer(ScrubContext context, Throttle throttle, Findings findings) {
+  ScrubServer(ScrubContext context, Progress progress, Findings findings) {
     this.context = context;
-    this.throttle = throttle;
+    this.progress = progress;
     this.client = new ScrubClient(context, this::poll);
     this.replicas = new ReplicaCheck(context, client, findings);
     this.indexes = new IndexCheck(context, client, findings);
@@ -119,7 +120,7 @@ final class ScrubServer implements AutoCloseable {
     ScrubJob job =
         new ScrubJob(
             context,
-            throttle,
+            progress,
             node,
             replica,
             () -> isClosed || context.monotonicNanos() - task.polledAt > timeout);

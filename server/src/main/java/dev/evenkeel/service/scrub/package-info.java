@@ -26,7 +26,8 @@
 /// - A finding about a replica is stored before the replica is discarded.
 ///
 /// Progress and findings are in the system table ([dev.evenkeel.cluster.catalogue.ScrubStore]).
-/// Tasks are sequential code on virtual threads, and [Throttle] limits their combined rate.
+/// Tasks are sequential code on virtual threads, and the background scheduler paces them as one
+/// job.
 @NullMarked
 package dev.evenkeel.service.scrub;
 

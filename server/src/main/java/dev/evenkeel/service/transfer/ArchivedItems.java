@@ -174,12 +174,13 @@ record ArchivedItems(Share share, Partition range) {
 
     BinaryItem take() throws IOException {
       BinaryItem item = BinaryItem.wrap(cursor.value());
+      share.charge(item.bytes().length);
       advance();
       return item;
     }
 
     private void advance() throws IOException {
-      share.checkNotCancelled();
+      share.charge(key == null ? 0 : key.length);
       byte @Nullable [] next = cursor.next() ? cursor.key() : null;
       key = next != null && Arrays.compareUnsigned(next, keys.to()) < 0 ? next : null;
     }

@@ -8,6 +8,7 @@ import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
@@ -30,6 +31,7 @@ final class DataFiles implements AutoCloseable {
   private final String directory;
   private final String extension;
   private final ByteArrayOutputStream compressed = new ByteArrayOutputStream();
+  private final MessageDigest digest = md5();
   private final List<byte[]> manifest = new ArrayList<>();
   private OutputStream lines;
   private long fileLines;
@@ -42,10 +44,11 @@ final class DataFiles implements AutoCloseable {
     this.share = share;
     this.directory = directory;
     this.extension = format == Transfer.Format.ION ? ".ion.gz" : ".json.gz";
-    this.lines = gzip(compressed);
+    this.lines = openFile();
   }
 
-  private static OutputStream gzip(OutputStream out) throws IOException {
+  private OutputStream openFile() throws IOException {
+    OutputStream out = new DigestOutputStream(compressed, digest);
     return new BufferedOutputStream(new FastGzip(out), FastGzip.BUFFER_BYTES);
   }
 
@@ -54,7 +57,7 @@ final class DataFiles implements AutoCloseable {
     if (fileBytes >= FILE_BYTES) {
       write();
       compressed.reset();
-      lines = gzip(compressed);
+      lines = openFile();
     }
     lines.write(line);
     fileLines++;
@@ -69,11 +72,11 @@ final class DataFiles implements AutoCloseable {
     String seed = share.transfer().id() + "/" + share.number() + "/" + manifest.size();
     String key =
         directory
-            + HexFormat.of().formatHex(md5(seed.getBytes(UTF_8))).substring(0, NAME_CHARS)
+            + HexFormat.of().formatHex(md5().digest(seed.getBytes(UTF_8))).substring(0, NAME_CHARS)
             + extension;
     SequencedMap<String, @Nullable Object> entry = new LinkedHashMap<>();
     entry.put("itemCount", fileLines);
-    entry.put("md5Checksum", checksum(content));
+    entry.put("md5Checksum", Base64.getEncoder().encodeToString(digest.digest()));
     entry.put("etag", share.bucket().put(key, content));
     entry.put("dataFileS3Key", key);
     manifest.add(share.formats().manifestLine(entry));
@@ -89,12 +92,12 @@ final class DataFiles implements AutoCloseable {
   }
 
   static String checksum(byte[] content) {
-    return Base64.getEncoder().encodeToString(md5(content));
+    return Base64.getEncoder().encodeToString(md5().digest(content));
   }
 
-  private static byte[] md5(byte[] content) {
+  private static MessageDigest md5() {
     try {
-      return MessageDigest.getInstance("MD5").digest(content);
+      return MessageDigest.getInstance("MD5");
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every JDK has MD5", e);
     }

@@ -69,7 +69,6 @@ final class Decompressed extends BulkInputStream {
 
   @Override
   public int read(byte[] into, int offset, int length) throws IOException {
-    share.checkNotCancelled();
     int count;
     try {
       if (content == null) {
@@ -93,6 +92,7 @@ final class Decompressed extends BulkInputStream {
       throw new ItemFormats.MalformedException(
           "the object expands to more than " + RATIO_MAX + " times its size");
     }
+    share.charge(Math.max(0, count));
     return count;
   }
 

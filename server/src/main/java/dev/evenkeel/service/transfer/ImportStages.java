@@ -16,8 +16,8 @@ import dev.evenkeel.platform.environment.Bucket;
 import dev.evenkeel.service.archive.ChunkedObject;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
-import java.util.Iterator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -28,7 +28,7 @@ final class ImportStages {
   /// The memory for the items of one sort, including an estimate of each one's overhead.
   private static final int SORTED_BYTES = 32 << 20;
 
-  private static final int ITEM_OVERHEAD = 100;
+  private static final int ITEM_OVERHEAD = 130;
   private static final int MERGED_MAX = 16;
 
   /// The objects of a share add up to at least this, so that small objects do not make small runs.
@@ -114,36 +114,35 @@ final class ImportStages {
   }
 
   private final class Sorter {
-    private final List<Run.Keyed> items = new ArrayList<>();
+    /// Kept in order, because a sort could not pause. The last item with a key wins.
+    private final SortedMap<byte[], Run.Keyed> items = new TreeMap<>(Arrays::compareUnsigned);
+
     private final List<byte[]> runs = new ArrayList<>();
     private long bytes;
 
     void add(BinaryItem item) throws IOException {
-      items.add(Run.Keyed.of(share.backup().table().schema(), item));
-      bytes += (long) item.bytes().length + items.getLast().key().length + ITEM_OVERHEAD;
+      Run.Keyed keyed = Run.Keyed.of(share.backup().table().schema(), item);
+      items.put(keyed.key(), keyed);
+      bytes += (long) item.bytes().length + keyed.key().length + ITEM_OVERHEAD;
       if (bytes >= SORTED_BYTES) {
         flush();
       }
     }
 
     void flush() throws IOException {
-      items.sort(Comparator.naturalOrder());
       List<Partition> ranges = ranges().all();
-      for (int range = 0, from = 0; from < items.size(); range++) {
-        int to = from;
-        while (to < items.size() && PartitionKeys.isIn(ranges.get(range), items.get(to).key())) {
-          to++;
+      for (int number = 0; !items.isEmpty(); number++) {
+        Partition range = ranges.get(number);
+        if (startsIn(range)) {
+          Run.Source part = () -> startsIn(range) ? items.remove(items.firstKey()) : null;
+          runs.add(Run.write(share, number, runsWritten++, part).encode());
         }
-        Iterator<Run.Keyed> part = items.subList(from, to).iterator();
-        if (part.hasNext()) {
-          runs.add(
-              Run.write(share, range, runsWritten++, () -> part.hasNext() ? part.next() : null)
-                  .encode());
-        }
-        from = to;
       }
-      items.clear();
       bytes = 0;
+    }
+
+    private boolean startsIn(Partition range) {
+      return !items.isEmpty() && PartitionKeys.isIn(range, items.firstKey());
     }
   }
 

@@ -53,7 +53,7 @@ record Run(int range, String directory, int chunks, long items, long bytes) {
     try (ChunkedObject chunks = share.create(directory)) {
       @Nullable Keyed next = source.next();
       while (next != null) {
-        share.checkNotCancelled();
+        share.charge(next.item.bytes().length);
         Keyed current = next;
         next = source.next();
         if (next == null || next.compareTo(current) != 0) {

@@ -4,6 +4,7 @@ import dev.evenkeel.cluster.catalogue.Transfer;
 import dev.evenkeel.cluster.catalogue.TransferState;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.platform.environment.Bucket;
+import dev.evenkeel.platform.task.Work;
 import dev.evenkeel.service.archive.ArchiveContext;
 import dev.evenkeel.service.archive.ChunkedObject;
 import dev.evenkeel.service.archive.RegionArchive;
@@ -28,10 +29,14 @@ record Share(
   /// What a share has counted, and the stage that follows its own.
   record Result(TransferState.Counts counts, TransferState.Stage next, int shares) {}
 
-  void checkNotCancelled() throws IOException {
+  /// Reports work to the scheduler, which may pause the share.
+  ///
+  /// @throws IOException if the share has been cancelled
+  void charge(long bytes) throws IOException {
     if (isCancelled.getAsBoolean()) {
       throw new IOException("the work was cancelled");
     }
+    archive.scheduler().pace(transfer.isExport() ? Work.EXPORT : Work.IMPORT).charge(bytes);
   }
 
   /// Returns the name of a temporary object or directory in the archive.

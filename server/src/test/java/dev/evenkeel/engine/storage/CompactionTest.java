@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -11,6 +12,40 @@ import org.junit.jupiter.api.io.TempDir;
 class CompactionTest {
   private static final int KEYS = 100;
   private static final int VALUE_BYTES = 20_000;
+
+  @Test
+  void removesTombstonesThatHideNothing(@TempDir Path directory) throws IOException {
+    try (ItemStore store = DiskStores.open(directory);
+        Batch batch = store.batch()) {
+      batch.delete(new byte[] {1});
+      store.write(batch);
+      store.compact();
+      assertThat(store.gauges().fileBytes()).isZero();
+    }
+  }
+
+  @Test
+  void paceFollowsTheLoad() {
+    CompactionPace.Backlog none = new CompactionPace.Backlog(1, 8, 0);
+    assertThat(rate(10, 1_000, none)).isEqualTo(CompactionPace.FULL_SPEED);
+    assertThat(rate(1_000, 0, none)).isEqualTo(CompactionPace.RATE_MIN);
+    assertThat(rate(1_000, 50 << 20, none)).isBetween(500L << 20, 1L << 30);
+  }
+
+  @Test
+  void paceReachesFullSpeedBeforeWritesStall() {
+    assertThat(
+            List.of(
+                new CompactionPace.Backlog(RocksSettings.DEFAULT_MEMTABLES - 1, 0, 0),
+                new CompactionPace.Backlog(0, RocksTuning.LEVEL0_BUSY_FILES, 0),
+                new CompactionPace.Backlog(0, 0, 32L << 30)))
+        .allMatch(backlog -> rate(1_000, 0, backlog) == CompactionPace.FULL_SPEED);
+  }
+
+  private static long rate(long calls, long bytes, CompactionPace.Backlog backlog) {
+    return new CompactionPace()
+        .next(new CompactionPace.Sample(1_000_000_000, calls, bytes), backlog);
+  }
 
   @Test
   void freesTheSpaceOfDeletedKeysAndRanges(@TempDir Path directory) throws IOException {
@@ -30,12 +65,18 @@ class CompactionTest {
         batch.delete(new byte[] {(byte) key});
       }
       store.write(batch);
+      store.flush();
+      assertThat(store.deletedBytes() / VALUE_BYTES).isEqualTo(KEYS / 2);
       store.compact();
+      assertThat(store.deletedBytes()).isZero();
       assertThat(store.gauges().fileBytes() / VALUE_BYTES).isEqualTo(KEYS / 2);
 
+      batch.clear();
       batch.deleteRange(new byte[] {2}, new byte[] {KEYS});
       store.write(batch);
+      assertThat(store.deletedBytes() / VALUE_BYTES).isBetween(KEYS / 2 - 2L, KEYS / 2L);
       store.compact();
+      assertThat(store.deletedBytes()).isZero();
       assertThat(store.gauges().fileBytes() / VALUE_BYTES).isEqualTo(1);
     }
   }

@@ -183,6 +183,18 @@ class LogTest {
   }
 
   @Test
+  void failureReachesEarlierAndLaterListeners() throws IOException {
+    LogRun run = LogRun.begin(10);
+    List<IOException> failures = new ArrayList<>();
+    run.log().onFailure(failures::add);
+    run.world().disk().faults().failNext(Operation.WRITE);
+    append(run, 1, 1);
+    run.world().settle();
+    run.log().onFailure(failures::add);
+    assertThat(failures).hasSize(2).containsOnly(run.log().failure());
+  }
+
+  @Test
   void groupOpenedAfterFailureIsNotified() throws IOException {
     LogRun run = LogRun.begin(10);
     run.world().disk().faults().failNext(Operation.WRITE);

@@ -426,6 +426,7 @@ class ConnectionTest {
   @Test
   void responseAfterDisconnectIsCountedAndDropped() {
     harness.send(HttpHarness.post("Later", "x".repeat(100_000)));
+    harness.runTasks();
     assertThat(harness.loop.service().bodies().bytes()).isPositive();
     harness.channel.close().syncUninterruptibly();
     harness.dispatcher.respondToAll();

@@ -9,9 +9,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/// Fake operations. `Echo` returns the request body immediately, and `Later` returns it when the
-/// test triggers it. `Fail` throws an API error and `Break` simulates a bug. `Gather` returns as
-/// many bytes as its body specifies, subject to the response memory budget.
+/// Fake operations. `Echo` returns the request body immediately, and `Later` and `PutItem` return
+/// it when the test triggers it. `Fail` throws an API error and `Break` simulates a bug. `Gather`
+/// returns as many bytes as its body specifies, subject to the response memory budget.
 final class FakeDispatcher implements Dispatcher {
   static final String PREFIX = "DynamoDB_20120810.";
 
@@ -26,7 +26,9 @@ final class FakeDispatcher implements Dispatcher {
   @Override
   public String operation(String target) {
     String name = target.startsWith(PREFIX) ? target.substring(PREFIX.length()) : "";
-    return List.of("Echo", "Later", "Fail", "Break", "Gather").contains(name) ? name : "";
+    return List.of("Echo", "Later", "Fail", "Break", "Gather", "PutItem").contains(name)
+        ? name
+        : "";
   }
 
   @Override
@@ -34,7 +36,7 @@ final class FakeDispatcher implements Dispatcher {
     bodies.add(utf8(body));
     callers.add(caller);
     switch (operation) {
-      case "Later" -> later.add(() -> caller.accept(ok(body)));
+      case "Later", "PutItem" -> later.add(() -> caller.accept(ok(body)));
       case "Gather" -> caller.accept(gathered(Integer.parseInt(utf8(body)), caller));
       case "Fail" -> throw ApiException.validation("bad");
       case "Break" -> throw new IllegalStateException("a bug");

@@ -122,7 +122,7 @@ final class HttpHarness implements Clock {
   }
 
   /// Runs offloaded tasks and event loop tasks until none are left.
-  private void runTasks() {
+  void runTasks() {
     channel.runPendingTasks();
     for (Runnable task = offloaded.poll(); task != null; task = offloaded.poll()) {
       task.run();

@@ -122,6 +122,7 @@ class SlowClientTest {
       HttpEndpoint.attach(client, harness.loop, 16 * 1024);
       client.writeInbound(Unpooled.copiedBuffer(HttpHarness.post("Later", body), US_ASCII));
     }
+    harness.runTasks();
     served.clear();
     harness.dispatcher.respondToAll();
     harness.advanceClock(Duration.ZERO);

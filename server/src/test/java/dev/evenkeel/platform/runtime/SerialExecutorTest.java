@@ -2,6 +2,7 @@ package dev.evenkeel.platform.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.platform.environment.LongStep;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,8 +16,10 @@ import org.junit.jupiter.api.Test;
 
 class SerialExecutorTest {
   private final ArrayDeque<Runnable> pool = new ArrayDeque<>();
+  private final ArrayDeque<Runnable> longSteps = new ArrayDeque<>();
   private final AtomicReference<@Nullable Throwable> fatal = new AtomicReference<>();
-  private final SerialExecutor serial = new SerialExecutor(pool::add, new FatalErrors(fatal::set));
+  private final SerialExecutor serial =
+      new SerialExecutor(pool::add, longSteps::add, new FatalErrors(fatal::set));
 
   @Test
   void idleExecutorRunsTaskOnTheCallingThread() {
@@ -34,6 +37,20 @@ class SerialExecutorTest {
       order.add("outer");
     });
     assertThat(order).containsExactly("outer", "inner");
+  }
+
+  @Test
+  void longStepsKeepTheirOrderButNeverRunOnTheCallingThread() {
+    List<String> ran = new ArrayList<>();
+    serial.execute(new LongStep(() -> ran.add("long")));
+    serial.execute(() -> ran.add("short"));
+    serial.execute(new LongStep(() -> ran.add("second long")));
+    assertThat(ran).isEmpty();
+    longSteps.remove().run();
+    assertThat(ran).containsExactly("long", "short");
+    longSteps.remove().run();
+    serial.execute(() -> ran.add("inline"));
+    assertThat(ran).containsExactly("long", "short", "second long", "inline");
   }
 
   @Test
@@ -82,7 +99,7 @@ class SerialExecutorTest {
             return true;
           }
         };
-    var slow = new SerialExecutor(pool::add, new FatalErrors(fatal::set), queue);
+    var slow = new SerialExecutor(pool::add, longSteps::add, new FatalErrors(fatal::set), queue);
     List<String> order = Collections.synchronizedList(new ArrayList<>());
     Thread other = new Thread(() -> slow.execute(() -> order.add("other")));
     stopping.set(other);

@@ -13,18 +13,25 @@ import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.KeySchema;
 import dev.evenkeel.data.model.KeySchema.KeyAttribute;
 import dev.evenkeel.engine.storage.Batch;
+import dev.evenkeel.engine.storage.Cursor;
 import dev.evenkeel.engine.storage.DiskStores;
 import dev.evenkeel.engine.storage.ItemStore;
+import dev.evenkeel.engine.storage.MemoryItemStore;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PageReaderTest {
   private static final long TABLE = 7;
@@ -40,13 +47,12 @@ class PageReaderTest {
       for (boolean descending : new boolean[] {false, true}) {
         for (int itemsMax : new int[] {1, 19, 20, 21}) {
           PageRead read = read(descending, itemsMax, 1 << 20, null);
-          Page page = PageReader.read(store, read, () -> false);
+          Page page = readAll(store, read, () -> false);
           assertThat(page.items()).hasSize(Math.min(itemsMax, 20));
-          assertThat(PageReader.readMemory(store, read)).isEqualTo(page);
+          assertThat(readMemory(store, read)).isEqualTo(page);
         }
         PageRead short1 = read(descending, ALL, 250, null);
-        assertThat(PageReader.readMemory(store, short1))
-            .isEqualTo(PageReader.read(store, short1, () -> false));
+        assertThat(readMemory(store, short1)).isEqualTo(readAll(store, short1, () -> false));
       }
     }
   }
@@ -59,9 +65,9 @@ class PageReaderTest {
     }
     try (ItemStore store = open()) {
       PageRead read = read(false, ALL, 1 << 20, null);
-      assertThat(PageReader.readMemory(store, read)).isNull();
-      Page page = PageReader.read(store, read, () -> false);
-      assertThat(PageReader.readMemory(store, read)).isEqualTo(page);
+      assertThat(readMemory(store, read)).isNull();
+      Page page = readAll(store, read, () -> false);
+      assertThat(readMemory(store, read)).isEqualTo(page);
     }
   }
 
@@ -69,11 +75,11 @@ class PageReaderTest {
   void largePageIsNotReadFromMemory() throws IOException {
     try (ItemStore store = open()) {
       put(store, 257, 10);
-      assertThat(PageReader.readMemory(store, read(false, ALL, 1 << 20, null))).isNull();
-      assertThat(PageReader.readMemory(store, read(false, 256, 1 << 20, null))).isNotNull();
+      assertThat(readMemory(store, read(false, ALL, 1 << 20, null))).isNull();
+      assertThat(readMemory(store, read(false, 256, 1 << 20, null))).isNotNull();
       put(store, 20, 10_000);
-      assertThat(PageReader.readMemory(store, read(false, 8, 1 << 20, null))).isNull();
-      assertThat(PageReader.readMemory(store, read(false, 7, 1 << 20, null))).isNotNull();
+      assertThat(readMemory(store, read(false, 7, 1 << 20, null))).isNull();
+      assertThat(readMemory(store, read(false, 6, 1 << 20, null))).isNotNull();
     }
   }
 
@@ -83,9 +89,9 @@ class PageReaderTest {
       put(store, 3, 10_000);
       Condition once = contains("x");
       PageRead read = read(false, ALL, 1 << 20, null);
-      assertThat(PageReader.readMemory(store, filtered(read, once))).isNotNull();
+      assertThat(readMemory(store, filtered(read, once))).isNotNull();
       Condition often = new Condition.Or(Collections.nCopies(100, once));
-      assertThat(PageReader.readMemory(store, filtered(read, often))).isNull();
+      assertThat(readMemory(store, filtered(read, often))).isNull();
     }
   }
 
@@ -95,11 +101,71 @@ class PageReaderTest {
       put(store, 20, 100);
       PageRead read = read(false, ALL, 1 << 20, null);
       AtomicInteger checks = new AtomicInteger();
-      Page page = PageReader.read(store, read, () -> checks.incrementAndGet() == 7);
-      assertThat(page)
-          .isEqualTo(PageReader.read(store, read(false, 7, 1 << 20, null), () -> false));
+      Page page = readAll(store, read, () -> checks.incrementAndGet() == 7);
+      assertThat(page).isEqualTo(readAll(store, read(false, 7, 1 << 20, null), () -> false));
       assertThat(page.last()).isEqualTo(page.items().get(6));
     }
+  }
+
+  /// Keeps every tenth item, so that no single step is long, or only the last.
+  @ParameterizedTest
+  @ValueSource(ints = {10, 20_000})
+  void deletedItemsEndASlice(int period) throws IOException {
+    for (ItemStore store : List.of(open(), MemoryItemStore.create())) {
+      put(store, 20_000, 1);
+      // An open cursor keeps the in-memory store from removing deleted keys.
+      try (store;
+          Cursor _ = store.scan(new byte[0], new byte[1], false);
+          Batch batch = store.batch()) {
+        for (int i = 0; i < 20_000; i++) {
+          if (i % period != period - 1) {
+            batch.delete(StoredKeys.item(TABLE, PARTITION, AttributeValue.N.of(i)));
+          }
+        }
+        store.write(batch);
+        List<Long> skipped = new ArrayList<>();
+        assertThat(PageReader.readMemory(store, read(false, 200, 1 << 20, null), skipped::add))
+            .isNull();
+        assertThat(skipped.getFirst()).isBetween(1L, (long) PageReader.SLICE_ENTRIES);
+        try (PageReader reader =
+            PageReader.open(store, read(false, ALL, 1 << 20, null), skipped::add)) {
+          assertThat(finish(reader, () -> false).items()).hasSize(20_000 / period);
+        }
+        assertThat(Collections.max(skipped))
+            .isLessThanOrEqualTo((long) PageReader.SLICE_ENTRIES * PageReader.LATER_SLICE_FACTOR);
+      }
+    }
+  }
+
+  @Test
+  void slicesOfTinyItemsShareOneSnapshot() throws IOException {
+    try (ItemStore store = open()) {
+      put(store, 3_000, 1);
+      try (PageReader reader = PageReader.open(store, read(false, ALL, 1 << 20, null), _ -> {})) {
+        assertThat(reader.readSlice(() -> false)).isNull();
+        assertThat(reader.readSlice(() -> false)).isNull();
+        put(store, 4_000, 1);
+        assertThat(
+                finish(reader, () -> false).items().stream().map(item -> item.get("sk")).toList())
+            .isEqualTo(IntStream.range(0, 3_000).mapToObj(AttributeValue.N::of).toList());
+      }
+    }
+  }
+
+  private static @Nullable Page readMemory(ItemStore store, PageRead read) throws IOException {
+    return PageReader.readMemory(store, read, _ -> {});
+  }
+
+  private static Page readAll(ItemStore store, PageRead read, BooleanSupplier abandoned)
+      throws IOException {
+    try (PageReader reader = PageReader.open(store, read, _ -> {})) {
+      return finish(reader, abandoned);
+    }
+  }
+
+  private static Page finish(PageReader reader, BooleanSupplier abandoned) throws IOException {
+    Page page = reader.readSlice(abandoned);
+    return page == null ? finish(reader, abandoned) : page;
   }
 
   private static Condition contains(String part) {
@@ -129,8 +195,8 @@ class PageReaderTest {
         store.write(batch);
       }
       PageRead read = read(false, ALL, 1 << 20, fetch);
-      Page page = Objects.requireNonNull(PageReader.readMemory(store, read));
-      assertThat(page).isEqualTo(PageReader.read(store, read, () -> false));
+      Page page = Objects.requireNonNull(readMemory(store, read));
+      assertThat(page).isEqualTo(readAll(store, read, () -> false));
       assertThat(page.items().get(2).has("whole")).isTrue();
       assertThat(page.fetchedBytes()).isEqualTo(4096);
     }
@@ -156,7 +222,7 @@ class PageReaderTest {
   private static PageRead read(
       boolean descending, int itemsMax, long bytesMax, PageRead.@Nullable Fetch fetch) {
     byte[] from = StoredKeys.item(TABLE, PARTITION, AttributeValue.N.of(0));
-    byte[] to = StoredKeys.item(TABLE, PARTITION, AttributeValue.N.of(1_000));
+    byte[] to = StoredKeys.item(TABLE, PARTITION, AttributeValue.N.of(1_000_000));
     return new PageRead(
         new StoredKeys.Range(from, to), descending, itemsMax, bytesMax, null, fetch);
   }

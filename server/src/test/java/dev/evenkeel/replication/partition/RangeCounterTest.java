@@ -21,7 +21,7 @@ final class RangeCounterTest {
             ItemStore.class.getClassLoader(),
             new Class<?>[] {ItemStore.class},
             (proxy, method, arguments) -> {
-              if (method.getName().equals("scan") && scans.incrementAndGet() == scan) {
+              if (method.getName().equals("scanOnce") && scans.incrementAndGet() == scan) {
                 throw new IOException("the disk is gone");
               }
               try {

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Tests that write evaluation blocks on the disk only when allowed to.
+/// Tests that write evaluation blocks on the disk, or takes long, only when allowed to.
 class WriteEvaluatorTest {
   private static final long GROUP = 7;
   private static final AttributeValue KEY = new AttributeValue.S("k");
@@ -104,6 +104,33 @@ class WriteEvaluatorTest {
                       .containsExactly(
                           WRITE.storedKey(), StoredKeys.itemCollectionSize(GROUP, KEY)));
       assertThat(evaluator.of(change).evaluate(1, true)).isInstanceOf(Verdict.Propose.class);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("writes")
+  void smallRequestForALargeItemNeedsALongStep(Request.Change change) throws IOException {
+    try (ItemStore store = DiskStores.open(parent);
+        Batch batch = store.batch()) {
+      WriteEvaluator evaluator =
+          new WriteEvaluator(
+              Partition.whole(GROUP),
+              store,
+              new SpeculativeState(store),
+              () -> PartitionStats.NONE);
+      for (int i = 0; i < 1_000; i++) {
+        assertThat(evaluator.attempt(evaluator.of(change), 1, false))
+            .isInstanceOf(Verdict.Propose.class);
+      }
+      batch.put(
+          WRITE.storedKey(),
+          BinaryItem.of(Map.of("p", KEY, "s", KEY, "v", new AttributeValue.S("v".repeat(20_000))))
+              .bytes());
+      store.write(batch);
+      assertThat(evaluator.attempt(evaluator.of(change), 1, false))
+          .isInstanceOf(Verdict.TooLong.class);
+      assertThat(evaluator.attempt(evaluator.of(change), 1, true))
+          .isInstanceOf(Verdict.Propose.class);
     }
   }
 

@@ -19,6 +19,7 @@ import dev.evenkeel.data.model.Expiry;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.model.PartitionSchema;
 import dev.evenkeel.data.model.Table;
+import dev.evenkeel.platform.task.BackgroundScheduler;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.replica.OnePartition;
 import dev.evenkeel.replication.storagenode.LocalNodes;
@@ -122,7 +123,7 @@ final class TableSweepTest {
   }
 
   @Test
-  void backgroundSweeperPausesWhileClockIsAhead() throws InterruptedException {
+  void backgroundSweeperPausesWhileClockIsAhead() {
     Telemetry telemetry = new Telemetry();
     ExpirySweeper sweeper =
         new ExpirySweeper(
@@ -130,7 +131,7 @@ final class TableSweepTest {
             telemetry,
             new LocalNodes(List.of(partition.node())),
             catalogue,
-            ExpiryOptions.DEFAULT);
+            new BackgroundScheduler(partition.environment(), telemetry, () -> false));
     put("past", AttributeValue.N.of(now - 1), 1);
     setPeerClocks((now - Duration.ofDays(1).toSeconds()) * 1_000_000);
     sweeper.runOnce();

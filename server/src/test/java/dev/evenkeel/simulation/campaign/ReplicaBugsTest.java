@@ -380,9 +380,9 @@ class ReplicaBugsTest {
         new BugWithTest(
             new InjectedBug(
                 "sends a snapshot without rate limiting",
-                "replication/replica/SnapshotRateLimiter.java",
-                "    if (waitNanos > 0) {",
-                "    if (waitNanos < 0) {"),
+                "replication/replica/ReplicaJobs.java",
+                "    repair().charge(Math.max(0, bytes));",
+                "    repair().charge(0);"),
             SnapshotTest.class),
         new BugWithTest(
             new InjectedBug(

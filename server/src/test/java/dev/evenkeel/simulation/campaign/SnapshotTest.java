@@ -119,9 +119,11 @@ class SnapshotTest {
   void chunksRespectTheRateLimit() {
     rebuild(0);
     double seconds = (arrivals.getLast().nanos - arrivals.getFirst().nanos) / (double) SECOND;
+    // The limit allows a burst of one chunk.
     long bytes =
         arrivals.stream()
             .limit(arrivals.size() - 1)
+            .skip(1)
             .mapToLong(each -> each.chunk.pairs().length)
             .sum();
     assertThat(bytes / seconds).isLessThanOrEqualTo(1.01 * BYTES_PER_SECOND_MAX);

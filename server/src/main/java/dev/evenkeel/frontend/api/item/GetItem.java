@@ -93,7 +93,10 @@ public final class GetItem implements Operation {
             key.partition(),
             key.sort(),
             in.get(CONSISTENT_READ, false),
-            outcome -> reply.complete(() -> respond(outcome, projection, in, reply.budget())));
+            outcome ->
+                reply.completeWithItems(
+                    outcome instanceof ReadOutcome.Item(var item) ? BinaryItem.sizeOf(item) : 0,
+                    () -> respond(outcome, projection, in, reply.budget())));
   }
 
   private static Response respond(

@@ -151,6 +151,9 @@ public final class ItemService {
 
   /// Sends a write to the leader and returns the response to the caller.
   void write(ItemWrite write, WriteResponse response, Reply reply) {
-    router.write(write, outcome -> reply.complete(() -> response.of(outcome)));
+    router.write(
+        write,
+        outcome ->
+            reply.completeWithItems(response.itemBytes(outcome), () -> response.of(outcome)));
   }
 }

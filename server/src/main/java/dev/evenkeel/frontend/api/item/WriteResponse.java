@@ -66,6 +66,16 @@ public record WriteResponse(
     };
   }
 
+  /// Returns the size of the item that the response may be built from.
+  int itemBytes(WriteOutcome outcome) {
+    if (outcome instanceof WriteOutcome.Applied applied && !attributes.equals(Attributes.NONE)) {
+      return Math.max(BinaryItem.sizeOf(applied.before()), BinaryItem.sizeOf(applied.after()));
+    }
+    return onFailure != null && outcome instanceof WriteOutcome.ConditionFailed(var item)
+        ? BinaryItem.sizeOf(item)
+        : 0;
+  }
+
   /// @throws ApiException for any outcome other than `Applied`
   Response of(WriteOutcome outcome) {
     return response(applied(outcome, onFailure));

@@ -5,9 +5,10 @@ import dev.evenkeel.cluster.message.LinkState;
 import dev.evenkeel.cluster.message.VersionedItem;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue.Bytes;
+import dev.evenkeel.platform.task.Pace;
+import dev.evenkeel.platform.task.Work;
 import dev.evenkeel.replication.partition.VersionScan;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -20,8 +21,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Compares a whole partition with a peer, on its own virtual thread. It ends when the pass is
-/// complete or has been restarted. An owed pass runs at full speed, and a verification at a limited
-/// rate.
+/// complete or has been restarted. Unlike an owed pass, a verification has a rate limit.
 final class Pass implements Runnable {
   private static final Bytes END = new Bytes(new byte[0]);
 
@@ -141,12 +141,11 @@ final class Pass implements Runnable {
     }
     CompletableFuture<List<Damage>> found = new CompletableFuture<>();
     context.tasks().fork("global-page", () -> compare(read, found));
-    if (!started.isOwed()) {
-      long bytes = read.items().stream().mapToLong(VersionedItem::bytes).sum();
-      context
-          .tasks()
-          .pause(Duration.ofSeconds(bytes).dividedBy(context.options().verifiedPerSecond()));
-    }
+    Pace pace =
+        started.isOwed()
+            ? context.scheduler().pace(Work.GLOBAL_TABLE)
+            : sender.outbox().limits().verificationPace();
+    pace.charge(read.items().stream().mapToLong(VersionedItem::bytes).sum());
     return new Page(read.page().next(), found);
   }
 

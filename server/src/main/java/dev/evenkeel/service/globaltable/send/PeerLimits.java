@@ -1,5 +1,7 @@
 package dev.evenkeel.service.globaltable.send;
 
+import dev.evenkeel.platform.task.Pace;
+import dev.evenkeel.platform.task.Work;
 import java.util.concurrent.Semaphore;
 
 /// Bounds the memory and the work of everything that this process sends to one region. A region
@@ -10,14 +12,23 @@ import java.util.concurrent.Semaphore;
 /// @param owedPasses the passes that may fill or resynchronize the region at a time
 /// @param verifications the passes that may verify the region at a time
 record PeerLimits(
-    Semaphore batchBytes, Semaphore pages, Semaphore owedPasses, Semaphore verifications) {
+    Semaphore batchBytes,
+    Semaphore pages,
+    Semaphore owedPasses,
+    Semaphore verifications,
+    Pace verificationPace) {
   static final int PAGES = 16;
 
-  PeerLimits() {
+  PeerLimits(SendContext context) {
     this(
         new Semaphore(32 << 20, true),
         new Semaphore(PAGES, true),
         new Semaphore(4, true),
-        new Semaphore(1, true));
+        new Semaphore(1, true),
+        context
+            .scheduler()
+            .newPace(
+                Work.GLOBAL_TABLE,
+                Pace.Limit.always((double) context.options().verifiedPerSecond())));
   }
 }

@@ -125,7 +125,7 @@ public final class Replicator implements AutoCloseable {
                         table,
                         global,
                         peer,
-                        limits.computeIfAbsent(peer.region(), _ -> new PeerLimits())));
+                        limits.computeIfAbsent(peer.region(), _ -> new PeerLimits(context))));
         Sender sender = new Sender(context, replica, outbox, () -> sendersOf(replica));
         wanted.add(
             links.getOrDefault(replica.group(), List.of()).stream()

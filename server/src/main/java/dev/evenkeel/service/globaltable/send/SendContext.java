@@ -4,6 +4,7 @@ import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.Tasks;
+import dev.evenkeel.platform.task.BackgroundScheduler;
 import dev.evenkeel.platform.task.Backoff;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.service.globaltable.peer.Fences;
@@ -12,6 +13,7 @@ import dev.evenkeel.service.globaltable.peer.PeerClient;
 /// What all senders of a process share.
 public record SendContext(
     Environment environment,
+    BackgroundScheduler scheduler,
     Telemetry telemetry,
     SendOptions options,
     Catalogue catalogue,

@@ -1,0 +1,183 @@
+package dev.evenkeel.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.platform.task.BackgroundScheduler;
+import dev.evenkeel.platform.task.Pace;
+import dev.evenkeel.platform.task.Work;
+import dev.evenkeel.platform.telemetry.Telemetry;
+import java.io.InterruptedIOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+/// Tests the scheduler with jobs that always have work. Rates are in slices per simulated second.
+class BackgroundSchedulerTest {
+  private static final long SECOND = 1_000_000_000;
+  private static final long LATE_NANOS = 5_000_000;
+
+  private final Simulator simulator = new Simulator(1);
+  private final Telemetry telemetry = new Telemetry();
+  private boolean isBusy = true;
+  private final SimulatedNode<BackgroundScheduler> node =
+      new SimulatedNode<>(
+          simulator,
+          "node",
+          (environment, _) -> new BackgroundScheduler(environment, telemetry, () -> isBusy));
+  private final BackgroundScheduler scheduler;
+
+  BackgroundSchedulerTest() {
+    node.start();
+    simulator.runUntil(() -> node.service() != null, SECOND);
+    scheduler = Objects.requireNonNull(node.service());
+  }
+
+  @Test
+  void anIdleServerDelaysNoJob() {
+    isBusy = false;
+    node.queueDelayNanos(LATE_NANOS);
+    for (Work work : Work.values()) {
+      assertThat(scheduler.pace(work).delayAfter(1L << 30)).isZero();
+      assertThat(scheduler.pace(work).stepSize(1 << 20)).isEqualTo(1 << 20);
+    }
+  }
+
+  @Test
+  void aBusyServerLimitsAStepToOneSlice() {
+    assertThat(scheduler.pace(Work.SPLIT).stepSize(1 << 20)).isEqualTo(Work.SPLIT.slice());
+  }
+
+  @Test
+  void onlyAPermanentLimitAppliesToAnIdleServer() {
+    isBusy = false;
+    assertThat(scheduler.newPace(Work.SCRUB, Pace.Limit.always(1024)).delayAfter(2048))
+        .isEqualTo(Duration.ofSeconds(2));
+    assertThat(scheduler.newPace(Work.SCRUB, Pace.Limit.whileBusy(1024)).delayAfter(2048)).isZero();
+  }
+
+  @Test
+  void aJobFollowsTheQueueingDelay() {
+    AtomicInteger job = start(Work.EXPORT);
+    run(2);
+    assertThat(rate(job)).isGreaterThan(160);
+    node.queueDelayNanos(LATE_NANOS);
+    assertThat(rate(job)).isLessThan(50);
+    node.queueDelayNanos(0);
+    run(2);
+    assertThat(rate(job)).isGreaterThan(80);
+  }
+
+  @Test
+  void twoJobsShareOneBudgetRegardlessOfTheirTasks() {
+    AtomicInteger single = start(Work.EXPORT);
+    AtomicInteger first = start(Work.IMPORT);
+    AtomicInteger second = start(Work.IMPORT);
+    run(4);
+    assertThat(single.get()).isBetween(260, 310);
+    assertThat(first.get() + second.get()).isBetween(260, 310);
+  }
+
+  @Test
+  void repairGoesFirst() {
+    AtomicInteger export = start(Work.EXPORT);
+    AtomicInteger repair = startLimited(Work.REPAIR, 400);
+    run(1);
+    assertThat(repair.get()).isGreaterThan(65);
+    assertThat(export.get()).isBetween(31, 33);
+  }
+
+  @Test
+  void otherJobsGetWhatRepairMayNotUse() {
+    AtomicInteger export = start(Work.EXPORT);
+    AtomicInteger repair = startLimited(Work.REPAIR, 50);
+    run(2);
+    assertThat(rate(repair)).isBetween(48, 51);
+    assertThat(rate(export)).isBetween(130, 175);
+  }
+
+  @Test
+  void everyJobKeepsItsMinimumUnderOverload() {
+    node.queueDelayNanos(LATE_NANOS);
+    AtomicInteger repair = startLimited(Work.REPAIR, 400);
+    AtomicInteger scrub = startLimited(Work.SCRUB, 40);
+    AtomicInteger ttl = start(Work.TTL);
+    run(1);
+    assertThat(rate(repair)).isBetween(95, 101);
+    assertThat(rate(scrub)).isBetween(9, 11);
+    assertThat(rate(ttl)).isBetween(31, 33);
+  }
+
+  @Test
+  void aBlockedJobLeavesItsShareToOthers() {
+    node.fork(
+        "blocked",
+        () -> {
+          charge(scheduler.pace(Work.REPAIR), Work.REPAIR.slice());
+          new Semaphore(0).acquireUninterruptibly();
+        });
+    AtomicInteger export = start(Work.EXPORT);
+    run(1);
+    assertThat(rate(export)).isGreaterThan(100);
+  }
+
+  @Test
+  void anUnusedBudgetDoesNotGrow() {
+    startLimited(Work.SCRUB, 20);
+    run(10);
+    assertThat(rate(start(Work.EXPORT))).isLessThan(65);
+  }
+
+  @Test
+  void samplingEndsWithTheLastJob() {
+    node.fork("short", () -> charge(scheduler.pace(Work.TTL), 3L * Work.TTL.slice()));
+    run(1);
+    long timers = node.timers();
+    run(10);
+    assertThat(node.timers()).isEqualTo(timers);
+    assertThat(telemetry.scrape()).contains("evenkeel_background_slices_total{work=\"ttl\"} 3");
+  }
+
+  private AtomicInteger start(Work work) {
+    return start(work, scheduler.pace(work));
+  }
+
+  /// Starts a task, and returns the count of its slices.
+  private AtomicInteger start(Work work, Pace pace) {
+    AtomicInteger slices = new AtomicInteger();
+    node.fork(
+        "job",
+        () -> {
+          do {
+            charge(pace, work.slice());
+          } while (slices.incrementAndGet() < 100_000);
+        });
+    return slices;
+  }
+
+  private AtomicInteger startLimited(Work work, double slicesPerSecond) {
+    return start(work, scheduler.newPace(work, Pace.Limit.always(slicesPerSecond * work.slice())));
+  }
+
+  private static void charge(Pace pace, long amount) {
+    try {
+      pace.charge(amount);
+    } catch (InterruptedIOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private int rate(AtomicInteger slices) {
+    int before = slices.get();
+    run(1);
+    return slices.get() - before;
+  }
+
+  private void run(int seconds) {
+    long end = simulator.nowNanos() + seconds * SECOND;
+    simulator.after(seconds * SECOND, "end", () -> {});
+    simulator.runUntil(() -> simulator.nowNanos() >= end, 2 * end);
+  }
+}

@@ -1,0 +1,40 @@
+package dev.evenkeel.simulation.campaign;
+
+import static dev.evenkeel.simulation.campaign.RegionCalls.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.simulation.Canaries;
+import java.util.Objects;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/// Tests which requests make background work yield.
+@Tag("extended")
+@ExtendWith(Silence.class)
+class ClientTrafficTest {
+  private static final int LARGE_STEP = 1 << 20;
+
+  private final RegionCalls calls = RegionCalls.start(1, 3, 1, Canaries::new);
+
+  @Test
+  void clientsMakeNodesBusyButCanariesDoNot() {
+    calls.createTable("tab");
+    calls.until("DescribeCanaries", "{}", body -> body.contains("key-"));
+    for (int i = 0; i < 10; i++) {
+      calls.call("PutItem", "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"S\":\"%d\"}}}".formatted(i));
+    }
+    assertThat(busyNodesAfter(SECOND)).as("the leader and its followers").isEqualTo(3);
+    assertThat(busyNodesAfter(5 * SECOND)).isZero();
+    calls.scan("tab");
+    assertThat(busyNodesAfter(SECOND)).as("the leader").isEqualTo(1);
+  }
+
+  private long busyNodesAfter(long nanos) {
+    calls.sleep(nanos);
+    return calls.region().nodes().stream()
+        .map(node -> Objects.requireNonNull(node.storage()).jobs().repair())
+        .filter(pace -> pace.stepSize(LARGE_STEP) < LARGE_STEP)
+        .count();
+  }
+}
