@@ -35,6 +35,8 @@ class BackupPaceTest {
     assertThat(time(region::backUp)).isLessThan(3 * SECOND);
 
     keepWriting();
+    // The scheduler polls for client traffic.
+    calls.sleep(SECOND);
     long from = calls.simulator().nowNanos();
     String arn = region.backUp();
     assertThat(calls.simulator().nowNanos() - from).isBetween(5 * SECOND, 13 * SECOND);
