@@ -133,6 +133,10 @@ public final class StoreProgress {
       replica.applier().replace(state.withPromise(participant.ballot()), null);
     }
     boolean isComplete = participant.open() == 0 && replica.delivered() == state.appliedSlot();
+    if (!isComplete) {
+      // The entries in flight will be applied without another append.
+      unsaved = true;
+    }
     long base = state.membership().base();
     return new Saved(state.appliedSlot(), true, isComplete && records.isDrained(), base, discards);
   }
