@@ -1,11 +1,8 @@
 package dev.evenkeel.data.codec;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.evenkeel.data.model.AttributeValue;
 import java.io.IOException;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SequencedMap;
@@ -79,18 +76,18 @@ public final class BinaryItem {
   }
 
   public boolean has(String name) {
-    return find(name.getBytes(UTF_8)) >= 0;
+    return reader().find(name) >= 0;
   }
 
   /// Returns the attribute's decoded value, or null if the attribute is absent.
   public @Nullable AttributeValue get(String name) {
-    int at = find(name.getBytes(UTF_8));
+    int at = reader().find(name);
     return at < 0 ? null : new ItemReader(bytes, at).value();
   }
 
   /// Returns the attribute's type without decoding its value, or null if the attribute is absent.
   public AttributeValue.@Nullable Type type(String name) {
-    int at = find(name.getBytes(UTF_8));
+    int at = reader().find(name);
     return at < 0 ? null : new ItemReader(bytes, at).type();
   }
 
@@ -124,80 +121,9 @@ public final class BinaryItem {
   /// Returns a copy with the given attributes added or replaced. A null value removes the
   /// attribute. All other attributes are copied unchanged.
   public BinaryItem with(Map<String, @Nullable AttributeValue> changes) {
-    byte[][] names = new byte[changes.size()][];
-    int next = 0;
-    for (String name : changes.keySet()) {
-      names[next++] = name.getBytes(UTF_8);
-    }
-    Arrays.sort(names, Arrays::compareUnsigned);
-    ItemWriter writer = new ItemWriter();
-    ItemReader reader = reader();
-    next = 0;
-    for (int left = reader.varint(); left > 0; left--) {
-      int order = 1;
-      while (next < names.length && (order = compareName(names[next], reader.position())) < 0) {
-        write(writer, names[next++], changes);
-      }
-      if (next < names.length && order == 0) {
-        write(writer, names[next++], changes);
-        reader.skipBytes(reader.varint());
-        reader.skipValue();
-      } else {
-        writer.copyAttribute(reader);
-      }
-    }
-    while (next < names.length) {
-      write(writer, names[next++], changes);
-    }
-    return writer.finish();
-  }
-
-  private static void write(
-      ItemWriter writer, byte[] name, Map<String, @Nullable AttributeValue> changes) {
-    @Nullable AttributeValue value = changes.get(new String(name, UTF_8));
-    if (value != null) {
-      writer.name(name).value(value);
-    }
-  }
-
-  /// Compares `name` with the length-prefixed name at offset `at`.
-  private int compareName(byte[] name, int at) {
-    ItemReader reader = new ItemReader(bytes, at);
-    int length = reader.varint();
-    int from = reader.position();
-    return Arrays.compareUnsigned(name, 0, name.length, bytes, from, from + length);
-  }
-
-  /// Returns the offset of the attribute's value in [#bytes], or −1 if the attribute is absent.
-  int find(byte[] name) {
-    ItemReader reader = new ItemReader(bytes, body);
-    for (int left = reader.varint(); left > 0; left--) {
-      int length = reader.varint();
-      int from = reader.position();
-      int order = Arrays.compareUnsigned(bytes, from, from + length, name, 0, name.length);
-      reader.skipBytes(length);
-      if (order == 0) {
-        return reader.position();
-      }
-      if (order > 0) {
-        return -1;
-      }
-      reader.skipValue();
-    }
-    return -1;
-  }
-
-  /// Returns the offset of each attribute's value in [#bytes].
-  Map<String, Integer> valueOffsets() {
-    ItemReader reader = reader();
-    int count = reader.varint();
-    Map<String, Integer> valueOffsets = HashMap.newHashMap(count);
-    for (int left = count; left > 0; left--) {
-      String name = reader.text();
-      valueOffsets.put(name, reader.position());
-      reader.skipValue();
-    }
-    return valueOffsets;
+    ItemChanges all = new ItemChanges();
+    changes.forEach(all::set);
+    return all.applyTo(this);
   }
 
   @Override

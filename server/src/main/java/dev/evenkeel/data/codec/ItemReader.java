@@ -87,6 +87,37 @@ public final class ItemReader {
     at += Integer.BYTES;
   }
 
+  /// Enters the value at the cursor if it is a map, leaving the cursor at its member count.
+  boolean enterMap() {
+    boolean isMap = bytes[at] == Tags.M;
+    at += isMap ? 1 + Integer.BYTES : 0;
+    return isMap;
+  }
+
+  /// Compares the name at the cursor with the given one, without advancing.
+  int compareName(byte[] name) {
+    int start = at;
+    int length = varint();
+    int order = Arrays.compareUnsigned(bytes, at, at + length, name, 0, name.length);
+    at = start;
+    return order;
+  }
+
+  /// Searches the map whose member count is at the cursor. Returns the offset of the member's
+  /// value, or −1 if the member is absent.
+  int find(String name) {
+    byte[] encoded = name.getBytes(UTF_8);
+    for (int left = varint(); left > 0; left--) {
+      int order = compareName(encoded);
+      skipBytes(varint());
+      if (order >= 0) {
+        return order == 0 ? at : -1;
+      }
+      skipValue();
+    }
+    return -1;
+  }
+
   public void skipValue() {
     switch (bytes[at++]) {
       case Tags.S, Tags.N, Tags.B -> {

@@ -1,10 +1,6 @@
 package dev.evenkeel.data.codec;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import dev.evenkeel.data.model.AttributeValue;
-import dev.evenkeel.data.model.Numbers;
-import java.math.BigDecimal;
 
 /// Computes the size of an encoded value as DynamoDB calculates it.
 final class ValueSize {
@@ -37,11 +33,28 @@ final class ValueSize {
     return length;
   }
 
+  /// Equals `Numbers.size`, without parsing the number.
   private static long number(ItemReader reader) {
+    byte[] text = reader.array();
     int length = reader.varint();
-    String text = new String(reader.array(), reader.position(), length, US_ASCII);
+    int first = reader.position();
+    int end = first + length;
     reader.skipBytes(length);
-    return Numbers.size(Numbers.canonical(new BigDecimal(text)));
+    int sign = text[first] == '-' ? 1 : 0;
+    int point = first;
+    while (point < end && text[point] != '.') {
+      point++;
+    }
+    // Narrow the range to the significant digits. The sign and the point sort before all digits.
+    while (first < end && text[first] <= '0') {
+      first++;
+    }
+    while (end > first && text[end - 1] <= '0') {
+      end--;
+    }
+    int before = Math.max(0, Math.min(point, end) - first);
+    int after = Math.max(0, end - Math.max(first, point + 1));
+    return 1L + (before + 1) / 2 + (after + 1) / 2 + sign;
   }
 
   private static long elements(ItemReader reader, boolean numbers) {

@@ -1,6 +1,7 @@
 package dev.evenkeel.data.expression;
 
 import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.codec.ItemChanges;
 import dev.evenkeel.data.codec.ItemView;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue;
@@ -36,12 +37,20 @@ final class ItemUpdate {
     this.wrongType = wrongType;
   }
 
-  /// Returns the new value of each updated attribute. Removed attributes map to null.
-  Map<String, @Nullable AttributeValue> changes(PathTree<UpdateAction> actions) {
-    Map<String, @Nullable AttributeValue> changes = new LinkedHashMap<>();
-    for (var entry : actions.attributes().entrySet()) {
-      changes.put(entry.getKey(), change(entry.getValue(), before.get(entry.getKey())));
-    }
+  ItemChanges changes(PathTree<UpdateAction> actions) {
+    return changes(actions.attributes(), before);
+  }
+
+  private ItemChanges changes(Map<String, PathTree.Node<UpdateAction>> nodes, ItemView old) {
+    ItemChanges changes = new ItemChanges();
+    nodes.forEach((name, node) -> {
+      @Nullable ItemView map = node.members().isEmpty() ? null : old.members(name);
+      if (map == null) {
+        changes.set(name, change(node, old.get(name)));
+      } else {
+        changes.changeMembers(name, changes(node.members(), map));
+      }
+    });
     return changes;
   }
 

@@ -68,8 +68,16 @@ public record Path(List<Element> elements) implements Operand {
 
   /// Returns the item's value at this path, or null if there is none.
   public @Nullable AttributeValue read(ItemView item) {
-    @Nullable AttributeValue value = item.get(head());
-    for (int i = 1; i < elements.size() && value != null; i++) {
+    @Nullable ItemView map = item;
+    String name = head();
+    int i = 1;
+    // The maps up to the first list index are not decoded.
+    for (; i < elements.size() && elements.get(i) instanceof Element.Name(String next); i++) {
+      map = map == null ? null : map.members(name);
+      name = next;
+    }
+    @Nullable AttributeValue value = map == null ? null : map.get(name);
+    for (; i < elements.size() && value != null; i++) {
       value = step(value, elements.get(i));
     }
     return value;

@@ -82,7 +82,7 @@ public final class Update {
   }
 
   private BinaryItem changed(@Nullable BinaryItem before, BinaryItem item) {
-    BinaryItem after = item.with(new ItemUpdate(before, wording.wrongType).changes(tree));
+    BinaryItem after = new ItemUpdate(before, wording.wrongType).changes(tree).applyTo(item);
     if (after.size() > Limits.ITEM_BYTES_MAX) {
       throw ApiException.updateTooLarge();
     }

@@ -84,6 +84,41 @@ class BinaryItemTest {
   }
 
   @Test
+  void changesInsideAMapKeepItsOtherMembers() {
+    for (long seed = 0; seed < 500; seed++) {
+      Random random = new Random(seed);
+      Map<String, AttributeValue> item = new HashMap<>(RandomItems.item(random));
+      Map<String, AttributeValue> map = new HashMap<>(RandomItems.item(random));
+      item.put("map", AttributeValue.M.of(map));
+      BinaryItem before = BinaryItem.of(item);
+      Map<String, @Nullable AttributeValue> wanted = new HashMap<>(RandomItems.item(random));
+      map.keySet().stream()
+          .filter(_ -> random.nextBoolean())
+          .forEach(n -> wanted.put(n, random.nextBoolean() ? null : RandomItems.value(random)));
+      ItemChanges members = new ItemChanges();
+      wanted.forEach(members::set);
+      ItemChanges changes = new ItemChanges();
+      changes.changeMembers("map", members);
+
+      map.putAll(wanted);
+      map.values().removeIf(Objects::isNull);
+      item.put("map", AttributeValue.M.of(map));
+      assertThat(changes.applyTo(before)).as("seed %d", seed).isEqualTo(BinaryItem.of(item));
+    }
+  }
+
+  @Test
+  void copiedNumbersKeepTheirSize() {
+    for (int digits = -1_100; digits <= 1_100; digits++) {
+      for (int scale = -3; scale <= 7; scale++) {
+        String text = BigDecimal.valueOf(digits, scale).toString();
+        BinaryItem item = BinaryItem.of(Map.of("n", AttributeValue.N.of(text)));
+        assertThat(item.with(Map.of()).size()).as(text).isEqualTo(item.size());
+      }
+    }
+  }
+
+  @Test
   void sizeFollowsThePublishedRules() {
     assertThat(size(Map.of("ab", new AttributeValue.S("é")))).isEqualTo(4);
     assertThat(size(Map.of("a", new AttributeValue.Bool(true)))).isEqualTo(2);
