@@ -20,6 +20,7 @@ import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.platform.telemetry.Logs;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.tools.canary.Canary;
+import dev.evenkeel.tools.canary.WarmUp;
 import dev.evenkeel.tools.client.Credentials;
 import dev.evenkeel.tools.client.HttpTransport;
 import dev.evenkeel.tools.client.Target;
@@ -121,7 +122,8 @@ record MonitoringWiring(
       return () -> {};
     }
     Canary canary =
-        canary(Objects.requireNonNull(member.nodes().get(member.number())).zone(), keys, time);
+        new Canary(
+            canary(Objects.requireNonNull(member.nodes().get(member.number())).zone(), keys, time));
     BackgroundTask task =
         BackgroundTask.every(
             "canary",
@@ -135,9 +137,22 @@ record MonitoringWiring(
     return task::stop;
   }
 
+  /// Warms up the process, and then announces that it serves clients.
+  ///
+  /// @return stops the warm-up
+  AutoCloseable startWarmUp(Database database, AccessKeys keys, Clock time) {
+    WarmUp warmUp =
+        new WarmUp(
+            canary("", keys, time),
+            NodeIdentity.node(database.nodes().self()),
+            database.monitoring()::requestCanaryLeadership);
+    environment.tasks().fork("warm-up", () -> warmUp.run(database::announceServing));
+    return warmUp;
+  }
+
   /// The canary trusts the certificate that a node announces over the connections between nodes, so
   /// it needs no CA.
-  private Canary canary(String zone, AccessKeys keys, Clock time) {
+  private Canary.Setup canary(String zone, AccessKeys keys, Clock time) {
     Map<String, Trust> trusted = new ConcurrentHashMap<>();
     Transport transport =
         new HttpTransport(endpoint ->
@@ -154,20 +169,19 @@ record MonitoringWiring(
                     endpoint.certificate().isEmpty() ? authorityVersion() : endpoint.certificate(),
                     _ -> trust(endpoint.certificate())),
                 () -> Instant.ofEpochMilli(time.wallMillis())));
-    return new Canary(
-        new Canary.Setup(
-            "zone-" + zone,
-            zone,
-            UUID.randomUUID().toString(),
-            () ->
-                Stream.concat(
-                        Stream.of(new Transport.Endpoint(url(), certificate())),
-                        settings.monitoring().loadBalancers().stream()
-                            .map(url -> new Transport.Endpoint(url.toString(), "")))
-                    .toList(),
-            transport,
-            time,
-            probe -> environment.tasks().fork("canary-probe", probe)));
+    return new Canary.Setup(
+        "zone-" + zone,
+        zone,
+        UUID.randomUUID().toString(),
+        () ->
+            Stream.concat(
+                    Stream.of(new Transport.Endpoint(url(), certificate())),
+                    settings.monitoring().loadBalancers().stream()
+                        .map(url -> new Transport.Endpoint(url.toString(), "")))
+                .toList(),
+        transport,
+        time,
+        probe -> environment.tasks().fork("canary-probe", probe));
   }
 
   /// Returns a string that changes when the nodes' CA file is replaced.

@@ -203,8 +203,11 @@ final class Node implements Launcher.Running {
             time,
             environment.tasks()::registerEventLoop,
             new PeerGate(database.globalTables(), time, neighbours));
+    boolean warmsUp = member != null && database.monitoring().needsWarmUp();
     serve(started, early, bind);
-    database.announceServing();
+    if (!warmsUp) {
+      database.announceServing();
+    }
     watch.started();
     new KeyTasks(settings, accessKeys, topology, database).start(runner, archivedKeys);
     MonitoringWiring monitoring = startMonitoring(database, environment, runner);
@@ -215,6 +218,9 @@ final class Node implements Launcher.Running {
     AutoCloseable drainLeadership = database::drainLeadership;
     lifecycle.add(drainLeadership);
     lifecycle.add(monitoring.startCanary(database.monitoring(), accessKeys, time, runner));
+    if (warmsUp) {
+      lifecycle.add(monitoring.startWarmUp(database, accessKeys, time));
+    }
   }
 
   private HttpEndpoint openStarting(InetSocketAddress bind, Starting state) throws IOException {

@@ -55,6 +55,8 @@ final class ServingState implements NodeState {
   public void checkReadiness(Consumer<Health> done) {
     if (stopped.isDone()) {
       done.accept(stopping());
+    } else if (database.nodes().peers().isStarting()) {
+      done.accept(new Health(false, Map.of("reason", "warming up")));
     } else {
       database.readiness().check(done);
     }

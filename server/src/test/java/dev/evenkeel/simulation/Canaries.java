@@ -9,6 +9,7 @@ import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.tools.canary.Canary;
+import dev.evenkeel.tools.canary.WarmUp;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.Transport;
@@ -20,7 +21,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiPredicate;
 
-/// Runs the production canary in each zone of a simulated cluster, as real nodes do.
+/// Runs the production canary in each zone of a simulated cluster, and the warm-up, as real nodes
+/// do.
 public final class Canaries {
   private static final Duration TIMEOUT = Duration.ofSeconds(4);
 
@@ -47,17 +49,26 @@ public final class Canaries {
     database
         .monitoring()
         .announce(() -> new ClientEndpoint(node.number(), url(node.number()), true, ""));
-    Canary canary =
-        new Canary(
-            new Canary.Setup(
-                "zone-" + node.zone(),
-                node.zone(),
-                node.number() + "." + node.machine().incarnations(),
-                () -> List.of(new Transport.Endpoint(url(node.number()), "")),
-                (endpoint, operation, request) ->
-                    call(node, environment.tasks(), endpoint, operation, request),
-                environment.clock(),
-                probe -> environment.tasks().fork("canary-probe", probe)));
+    Canary.Setup setup =
+        new Canary.Setup(
+            "zone-" + node.zone(),
+            node.zone(),
+            node.number() + "." + node.machine().incarnations(),
+            () -> List.of(new Transport.Endpoint(url(node.number()), "")),
+            (endpoint, operation, request) ->
+                call(node, environment.tasks(), endpoint, operation, request),
+            environment.clock(),
+            probe -> environment.tasks().fork("canary-probe", probe));
+    Canary canary = new Canary(setup);
+    WarmUp warmUp =
+        new WarmUp(setup, node.number(), database.monitoring()::requestCanaryLeadership);
+    node.whenStarted(_ -> {
+      if (database.monitoring().needsWarmUp()) {
+        environment.tasks().fork("warm-up", () -> warmUp.run(database::announceServing));
+      } else {
+        database.announceServing();
+      }
+    });
     new TaskRunner(environment, new Telemetry())
         .start(
             BackgroundTask.every(

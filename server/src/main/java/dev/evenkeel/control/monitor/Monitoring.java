@@ -5,6 +5,7 @@ import dev.evenkeel.cluster.catalogue.SystemTable;
 import dev.evenkeel.cluster.message.AvailabilityMessage;
 import dev.evenkeel.cluster.message.MessageHandler;
 import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.PlacementMessage;
 import dev.evenkeel.cluster.message.SlowRequestMessage;
 import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.cluster.routing.Zones;
@@ -44,6 +45,7 @@ import dev.evenkeel.replication.replica.StorageReplica;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -296,6 +298,32 @@ public final class Monitoring implements AutoCloseable {
             .filter(node -> zones.of(node).equals(zones.of(self)))
             .findFirst()
             .equals(Optional.of(self));
+  }
+
+  /// Whether other nodes serve enough clients to notice a cold process. Otherwise, as after an
+  /// outage, a process should be ready as early as possible.
+  public boolean needsWarmUp() {
+    return canaryTable.find() != null
+        && region.connected().stream()
+            .anyMatch(peer -> !region.peers().status(peer).report().busy().isEmpty());
+  }
+
+  /// Requests that this node lead one of the canary table's partitions, if it has a replica.
+  public void requestCanaryLeadership() {
+    @Nullable Table table = canaryTable.find();
+    long self = region.localNodes().self();
+    region.localNodes().replicas().stream()
+        .filter(each -> table != null && each.partition().table() == table.id())
+        .filter(each -> each.leader() != 0 && each.configuration().isStorage(self))
+        .min(Comparator.comparingLong(StorageReplica::group))
+        .filter(each -> each.leader() != self)
+        .ifPresent(each ->
+            region
+                .peers()
+                .requestMove(
+                    each.leader(),
+                    new PlacementMessage.Move(
+                        each.group(), each.configuration().generation(), 0, self)));
   }
 
   /// Sends the last counts, so that a planned stop leaves no window incomplete.

@@ -177,10 +177,24 @@ public final class Healer implements AutoCloseable {
     return failureDetector;
   }
 
-  /// Accepts a move request from autoadmin if this node leads the group.
-  void onMoveRequest(PlacementMessage.Move move) {
+  /// Accepts a move request if this node leads the group.
+  void onMoveRequest(long sender, PlacementMessage.Move move) {
     StorageReplica replica = replicas.get(move.group());
-    if (replica != null && replica.leader() == node.self()) {
+    if (replica == null || replica.leader() != node.self()) {
+      return;
+    }
+    if (move.from() == 0 && move.to() == sender && !failureDetector.stable().contains(sender)) {
+      // A node that is warming up requests a group for itself, before it counts as stable.
+      replica.step(now -> {
+        long lag = replica.participant().lag(sender);
+        if (sender != node.self()
+            && lag >= 0
+            && lag <= LAG_MAX
+            && !failureDetector.report(sender).lossy()) {
+          replica.participant().transfer(sender, now);
+        }
+      });
+    } else {
       requestedMoves.add(move, node.environment().clock().monotonicNanos());
       onChanged(replica);
     }

@@ -107,7 +107,7 @@ public final class Peers {
     verdicts = source;
   }
 
-  boolean isStarting() {
+  public boolean isStarting() {
     return verdicts == null;
   }
 
@@ -208,7 +208,7 @@ public final class Peers {
   /// [PlacementMessage.Move].
   public void requestMove(long leader, PlacementMessage.Move move) {
     if (leader == node.self()) {
-      healer.onMoveRequest(move);
+      healer.onMoveRequest(leader, move);
     } else {
       node.messenger().send(leader, move);
     }

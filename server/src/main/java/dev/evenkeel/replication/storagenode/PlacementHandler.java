@@ -20,7 +20,7 @@ final class PlacementHandler implements MessageHandler<PlacementMessage> {
   @Override
   public void onMessage(long from, PlacementMessage message) {
     switch (message) {
-      case PlacementMessage.Move move -> node.healer().onMoveRequest(move);
+      case PlacementMessage.Move move -> node.healer().onMoveRequest(from, move);
       case PlacementMessage.NoSuchReplica(var group) -> {
         StorageReplica replica = node.replica(group);
         if (replica != null) {

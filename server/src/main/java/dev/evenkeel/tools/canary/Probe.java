@@ -96,6 +96,12 @@ final class Probe {
                 "probe", "", endpoint.url(), leader, last.error(), last.status(), micros));
   }
 
+  /// Sends only the requests for a single partition, and ignores their results.
+  void writeAndRead(Transport.Endpoint endpoint, Plan plan, Plan.Key key)
+      throws InterruptedException {
+    new Steps(endpoint, plan.table(), ++sequence).writeAndRead(key.value());
+  }
+
   /// Each step returns whether it succeeded.
   private final class Steps {
     private final Transport.Endpoint endpoint;
