@@ -2,7 +2,6 @@ package dev.evenkeel.suite;
 
 import dev.evenkeel.tools.bench.BenchFailure;
 import java.io.IOException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Supplier;
@@ -14,18 +13,13 @@ final class Neighbors {
   private static final String NOISY = "noisy";
   private static final double RATIO_MAX = 3;
 
-  /// Lets a workload's requests drain before the next steady window.
-  static final Duration DRAIN = Duration.ofMillis(300);
-
   private Neighbors() {}
 
   /// Measures the noise of the method, by comparing the steady state with itself.
   static List<Figure> none(Testbed bed) {
     WindowPairs pairs = new WindowPairs();
     try (Traffic quiet = bed.quietTraffic()) {
-      for (int round = 0; round < rounds(bed); round++) {
-        pairs.add(quiet.window(bed.plan().round()), quiet.window(bed.plan().round()));
-      }
+      windows(bed, quiet).forEach(steady -> pairs.add(steady, quiet.window(bed.plan().round())));
     }
     return List.of(
         pairs.figure("No disturbance", 0.8, 1.25, "processes: " + bed.nodes().all().size()));
@@ -50,7 +44,6 @@ final class Neighbors {
     return warmAndCompare(
         bed,
         "Beside 14 updates per second of a 300 KB item",
-        DRAIN,
         () -> bed.traffic(3, 14, (client, _) -> client.call("UpdateItem", update)));
   }
 
@@ -61,7 +54,6 @@ final class Neighbors {
     return warmAndCompare(
         bed,
         "Beside 1,000 updates per second of one item",
-        DRAIN,
         () -> bed.traffic(16, 1_000, (client, _) -> client.call("UpdateItem", update)));
   }
 
@@ -72,7 +64,6 @@ final class Neighbors {
     return warmAndCompare(
         bed,
         "Beside one client that counts tiny items",
-        DRAIN,
         () -> bed.traffic(1, Traffic.UNLIMITED, (client, _) -> client.call("Scan", scan)));
   }
 
@@ -97,12 +88,8 @@ final class Neighbors {
           client.call("PutItem", Requests.put(NOISY, session(id)));
           client.call("GetItem", Requests.get(NOISY, Requests.key(id)));
         };
-    Duration untilDeleted = Duration.ofSeconds(2);
     return warmAndCompare(
-        bed,
-        "Beside 500 expiring sessions per second",
-        untilDeleted,
-        () -> bed.traffic(16, 500, script));
+        bed, "Beside 500 expiring sessions per second", () -> bed.traffic(16, 500, script));
   }
 
   private static String session(int id) {
@@ -112,39 +99,35 @@ final class Neighbors {
         + "\"}";
   }
 
-  private static List<Figure> warmAndCompare(
-      Testbed bed, String name, Duration drain, Supplier<Traffic> workload)
+  private static List<Figure> warmAndCompare(Testbed bed, String name, Supplier<Traffic> workload)
       throws IOException, BenchFailure {
     try (Traffic _ = workload.get();
         Traffic _ = bed.quietTraffic()) {
       bed.awaitCompilers(bed.plan().warmup().multipliedBy(2));
     }
     bed.awaitIdle();
-    Figure figure = compare(bed, name, drain, workload);
+    Figure figure = compare(bed, name, workload);
     bed.delete(NOISY);
     return List.of(figure);
   }
 
-  /// Alternates between windows without and with the workload.
-  static Figure compare(Testbed bed, String name, Duration drain, Supplier<Traffic> workload)
-      throws IOException {
+  /// The steady windows come first, because compactions continue after the workload has stopped.
+  static Figure compare(Testbed bed, String name, Supplier<Traffic> workload) throws IOException {
     WindowPairs pairs = new WindowPairs();
-    double[] served = new double[rounds(bed)];
     try (Traffic quiet = bed.quietTraffic()) {
-      for (int round = 0; round < served.length; round++) {
-        Latencies steady = quiet.window(bed.plan().round());
-        try (Traffic noisy = workload.get()) {
-          pairs.add(steady, quiet.window(bed.plan().round()));
-          served[round] = noisy.throughput();
-          noisy.requireNoFailure();
-        }
-        Traffic.pause(drain);
+      List<Latencies> before = windows(bed, quiet);
+      try (Traffic noisy = workload.get()) {
+        before.forEach(steady -> pairs.add(steady, quiet.window(bed.plan().round())));
+        noisy.requireNoFailure();
+        return pairs.figure(
+            name, 0, RATIO_MAX, Text.of("the neighbor achieved %,.0f/s", noisy.throughput()));
       }
     }
-    return pairs.figure(name, 0, RATIO_MAX, "the neighbor achieved " + Text.range(served) + "/s");
   }
 
-  private static int rounds(Testbed bed) {
-    return bed.plan().rounds() + 2;
+  private static List<Latencies> windows(Testbed bed, Traffic quiet) {
+    return IntStream.range(0, bed.plan().rounds() + 2)
+        .mapToObj(_ -> quiet.window(bed.plan().round()))
+        .toList();
   }
 }

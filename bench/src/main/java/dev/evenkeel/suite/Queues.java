@@ -50,7 +50,6 @@ final class Queues {
         Neighbors.compare(
             bed,
             "Beside one client that polls a queue after 200,000 deletes",
-            Neighbors.DRAIN,
             () -> poll(bed, AGED)));
   }
 
