@@ -10,8 +10,9 @@ final class CompactionPace {
 
   static final long RATE_MIN = 32L << 20;
 
-  /// The bytes that a store of a few gigabytes reads and writes for each byte that it receives.
-  private static final int AMPLIFICATION = 12;
+  /// Every byte is at least flushed, and then read and written by one compaction. The backlog shows
+  /// how much more a store needs.
+  private static final int AMPLIFICATION = 3;
 
   /// Canaries and the catalogue make fewer calls than this.
   private static final int IDLE_CALLS_PER_SECOND = 50;

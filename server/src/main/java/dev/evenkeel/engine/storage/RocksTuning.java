@@ -7,11 +7,14 @@ import org.rocksdb.BloomFilter;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
+import org.rocksdb.Env;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.Options;
 import org.rocksdb.RateLimiter;
 import org.rocksdb.RateLimiterMode;
 import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.SstFileManager;
 
 /// The RocksDB configuration and the reasons for it. Owns the native option objects, which must
 /// outlive the database opened with them.
@@ -48,7 +51,12 @@ final class RocksTuning implements AutoCloseable {
   static final long FILE_BYTES = 64L << 20;
 
   /// Dirty pages are written back in increments of this size instead of all at the end.
-  private static final long WRITE_BACK_BYTES = 1 << 20;
+  private static final long WRITE_BACK_BYTES = 256 << 10;
+
+  /// A replaced file is truncated in steps of this size. On a file system that discards freed
+  /// blocks, deleting the inputs of a compaction at once blocks the log for hundreds of
+  /// milliseconds.
+  private static final long DELETION_STEP_BYTES = 1 << 20;
 
   /// The Bloom filter's share of the memtable size; about 150 bits per key for 1 KB items.
   private static final double MEMTABLE_FILTER_SHARE = 0.02;
@@ -74,6 +82,7 @@ final class RocksTuning implements AutoCloseable {
   private final StoreMemory memory;
   private final BloomFilter filter;
   private final Options options;
+  private final SstFileManager deletions = deletions();
   private final RateLimiter limiter =
       new RateLimiter(
           CompactionPace.FULL_SPEED,
@@ -99,6 +108,17 @@ final class RocksTuning implements AutoCloseable {
   /// See [CompactionPace].
   void setRate(long bytesPerSecond) {
     limiter.setBytesPerSecond(bytesPerSecond);
+    deletions.setDeleteRateBytesPerSecond(
+        bytesPerSecond == CompactionPace.FULL_SPEED ? 0 : bytesPerSecond);
+  }
+
+  /// A rate of 0 deletes files at once, and so does a backlog as large as the store.
+  private static SstFileManager deletions() {
+    try {
+      return new SstFileManager(Env.getDefault(), null, 0, 1, DELETION_STEP_BYTES);
+    } catch (RocksDBException e) {
+      throw new IllegalStateException("cannot configure RocksDB's file deletions", e);
+    }
   }
 
   /// Changes the options to open a store that has unreadable files, and keep compactions away from
@@ -175,6 +195,7 @@ final class RocksTuning implements AutoCloseable {
         .setParanoidChecks(true)
         .setAvoidFlushDuringShutdown(true)
         .setRateLimiter(limiter)
+        .setSstFileManager(deletions)
         .setWritableFileMaxBufferSize(FILE_BUFFER_BYTES)
         .setBytesPerSync(WRITE_BACK_BYTES)
         .setMaxManifestFileSize(MANIFEST_BYTES);
@@ -193,6 +214,7 @@ final class RocksTuning implements AutoCloseable {
   public void close() {
     options.close();
     limiter.close();
+    deletions.close();
     filter.close();
   }
 }

@@ -26,9 +26,10 @@ public record LogOptions(
     long reserveBytes,
     int sparesMax,
     Duration spaceCheckInterval) {
+  /// Keeps as many spares as a checkpoint frees. Zero-filling new segments would double the writes.
   public static final LogOptions DEFAULT =
       new LogOptions(
-          "log", 64 << 20, 8 << 20, 4 << 20, 32 << 20, 64L << 20, 2, Duration.ofSeconds(1));
+          "log", 64 << 20, 8 << 20, 4 << 20, 32 << 20, 64L << 20, 5, Duration.ofSeconds(1));
 
   public LogOptions {
     require(segmentBytes % BLOCK_BYTES == 0, "segment size must be a multiple of the block size");

@@ -24,7 +24,7 @@ final class SegmentAllocator {
 
   /// A new segment is synced in chunks of this size. Syncing it all at once would block every other
   /// sync on the device for 100 ms or more.
-  private static final int CHUNK_BYTES = 8 << 20;
+  private static final int CHUNK_BYTES = 1 << 20;
 
   private final Disk disk;
   private final Tasks tasks;
