@@ -156,6 +156,7 @@ final class Wiring {
             options.telemetry(),
             new ClientTraffic(environment.clock(), nodes, catalogue)::isBusy);
     nodes.forEach(node -> node.jobs().scheduleWith(scheduler));
+    nodes.forEach(node -> node.setAllowedFeatures(startupState.version()::allows));
     this.refresher = new CatalogueRefresher(environment, catalogue);
     this.scrubs = new ScrubStore(system, catalogue);
     this.identities = new IamStore(system, catalogue.iam(), refresher, startupState.version());

@@ -6,6 +6,7 @@ import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.NodeMessageCodec;
 import dev.evenkeel.control.availability.WindowRecord;
 import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.codec.ItemDelta;
 import dev.evenkeel.data.codec.WireReader;
 import dev.evenkeel.data.codec.WireWriter;
 import dev.evenkeel.data.expression.Condition;
@@ -48,7 +49,14 @@ public record Sample(String format, byte[] key, byte[] bytes) {
       case "log-record" -> LogRecordSamples.record(key[0], bytes);
       case "command" -> {
         Command command = Command.decode(ByteBuffer.wrap(bytes));
-        yield versioned(command, command::encode);
+        Decoded decoded = versioned(command, command::encode);
+        boolean hasDelta =
+            command.mutations().stream()
+                .anyMatch(each ->
+                    each instanceof Command.Mutation.RecordChange(_, var before, _, _)
+                        && before != null
+                        && ItemDelta.isDelta(before));
+        yield hasDelta ? decoded.mark("delta in a command") : decoded;
       }
       case "split-entry" -> {
         SplitEntry entry = SplitEntry.decode(bytes);

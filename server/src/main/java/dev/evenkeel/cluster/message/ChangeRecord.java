@@ -1,6 +1,7 @@
 package dev.evenkeel.cluster.message;
 
 import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.codec.ItemDelta;
 import dev.evenkeel.data.model.ItemVersion;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -86,7 +87,7 @@ public record ChangeRecord(
     return new Outgoing(version, (flags & UNCHANGED) != 0);
   }
 
-  /// @param before the encoded old item, or null
+  /// @param before the encoded old item, its [ItemDelta] to the new one, or null
   /// @param after the encoded new item, or null
   public static byte[] encode(
       long commitMicros,
@@ -119,8 +120,12 @@ public record ChangeRecord(
     }
     int flags = in.get();
     long commitMicros = in.getLong();
-    BinaryItem before = (flags & BEFORE) == 0 ? null : item(in);
-    BinaryItem after = (flags & AFTER) == 0 ? null : item(in);
+    byte[] old = (flags & BEFORE) == 0 ? null : part(in);
+    BinaryItem after = (flags & AFTER) == 0 ? null : BinaryItem.wrap(part(in));
+    BinaryItem before =
+        old == null
+            ? null
+            : BinaryItem.wrap(after == null ? old : ItemDelta.expand(old, after.bytes()));
     return new ChangeRecord(
         position,
         commitMicros,
@@ -135,7 +140,15 @@ public record ChangeRecord(
     return ByteBuffer.wrap(value).getLong(2);
   }
 
-  /// Returns the record in its stored format.
+  /// Returns the length of [#encode], which may exceed that of the record in the store.
+  public int encodedBytes() {
+    return HEADER_BYTES
+        + bytes(before == null ? null : before.bytes())
+        + bytes(after == null ? null : after.bytes())
+        + (outgoing == null ? 0 : Outgoing.BYTES);
+  }
+
+  /// Returns the record in its stored format, without a delta.
   public byte[] encode() {
     return encode(
         commitMicros,
@@ -155,9 +168,9 @@ public record ChangeRecord(
     }
   }
 
-  private static BinaryItem item(ByteBuffer in) {
+  private static byte[] part(ByteBuffer in) {
     byte[] bytes = new byte[in.getInt()];
     in.get(bytes);
-    return BinaryItem.wrap(bytes);
+    return bytes;
   }
 }

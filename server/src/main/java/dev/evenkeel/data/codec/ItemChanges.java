@@ -30,7 +30,7 @@ public final class ItemChanges {
 
   /// Returns a changed copy of the item.
   public BinaryItem applyTo(BinaryItem item) {
-    ItemWriter writer = new ItemWriter();
+    ItemWriter writer = ItemWriter.sizedFor(item);
     merge(item.reader(), writer);
     return writer.finish();
   }

@@ -58,6 +58,13 @@ public final class ItemWriter {
     start();
   }
 
+  /// Creates a writer for an item of about the same length as the given one.
+  static ItemWriter sizedFor(BinaryItem item) {
+    ItemWriter writer = new ItemWriter();
+    writer.ensure(item.bytes().length + BYTES_INITIAL / 2);
+    return writer;
+  }
+
   /// Discards everything written so far.
   public void reset() {
     start();
@@ -257,9 +264,8 @@ public final class ItemWriter {
     size += length;
     reader.skipBytes(length);
     int valueFrom = reader.position();
-    reader.skipValue();
+    size += ValueSize.of(reader);
     append(from, valueFrom, reader.position() - valueFrom);
-    size += ValueSize.of(from, valueFrom);
   }
 
   private void scalar(byte tag, byte[] value) {

@@ -8,12 +8,8 @@ final class ValueSize {
 
   private ValueSize() {}
 
-  static long of(byte[] bytes, int at) {
-    return of(new ItemReader(bytes, at));
-  }
-
   /// @param reader advanced past the value on return
-  private static long of(ItemReader reader) {
+  static long of(ItemReader reader) {
     AttributeValue.Type type = reader.type();
     reader.skipTag();
     return switch (type) {

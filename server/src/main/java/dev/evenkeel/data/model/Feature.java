@@ -33,6 +33,7 @@ public enum Feature {
   LOG_CUTS(4, "restores and exports up to a log position"),
   EXTENDED_POLICIES(4, "the condition keys and AWS managed policies that release 0.4.0 adds"),
   LOG_LEVELS(4, "changing the log level"),
+  ITEM_DELTAS(4, "storing old images as deltas"),
   SESSION_TAGS(4, "session tags"),
   APPLIED_BOUNDS(4, "capacity outside the bounds of a scalable target");
 

@@ -26,8 +26,6 @@ final class FormatWriter {
   static final byte STORAGE = 1;
   static final byte LOG = 2;
 
-  private static final int NUMBER_BYTES_MAX = 10;
-
   private byte[] buffer;
   private int position;
 
@@ -48,7 +46,7 @@ final class FormatWriter {
   }
 
   FormatWriter number(long value) {
-    reserve(NUMBER_BYTES_MAX);
+    reserve(numberBytes(value));
     long remaining = value;
     while ((remaining & ~0x7FL) != 0) {
       buffer[position++] = (byte) (remaining | 0x80);
@@ -56,6 +54,10 @@ final class FormatWriter {
     }
     buffer[position++] = (byte) remaining;
     return this;
+  }
+
+  static int numberBytes(long value) {
+    return Math.ceilDiv(Long.SIZE - Long.numberOfLeadingZeros(value | 1), 7);
   }
 
   FormatWriter signed(long value) {

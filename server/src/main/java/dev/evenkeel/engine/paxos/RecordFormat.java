@@ -24,12 +24,25 @@ public final class RecordFormat {
 
   private RecordFormat() {}
 
+  /// Exact for a command, which is therefore copied only once.
+  private static int acceptedBytes(Entry entry, long chosen) {
+    return entry.value() instanceof Value.Command(var bytes)
+        ? FormatWriter.numberBytes(entry.slot())
+            + FormatWriter.numberBytes(entry.ballot().round())
+            + Long.BYTES
+            + Byte.BYTES
+            + FormatWriter.numberBytes(bytes.length)
+            + bytes.length
+            + FormatWriter.numberBytes(chosen)
+        : SIZE_GUESS + entry.value().size();
+  }
+
   public static byte[] encode(AcceptorRecord record) {
     return switch (record) {
       case AcceptorRecord.Promised(var ballot) ->
           new FormatWriter(PROMISED, SIZE_GUESS).ballot(ballot).toBytes();
       case AcceptorRecord.Accepted(var entry, var chosen) ->
-          new FormatWriter(ACCEPTED, SIZE_GUESS + entry.value().size())
+          new FormatWriter(ACCEPTED, acceptedBytes(entry, chosen))
               .number(entry.slot())
               .ballot(entry.ballot())
               .value(entry.value())

@@ -70,12 +70,12 @@ public final class ChangeRecords {
     long bytes = 0;
     try (Cursor cursor = store.scan(from, all.to(), false)) {
       while (records.size() < recordsMax && cursor.next()) {
-        byte[] value = cursor.value();
-        bytes += value.length;
+        ChangeRecord change = ChangeRecord.decode(position(cursor.key()), cursor.value());
+        bytes += change.encodedBytes();
         if (bytes > bytesMax && !records.isEmpty()) {
           break;
         }
-        records.add(ChangeRecord.decode(position(cursor.key()), value));
+        records.add(change);
       }
     }
     return records;

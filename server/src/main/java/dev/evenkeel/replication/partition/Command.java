@@ -1,6 +1,7 @@
 package dev.evenkeel.replication.partition;
 
 import dev.evenkeel.cluster.message.ChangeRecord;
+import dev.evenkeel.data.codec.ItemDelta;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.engine.storage.Batch;
 import java.nio.ByteBuffer;
@@ -48,7 +49,7 @@ public record Command(
     /// Stores a change record for an item that another mutation of this command changes.
     ///
     /// @param change the index of that mutation, which is a put or a delete
-    /// @param before the encoded old item, or null
+    /// @param before the encoded old item, its [ItemDelta] to the new one, or null
     /// @param byService see [ChangeRecord]
     @SuppressWarnings("ArrayRecordComponent")
     record RecordChange(
@@ -85,6 +86,26 @@ public record Command(
         case Mutation.Digest _ -> {}
       }
     }
+  }
+
+  /// Returns an equivalent command in which large old images are deltas. A small update of a large
+  /// item then takes half the space in the log and the store.
+  public Command withDeltas() {
+    if (mutations.size() < 2) {
+      return this;
+    }
+    return new Command(
+        commitMicros, barrier, statsDelta, mutations.stream().map(this::withDelta).toList());
+  }
+
+  private Mutation withDelta(Mutation mutation) {
+    return mutation
+                instanceof
+                Mutation.RecordChange(int change, var before, boolean byService, var outgoing)
+            && before != null
+            && mutations.get(change) instanceof Mutation.Put(_, var after)
+        ? new Mutation.RecordChange(change, ItemDelta.shrink(before, after), byService, outgoing)
+        : mutation;
   }
 
   /// Whether the command puts or deletes an item.

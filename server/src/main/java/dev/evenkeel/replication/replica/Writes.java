@@ -9,6 +9,7 @@ import dev.evenkeel.cluster.message.TransactionAction;
 import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Capacity;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.RecoveryWindow;
 import dev.evenkeel.data.model.Replication;
 import dev.evenkeel.engine.paxos.Lease;
@@ -511,7 +512,8 @@ final class Writes {
 
   private void propose(Verdict.Entry entry, WriteOutcome outcome, Caller done) throws IOException {
     long micros = entry.micros() > lastCommitMicros ? entry.micros() : lastCommitMicros + STEP_MIN;
-    Command command = new Command(micros, barrier, entry.statsDelta(), entry.mutations());
+    Command plain = new Command(micros, barrier, entry.statsDelta(), entry.mutations());
+    Command command = host.allows(Feature.ITEM_DELTAS) ? plain.withDeltas() : plain;
     byte[] bytes = command.encode();
     long now = environment.clock().monotonicNanos();
     long slot = replica.participant().propose(bytes, now);

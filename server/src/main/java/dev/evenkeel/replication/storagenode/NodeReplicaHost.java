@@ -1,6 +1,7 @@
 package dev.evenkeel.replication.storagenode;
 
 import dev.evenkeel.cluster.message.NodeReport;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.replication.replica.ReplicaContext;
 import dev.evenkeel.replication.replica.ReplicaState;
 import dev.evenkeel.replication.replica.StorageReplica;
@@ -27,6 +28,11 @@ record NodeReplicaHost(StorageNode node, ReplicaConditions conditions, AtomicLon
   @Override
   public boolean isLossy() {
     return node.reporter().avoidsLeadership();
+  }
+
+  @Override
+  public boolean allows(Feature feature) {
+    return node.allows(feature);
   }
 
   @Override

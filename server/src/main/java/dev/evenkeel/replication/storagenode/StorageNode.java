@@ -9,6 +9,7 @@ import dev.evenkeel.cluster.message.PlacementMessage;
 import dev.evenkeel.cluster.message.PlacementMessage.Result;
 import dev.evenkeel.cluster.routing.RouteMap;
 import dev.evenkeel.cluster.routing.Zones;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.paxos.Support;
 import dev.evenkeel.engine.rpc.Messenger;
 import dev.evenkeel.engine.storage.ItemStore;
@@ -35,6 +36,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The replicas of one node, together with the log, store, messenger and support state that they
@@ -54,6 +56,7 @@ public final class StorageNode implements AutoCloseable {
   private final Checkpointer checkpointer;
   private final TaskRunner runner;
   private final Preloading preloading;
+  private volatile Predicate<Feature> allowedFeatures = feature -> feature.isIn(Feature.OLDEST);
   private final Ticker ticker;
   private final ReplicaRemover replicaRemover;
   private final Healer healer;
@@ -556,14 +559,23 @@ public final class StorageNode implements AutoCloseable {
     }
   }
 
-  /// Takes over the listeners, handlers, limits, loader and scheduler of this node's previous
-  /// instance.
+  /// Until this is called, replicas store only the formats of the oldest cluster version.
+  public void setAllowedFeatures(Predicate<Feature> isAllowed) {
+    allowedFeatures = isAllowed;
+  }
+
+  boolean allows(Feature feature) {
+    return allowedFeatures.test(feature);
+  }
+
+  /// Takes over everything that the process has connected to this node's previous instance.
   public void takeOverFrom(StorageNode previous) {
     changeListeners.addAll(previous.changeListeners);
     dispatcher.takeOverFrom(previous.dispatcher);
     limits().enableLike(previous.limits());
     preloading.takeOverFrom(previous.preloading);
     jobs().takeOverFrom(previous.jobs());
+    allowedFeatures = previous.allowedFeatures;
     replicas.all().stream().filter(StorageReplica::serves).forEach(this::notifyChangeListeners);
   }
 }

@@ -123,7 +123,10 @@ public final class StoreSamples {
       }
       case CHANGE_RECORD -> {
         ChangeRecord change = ChangeRecord.decode(ChangeRecords.position(key), value);
-        yield new Decoded(change).mark("change version " + value[0]).writes(value, change::encode);
+        Decoded decoded = new Decoded(change).mark("change version " + value[0]);
+        yield change.encodedBytes() == value.length
+            ? decoded.writes(value, change::encode)
+            : decoded.mark("delta in a change record");
       }
       case EXPIRY_ENTRY ->
           new Decoded(List.of(StoredKeys.expirySecond(key), StoredKeys.expiringItem(group, key)))

@@ -63,6 +63,7 @@ final class Operator {
   /// the health of older nodes is only an estimate.
   void actAmidUpgrade() {
     calls.once(calls.anyProcess(), "SetLogLevel", "{'Level':'warn'}");
+    new SizeLimits(calls).checkOldImages();
     witness.split();
     witness.checkBackup();
     admin.tryOnce("VerifyArchive", "{}");

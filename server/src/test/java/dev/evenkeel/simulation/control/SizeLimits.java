@@ -1,5 +1,7 @@
 package dev.evenkeel.simulation.control;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.platform.environment.Network;
 import dev.evenkeel.simulation.ClientResponse;
@@ -8,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Valid items and tables that together exceed the size of one message between nodes.
 final class SizeLimits {
@@ -52,6 +55,26 @@ final class SizeLimits {
         checks.subList(0, fitting),
         "\"ConditionalCheckFailed\"");
     calls.delete(TABLE);
+  }
+
+  /// The stream of a large item must have whole old images, however they are stored.
+  void checkOldImages() {
+    String table = "document";
+    calls.create(table, Witness.STREAM.replace("KEYS_ONLY", "OLD_IMAGE"));
+    String arn = Calls.member(calls.ok("DescribeTable", Calls.named(table)), "LatestStreamArn");
+    List<String> versions =
+        Stream.of("first", "the second", "third", "last")
+            .map(each -> "abc".repeat(999) + each + "xyz".repeat(999))
+            .toList();
+    for (String text : versions) {
+      calls.ok(
+          "PutItem",
+          "{'TableName':'%s','Item':{'p':{'S':'k'},'v':{'S':'%s'}}}".formatted(table, text));
+    }
+    calls.delete(table);
+    assertThat(calls.readStream(arn).stream().flatMap(page -> page.strings("v").stream()))
+        .containsAll(versions.subList(0, 3))
+        .isSubsetOf(versions);
   }
 
   private void expect(ZonedNode process, String operation, List<String> actions, String text) {
