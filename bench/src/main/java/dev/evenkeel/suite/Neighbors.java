@@ -19,7 +19,7 @@ final class Neighbors {
   static List<Figure> none(Testbed bed) {
     WindowPairs pairs = new WindowPairs();
     try (Traffic quiet = bed.quietTraffic()) {
-      windows(bed, quiet).forEach(steady -> pairs.add(steady, quiet.window(bed.plan().round())));
+      windows(bed, quiet).forEach(steady -> pairs.add(steady, quiet.window(bed.window())));
     }
     return List.of(
         pairs.figure("No disturbance", 0.8, 1.25, "processes: " + bed.nodes().all().size()));
@@ -117,7 +117,7 @@ final class Neighbors {
     try (Traffic quiet = bed.quietTraffic()) {
       List<Latencies> before = windows(bed, quiet);
       try (Traffic noisy = workload.get()) {
-        before.forEach(steady -> pairs.add(steady, quiet.window(bed.plan().round())));
+        before.forEach(steady -> pairs.add(steady, quiet.window(bed.window())));
         noisy.requireNoFailure();
         return pairs.figure(
             name, 0, RATIO_MAX, Text.of("the neighbor achieved %,.0f/s", noisy.throughput()));
@@ -127,7 +127,7 @@ final class Neighbors {
 
   private static List<Latencies> windows(Testbed bed, Traffic quiet) {
     return IntStream.range(0, bed.plan().rounds() + 2)
-        .mapToObj(_ -> quiet.window(bed.plan().round()))
+        .mapToObj(_ -> quiet.window(bed.window()))
         .toList();
   }
 }

@@ -162,7 +162,7 @@ final class Predictability {
     double[] seconds = new double[Math.min(plan.rounds(), JOB_ROUNDS_MAX)];
     for (int round = 0; round < seconds.length; round++) {
       try (Traffic quiet = bed.quietTraffic()) {
-        Latencies steady = quiet.window(plan.round().multipliedBy(2));
+        Latencies steady = quiet.window(bed.window());
         int from = quiet.position();
         seconds[round] = time(cluster, job);
         // Even the shortest job needs enough requests for a p99.

@@ -1,6 +1,7 @@
 package dev.evenkeel.suite;
 
 import dev.evenkeel.tools.bench.BenchFailure;
+import dev.evenkeel.tools.canary.Canary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,10 +13,10 @@ import java.util.function.IntFunction;
 /// Warm servers with an aged store and a quiet table, which several measurements share.
 final class Testbed implements AutoCloseable {
   static final String QUIET = "quiet";
-  static final int ITEMS = 50_000;
+  static final int ITEMS = 20_000;
 
-  /// The quiet table's requests per second.
-  static final int RATE = 500;
+  /// The quiet table's requests per second. Three nodes then leave about half of two cores idle.
+  static final int RATE = 300;
 
   private static final int CLIENTS = 30;
   private static final int LOADERS = 6;
@@ -125,6 +126,11 @@ final class Testbed implements AutoCloseable {
 
   Plan plan() {
     return plan;
+  }
+
+  /// Returns the length of a window. In a cluster, it covers one round of the canaries.
+  Duration window() {
+    return nodes.all().size() > 1 ? Canary.INTERVAL : plan.round();
   }
 
   Nodes nodes() {
