@@ -30,6 +30,7 @@ import dev.evenkeel.platform.runtime.EndpointTls;
 import dev.evenkeel.platform.runtime.MallocTrimmer;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.runtime.S3ObjectStore;
+import dev.evenkeel.platform.runtime.YieldingThreads;
 import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.platform.task.TaskRunner;
@@ -190,9 +191,7 @@ final class Node implements Launcher.Running {
     access.provideKeys(accessKeys, topology, environment.tasks(), isNewCluster);
     topology.ready();
     NodeState state = startHealthMonitor(database, topology, environment, runner);
-    MallocTrimmer memory =
-        MallocTrimmer.ofProcess(() -> database.nodes().forEach(StorageNode::requestFlush));
-    runner.start(BackgroundTask.every("malloc-trimmer", MallocTrimmer.POLL_INTERVAL, memory::poll));
+    tuneProcess(database, runner);
     Clock time = agreedTime(opened);
     Backend started =
         new Backend(
@@ -221,6 +220,15 @@ final class Node implements Launcher.Running {
     if (warmsUp) {
       lifecycle.add(monitoring.startWarmUp(database, accessKeys, time));
     }
+  }
+
+  private static void tuneProcess(Database database, TaskRunner runner) {
+    MallocTrimmer memory =
+        MallocTrimmer.ofProcess(() -> database.nodes().forEach(StorageNode::requestFlush));
+    runner.start(BackgroundTask.every("malloc-trimmer", MallocTrimmer.POLL_INTERVAL, memory::poll));
+    runner.start(
+        BackgroundTask.every(
+            "yielding-threads", YieldingThreads.POLL_INTERVAL, new YieldingThreads()::poll));
   }
 
   private HttpEndpoint openStarting(InetSocketAddress bind, Starting state) throws IOException {
