@@ -23,7 +23,7 @@ final class FairQueues {
   static final Duration SLICE = Duration.ofMillis(1);
 
   /// The queueing delay that one table may cause behind the endpoint.
-  static final Duration DELAY_TARGET = Duration.ofMillis(25);
+  static final Duration DELAY_TARGET = Duration.ofMillis(20);
 
   /// The same for a table that is alone. More requests in flight share more syncs and messages.
   static final Duration SOLE_DELAY_TARGET = Duration.ofMillis(200);

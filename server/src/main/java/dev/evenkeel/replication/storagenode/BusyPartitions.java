@@ -1,5 +1,6 @@
 package dev.evenkeel.replication.storagenode;
 
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
@@ -11,6 +12,10 @@ import java.util.TreeMap;
 final class BusyPartitions {
   /// The minimum load to report, in half units per second.
   private static final long RATE_MIN = 200;
+
+  /// A node with this total load reports at least one partition, if only with a load of 0. That
+  /// shows a starting node that the cluster has clients, and does not affect placement.
+  private static final long TOTAL_MIN = 100;
 
   /// The maximum number of partitions to report, busiest first.
   private static final int REPORTED_MAX = 16;
@@ -43,6 +48,9 @@ final class BusyPartitions {
             Comparator.comparingDouble((Map.Entry<Long, Rate> each) -> -each.getValue().perSecond))
         .limit(REPORTED_MAX)
         .forEach(each -> busy.put(each.getKey(), (long) each.getValue().perSecond));
+    if (busy.isEmpty() && rates.values().stream().mapToDouble(Rate::perSecond).sum() >= TOTAL_MIN) {
+      busy.put(Collections.min(rates.keySet()), 0L);
+    }
     return busy;
   }
 }

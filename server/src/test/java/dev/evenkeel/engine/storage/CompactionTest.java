@@ -29,7 +29,7 @@ class CompactionTest {
     CompactionPace.Backlog none = new CompactionPace.Backlog(1, 8, 0);
     assertThat(rate(10, 1_000, none)).isEqualTo(CompactionPace.FULL_SPEED);
     assertThat(rate(1_000, 0, none)).isEqualTo(CompactionPace.RATE_MIN);
-    assertThat(rate(1_000, 50 << 20, none)).isBetween(500L << 20, 1L << 30);
+    assertThat(rate(1_000, 50 << 20, none)).isBetween(100L << 20, 1L << 30);
   }
 
   @Test

@@ -52,7 +52,7 @@ class ReadyWhenWarmTest {
   }
 
   private void load() {
-    cluster.load(SECOND / 800, cluster.nodes.subList(0, 2));
+    cluster.load(SECOND / 250, cluster.nodes.subList(0, 2));
     cluster.sleep(25 * SECOND);
   }
 
