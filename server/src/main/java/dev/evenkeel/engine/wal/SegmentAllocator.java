@@ -26,6 +26,12 @@ final class SegmentAllocator {
   /// sync on the device for 100 ms or more.
   private static final int CHUNK_BYTES = 1 << 20;
 
+  /// With less free space than this multiple of the log's reserve, only a few spares are kept. It
+  /// exceeds the node's largest reserve, so the other spares never stop writes.
+  private static final int TIGHT_RESERVES = 40;
+
+  private static final int TIGHT_SPARES_MAX = 2;
+
   private final Disk disk;
   private final Tasks tasks;
   private final Executor executor;
@@ -146,6 +152,7 @@ final class SegmentAllocator {
       return;
     }
     tryReclaim();
+    deleteSurplusSpares();
     boolean low = !hasFree(0);
     if (low != spaceLow) {
       spaceLow = low;
@@ -156,6 +163,17 @@ final class SegmentAllocator {
     }
     tryPrepare();
     pollTimer = tasks.after(options.spaceCheckInterval(), () -> executor.execute(this::poll));
+  }
+
+  private void deleteSurplusSpares() {
+    try {
+      while (spares.size() > TIGHT_SPARES_MAX
+          && !hasFree(TIGHT_RESERVES * options.reserveBytes())) {
+        disk.delete(directory.spare(spares.removeLast()));
+      }
+    } catch (IOException e) {
+      warn("cannot delete a spare segment", e);
+    }
   }
 
   private boolean hasFree(long bytes) {

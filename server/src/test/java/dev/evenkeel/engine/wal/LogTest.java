@@ -264,6 +264,24 @@ class LogTest {
   }
 
   @Test
+  void mostSparesAreDeletedBeforeTheDiskIsFull() throws IOException {
+    LogOptions options =
+        new LogOptions(
+            "log", 32 << 10, 32 << 10, 16 << 10, 48 << 10, 16 << 10, 5, Duration.ofSeconds(1));
+    LogRun run = LogRun.begin(6, options);
+    fill(run, 7);
+    run.release(1, run.model().group(1).durable);
+    run.world().passTime(options.spaceCheckInterval());
+    assertThat(run.world().files("spare-")).hasSize(5);
+
+    run.world().disk().faults().capacityBytes(512 << 10);
+    run.world().passTime(options.spaceCheckInterval());
+
+    assertThat(run.world().files("spare-")).hasSize(2);
+    run.reopen();
+  }
+
+  @Test
   void fullDiskRejectsAppendsUntilSpaceIsFreed() throws IOException {
     LogRun run = LogRun.begin(12);
     append(run, 1, 1);
