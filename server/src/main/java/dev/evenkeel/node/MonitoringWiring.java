@@ -137,7 +137,7 @@ record MonitoringWiring(
     return task::stop;
   }
 
-  /// Warms up the process, and then announces that it serves clients.
+  /// Warms up the process, and then marks it as warm.
   ///
   /// @return stops the warm-up
   AutoCloseable startWarmUp(Database database, AccessKeys keys, Clock time) {
@@ -146,7 +146,7 @@ record MonitoringWiring(
             canary("", keys, time),
             NodeIdentity.node(database.nodes().self()),
             database.monitoring()::requestCanaryLeadership);
-    environment.tasks().fork("warm-up", () -> warmUp.run(database::announceServing));
+    warmUp.start(environment.tasks(), () -> database.nodes().peers().setWarmingUp(false));
     return warmUp;
   }
 

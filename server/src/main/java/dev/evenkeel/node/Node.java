@@ -203,10 +203,9 @@ final class Node implements Launcher.Running {
             environment.tasks()::registerEventLoop,
             new PeerGate(database.globalTables(), time, neighbours));
     boolean warmsUp = member != null && database.monitoring().needsWarmUp();
+    database.nodes().peers().setWarmingUp(warmsUp);
     serve(started, early, bind);
-    if (!warmsUp) {
-      database.announceServing();
-    }
+    database.announceServing();
     watch.started();
     new KeyTasks(settings, accessKeys, topology, database).start(runner, archivedKeys);
     MonitoringWiring monitoring = startMonitoring(database, environment, runner);

@@ -55,7 +55,7 @@ final class ServingState implements NodeState {
   public void checkReadiness(Consumer<Health> done) {
     if (stopped.isDone()) {
       done.accept(stopping());
-    } else if (database.nodes().peers().isStarting()) {
+    } else if (database.nodes().peers().isWarmingUp()) {
       done.accept(new Health(false, Map.of("reason", "warming up")));
     } else {
       database.readiness().check(done);

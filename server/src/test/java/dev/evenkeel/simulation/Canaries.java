@@ -8,6 +8,7 @@ import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.platform.telemetry.Telemetry;
+import dev.evenkeel.replication.storagenode.Peers;
 import dev.evenkeel.tools.canary.Canary;
 import dev.evenkeel.tools.canary.WarmUp;
 import dev.evenkeel.tools.client.ClientException;
@@ -62,13 +63,11 @@ public final class Canaries {
     Canary canary = new Canary(setup);
     WarmUp warmUp =
         new WarmUp(setup, node.number(), database.monitoring()::requestCanaryLeadership);
-    node.whenStarted(_ -> {
-      if (database.monitoring().needsWarmUp()) {
-        environment.tasks().fork("warm-up", () -> warmUp.run(database::announceServing));
-      } else {
-        database.announceServing();
-      }
-    });
+    if (database.monitoring().needsWarmUp()) {
+      Peers peers = database.nodes().peers();
+      peers.setWarmingUp(true);
+      warmUp.start(environment.tasks(), () -> peers.setWarmingUp(false));
+    }
     new TaskRunner(environment, new Telemetry())
         .start(
             BackgroundTask.every(

@@ -295,8 +295,8 @@ public final class ZonedNode {
                   .withGlobal(region.global(environment))
                   .withArchive(archive, region.archived(), ScratchStore::inMemory)
                   .options());
-      region.opened(this, environment, database);
       started.accept(database);
+      region.opened(this, environment, database);
       return database;
     } catch (ApiException e) {
       throw new IOException(e.getMessage(), e);

@@ -14,7 +14,7 @@ public final class Inventories {
   /// Lists the node's replicas. Takes time proportional to their number, so do not call it on an
   /// event loop.
   public static Inventory of(StorageNode node) {
-    return of(node, false);
+    return of(node, node.peers().isWarmingUp());
   }
 
   /// @param isStarting whether to list followers as incomplete, so that a rolling restart waits

@@ -47,6 +47,8 @@ public final class Peers {
   /// Null until the process serves clients.
   private volatile @Nullable Function<MonitoringMessage.GetVerdict, HealthVerdict> verdicts;
 
+  private volatile boolean isWarmingUp;
+
   /// The number of key reminders sent, used to pick the next peer. Accessed by one thread only.
   private int resendCount;
 
@@ -107,8 +109,17 @@ public final class Peers {
     verdicts = source;
   }
 
-  public boolean isStarting() {
-    return verdicts == null;
+  boolean isStarting() {
+    return verdicts == null || isWarmingUp;
+  }
+
+  /// During its warm-up, a process is not ready, and its replicas do not count as healthy.
+  public void setWarmingUp(boolean warmsUp) {
+    isWarmingUp = warmsUp;
+  }
+
+  public boolean isWarmingUp() {
+    return isWarmingUp;
   }
 
   NodeMessage verdict(MonitoringMessage.GetVerdict request) {

@@ -1,5 +1,6 @@
 package dev.evenkeel.tools.canary;
 
+import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.Transport;
 import java.time.Duration;
@@ -30,10 +31,23 @@ public final class WarmUp implements AutoCloseable {
     this.requestLeadership = requestLeadership;
   }
 
-  /// Blocks until the process is warm or the time is up.
-  ///
-  /// @param done runs afterwards, also after a failure, unless this has been closed
-  public void run(Runnable done) {
+  /// @param done runs when the probes have ended, and also when the time is up
+  public void start(Tasks tasks, Runnable done) {
+    tasks.after(
+        TIME_MAX,
+        () -> {
+          close();
+          done.run();
+        });
+    tasks.fork(
+        "warm-up",
+        () -> {
+          run();
+          done.run();
+        });
+  }
+
+  private void run() {
     try {
       probe(setup.fixed().get().getFirst());
     } catch (ClientException e) {
@@ -42,17 +56,13 @@ public final class WarmUp implements AutoCloseable {
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
-    if (!isClosed) {
-      done.run();
-    }
   }
 
   private void probe(Transport.Endpoint own) throws ClientException, InterruptedException {
-    long deadline = setup.clock().monotonicNanos() + TIME_MAX.toNanos();
     Probe probe = new Probe(setup.transport(), setup.clock(), "warm-up/" + setup.run() + "/");
     Plan plan = Plan.NONE;
     List<Plan.Key> led = List.of();
-    for (int i = 0; i < PROBES && !isClosed && setup.clock().monotonicNanos() - deadline < 0; i++) {
+    for (int i = 0; i < PROBES && !isClosed; i++) {
       if (i % PROBES_PER_PLAN != 0) {
         List<Plan.Key> keys = i % 2 == 0 || led.isEmpty() ? plan.targets() : led;
         probe.writeAndRead(own, plan, keys.get(i / 2 % keys.size()));

@@ -46,7 +46,7 @@ class ReadyWhenWarmTest {
     cluster.isLoading = false;
     cluster.canaries.cut((_, to) -> to == 3);
 
-    cluster.sleep(17 * SECOND);
+    cluster.sleep(12 * SECOND);
 
     assertThat(isWarmingUp()).isFalse();
   }
@@ -63,6 +63,6 @@ class ReadyWhenWarmTest {
   }
 
   private boolean isWarmingUp() {
-    return Objects.requireNonNull(node.storage()).peers().isStarting();
+    return Objects.requireNonNull(node.storage()).peers().isWarmingUp();
   }
 }
