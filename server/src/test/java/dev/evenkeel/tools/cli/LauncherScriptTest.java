@@ -201,6 +201,9 @@ class LauncherScriptTest {
 
   @Test
   void worksWithoutHomeVariable() throws Exception {
+    assumeTrue(
+        new ProcessBuilder("/bin/bash", "-c", "unset HOME; test -w ~").start().waitFor() == 0,
+        "this user has no writable home directory");
     variables.remove("HOME");
     assertThat(run("start").code()).isZero();
   }
