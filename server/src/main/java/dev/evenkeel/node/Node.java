@@ -27,7 +27,7 @@ import dev.evenkeel.node.topology.Topology;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.runtime.EndpointTls;
-import dev.evenkeel.platform.runtime.MallocTrimmer;
+import dev.evenkeel.platform.runtime.IdleMemory;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.runtime.S3ObjectStore;
 import dev.evenkeel.platform.runtime.YieldingThreads;
@@ -222,9 +222,9 @@ final class Node implements Launcher.Running {
   }
 
   private static void tuneProcess(Database database, TaskRunner runner) {
-    MallocTrimmer memory =
-        MallocTrimmer.ofProcess(() -> database.nodes().forEach(StorageNode::requestFlush));
-    runner.start(BackgroundTask.every("malloc-trimmer", MallocTrimmer.POLL_INTERVAL, memory::poll));
+    IdleMemory memory =
+        IdleMemory.ofProcess(() -> database.nodes().forEach(StorageNode::requestFlush));
+    runner.start(BackgroundTask.every("malloc-trimmer", IdleMemory.POLL_INTERVAL, memory::poll));
     runner.start(
         BackgroundTask.every(
             "yielding-threads", YieldingThreads.POLL_INTERVAL, new YieldingThreads()::poll));

@@ -47,8 +47,7 @@
 /// archive's storage. The AWS SDK is loaded on the first S3 request. [S3Connection] sets the
 /// timeouts, and [S3Failure] turns errors into advice for the operator.
 ///
-/// **Memory.** [MallocTrimmer] returns unused `malloc` memory to the system when the process is
-/// idle.
+/// **Memory.** [IdleMemory] returns unused `malloc` memory to the system when the process is idle.
 ///
 /// Out of scope: the content of frames, client sockets and process exit.
 @NullMarked

@@ -5,13 +5,15 @@ import java.lang.foreign.Linker;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.time.Duration;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// Returns memory cached by `malloc` to the operating system when the process is idle.
+/// Returns free heap and memory cached by `malloc` to the operating system when the process is
+/// idle.
 ///
 /// It does nothing under load, because freed memory is soon reused and faulting in a new page costs
 /// as much as a small request. Not thread-safe.
-public final class MallocTrimmer {
+public final class IdleMemory {
   /// How often to poll.
   public static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
 
@@ -23,6 +25,7 @@ public final class MallocTrimmer {
   private static final int TRIM_COUNT = 6;
 
   private final Supplier<Duration> cpuTime;
+  private final Consumer<Boolean> onBusy;
   private final Runnable releaseCaches;
   private final Runnable trimmer;
   private Duration lastCpuTime = Duration.ZERO;
@@ -31,24 +34,32 @@ public final class MallocTrimmer {
   private int trimsDue;
 
   /// @param cpuTime supplies the CPU time that the process has used since it started
-  MallocTrimmer(Supplier<Duration> cpuTime, Runnable releaseCaches, Runnable trimmer) {
+  /// @param onBusy receives at every poll whether the process is busy
+  IdleMemory(
+      Supplier<Duration> cpuTime,
+      Consumer<Boolean> onBusy,
+      Runnable releaseCaches,
+      Runnable trimmer) {
     this.cpuTime = cpuTime;
+    this.onBusy = onBusy;
     this.releaseCaches = releaseCaches;
     this.trimmer = trimmer;
   }
 
   /// @param releaseCaches asks components to release the memory that they hold for future work
-  public static MallocTrimmer ofProcess(Runnable releaseCaches) {
-    return new MallocTrimmer(
+  public static IdleMemory ofProcess(Runnable releaseCaches) {
+    return new IdleMemory(
         () -> ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO),
+        new HeapSizing()::setBusy,
         releaseCaches,
-        MallocTrimmer::trim);
+        IdleMemory::trim);
   }
 
   public void poll() {
     Duration now = cpuTime.get();
     boolean isBusy = now.minus(lastCpuTime).compareTo(IDLE_CPU_TIME) > 0;
     lastCpuTime = now;
+    onBusy.accept(isBusy);
     if (isBusy) {
       trimsDue = TRIM_COUNT;
     } else if (trimsDue > 0) {
