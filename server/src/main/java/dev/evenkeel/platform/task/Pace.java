@@ -62,7 +62,12 @@ public final class Pace {
   ///
   /// @param efficient the size on an idle server
   public int stepSize(int efficient) {
-    return scheduler.isBusy() ? Math.min(efficient, work.slice()) : efficient;
+    return stepSize(efficient, 1);
+  }
+
+  /// Like [#stepSize(int)], for a step whose work is spread over several slices.
+  public int stepSize(int efficient, int slices) {
+    return scheduler.isBusy() ? (int) Math.min(efficient, (long) slices * work.slice()) : efficient;
   }
 
   Work work() {

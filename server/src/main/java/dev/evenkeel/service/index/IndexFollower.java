@@ -38,6 +38,10 @@ final class IndexFollower {
   /// Added to that delay per index partition, which bounds the total rate of retries.
   private static final Duration PARENT_RETRY_SPACING = Duration.ofMillis(1);
 
+  /// A backfill page becomes one replicated write for each index partition. Such a write costs the
+  /// cluster more than a slice of items does, so each gets this many slices.
+  private static final int SLICES_PER_BATCH = 2;
+
   /// The state after a step.
   ///
   /// @param floor a position up to which nothing remains to be sent, or null if unknown
@@ -284,7 +288,9 @@ final class IndexFollower {
 
   private Round read(IndexPosition from, long applied, boolean hasItems) throws IOException {
     Pace pace = propagator.backfillPace();
-    Round round = new RoundReader(base, index, options, pace).read(from, applied, hasItems);
+    int pageBytes =
+        pace.stepSize(Math.toIntExact(options.bytesMax()), SLICES_PER_BATCH * partitioning.count());
+    Round round = new RoundReader(base, index, options, pageBytes).read(from, applied, hasItems);
     requireLeadership();
     if (ChangeRecords.trimmed(base.store(), base.group()).compareTo(from.upTo()) > 0) {
       session = null;

@@ -13,7 +13,6 @@ import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.AttributeValue.Bytes;
 import dev.evenkeel.data.model.GlobalIndex;
-import dev.evenkeel.platform.task.Pace;
 import dev.evenkeel.replication.partition.ChangeRecords;
 import dev.evenkeel.replication.replica.StorageReplica;
 import java.io.IOException;
@@ -22,8 +21,8 @@ import java.util.List;
 
 /// Reads a [Round] from a table partition's replica. Blocks on disk I/O.
 ///
-/// @param pace determines the size of a backfill page
-record RoundReader(StorageReplica base, GlobalIndex index, IndexOptions options, Pace pace) {
+/// @param pageBytes the size of a backfill page
+record RoundReader(StorageReplica base, GlobalIndex index, IndexOptions options, int pageBytes) {
   /// Reads the changes, and the next page of items to backfill, after a position.
   ///
   /// @param applied a slot that the replica has applied
@@ -54,7 +53,7 @@ record RoundReader(StorageReplica base, GlobalIndex index, IndexOptions options,
             new StoredKeys.Range(from, all.to()),
             false,
             options.backfillItemsMax(),
-            pace.stepSize(Math.toIntExact(options.bytesMax())),
+            pageBytes,
             null,
             null);
     return switch (base.readForNode(read)) {
