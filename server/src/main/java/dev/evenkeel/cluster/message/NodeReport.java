@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// @param archiveReport null if the node does not archive
 /// @param version [#VERSION], or 0 if the node has not reported yet
 /// @param lossy whether other nodes should lead, because the node is shutting down, its network is
-///   losing packets or clients' failures point to it
+///   slow or losing packets, or clients' failures point to it
 /// @param spareBytes the free disk space beyond the node's reserve; negative while the reserve is
 ///   in use, and 0 if the node's release does not report it
 /// @param delays longest first

@@ -48,6 +48,7 @@ final class DelayMonitor {
 
   private volatile List<NodeDelay> delays = List.of();
   private volatile long roundTripNanos;
+  private volatile long ownRoundTripNanos;
 
   /// The recent values of one delay.
   private static final class Series {
@@ -83,7 +84,6 @@ final class DelayMonitor {
 
     void report(NodeDelay.Source source, int peer, List<NodeDelay> into) {
       if (peak() >= NOTICEABLE_NANOS) {
-
         into.add(new NodeDelay(source, peer, millis(peak()), isLasting));
       }
     }
@@ -132,7 +132,6 @@ final class DelayMonitor {
       if (now - periodStart >= ROUND_TRIP_NANOS) {
         series.add(Math.min(sum / count, lastAverage), threadNanos, now);
         lastAverage = sum / count;
-
         periodStart = now;
         sum = 0;
         count = 0;
@@ -173,12 +172,14 @@ final class DelayMonitor {
       threads.add(networkNanos, Long.MAX_VALUE, now);
       disk.add(syncNanos, threads.peak(), now);
       links.values().removeIf(link -> now - link.periodStart > 2 * PEAK_NANOS);
-      roundTripNanos =
+      long[] roundTrips =
           links.values().stream()
               .mapToLong(
                   link -> Math.max(link.shortestEver, link.recent.nanos() - 2 * threads.peak()))
-              .max()
-              .orElse(0);
+              .sorted()
+              .toArray();
+      roundTripNanos = roundTrips.length == 0 ? 0 : roundTrips[roundTrips.length - 1];
+      ownRoundTripNanos = roundTrips.length < 2 ? 0 : roundTrips[(roundTrips.length - 1) / 2];
       threads.report(NodeDelay.Source.CPU, 0, all);
       disk.report(NodeDelay.Source.DISK, 0, all);
       diskMin.add(syncNanos, now);
@@ -194,6 +195,12 @@ final class DelayMonitor {
   /// Returns the round trip to the most distant peer, without the part that busy threads may cause.
   long roundTripNanos() {
     return roundTripNanos;
+  }
+
+  /// Like [#roundTripNanos], but for most peers and at least two. Both ends of a slow link measure
+  /// it, so only such a delay points to this node.
+  long ownRoundTripNanos() {
+    return ownRoundTripNanos;
   }
 
   List<NodeDelay> delays() {

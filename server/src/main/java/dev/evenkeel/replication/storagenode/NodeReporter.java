@@ -28,10 +28,12 @@ final class NodeReporter {
   /// The minimum interval between summing the sizes of all replicas, because there may be many.
   private static final long SUM_INTERVAL_NANOS = Duration.ofSeconds(3).toNanos();
 
-  /// The log is slow if a sync takes longer than the lease duration divided by this.
+  /// The log or the network is slow if a sync or a round trip takes longer than the lease duration
+  /// divided by this.
   private static final int SLOW_DIVISOR = 4;
 
-  /// Hysteresis: a slow log recovers once its sync time falls to the threshold divided by this.
+  /// Hysteresis: a slow log or network recovers once its delay falls to the threshold divided by
+  /// this.
   private static final int RECOVERY_DIVISOR = 4;
 
   private final Clock clock;
@@ -53,6 +55,7 @@ final class NodeReporter {
   private volatile long summedAt;
   private volatile boolean slow;
   private volatile boolean lossy;
+  private volatile boolean hasSlowLinks;
 
   /// Until when an alarm keeps this node from leading, on the monotonic clock.
   private volatile long avoidUntil;
@@ -131,18 +134,40 @@ final class NodeReporter {
     return demand;
   }
 
-  /// Checks whether other nodes should lead because this node's log is slow or its network is
-  /// losing packets. Neither counts as a failure: the node keeps its replicas and serves requests.
+  /// Checks whether other nodes should lead because this node's log or network is slow, or loses
+  /// packets. None of that counts as a failure: the node keeps its replicas and serves requests.
   ///
   /// @return whether this, or the effect of [#avoidLeadership], has changed
   boolean poll() {
     long delay = log.syncNanos(clock.monotonicNanos());
     delays.poll(delay, environment.queueDelayNanos(), clock.monotonicNanos());
     boolean before = slow;
-    slow = delay > (before ? slowNanos / RECOVERY_DIVISOR : slowNanos);
+    slow = isSlow(delay, before);
     boolean avoided = avoids;
     avoids = avoidUntil - clock.monotonicNanos() > 0;
-    return checkPacketLoss() || slow != before || avoids != avoided;
+    boolean linksChanged = checkLinks();
+    return checkPacketLoss() || linksChanged || slow != before || avoids != avoided;
+  }
+
+  private boolean isSlow(long nanos, boolean wasSlow) {
+    return nanos > (wasSlow ? slowNanos / RECOVERY_DIVISOR : slowNanos);
+  }
+
+  /// A leader's lease can expire before the renewal returns. Its heartbeats still reach the
+  /// followers, so they would never replace it.
+  private boolean checkLinks() {
+    if (isSlow(delays.ownRoundTripNanos(), hasSlowLinks) == hasSlowLinks) {
+      return false;
+    }
+    hasSlowLinks = !hasSlowLinks;
+    if (hasSlowLinks) {
+      LOGGER.log(
+          System.Logger.Level.WARNING,
+          "this node has slow links to most other nodes and avoids leadership; check its network");
+    } else {
+      LOGGER.log(System.Logger.Level.INFO, "this node's links are no longer slow");
+    }
+    return true;
   }
 
   private boolean checkPacketLoss() {
@@ -181,7 +206,7 @@ final class NodeReporter {
   }
 
   boolean avoidsLeadership() {
-    return lossy || avoids;
+    return lossy || hasSlowLinks || avoids;
   }
 
   boolean isSlow() {

@@ -200,6 +200,22 @@ class PartialCutTest {
     assertWritesSucceed();
   }
 
+  /// From 800 ms in each direction, the node's leases expire before they are renewed.
+  @ParameterizedTest
+  @ValueSource(ints = {300, 850, 1_100})
+  void aNodeWithSlowLinksLeadsNothingUntilTheyRecover(int millis) {
+    assertThat(led(1)).isPositive();
+    long nanos = Duration.ofMillis(millis).toNanos();
+    for (int other = 2; other <= ROUTER; other++) {
+      region.network().wire(1, other).delay(nanos, nanos + 1);
+      region.network().wire(other, 1).delay(nanos, nanos + 1);
+    }
+    assertWritesSucceed(0);
+    assertThat(led(1)).isZero();
+    region.network().heal();
+    calls.await(() -> led(1) > 0);
+  }
+
   @Test
   void aNodeThatLosesPacketsLeadsNothingUntilTheLossEnds() {
     assertThat(led(1)).isPositive();
