@@ -32,6 +32,12 @@ public interface ReplicaLocator {
   /// replica for an eventually consistent read.
   List<Long> nodes(long group, boolean consistent);
 
+  /// Returns the first of the [#nodes] for a consistent request, or 0 if the caller must list them.
+  /// Most requests need no other, and the list grows with the cluster.
+  default long knownLeader(long group) {
+    return 0;
+  }
+
   /// Returns this process's view of which node leads each group.
   RouteMap routes();
 

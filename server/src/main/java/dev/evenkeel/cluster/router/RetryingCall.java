@@ -108,12 +108,11 @@ final class RetryingCall<O extends Outcome> {
       return;
     }
     long group = request.group();
-    List<Long> nodes = replicas.nodes(group, request.consistent());
-    if (nodes.isEmpty()) {
+    long node = hint != 0 ? hint : nextCandidate(group);
+    if (node == 0) {
       retryLater();
       return;
     }
-    long node = hint != 0 ? hint : nodes.get(tried++ % nodes.size());
     lastNode = node;
     LocalReplica replica = replicas.local(node, group);
     if (replica != null) {
@@ -129,6 +128,13 @@ final class RetryingCall<O extends Outcome> {
       Duration remaining = Duration.ofNanos(deadline - environment.clock().monotonicNanos());
       replicas.call(node, new ReplicaMessage.ReplicaRequest(request), remaining, this::onResponse);
     }
+  }
+
+  /// Returns 0 if there is none.
+  private long nextCandidate(long group) {
+    long leader = tried == 0 && request.consistent() ? replicas.knownLeader(group) : 0;
+    List<Long> nodes = leader != 0 ? List.of(leader) : replicas.nodes(group, request.consistent());
+    return nodes.isEmpty() ? 0 : nodes.get(tried++ % nodes.size());
   }
 
   /// Redirects the request to a child if its partition has been split.

@@ -133,6 +133,18 @@ public final class RegionReplicas implements ReplicaLocator, TableStatistics {
     return List.copyOf(order);
   }
 
+  @Override
+  public long knownLeader(long group) {
+    for (StorageNode node : nodes) {
+      StorageReplica replica = node.replica(group);
+      if (replica != null && replica.leader() != 0) {
+        return replica.leader();
+      }
+    }
+    Route route = routes().find(group);
+    return route == null ? 0 : route.leader();
+  }
+
   private List<Long> inThisZone(long group) {
     String home = zones.home();
     Route route = home.isEmpty() ? null : nodes.routes().find(group);

@@ -151,7 +151,8 @@ final class FairQueues {
     long end = clock.getAsLong();
     // A longer time is a pause of the thread, for which the table should not pay.
     queue.creditNanos -= Math.min(end - now, 2 * SLICE.toNanos());
-    if (queue.creditNanos <= 0) {
+    // Renewing the credit early lets a queue whose iterations are short continue without waiting.
+    if (queue.creditNanos <= SLICE.toNanos() / 2) {
       requestTurn(queue);
     }
     return end;
