@@ -42,7 +42,8 @@ public final class ClientTraffic {
     if (now - due >= 0 && nextPollAt.compareAndSet(due, now + POLL_INTERVAL_NANOS)) {
       long total = nodes.replicas().stream().mapToLong(this::requests).sum();
       if (lastTotal.getAndSet(total) != total) {
-        busyUntil = now + BUSY_NANOS;
+        // Only jobs poll. After a long gap the requests may be old, so the next poll decides.
+        busyUntil = now + (now - due > BUSY_NANOS ? 2 * POLL_INTERVAL_NANOS : BUSY_NANOS);
       }
     }
     return busyUntil - now > 0;
