@@ -9,31 +9,36 @@ import java.util.List;
 final class Compactions {
   private static final int RATE = 5_000;
   private static final int WINDOW_SECONDS = 5;
-  private static final int ITEMS_MAX = 3_000_000;
+  private static final int ITEMS = 3_000_000;
 
   private Compactions() {}
 
   static List<Figure> measure(Testbed bed) throws IOException {
-    int items = (int) Math.min(ITEMS_MAX, 10 * bed.plan().manyItems());
     long from = System.nanoTime();
-    bed.write(Testbed.QUIET, items, i -> Requests.putRequest(Requests.item(i)));
+    bed.write(Testbed.QUIET, ITEMS, i -> Requests.putRequest(Requests.item(i)));
     double loadSeconds = (System.nanoTime() - from) / 1e9;
     Latencies all;
-    try (Traffic writes = bed.traffic(128, RATE, (client, _) -> Testbed.overwrite(client, items))) {
+    Delays delays = new Delays(bed.nodes().all());
+    try (Traffic writes = bed.traffic(128, RATE, (client, _) -> Testbed.overwrite(client, ITEMS))) {
+      delays.startWindow();
       Traffic.pause(Duration.ofSeconds(1));
       all = writes.window(Duration.ofSeconds(3L * bed.plan().rounds() * WINDOW_SECONDS));
+      delays.endWindow();
     }
     double[] p99 =
         all.windows(RATE * WINDOW_SECONDS).stream().mapToDouble(Latencies::flooredP99).toArray();
     double ratio = Arrays.stream(p99).max().orElseThrow() / Median.of(p99);
     return List.of(
         new Figure(
-            Text.of("Steady writes to %,d items: worst p99 of 5 s against the median", items),
+            Text.of("Steady writes to %,d items: worst p99 of 5 s against the median", ITEMS),
             Text.of("%.1f ×", ratio),
             "≤ 3 ×",
             ratio <= 3 && all.failures() == 0,
             Text.of(
-                "loaded in %.0f s; %d failed; p99 of each window: %s",
-                loadSeconds, all.failures(), all.timeline(RATE * WINDOW_SECONDS, 99))));
+                "loaded in %.0f s; %d failed; p99 of each window: %s; %s",
+                loadSeconds,
+                all.failures(),
+                all.timeline(RATE * WINDOW_SECONDS, 99),
+                delays.summary())));
   }
 }

@@ -68,7 +68,11 @@ record Plan(
 
   /// Returns a copy with the given number of rounds per comparison.
   Plan withRounds(int count) {
+    return withRounds(count, round);
+  }
+
+  Plan withRounds(int count, Duration length) {
     return new Plan(
-        root, work, starts, warmup, count, round, halfLoad, fewItems, manyItems, smallItems);
+        root, work, starts, warmup, count, length, halfLoad, fewItems, manyItems, smallItems);
   }
 }

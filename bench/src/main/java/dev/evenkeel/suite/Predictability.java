@@ -17,6 +17,7 @@ final class Predictability {
   private static final String SATURATION = "saturation";
   private static final String CLUSTER_SATURATION = "cluster-saturation";
   private static final int JOB_ROUNDS_MAX = 5;
+  private static final int SHORT_JOB_SECONDS = 20;
   private static final double JOB_RATIO_MAX = 1.5;
 
   private interface Measurement {
@@ -32,6 +33,7 @@ final class Predictability {
   private final Plan plan;
   private final String name;
   private final List<Row> rows = new ArrayList<>();
+  private final List<String> jobs = new ArrayList<>();
   private final RatioChart chart =
       new RatioChart(
           "p99 latency during background work, relative to the steady state", JOB_RATIO_MAX);
@@ -78,6 +80,7 @@ final class Predictability {
   }
 
   private void job(String row, String title, Job preparation, Job job) {
+    jobs.add(row);
     onCluster(
         row,
         bed -> {
@@ -102,7 +105,7 @@ final class Predictability {
     }
     Collection<String> selected = chosen.isEmpty() ? names : chosen;
     here.run(selected, report);
-    if (chosen.isEmpty()) {
+    if (selected.containsAll(here.jobs)) {
       here.chart.write(plan.root().resolve("docs/images/predictability.svg"));
     }
     if (commit.isEmpty()) {
@@ -159,14 +162,17 @@ final class Predictability {
   private Figure compare(Testbed bed, Disturbances cluster, String title, Job job)
       throws IOException, BenchFailure {
     WindowPairs pairs = new WindowPairs();
-    double[] seconds = new double[Math.min(plan.rounds(), JOB_ROUNDS_MAX)];
-    for (int round = 0; round < seconds.length; round++) {
+    Delays delays = new Delays(bed.nodes().all());
+    List<Double> durations = new ArrayList<>();
+    while (needsRound(durations)) {
       try (Traffic quiet = bed.quietTraffic()) {
         Latencies steady = quiet.window(bed.window());
+        delays.startWindow();
         int from = quiet.position();
-        seconds[round] = time(cluster, job);
+        durations.add(time(cluster, job));
         // Even the shortest job needs enough requests for a p99.
         pairs.add(steady, quiet.between(from, Math.max(quiet.position(), from + 2 * Testbed.RATE)));
+        delays.endWindow();
       }
       cluster.cleanUp();
     }
@@ -175,13 +181,20 @@ final class Predictability {
     double idle = time(cluster, job);
     cluster.cleanUp();
     pairs.draw(chart, title);
+    double[] seconds = durations.stream().mapToDouble(Double::doubleValue).toArray();
     return pairs.figure(
         title,
         0,
         JOB_RATIO_MAX,
         Text.of(
-            "took %.1f s (%s), and %.1f s without requests",
-            Median.of(seconds), Text.range(seconds), idle));
+            "took %.1f s (%s), and %.1f s without requests; %s",
+            Median.of(seconds), Text.range(seconds), idle, delays.summary()));
+  }
+
+  /// A short job has few requests in each window, so it gets all rounds even in a quick run.
+  private boolean needsRound(List<Double> seconds) {
+    return seconds.size() < JOB_ROUNDS_MAX
+        && (seconds.size() < plan.rounds() || seconds.getLast() < SHORT_JOB_SECONDS);
   }
 
   private static double time(Disturbances cluster, Job job) throws IOException, BenchFailure {

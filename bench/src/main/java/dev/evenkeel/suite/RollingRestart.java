@@ -29,9 +29,10 @@ final class RollingRestart {
 
   List<Figure> measure() throws IOException, BenchFailure {
     WindowPairs pairs = new WindowPairs();
+    Delays delays = new Delays(nodes);
     List<String> details = new ArrayList<>();
     try (Traffic quiet = bed.quietTraffic()) {
-      for (int round = 0; round < bed.plan().rounds() - 1; round++) {
+      for (int round = 0; round < Math.max(nodes.size(), bed.plan().rounds() - 1); round++) {
         int node = round % nodes.size() + 1;
         pinAll("0-" + Math.max(0, CORES - 2));
         pin(nodes.get(node - 1).process().pid(), OWN_CORE);
@@ -41,9 +42,11 @@ final class RollingRestart {
             "{\"Node\":" + node + "}",
             text -> text.contains("\"safe\":true"));
         Latencies steady = quiet.window(bed.plan().round().multipliedBy(3));
+        delays.startWindow();
         int from = quiet.position();
         details.add(restart(node));
         Latencies during = quiet.between(from, quiet.position());
+        delays.endWindow();
         pairs.add(steady, during);
         System.err.println("bench: p99 of each second: " + during.timeline(Testbed.RATE, 99));
       }
@@ -51,8 +54,13 @@ final class RollingRestart {
       pinAll("0-" + OWN_CORE);
     }
     return List.of(
-        pairs.figure(
-            "Rolling restart", 0, 2, "stopped/ready/leading after " + String.join(", ", details)));
+        pairs
+            .figure(
+                "Rolling restart",
+                0,
+                2,
+                "stopped/ready/leading after " + String.join(", ", details))
+            .with(delays.summary()));
   }
 
   /// Returns the times from SIGTERM to each stage.

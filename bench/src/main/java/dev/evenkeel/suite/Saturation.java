@@ -3,6 +3,7 @@ package dev.evenkeel.suite;
 import dev.evenkeel.tools.bench.BenchFailure;
 import dev.evenkeel.tools.bench.Workload;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -10,13 +11,19 @@ import java.util.List;
 final class Saturation {
   private static final double RATIO_MIN = 0.95;
 
+  /// The machine's speed changes within seconds, so many short pairs agree better than a few long
+  /// ones.
+  private static final Duration ROUND = Duration.ofMillis(500);
+
+  private static final int PAIRS_PER_ROUND = 12;
+
   private Saturation() {}
 
   /// Alternates between the two sides. If they are the same, the ratio shows the noise.
   static List<Figure> measure(Testbed bed, Testbed other, String otherName)
       throws IOException, BenchFailure {
     List<Figure> figures = new ArrayList<>();
-    Plan plan = bed.plan().withRounds(2 * bed.plan().rounds());
+    Plan plan = bed.plan().withRounds(PAIRS_PER_ROUND * bed.plan().rounds(), ROUND);
     for (Workload workload : List.of(Workload.GET, Workload.WRITE_ONLY)) {
       // On saturated cores, the compilers would not finish before the first round.
       load(other, workload).withConnections(2).run(plan.warmup());

@@ -10,7 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
@@ -104,13 +106,21 @@ record Server(ChildProcess process, int port, Duration timeToFirstResponse)
 
   /// Returns the values of the named series in the given order, with 0 for a missing metric.
   double[] metrics(List<String> names) throws IOException {
-    double[] values = new double[names.size()];
+    Map<String, Double> all = metrics();
+    return names.stream().mapToDouble(name -> all.getOrDefault(name, 0.0)).toArray();
+  }
+
+  /// Returns the value of every series, by its name and labels.
+  Map<String, Double> metrics() throws IOException {
+    Map<String, Double> values = new HashMap<>();
     try (InputStream in =
         URI.create("http://127.0.0.1:" + port + "/metrics").toURL().openStream()) {
       for (String line : new String(in.readAllBytes(), UTF_8).lines().toList()) {
-        String[] parts = line.split(" ", 2);
-        if (names.contains(parts[0])) {
-          values[names.indexOf(parts[0])] = Double.parseDouble(parts[1]);
+        int space = line.lastIndexOf(' ');
+        if (!line.startsWith("#") && space > 0) {
+          values.put(
+              line.substring(0, space),
+              Double.valueOf(line.substring(space + 1).replace("Inf", "Infinity")));
         }
       }
     }
