@@ -12,6 +12,7 @@ final class DedicatedExecutor implements Executor {
   private final ConcurrentLinkedQueue<Runnable> queue = new ConcurrentLinkedQueue<>();
   private final FatalErrors fatal;
   private final Thread thread;
+  private final Runnable wakeUp = this::unpark;
   private volatile boolean asleep;
   private volatile boolean closing;
 
@@ -24,13 +25,17 @@ final class DedicatedExecutor implements Executor {
   public void execute(Runnable task) {
     queue.add(task);
     if (asleep) {
-      WakeupBatch.wake(thread);
+      WakeupBatch.wake(wakeUp);
     }
   }
 
   /// Stops the thread once it has run all queued tasks.
   void close() {
     closing = true;
+    unpark();
+  }
+
+  private void unpark() {
     LockSupport.unpark(thread);
   }
 

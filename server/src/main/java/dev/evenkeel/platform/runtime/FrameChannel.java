@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -56,6 +57,7 @@ final class FrameChannel extends ByteToMessageDecoder implements Network.Connect
   private final Queue<ByteBuffer> queue = new ConcurrentLinkedQueue<>();
   private final AtomicLong queuedBytes = new AtomicLong();
   private final AtomicBoolean isDrainScheduled = new AtomicBoolean();
+  private final Runnable scheduleDrain = this::scheduleDrain;
 
   /// The batch being assembled by the drain. Accessed only on the event loop.
   private final List<ByteBuffer> batch = new ArrayList<>();
@@ -112,13 +114,23 @@ final class FrameChannel extends ByteToMessageDecoder implements Network.Connect
     }
     queuedBytes.addAndGet(bytes);
     queue.add(frame);
-    scheduleDrain();
+    if (channel().eventLoop().inEventLoop()) {
+      scheduleDrain();
+    } else {
+      // The requests of one iteration of an HTTP loop then share a wake-up and a packet.
+      WakeupBatch.wake(scheduleDrain);
+    }
     return true;
   }
 
   private void scheduleDrain() {
     if (isDrainScheduled.compareAndSet(false, true)) {
-      channel().eventLoop().execute(this::drain);
+      try {
+        channel().eventLoop().execute(this::drain);
+      } catch (RejectedExecutionException _) {
+        // The network has shut down, which closes the connection.
+        closed = true;
+      }
     }
   }
 

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /// Batches the thread wake-ups requested during one event loop iteration. Waking a thread costs a
@@ -21,7 +20,7 @@ final class WakeupBatch {
   private static final Map<Thread, QueueProbe> PROBES = new ConcurrentHashMap<>();
 
   private final Executor loop;
-  private final List<Thread> pending = new ArrayList<>();
+  private final List<Runnable> pending = new ArrayList<>();
 
   private WakeupBatch(Executor loop) {
     this.loop = loop;
@@ -43,20 +42,22 @@ final class WakeupBatch {
 
   /// Wakes a thread: at the end of the iteration if called from an event loop, otherwise
   /// immediately.
-  static void wake(Thread thread) {
+  ///
+  /// @param wakeUp must not throw; the same instance runs once per iteration
+  static void wake(Runnable wakeUp) {
     WakeupBatch batch = CURRENT.get();
     if (batch == null) {
-      LockSupport.unpark(thread);
+      wakeUp.run();
     } else {
-      batch.add(thread);
+      batch.add(wakeUp);
     }
   }
 
-  private void add(Thread thread) {
-    if (pending.contains(thread)) {
+  private void add(Runnable wakeUp) {
+    if (pending.contains(wakeUp)) {
       return;
     }
-    pending.add(thread);
+    pending.add(wakeUp);
     if (pending.size() == 1) {
       try {
         loop.execute(this::flush);
@@ -67,7 +68,7 @@ final class WakeupBatch {
   }
 
   private void flush() {
-    pending.forEach(LockSupport::unpark);
+    pending.forEach(Runnable::run);
     pending.clear();
   }
 }
