@@ -76,7 +76,7 @@ final class Delays {
         Stage.ALL.stream()
             .map(Stage::label)
             .filter(stage -> totals.getOrDefault(stage, 0.0) > 0)
-            .map(stage -> Text.of("%s %.0f", stage, totals.get(stage)))
+            .map(stage -> Text.of("%s %.0f", stage, totals.getOrDefault(stage, 0.0)))
             .collect(Collectors.joining(", ", "[", "]")),
         1e3 * totals.getOrDefault(COLLECTOR, 0.0) / seconds,
         1e3 * totals.getOrDefault(COMPILERS, 0.0) / seconds);

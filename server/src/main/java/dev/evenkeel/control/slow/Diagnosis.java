@@ -85,7 +85,8 @@ record Diagnosis(
       return on(
           Kind.THROTTLED,
           replica(),
-          "throttled table %s: it or one of its indexes lacks capacity, or it overloads a node",
+          "throttled table %s: it or one of its indexes lacks capacity, or it overloads a node;"
+              + " the client's error names the limit",
           request.table());
     }
     return call().hasHotKey()

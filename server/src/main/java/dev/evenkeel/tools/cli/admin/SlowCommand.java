@@ -113,7 +113,8 @@ public final class SlowCommand extends ClientCommand {
               + id
               + ": it may have taken less than "
               + threshold
-              + " on the server, or be too old; check the ID, and search the logs for it");
+              + " on the server, have failed with a client error, or be too old; check the ID,"
+              + " and search the logs for it");
     }
     return ExitCodes.OK;
   }
