@@ -288,9 +288,8 @@ final class IndexFollower {
 
   private Round read(IndexPosition from, long applied, boolean hasItems) throws IOException {
     Pace pace = propagator.backfillPace();
-    int pageBytes =
-        pace.stepSize(Math.toIntExact(options.bytesMax()), SLICES_PER_BATCH * partitioning.count());
-    Round round = new RoundReader(base, index, options, pageBytes).read(from, applied, hasItems);
+    int slices = SLICES_PER_BATCH * partitioning.count();
+    Round round = new RoundReader(base, index, options, pace, slices).read(from, applied, hasItems);
     requireLeadership();
     if (ChangeRecords.trimmed(base.store(), base.group()).compareTo(from.upTo()) > 0) {
       session = null;

@@ -13,6 +13,7 @@ import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.AttributeValue.Bytes;
 import dev.evenkeel.data.model.GlobalIndex;
+import dev.evenkeel.platform.task.Pace;
 import dev.evenkeel.replication.partition.ChangeRecords;
 import dev.evenkeel.replication.replica.StorageReplica;
 import java.io.IOException;
@@ -21,8 +22,10 @@ import java.util.List;
 
 /// Reads a [Round] from a table partition's replica. Blocks on disk I/O.
 ///
-/// @param pageBytes the size of a backfill page
-record RoundReader(StorageReplica base, GlobalIndex index, IndexOptions options, int pageBytes) {
+/// @param pace determines the size of a backfill page
+/// @param pageSlices the slices in a page while the server is busy
+record RoundReader(
+    StorageReplica base, GlobalIndex index, IndexOptions options, Pace pace, int pageSlices) {
   /// Reads the changes, and the next page of items to backfill, after a position.
   ///
   /// @param applied a slot that the replica has applied
@@ -53,7 +56,7 @@ record RoundReader(StorageReplica base, GlobalIndex index, IndexOptions options,
             new StoredKeys.Range(from, all.to()),
             false,
             options.backfillItemsMax(),
-            pageBytes,
+            pace.stepSize(Math.toIntExact(options.bytesMax()), pageSlices),
             null,
             null);
     return switch (base.readForNode(read)) {
