@@ -12,12 +12,16 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /// Tests the scheduler with jobs that always have work. Rates are in slices per simulated second.
 class BackgroundSchedulerTest {
   private static final long SECOND = 1_000_000_000;
   private static final long LATE_NANOS = 5_000_000;
+  private static final long SHORT_DELAY_NANOS = 2_000_000;
+  private static final Pattern BUDGET = Pattern.compile("(?m)^evenkeel_background_budget (\\S+)");
 
   private final Simulator simulator = new Simulator(1);
   private final Telemetry telemetry = new Telemetry();
@@ -68,6 +72,42 @@ class BackgroundSchedulerTest {
     node.queueDelayNanos(0);
     run(2);
     assertThat(rate(job)).isGreaterThan(80);
+  }
+
+  @Test
+  void shortDelaysWithAnotherCauseDoNotSlowAJob() {
+    node.queueDelayNanos(SHORT_DELAY_NANOS);
+    AtomicInteger job = start(Work.EXPORT);
+    run(4);
+    assertThat(rate(job)).isGreaterThan(160);
+  }
+
+  @Test
+  void shortDelaysThatAJobCausesSlowIt() {
+    AtomicInteger job = start(Work.EXPORT);
+    delayAboveBudget(200);
+    run(20);
+    assertThat(rate(job)).isBetween(120, 200);
+  }
+
+  @Test
+  void theToleranceFallsAfterTheOtherCauseHasEnded() {
+    node.queueDelayNanos(SHORT_DELAY_NANOS);
+    AtomicInteger job = start(Work.EXPORT);
+    run(1);
+    node.queueDelayNanos(0);
+    run(20);
+    delayAboveBudget(200);
+    run(2);
+    assertThat(rate(job)).isBetween(120, 200);
+  }
+
+  /// From now on, the jobs delay requests whenever their budget exceeds the given rate.
+  private void delayAboveBudget(int rate) {
+    Matcher budget = BUDGET.matcher(telemetry.scrape());
+    assertThat(budget.find()).isTrue();
+    node.queueDelayNanos(Double.parseDouble(budget.group(1)) > rate ? SHORT_DELAY_NANOS : 0);
+    simulator.after(SECOND / 50, "delay", () -> delayAboveBudget(rate));
   }
 
   @Test

@@ -23,8 +23,16 @@ import java.util.function.BooleanSupplier;
 public final class BackgroundScheduler {
   private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(20);
 
-  /// A longer queueing delay reduces the budget.
-  private static final long DELAY_NANOS_MAX = 1_000_000;
+  /// The bounds of [#toleranceNanos]. A thread that finds all cores in use can wait for one time
+  /// slice of the kernel, about 3 ms. Longer delays indicate overload.
+  private static final double TOLERANCE_NANOS_MIN = 1_000_000;
+
+  private static final double TOLERANCE_NANOS_MAX = 3_000_000;
+
+  /// The tolerance rises within a second, and halves in about a minute of sampling.
+  private static final double TOLERANCE_INCREASE_FACTOR = 1.2;
+
+  private static final double TOLERANCE_DECREASE_FACTOR = 0.9998;
 
   private static final double BUDGET_INITIAL = 50;
 
@@ -52,6 +60,9 @@ public final class BackgroundScheduler {
 
   /// In slices per second.
   private volatile double budget = BUDGET_INITIAL;
+
+  /// A longer queueing delay reduces the budget.
+  private double toleranceNanos = TOLERANCE_NANOS_MIN;
 
   /// Whether the budget has delayed a job since the last sample. An unused budget must not grow,
   /// because nothing shows that it is harmless.
@@ -132,9 +143,11 @@ public final class BackgroundScheduler {
 
   /// Runs on a timer, so that it meets the slices at random moments, as requests do.
   private void sample() {
-    boolean isLate = environment.queueDelayNanos() > DELAY_NANOS_MAX;
+    long delayNanos = environment.queueDelayNanos();
     lock.lock();
     try {
+      boolean isLate = delayNanos > toleranceNanos;
+      adjustTolerance(delayNanos);
       double next = isLate ? budget * DECREASE_FACTOR : budget + (isBudgetUsed ? INCREASE : 0);
       isBudgetUsed = false;
       removeStoppedJobs(environment.clock().monotonicNanos());
@@ -146,6 +159,16 @@ public final class BackgroundScheduler {
       }
     } finally {
       lock.unlock();
+    }
+  }
+
+  /// Delays that continue after the budget has fallen to one job's minimum rate are not caused by
+  /// the jobs, so the tolerance rises to cover them.
+  private void adjustTolerance(long delayNanos) {
+    if (delayNanos > toleranceNanos && budget <= Pace.SLICES_PER_SECOND_MIN) {
+      toleranceNanos = Math.min(TOLERANCE_NANOS_MAX, toleranceNanos * TOLERANCE_INCREASE_FACTOR);
+    } else if (delayNanos <= TOLERANCE_NANOS_MIN) {
+      toleranceNanos = Math.max(TOLERANCE_NANOS_MIN, toleranceNanos * TOLERANCE_DECREASE_FACTOR);
     }
   }
 

@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /// its next slice. Tasks that use the same instance share one rate. Thread-safe.
 public final class Pace {
   /// The minimum rate of a job without a limit.
-  private static final double SLICES_PER_SECOND_MIN = 32;
+  static final double SLICES_PER_SECOND_MIN = 32;
 
   /// The minimum rate of a job with a limit, as a fraction of it. Raising the limit therefore
   /// speeds the job up even on an overloaded server.
