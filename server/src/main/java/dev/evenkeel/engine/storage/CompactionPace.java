@@ -18,7 +18,11 @@ final class CompactionPace {
   private static final int IDLE_CALLS_PER_SECOND = 50;
 
   private static final double LEVEL0_FILES_PER_DOUBLING = 1.5;
-  private static final double DEBT_BYTES_PER_DOUBLING = 4e9;
+
+  /// About the debt of one level 0 compaction. More must not accumulate, because it makes every
+  /// read and every later compaction more expensive.
+  private static final double DEBT_BYTES_PER_DOUBLING = 1e9;
+
   private static final int DOUBLINGS_PER_MEMTABLE = 4;
 
   private Sample last = new Sample(0, 0, 0);

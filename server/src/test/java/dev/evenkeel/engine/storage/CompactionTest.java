@@ -38,7 +38,7 @@ class CompactionTest {
             List.of(
                 new CompactionPace.Backlog(RocksSettings.DEFAULT_MEMTABLES - 1, 0, 0),
                 new CompactionPace.Backlog(0, RocksTuning.LEVEL0_BUSY_FILES, 0),
-                new CompactionPace.Backlog(0, 0, 32L << 30)))
+                new CompactionPace.Backlog(0, 0, 8L << 30)))
         .allMatch(backlog -> rate(1_000, 0, backlog) == CompactionPace.FULL_SPEED);
   }
 
