@@ -35,7 +35,8 @@ public final class PartitionLimiter {
     this.table = table;
   }
 
-  private record Sides(Side reads, Side writes, LoadShedder.Tenant tenant) {}
+  private record Sides(
+      Side reads, Side writes, LongAdder followerWrites, LoadShedder.Tenant tenant) {}
 
   /// The bucket and demand counter for either reads or writes.
   private static final class Side {
@@ -57,7 +58,11 @@ public final class PartitionLimiter {
       long now = node.now();
       long owner = node.owner(table);
       known =
-          new Sides(new Side(READS, now), new Side(WRITES, now), node.loadShedder().tenant(owner));
+          new Sides(
+              new Side(READS, now),
+              new Side(WRITES, now),
+              new LongAdder(),
+              node.loadShedder().tenant(owner));
       sides = owner == 0 ? null : known;
     }
     return known;
@@ -91,7 +96,9 @@ public final class PartitionLimiter {
   /// Counts writes that this replica applied as a follower.
   public void recordFollowerWrite(long halves) {
     if (isClientTable()) {
-      node.loadShedder().recordFollowerWrite(sides().tenant, halves);
+      Sides all = sides();
+      all.followerWrites.add(halves);
+      node.loadShedder().recordFollowerWrite(all.tenant, halves);
     }
   }
 
@@ -153,6 +160,12 @@ public final class PartitionLimiter {
   public long writeDemand() {
     @Nullable Sides known = sides;
     return known == null ? 0 : known.writes.demand.sum();
+  }
+
+  /// Returns the total of [#recordFollowerWrite].
+  public long followerWrites() {
+    @Nullable Sides known = sides;
+    return known == null ? 0 : known.followerWrites.sum();
   }
 
   /// Whether the partition belongs to a client table or index.

@@ -1,5 +1,6 @@
 package dev.evenkeel.control.membership;
 
+import dev.evenkeel.cluster.admission.PartitionLimiter;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.platform.environment.Clock;
@@ -15,10 +16,6 @@ public final class ClientTraffic {
 
   /// The process is busy for this long after a poll has found new requests.
   private static final long BUSY_NANOS = 1_000_000_000;
-
-  /// A follower sees only log entries. It counts them in steps of this size, because even an idle
-  /// table has a few, such as those of scrub.
-  private static final int ENTRIES_PER_STEP = 8;
 
   private final Clock clock;
   private final LocalNodes nodes;
@@ -56,12 +53,10 @@ public final class ClientTraffic {
       return 0;
     }
     // The entries of an index do not count, because they may be those of its backfill.
-    boolean followsAnotherProcess =
-        table.id() == replica.partition().table()
-            && nodes.size() == 1
-            && replica.leader() != nodes.self();
-    return replica.limiter().readDemand()
-        + replica.limiter().writeDemand()
-        + (followsAnotherProcess ? replica.state().appliedSlot() / ENTRIES_PER_STEP : 0);
+    boolean followsAnotherProcess = table.id() == replica.partition().table() && nodes.size() == 1;
+    PartitionLimiter limiter = replica.limiter();
+    return limiter.readDemand()
+        + limiter.writeDemand()
+        + (followsAnotherProcess ? limiter.followerWrites() : 0);
   }
 }

@@ -116,16 +116,17 @@ final class Reads {
     }
     switch (store.lookup(key)) {
       case Lookup.Found found ->
-          done.accept(counted(new ReadOutcome.Item(BinaryItem.wrap(found.value())), lease));
-      case Lookup.Absent _ -> done.accept(counted(new ReadOutcome.Item(null), lease));
+          done.accept(counted(key, new ReadOutcome.Item(BinaryItem.wrap(found.value())), lease));
+      case Lookup.Absent _ -> done.accept(counted(key, new ReadOutcome.Item(null), lease));
       case Lookup.OnDisk _ ->
-          timer.submit(tasks.reads(), () -> done.accept(counted(fromDisk(key), lease)));
+          timer.submit(tasks.reads(), () -> done.accept(counted(key, fromDisk(key), lease)));
     }
   }
 
-  /// Records the consumed capacity, and returns the outcome if the lease is still held.
-  private ReadOutcome counted(ReadOutcome outcome, @Nullable Lease lease) {
-    if (outcome instanceof ReadOutcome.Item(var item)) {
+  /// Records the consumed capacity, and returns the outcome if the lease is still held. Only the
+  /// server reads keys other than those of items, so they consume nothing.
+  private ReadOutcome counted(byte[] key, ReadOutcome outcome, @Nullable Lease lease) {
+    if (StoredKeys.isItem(key) && outcome instanceof ReadOutcome.Item(var item)) {
       recordUsage(BinaryItem.sizeOf(item), lease != null);
     }
     return checked(outcome, lease);

@@ -30,6 +30,44 @@ class ClientTrafficTest {
     assertThat(busyNodesAfter(SECOND)).as("the leader").isEqualTo(1);
   }
 
+  @Test
+  void aBackfillMakesNoNodeBusy() {
+    calls.createTable("tab");
+    for (int i = 0; i < 200; i++) {
+      calls.call(
+          "PutItem",
+          """
+          {"TableName":"tab","Item":{"p":{"S":"%d"},"g":{"S":"x"},"text":{"S":"%s"}}}\
+          """
+              .formatted(i, "x".repeat(10_000)));
+    }
+    busyNodesAfter(SECOND);
+    assertThat(busyNodesAfter(5 * SECOND)).isZero();
+    calls.call(
+        "UpdateTable",
+        """
+        {"TableName":"tab","AttributeDefinitions":[{"AttributeName":"g","AttributeType":"S"}],
+         "GlobalSecondaryIndexUpdates":[{"Create":{"IndexName":"byG",
+           "KeySchema":[{"AttributeName":"g","KeyType":"HASH"}],
+           "Projection":{"ProjectionType":"ALL"}}}]}\
+        """);
+    calls.until(
+        "DescribeTable",
+        "{\"TableName\":\"tab\"}",
+        body -> {
+          assertThat(busyNodesAfter(0)).isZero();
+          return body.contains("\"IndexStatus\":\"ACTIVE\"");
+        });
+  }
+
+  @Test
+  void requestsLongBeforeAJobDoNotSlowIt() {
+    calls.createTable("tab");
+    calls.call("PutItem", "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"S\":\"a\"}}}");
+    busyNodesAfter(10 * SECOND);
+    assertThat(busyNodesAfter(SECOND / 4)).isZero();
+  }
+
   private long busyNodesAfter(long nanos) {
     calls.sleep(nanos);
     return calls.region().nodes().stream()
