@@ -11,6 +11,9 @@ final class Compactions {
   private static final int WINDOW_SECONDS = 5;
   private static final int ITEMS = 3_000_000;
 
+  /// A longer p99 means that the server has fallen behind, however small the ratio.
+  private static final double MILLIS_MAX = 1_000;
+
   private Compactions() {}
 
   static List<Figure> measure(Testbed bed) throws IOException {
@@ -27,13 +30,14 @@ final class Compactions {
     }
     double[] p99 =
         all.windows(RATE * WINDOW_SECONDS).stream().mapToDouble(Latencies::flooredP99).toArray();
-    double ratio = Arrays.stream(p99).max().orElseThrow() / Median.of(p99);
+    double worst = Arrays.stream(p99).max().orElseThrow();
+    double ratio = worst / Median.of(p99);
     return List.of(
         new Figure(
             Text.of("Steady writes to %,d items: worst p99 of 5 s against the median", ITEMS),
             Text.of("%.1f ×", ratio),
             "≤ 3 ×",
-            ratio <= 3 && all.failures() == 0,
+            ratio <= 3 && worst <= MILLIS_MAX && all.failures() == 0,
             Text.of(
                 "loaded in %.0f s; %d failed; p99 of each window: %s; %s",
                 loadSeconds,

@@ -97,9 +97,13 @@ final class Disturbances {
     awaitJobs();
   }
 
+  boolean hasIndex() throws IOException, BenchFailure {
+    return router.call("DescribeTable", table).contains("IndexStatus");
+  }
+
   /// Deletes any index and imported table, and waits for the jobs that the work has caused.
   void cleanUp() throws IOException, BenchFailure {
-    if (router.call("DescribeTable", table).contains("IndexStatus")) {
+    if (hasIndex()) {
       router.call(
           "UpdateTable",
           Text.of(

@@ -162,6 +162,7 @@ final class Predictability {
   private Figure compare(Testbed bed, Disturbances cluster, String title, Job job)
       throws IOException, BenchFailure {
     WindowPairs pairs = new WindowPairs();
+    WindowPairs indexed = new WindowPairs();
     Delays delays = new Delays(bed.nodes().all());
     List<Double> durations = new ArrayList<>();
     while (needsRound(durations)) {
@@ -173,6 +174,10 @@ final class Predictability {
         // Even the shortest job needs enough requests for a p99.
         pairs.add(steady, quiet.between(from, Math.max(quiet.position(), from + 2 * Testbed.RATE)));
         delays.endWindow();
+        // An index slows every write, so it has a cost that no pacing of its backfill can remove.
+        if (cluster.hasIndex()) {
+          indexed.add(steady, quiet.window(bed.window()));
+        }
       }
       cluster.cleanUp();
     }
@@ -187,8 +192,12 @@ final class Predictability {
         0,
         JOB_RATIO_MAX,
         Text.of(
-            "took %.1f s (%s), and %.1f s without requests; %s",
-            Median.of(seconds), Text.range(seconds), idle, delays.summary()));
+            "took %.1f s (%s), and %.1f s without requests; %s%s",
+            Median.of(seconds),
+            Text.range(seconds),
+            idle,
+            indexed.isEmpty() ? "" : Text.of("%.2f × with the finished index; ", indexed.ratio()),
+            delays.summary()));
   }
 
   /// A short job has few requests in each window, so it gets all rounds even in a quick run.

@@ -14,10 +14,18 @@ final class WindowPairs {
     during.add(disturbed);
   }
 
+  boolean isEmpty() {
+    return during.isEmpty();
+  }
+
+  double ratio() {
+    return Median.ofRatios(p99(during), baseline());
+  }
+
   /// Reports the median ratio of the p99 latencies. A median hides rare stalls, so the details have
   /// the percentiles of all windows together, and any failed request misses the target.
   Figure figure(String name, double min, double max, String detail) {
-    double ratio = Median.ofRatios(p99(during), baseline());
+    double ratio = ratio();
     long failures = Latencies.of(during).failures() + Latencies.of(steady).failures();
     return new Figure(
         name + ": p99 against the steady state",
