@@ -14,7 +14,7 @@ ARGS  ?=
 # Model checking: LONG=1 uses the large bounds, and JOBS=n runs n model checkers in parallel.
 # IF_CHANGED=1 omits the run if the specifications are unchanged since they last passed.
 LONG  ?=
-JOBS  ?= 1
+JOBS  ?=
 # The output of the tests that inject bugs.
 CAUGHT := server/target/surefire-reports/*BugsTest-output.txt
 # The output of the simulation campaigns.
@@ -26,6 +26,8 @@ UPGRADED := chaos/target/surefire-reports/*.UpgradeTest-output.txt
 SHORT_RUN := -XX:Tier4InvocationThreshold=30000 -XX:Tier4CompileThreshold=60000 -XX:FreqInlineSize=50 \
   -XX:MaxInlineLevel=5 -XX:InlineSmallCode=500 -XX:LoopOptsCount=5 -XX:-DoEscapeAnalysis \
   -XX:+UseSerialGC -Xms1g $(if $(filter Linux,$(shell uname)),-XX:+UseTransparentHugePages)
+CHAOS := $(MAVEN) test -pl chaos -am -Dtests.excluded=none $(if $(LONG),-Dchaos.long=true) \
+  $(if $(PARTITIONS),-Dchaos.partitions=$(PARTITIONS))
 # The build's own shell scripts.
 SCRIPTS := .ci/run spec/run evenkeel packaging/third-party $(filter-out %.txt,$(wildcard scripts/*))
 # Reports the missing clients whose tests will be skipped.
@@ -94,7 +96,7 @@ simulate-scenarios:
 	  { echo 'reproduce with: make simulate TEST_SEED=$(TEST_SEED)'; exit 1; }
 
 model: ## model-check the TLA+ specification and its mutants; see spec/README.md
-	./spec/run --jobs $(JOBS) $(if $(LONG),--long) $(if $(IF_CHANGED),--if-changed)
+	./spec/run --jobs $(or $(JOBS),1) $(if $(LONG),--long) $(if $(IF_CHANGED),--if-changed)
 
 mutants: ## inject known bugs one at a time; each must be caught, and the report shows by which check
 	@rm -f $(CAUGHT)
@@ -108,11 +110,14 @@ fuzz: ## fuzz the API and the import readers for SECONDS=n each (SEED=n sets the
 	JAZZER_FUZZ=1 $(MAVEN) test -pl fuzz -am -Dtest=CoverageTest -Dtests.excluded=none -DforkCount=1 \
 	  -Dsurefire.failIfNoSpecifiedTests=false
 
-chaos: ## test real processes under load with kills, network partitions, pauses and power failures; PARTITIONS=n per table; LONG=1 runs until 100,000 operations are acknowledged
+# Most chaos tests spend much of their time waiting, so two run at once. Those that limit latencies run alone.
+chaos: ## test real processes under load with kills, network partitions, pauses and power failures; PARTITIONS=n per table; JOBS=n tests at once; LONG=1 runs until 100,000 operations are acknowledged
 	@command -v gcc >/dev/null || echo 'not installed, so power failure tests are skipped: gcc'
 	@rm -f chaos/target/surefire-reports/*-output.txt
-	@$(MAVEN) test -Dtests.included=chaos -Dtests.excluded=none $(if $(LONG),-Dchaos.long=true) $(if $(PARTITIONS),-Dchaos.partitions=$(PARTITIONS)); \
-	  status=$$?; cd chaos/target/surefire-reports && grep '^chaos:' *-output.txt; exit $$status
+	@status=0; \
+	  $(CHAOS) -Dtests.included='chaos & !timed' -DforkCount=$(or $(JOBS),$(if $(LONG),1,2)) || status=1; \
+	  $(CHAOS) -Dtests.included='chaos & timed' || status=1; \
+	  cd chaos/target/surefire-reports && grep '^chaos:' *-output.txt; exit $$status
 
 upgrade-test: ## upgrade a cluster from the previous release under load, roll it back, upgrade it again and finalize; SHORT=1 only upgrades and finalizes
 	@rm -f $(UPGRADED)

@@ -14,7 +14,7 @@
   <description>Tests that kill real processes, exhaust their resources and corrupt their data</description>
 
   <properties>
-    <!-- These tests measure real time, so they run one at a time. -->
+    <!-- Some of these tests measure real time. `make chaos` runs the others in parallel. -->
     <forkCount>1</forkCount>
   </properties>
 

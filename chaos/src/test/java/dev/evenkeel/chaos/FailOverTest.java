@@ -8,6 +8,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tests that a cluster under load resumes writes within two lease durations each time its leader
 /// is killed or paused. `-Dchaos.long=true` runs more rounds.
 @Tag("chaos")
+@Tag("timed")
 class FailOverTest {
   private static final boolean LONG = Boolean.getBoolean("chaos.long");
   private static final int KILLS = LONG ? 10 : 3;

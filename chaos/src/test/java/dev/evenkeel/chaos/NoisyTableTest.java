@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 ///
 /// Each noisy request is a full batch of 1 KB items.
 @Tag("chaos")
+@Tag("timed")
 class NoisyTableTest {
   private static final int NOISY_CLIENTS = Integer.getInteger("chaos.noisy.clients", 768);
   private static final int ITEM_BYTES = 1_000;

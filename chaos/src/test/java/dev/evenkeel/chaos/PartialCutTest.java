@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tests partial network partitions among three nodes and a router, each in its own network
 /// namespace. Skipped if this process is not allowed to create namespaces.
 @Tag("chaos")
+@Tag("timed")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PartialCutTest {
   private static final int ROUTER = RegionProcesses.NODES;

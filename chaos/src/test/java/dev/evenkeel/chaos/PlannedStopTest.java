@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("chaos")
+@Tag("timed")
 class PlannedStopTest {
   @TempDir private Path directory;
 

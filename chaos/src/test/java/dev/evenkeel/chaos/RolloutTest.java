@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Runs `evenkeel rollout` against three nodes and a router under load.
 @Tag("chaos")
+@Tag("timed")
 class RolloutTest {
   private static final int ROUTER = RegionProcesses.NODES;
   private static final Duration LIMIT = Duration.ofMinutes(5);

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Runs three nodes in separate network namespaces and drops the leader's packets in one direction,
 /// to or from one or both followers. Skipped if this process is not allowed to create namespaces.
 @Tag("chaos")
+@Tag("timed")
 class SplitTest {
   /// Covers a lease, an election and the time to detect that messages are being lost.
   private static final Duration RESUME_TIMEOUT = Duration.ofSeconds(6);
