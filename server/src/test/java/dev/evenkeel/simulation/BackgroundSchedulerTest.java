@@ -55,6 +55,13 @@ class BackgroundSchedulerTest {
   }
 
   @Test
+  void aStepOfSeveralSlicesNeverExceedsItsEfficientSize() {
+    Pace pace = scheduler.pace(Work.INDEX_BACKFILL);
+    assertThat(pace.stepSize(1 << 20, 6)).isEqualTo(6 * Work.INDEX_BACKFILL.slice());
+    assertThat(pace.stepSize(1 << 20, Integer.MAX_VALUE)).isEqualTo(1 << 20);
+  }
+
+  @Test
   void onlyAPermanentLimitAppliesToAnIdleServer() {
     isBusy = false;
     assertThat(scheduler.newPace(Work.SCRUB, Pace.Limit.always(1024)).delayAfter(2048))

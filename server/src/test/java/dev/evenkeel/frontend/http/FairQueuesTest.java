@@ -125,6 +125,25 @@ class FairQueuesTest {
   }
 
   @Test
+  void shortIterationsStartTheirRequestsWithoutWaiting() {
+    Table table =
+        new Table(() -> {
+          served++;
+          return now += MILLI / 5;
+        });
+    int perIteration = 3;
+    for (int i = 1; i <= 10; i++) {
+      for (int request = 0; request < perIteration; request++) {
+        table.send(i * 10 * MILLI, false);
+      }
+      int expected = i * perIteration;
+      at(i * 10 * MILLI, () -> assertThat(served).isEqualTo(expected));
+    }
+    run(0);
+    assertThat(table.millis).hasSize(10 * perIteration);
+  }
+
+  @Test
   void lateTableGetsItsShareOfTheCluster() {
     Table first = new Table(this::sharedCluster).withClients(2_000);
     Table late = new Table(this::sharedCluster);

@@ -3,6 +3,8 @@ package dev.evenkeel.platform.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -60,6 +62,22 @@ class WakeupBatchTest {
       loop.remove().run();
     });
     assertThat(remaining.await(30, TimeUnit.SECONDS)).isTrue();
+  }
+
+  @Test
+  void runsEachWakeupOncePerIteration() {
+    List<String> woken = new ArrayList<>();
+    Runnable first = () -> woken.add("first");
+    Runnable second = () -> woken.add("second");
+    onNewThread(() -> {
+      Queue<Runnable> loop = new ArrayDeque<>();
+      WakeupBatch.register(loop::add);
+      List.of(first, second, first).forEach(WakeupBatch::wake);
+      loop.remove().run();
+      WakeupBatch.wake(first);
+      loop.remove().run();
+    });
+    assertThat(woken).containsExactly("first", "second", "first");
   }
 
   @Test

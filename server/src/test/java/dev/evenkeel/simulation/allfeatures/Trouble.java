@@ -3,8 +3,11 @@ package dev.evenkeel.simulation.allfeatures;
 import static dev.evenkeel.simulation.control.Calls.MILLI;
 import static dev.evenkeel.simulation.control.Calls.SECOND;
 
+import dev.evenkeel.simulation.Wire;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.tools.gameday.disk.CrashLoss;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
@@ -25,7 +28,9 @@ public enum Trouble {
   PAUSE,
   SPLIT,
   CUT_LINK,
-  LOSSY_LINKS;
+  LOSSY_LINKS,
+  /// One node's round trips within its region approach the lease duration.
+  SLOW_LINKS;
 
   private static final long HOUR_MICROS = 3_600_000_000L;
 
@@ -61,7 +66,20 @@ public enum Trouble {
       case SPLIT -> once(() -> cluster.tables.keySet().forEach(cluster::split));
       case CUT_LINK -> all.cutLink(cluster);
       case LOSSY_LINKS -> toggle(all.world::setUnreliable);
+      case SLOW_LINKS -> slowLinks(cluster, node, random.nextLong(300 * MILLI, SECOND));
     };
+  }
+
+  private static Runnable slowLinks(Cluster cluster, ZonedNode node, long nanos) {
+    List<Wire> wires = new ArrayList<>();
+    for (ZonedNode other : cluster.region.nodes()) {
+      if (other.number() != node.number()) {
+        wires.add(cluster.region.network().wire(node.number(), other.number()));
+        wires.add(cluster.region.network().wire(other.number(), node.number()));
+      }
+    }
+    wires.forEach(wire -> wire.delay(nanos, nanos + 1));
+    return () -> wires.forEach(Wire::heal);
   }
 
   private static void crash(ZonedNode node, RandomGenerator random) {
