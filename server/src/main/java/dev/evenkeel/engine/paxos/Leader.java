@@ -577,8 +577,10 @@ final class Leader implements Role {
   public void tick(long now) {
     long retransmit = participant.options.retransmit().toNanos();
     for (Progress progress : others.values()) {
+      // Entries are resent only if the status shows a gap. Otherwise they are still on their way,
+      // and copies would clog a slow link.
       if (!progress.isIdle() && now - progress.progressedAt >= retransmit) {
-        progress.resume(progress.match + 1, now);
+        progress.allowResend(now);
       }
       if (isUnsettled(progress) && now - progress.requestedAt >= retransmit) {
         progress.fetching = false;

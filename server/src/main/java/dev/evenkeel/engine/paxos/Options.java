@@ -6,7 +6,7 @@ import java.time.Duration;
 ///
 /// @param lease how long a node's support lasts after a heartbeat, on the supporter's clock
 /// @param heartbeat how often support is renewed
-/// @param retransmit how long to wait without progress before resending a message
+/// @param retransmit how long to wait without progress before repeating a request
 /// @param stagger the delay that separates the campaigns of members that lose their leader at the
 ///   same time
 /// @param grayFailureTimeout how long a follower postpones its campaign while other members report

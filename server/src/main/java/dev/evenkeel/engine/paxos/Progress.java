@@ -32,7 +32,8 @@ final class Progress {
   /// Whether entries for the member are being read from disk.
   boolean fetching;
 
-  /// When the member last acknowledged new entries, or when sending to it started or resumed.
+  /// When the member last acknowledged new entries, or when sending to it started, resumed or timed
+  /// out.
   long progressedAt;
 
   /// When a response was last requested from the member.
@@ -91,20 +92,21 @@ final class Progress {
   /// Handles a gap: the member expected `slot` but received a later one. After a restart, `slot`
   /// may be below `match` if the member has forgotten that slots were chosen.
   ///
-  /// Every out-of-order message triggers such a report, but only the first has an effect.
+  /// Every out-of-order message triggers such a report, but only the first has an effect. It treats
+  /// all in-flight messages as lost, and resumes sending at `slot`.
   void missing(long slot, long now) {
     if (inWindow == 0 || resumedFrom != slot) {
-      resume(slot, now);
+      inWindow = 0;
       resumedFrom = slot;
+      next = slot;
+      fetching = false;
+      progressedAt = now;
     }
   }
 
-  /// Treats all in-flight messages as lost and resumes sending at `slot`.
-  void resume(long slot, long now) {
-    inWindow = 0;
+  /// Lets the next report of a gap take effect, because resent entries can be lost too.
+  void allowResend(long now) {
     resumedFrom = 0;
-    next = slot;
-    fetching = false;
     progressedAt = now;
   }
 }

@@ -129,7 +129,7 @@ class LeaderTest {
   }
 
   @Test
-  void retransmitsLostEntries() {
+  void doesNotResendEntriesThatMayStillArrive() {
     Subject subject = Subject.leader();
     subject.receive(B, subject.accepted(1, 0));
     propose(subject, 1);
@@ -137,7 +137,23 @@ class LeaderTest {
     subject.advance(Options.DEFAULT.retransmit());
     subject.tick();
     assertThat(subject.take(B, Message.Accept.class))
-        .anyMatch(each -> each.first() == 2 && each.values().size() == 1);
+        .isNotEmpty()
+        .allMatch(each -> each.first() == 3 && each.values().isEmpty() && each.needsResponse());
+  }
+
+  @Test
+  void resendsEntriesAsOftenAsTheyAreLost() {
+    Subject subject = Subject.leader();
+    subject.receive(B, subject.accepted(1, 0));
+    propose(subject, 1);
+    for (int i = 0; i < 3; i++) {
+      subject.advance(Options.DEFAULT.retransmit());
+      subject.tick();
+      subject.sent.clear();
+      subject.receive(B, gap(subject, 1));
+      assertThat(subject.take(B, Message.Accept.class))
+          .anyMatch(each -> each.first() == 2 && each.values().size() == 1);
+    }
   }
 
   @Test

@@ -216,6 +216,25 @@ class PartialCutTest {
     calls.await(() -> led(1) > 0);
   }
 
+  /// The burst keeps each link between nodes busy for over a second.
+  @Test
+  void aBurstOfLargeItemsDoesNotClogNarrowLinks() {
+    calls.createTable("large");
+    for (int from = 1; from < ROUTER; from++) {
+      for (int to = 1; to < ROUTER; to++) {
+        region.network().wire(from, to).bandwidth(100_000);
+      }
+    }
+    String put =
+        """
+        {"TableName":"large","Item":{"p":{"S":"%d"},"text":{"S":"%s"}}}\
+        """;
+    for (int i = 0; i < 16; i++) {
+      region.call(nodes.getLast(), "PutItem", put.formatted(i, "x".repeat(30_000)), _ -> {});
+    }
+    assertWritesSucceed();
+  }
+
   @Test
   void aNodeThatLosesPacketsLeadsNothingUntilTheLossEnds() {
     assertThat(led(1)).isPositive();

@@ -400,7 +400,7 @@ final class ProtocolBugs {
           bug(
               "never resends lost entries",
               "Leader",
-              "        progress.resume(progress.match + 1, now);\n      }",
+              "        progress.allowResend(now);\n      }",
               "        progress.requestedAt = now;\n      }"));
 
   private ProtocolBugs() {}
