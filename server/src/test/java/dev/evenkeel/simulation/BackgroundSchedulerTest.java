@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class BackgroundSchedulerTest {
   private static final long SECOND = 1_000_000_000;
   private static final long LATE_NANOS = 5_000_000;
-  private static final long SHORT_DELAY_NANOS = 2_000_000;
+  private static final long SHORT_DELAY_NANOS = 1_800_000;
   private static final Pattern BUDGET = Pattern.compile("(?m)^evenkeel_background_budget (\\S+)");
 
   private final Simulator simulator = new Simulator(1);

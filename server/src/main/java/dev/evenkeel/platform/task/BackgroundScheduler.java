@@ -23,11 +23,10 @@ import java.util.function.BooleanSupplier;
 public final class BackgroundScheduler {
   private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(20);
 
-  /// The bounds of [#toleranceNanos]. A thread that finds all cores in use can wait for one time
-  /// slice of the kernel, about 3 ms. Longer delays indicate overload.
+  /// The bounds of [#toleranceNanos].
   private static final double TOLERANCE_NANOS_MIN = 1_000_000;
 
-  private static final double TOLERANCE_NANOS_MAX = 3_000_000;
+  private static final double TOLERANCE_NANOS_MAX = 2_000_000;
 
   /// The tolerance rises within a second, and halves in about a minute of sampling.
   private static final double TOLERANCE_INCREASE_FACTOR = 1.2;
