@@ -27,7 +27,7 @@ SHORT_RUN := -XX:Tier4InvocationThreshold=30000 -XX:Tier4CompileThreshold=60000 
   -XX:MaxInlineLevel=5 -XX:InlineSmallCode=500 -XX:LoopOptsCount=5 -XX:-DoEscapeAnalysis \
   -XX:+UseSerialGC -Xms1g $(if $(filter Linux,$(shell uname)),-XX:+UseTransparentHugePages)
 CHAOS := $(MAVEN) test -pl chaos -am -Dtests.excluded=none $(if $(LONG),-Dchaos.long=true) \
-  $(if $(PARTITIONS),-Dchaos.partitions=$(PARTITIONS))
+  $(if $(PARTITIONS),-Dchaos.partitions=$(PARTITIONS)) -Djunit.jupiter.tempdir.cleanup.mode.default=ON_SUCCESS
 # The build's own shell scripts.
 SCRIPTS := .ci/run spec/run evenkeel packaging/third-party $(filter-out %.txt,$(wildcard scripts/*))
 # Reports the missing clients whose tests will be skipped.
