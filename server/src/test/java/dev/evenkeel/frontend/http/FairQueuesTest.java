@@ -134,10 +134,10 @@ class FairQueuesTest {
     int perIteration = 3;
     for (int i = 1; i <= 10; i++) {
       for (int request = 0; request < perIteration; request++) {
-        table.send(i * 10 * MILLI, false);
+        table.send(i * 10L * MILLI, false);
       }
       int expected = i * perIteration;
-      at(i * 10 * MILLI, () -> assertThat(served).isEqualTo(expected));
+      at(i * 10L * MILLI, () -> assertThat(served).isEqualTo(expected));
     }
     run(0);
     assertThat(table.millis).hasSize(10 * perIteration);

@@ -77,7 +77,7 @@ class ReplicaBugsTest {
             """
                 switch (store.lookup(key)) {
                   case Lookup.Found found ->
-                      done.accept(counted(new ReadOutcome.Item(BinaryItem.wrap(found.value())), lease));
+                      done.accept(counted(key, new ReadOutcome.Item(BinaryItem.wrap(found.value())), lease));
             """,
             """
                 record Kept() {
@@ -88,6 +88,7 @@ class ReplicaBugsTest {
                   case Lookup.Found found ->
                       done.accept(
                           counted(
+                              key,
                               new ReadOutcome.Item(
                                   lease != null
                                       ? BinaryItem.wrap(found.value())
