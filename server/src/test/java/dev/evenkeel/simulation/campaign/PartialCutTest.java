@@ -225,12 +225,13 @@ class PartialCutTest {
         region.network().wire(from, to).bandwidth(100_000);
       }
     }
-    String put =
-        """
-        {"TableName":"large","Item":{"p":{"S":"%d"},"text":{"S":"%s"}}}\
-        """;
     for (int i = 0; i < 16; i++) {
-      region.call(nodes.getLast(), "PutItem", put.formatted(i, "x".repeat(30_000)), _ -> {});
+      String put =
+          """
+          {"TableName":"large","Item":{"p":{"S":"%d"},"text":{"S":"%s"}}}\
+          """
+              .formatted(i, "x".repeat(30_000));
+      region.call(nodes.getLast(), "PutItem", put, _ -> {});
     }
     assertWritesSucceed();
   }
