@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Cuts the clients of zone a off from a router. No server sees an error, but the canary and an
-/// instrumented application do, and a real Alertmanager receives the alarm.
+/// instrumented application do, and a real Alertmanager receives one page.
 @Tag("chaos")
 class CutOffClientsTest {
   private static final Duration LIMIT = Duration.ofMinutes(3);
@@ -203,7 +203,10 @@ class CutOffClientsTest {
         "chaos: the alarm arrived after "
             + Duration.ofNanos(System.nanoTime() - start).toSeconds()
             + " s");
-    Await.until(LIMIT, "the application's alarm", () -> alerts().contains("table orders"));
+    Await.until(
+        LIMIT,
+        "the application's alarm",
+        () -> cli("alarms").output().contains("ErrorBudgetBurn/table/orders"));
     System.out.println(
         String.join(
             "\n",
@@ -212,7 +215,9 @@ class CutOffClientsTest {
             cli("availability").output()));
     assertThat(alerts())
         .contains(
-            "endpoint 10.0.4.2:8000", "requests fail only through node 9", "clients in zone a");
+            "endpoint 10.0.4.2:8000", "requests fail only through node 9", "clients in zone a")
+        .as("the canary's page inhibits the application's")
+        .doesNotContain("table orders");
     assertThat(failures("server")).isZero();
     assertThat(failures("canary")).isPositive();
     assertThat(failures("client")).isPositive();
