@@ -6,6 +6,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import javax.tools.ToolProvider;
 
 /// A build of the current sources with one injected bug.
@@ -42,7 +43,8 @@ record BadBuild(String name, String file, String original, String replacement) {
                 outcome -> environment.tasks().after(
                     Duration.ofNanos(9 * (System.nanoTime() - start)),
                     () -> replica.serial().execute(() -> caller.accept(outcome))),
-                caller.deadline());
+                caller.deadline(),
+                caller.timer());
           """);
 
   static final BadBuild REJECTS_IAM_KEYS =
@@ -72,6 +74,10 @@ record BadBuild(String name, String file, String original, String replacement) {
           "platform/runtime/ChannelFile.java",
           "channel.force(false);",
           "channel.size();");
+
+  static List<BadBuild> all() {
+    return List.of(FAILS_WRITES, TEN_TIMES_SLOWER, REJECTS_IAM_KEYS, FAST_CLOCK, SKIPS_FSYNC);
+  }
 
   /// Compiles the changed file into a directory.
   Executable compile(Path directory) throws IOException {
