@@ -115,8 +115,8 @@ chaos: ## test real processes under load with kills, network partitions, pauses 
 	@command -v gcc >/dev/null || echo 'not installed, so power failure tests are skipped: gcc'
 	@rm -f chaos/target/surefire-reports/*-output.txt
 	@status=0; \
-	  $(CHAOS) -Dtests.included='chaos & timed' || status=1; \
 	  $(CHAOS) -Dtests.included='chaos & !timed' -DforkCount=$(or $(JOBS),$(if $(LONG),1,2)) || status=1; \
+	  $(CHAOS) -Dtests.included='chaos & timed' || status=1; \
 	  cd chaos/target/surefire-reports && grep '^chaos:' *-output.txt; exit $$status
 
 upgrade-test: ## upgrade a cluster from the previous release under load, roll it back, upgrade it again and finalize; SHORT=1 only upgrades and finalizes
