@@ -19,6 +19,11 @@ final class ReceivedMessages implements MessageCodec<NodeMessage> {
   }
 
   @Override
+  public long laneKey(NodeMessage message) {
+    return codec.laneKey(message);
+  }
+
+  @Override
   public void encode(NodeMessage message, MessageOutput out) {
     codec.encode(message, out);
   }

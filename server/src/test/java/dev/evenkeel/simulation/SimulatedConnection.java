@@ -11,8 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// One end of a TCP-like connection. Frames arrive complete and in order. Undeliverable frames are
 /// retransmitted until the connection times out. Only this end sees the timeout; the other end
 /// finds out only if it sends something.
-final class SimulatedConnection implements Network.Connection {
-  private static final long QUEUE_BYTES_MAX = 16L << 20;
+final class SimulatedConnection implements Network.Connection, SimulatedNetwork.SingleConnection {
   private static final long RETRY_NANOS_MIN = 100_000_000;
   private static final long RETRY_NANOS_MAX = 2_000_000_000;
   private static final long GIVE_UP_NANOS = 15_000_000_000L;
@@ -31,6 +30,7 @@ final class SimulatedConnection implements Network.Connection {
   private long queuedBytes;
 
   private long sent;
+  private Network.PacketCounts packets = Network.PacketCounts.UNKNOWN;
 
   /// The arrival time of the last frame sent. Later frames cannot arrive before it.
   private long arrivesAtNanos;
@@ -41,6 +41,7 @@ final class SimulatedConnection implements Network.Connection {
   /// Whether this end was closed locally. Queued frames are still sent.
   private boolean closing;
 
+  private boolean isBlocked;
   private long stuckSinceNanos;
   private long retryNanos;
 
@@ -95,7 +96,12 @@ final class SimulatedConnection implements Network.Connection {
 
   @Override
   public Network.PacketCounts packets() {
-    return wire.packets();
+    return packets;
+  }
+
+  @Override
+  public long queuedBytes() {
+    return queuedBytes;
   }
 
   /// Accepts any peer, because simulated connections are not authenticated.
@@ -106,7 +112,7 @@ final class SimulatedConnection implements Network.Connection {
 
   @Override
   public boolean send(ByteBuffer frame) {
-    if (isDead() || closing || queuedBytes >= QUEUE_BYTES_MAX) {
+    if (isDead() || closing || queuedBytes >= Network.QUEUE_BYTES_MAX) {
       return false;
     }
     if (wire.breaks()) {
@@ -142,7 +148,7 @@ final class SimulatedConnection implements Network.Connection {
     if (isDead()) {
       return;
     }
-    if (network.isPassable(from, to) && !target.isDead()) {
+    if (!isBlocked && network.isPassable(from, to) && !target.isDead()) {
       stuckSinceNanos = 0;
       while (!waiting.isEmpty()) {
         deliver(waiting.remove(), target);
@@ -188,7 +194,10 @@ final class SimulatedConnection implements Network.Connection {
   }
 
   private long arrivalNanos(Parcel parcel, boolean spared) {
+    long before = wire.retransmissions();
     long at = simulator.nowNanos() + network.delay(from, to, parcel.bytes());
+    long repeated = wire.retransmissions() - before;
+    packets = packets.plus(new Network.PacketCounts(1 + repeated, repeated));
     if (!spared && wire.reorders()) {
       network.observe(from, to, Fate.REORDERED, parcel.frame);
       return at + wire.reorderNanos();
@@ -238,8 +247,13 @@ final class SimulatedConnection implements Network.Connection {
     }
   }
 
-  /// Breaks the connection at this end.
-  void reset(String reason) {
+  @Override
+  public void block() {
+    isBlocked = true;
+  }
+
+  @Override
+  public void reset(String reason) {
     if (!isDead()) {
       closed = true;
       waiting.clear();

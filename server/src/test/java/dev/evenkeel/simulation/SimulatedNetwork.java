@@ -128,6 +128,22 @@ public final class SimulatedNetwork {
     }
   }
 
+  /// Returns the open connections from one node to another, oldest first.
+  public List<? extends SingleConnection> connections(int from, int to) {
+    return connections.stream()
+        .filter(end -> end.from() == from && end.to() == to && !end.isDead())
+        .toList();
+  }
+
+  /// One direction of one connection, for faults that spare the others.
+  public interface SingleConnection {
+    /// Holds back the frames until the connection times out.
+    void block();
+
+    /// Breaks the connection at this end.
+    void reset(String reason);
+  }
+
   /// Ends all faults.
   public void heal() {
     onNewWire.clear();
@@ -203,6 +219,12 @@ public final class SimulatedNetwork {
     Port(int node, Incarnation incarnation) {
       this.node = node;
       this.incarnation = incarnation;
+    }
+
+    /// Differs between nodes, so that links get different numbers of lanes.
+    @Override
+    public int threads() {
+      return node % 2 == 0 ? 1 : 4;
     }
 
     @Override

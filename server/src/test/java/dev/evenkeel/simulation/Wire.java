@@ -1,6 +1,5 @@
 package dev.evenkeel.simulation;
 
-import dev.evenkeel.platform.environment.Network.PacketCounts;
 import java.util.random.RandomGenerator;
 
 /// A one-way link between two nodes, with configurable latency and faults. Settings can be changed
@@ -23,7 +22,6 @@ public final class Wire {
   private long bytesPerSecond = Long.MAX_VALUE;
   private boolean cut;
   private double packetLossProbability;
-  private long frames;
   private long retransmissions;
   private double lossProbability;
   private double duplicateProbability;
@@ -99,8 +97,8 @@ public final class Wire {
     breakProbability = 0;
   }
 
-  PacketCounts packets() {
-    return new PacketCounts(frames + retransmissions, retransmissions);
+  long retransmissions() {
+    return retransmissions;
   }
 
   boolean isCut() {
@@ -113,7 +111,6 @@ public final class Wire {
     if (hiccupOneIn > 0 && random.nextInt(hiccupOneIn) == 0) {
       delay += random.nextLong(hiccupMax + 1);
     }
-    frames++;
     for (long timeout = RETRANSMIT_NANOS; occurs(packetLossProbability); timeout *= 2) {
       delay += timeout;
       retransmissions++;

@@ -3,6 +3,7 @@ package dev.evenkeel.cluster.message;
 import dev.evenkeel.engine.rpc.Receiver;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,8 @@ public final class MessageDispatcher implements Receiver<NodeMessage> {
   private final MessageHandler<ReplicaMessage> replicas;
 
   private final List<Registration<?>> registrations = new CopyOnWriteArrayList<>();
+
+  private final ReentrantLock handling = new ReentrantLock();
 
   private record Registration<F extends NodeMessage>(Class<F> family, MessageHandler<F> handler) {
     void onMessage(long from, NodeMessage message) {
@@ -54,7 +57,7 @@ public final class MessageDispatcher implements Receiver<NodeMessage> {
     }
     @Nullable Registration<?> registration = find(message.getClass());
     if (registration != null) {
-      registration.onMessage(from, message);
+      exclusively(() -> registration.onMessage(from, message));
     }
   }
 
@@ -66,9 +69,18 @@ public final class MessageDispatcher implements Receiver<NodeMessage> {
     }
     @Nullable Registration<?> registration = find(request.getClass());
     if (registration != null) {
-      registration.onRequest(from, request, respond);
+      exclusively(() -> registration.onRequest(from, request, respond));
     } else {
       respond.accept(new PlacementMessage.Declined("the node is still starting"));
+    }
+  }
+
+  private void exclusively(Runnable handler) {
+    handling.lock();
+    try {
+      handler.run();
+    } finally {
+      handling.unlock();
     }
   }
 

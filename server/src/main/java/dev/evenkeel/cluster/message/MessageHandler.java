@@ -2,8 +2,8 @@ package dev.evenkeel.cluster.message;
 
 import java.util.function.Consumer;
 
-/// Handles one family of messages from other nodes. Called on a transport thread, in the order in
-/// which each peer sent them. Must not block.
+/// Handles one family of messages from other nodes. Called on a transport thread; must not block.
+/// The handler of [ReplicaMessage]s is called concurrently. Of all others, one runs at a time.
 ///
 /// @param <F> the family
 public interface MessageHandler<F extends NodeMessage> {

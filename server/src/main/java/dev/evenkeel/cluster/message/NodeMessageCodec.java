@@ -8,6 +8,19 @@ import java.io.IOException;
 /// Encodes messages between nodes by delegating to the codec of their family. The package
 /// documentation describes the format.
 public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
+  /// The messages about one group stay in order.
+  @Override
+  public long laneKey(NodeMessage message) {
+    return switch (message) {
+      case ReplicaMessage.Protocol protocol -> protocol.group();
+      case ReplicaMessage.ReplicaRequest(var request) ->
+          request instanceof Request.ReadVersions ? BULK : request.group();
+      case PlacementMessage.OfGroup placement -> placement.group();
+      case ReplicaMessage.Fetch _, RoutingMessage.Compare _, ScrubMessage _ -> BULK;
+      default -> CONTROL;
+    };
+  }
+
   @Override
   public void encode(NodeMessage message, MessageOutput out) {
     switch (message) {

@@ -6,6 +6,11 @@ import dev.evenkeel.engine.paxos.Configuration;
 
 /// Creates, moves and removes replicas.
 public sealed interface PlacementMessage extends NodeMessage {
+  /// A message about one replication group.
+  sealed interface OfGroup extends PlacementMessage {
+    long group();
+  }
+
   /// Opens a replica if it does not exist yet, either as a member of a new group or, for a joining
   /// node, after `slot`. The response is a [Result].
   ///
@@ -20,32 +25,33 @@ public sealed interface PlacementMessage extends NodeMessage {
       Configuration configuration,
       Ballot promised,
       boolean leaderless)
-      implements PlacementMessage {
+      implements OfGroup {
     /// Creates a request without a promised ballot, as for a new group.
     public Open(Partition partition, long slot, boolean joins, Configuration configuration) {
       this(partition, slot, joins, configuration, Ballot.NONE, false);
     }
 
+    @Override
     public long group() {
       return partition.group();
     }
   }
 
   /// Closes a replica of a deleted group and deletes its data. The response is a [Result].
-  record Drop(long group) implements PlacementMessage {}
+  record Drop(long group) implements OfGroup {}
 
   /// Asks whether the node has a replica of the group or may have lost one. The response is a
   /// [Result].
-  record HasReplica(long group) implements PlacementMessage {}
+  record HasReplica(long group) implements OfGroup {}
 
   /// Asks whether the sender may delete its replica, which is no longer a member of the group. The
   /// response is a [Result].
-  record MayRemoveReplica(long group) implements PlacementMessage {}
+  record MayRemoveReplica(long group) implements OfGroup {}
 
   /// Asks a replica of a group that is created from a backup to load its items from the archive and
   /// make them durable. The node responds immediately with [Preloaded], or with [Declined] if it
   /// has no such replica.
-  record Preload(long group) implements PlacementMessage {}
+  record Preload(long group) implements OfGroup {}
 
   /// The response to [Preload].
   ///
@@ -59,13 +65,13 @@ public sealed interface PlacementMessage extends NodeMessage {
   ///
   /// @param generation the configuration generation that the decision was based on; the request is
   ///   ignored in any other
-  record Move(long group, long generation, long from, long to) implements PlacementMessage {}
+  record Move(long group, long generation, long from, long to) implements OfGroup {}
 
   /// Reports that the sender received a message for a group of which it has no replica.
-  record NoSuchReplica(long group) implements PlacementMessage {}
+  record NoSuchReplica(long group) implements OfGroup {}
 
   /// Reports that the receiver is not a member of the group in this chosen configuration.
-  record NotMember(long group, Configuration configuration) implements PlacementMessage {}
+  record NotMember(long group, Configuration configuration) implements OfGroup {}
 
   /// The response to [Open], [Drop], [HasReplica] and [MayRemoveReplica].
   sealed interface Result extends PlacementMessage {

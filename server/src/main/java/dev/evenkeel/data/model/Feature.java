@@ -35,6 +35,7 @@ public enum Feature {
   LOG_LEVELS(4, "changing the log level"),
   ITEM_DELTAS(4, "storing old images as deltas"),
   SESSION_TAGS(4, "session tags"),
+  LANES(4, "several connections between two nodes"),
   APPLIED_BOUNDS(4, "capacity outside the bounds of a scalable target");
 
   /// The version of a cluster that has never been finalized, and the oldest that this release

@@ -6,7 +6,8 @@ import java.util.zip.CRC32C;
 
 /// The unit of transmission between two nodes. See the package documentation for the format.
 ///
-/// @param id the request ID in requests, responses and failures; otherwise 0
+/// @param id the request ID in requests, responses and failures; the token in offers and joins;
+///   otherwise 0
 /// @param body a buffer whose remaining bytes are the body
 record Frame(Kind kind, long id, ByteBuffer body) {
   static final int HEADER_BYTES = 14;
@@ -31,7 +32,11 @@ record Frame(Kind kind, long id, ByteBuffer body) {
     /// A keepalive without a body.
     PING(7),
     /// A [RelayFrame]. Sent only to nodes whose hello advertises relaying.
-    RELAY(8);
+    RELAY(8),
+    /// A [LaneOffer]. Sent only to nodes whose hello advertises lanes.
+    OFFER(9),
+    /// A [LaneOffer.Join], sent instead of a hello. The response is a ping.
+    JOIN(10);
 
     private final byte number;
 
@@ -49,6 +54,8 @@ record Frame(Kind kind, long id, ByteBuffer body) {
         case 6 -> FAILURE;
         case 7 -> PING;
         case 8 -> RELAY;
+        case 9 -> OFFER;
+        case 10 -> JOIN;
         default -> throw new IOException("unknown frame kind " + number);
       };
     }

@@ -1,21 +1,16 @@
 package dev.evenkeel.engine.rpc;
 
 import dev.evenkeel.data.model.Feature;
-import dev.evenkeel.engine.rpc.CallOutcome.Failed;
-import dev.evenkeel.engine.rpc.CallOutcome.Reason;
 import dev.evenkeel.platform.environment.ConnectionFailure;
 import dev.evenkeel.platform.environment.ConnectionFailure.Kind;
-import dev.evenkeel.platform.environment.LongStep;
 import dev.evenkeel.platform.environment.Network;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// One connection to another node. Exchanges hellos first, then carries messages.
+/// A session with another node. Exchanges hellos on its first connection, and then carries messages
+/// on its [Lanes].
 ///
 /// ```
 /// opened ──▶ handshake ──hello accepted──▶ established ──▶ ended
@@ -36,6 +31,9 @@ final class Link<M> implements Network.ConnectionListener {
   /// How long a link that was replaced waits for outstanding responses.
   private static final Duration RETIRED_FOR = Duration.ofSeconds(5);
 
+  /// How long the other lanes may deliver their last frames after one has closed.
+  private static final Duration CLOSING_MAX = Duration.ofMillis(200);
+
   /// The value of `relay` for a direct link.
   static final int DIRECT = -1;
 
@@ -47,15 +45,11 @@ final class Link<M> implements Network.ConnectionListener {
   /// The node that this side dialed, or [Handshake#ANY_NODE] for an inbound link.
   private final int expected;
 
-  private final PendingCalls<M> calls;
+  private final Lanes<M> lanes;
+  private final Lane<M> control;
 
-  /// Decodes and delivers large requests and responses, whose items take long to validate.
-  private final Executor largeFrames;
-
-  /// The number of requests from the peer that this node has not yet responded to.
-  private final AtomicInteger requests = new AtomicInteger();
-
-  private volatile Network.@Nullable Connection connection;
+  /// Receives the events of the connection if it has become a lane of another link.
+  private Network.@Nullable ConnectionListener joined;
 
   /// The peer's hello. Set when the link is established.
   private volatile @Nullable Hello theirs;
@@ -68,13 +62,8 @@ final class Link<M> implements Network.ConnectionListener {
   /// Why the link ended, if known.
   private volatile @Nullable ConnectionFailure failure;
 
-  /// Whether a frame has arrived since the last ping check.
-  private volatile boolean receivedSinceCheck;
-
   /// When the last frame arrived.
   private volatile long receivedAtNanos;
-
-  private volatile int missedPings;
 
   /// See [#retire].
   private volatile boolean retired;
@@ -86,10 +75,9 @@ final class Link<M> implements Network.ConnectionListener {
   Link(NetworkMessenger<M> messenger, int expected, int relay) {
     this.messenger = messenger;
     this.relay = relay;
-    this.largeFrames = messenger.environment().tasks().serial("large-frames");
     this.expected = expected;
-    this.calls =
-        new PendingCalls<>(messenger.environment(), messenger.limits(), messenger.metrics());
+    this.lanes = new Lanes<>(messenger, this);
+    this.control = lanes.control();
     messenger.environment().tasks().after(HANDSHAKE_MAX, this::endSlowHandshake);
   }
 
@@ -136,9 +124,8 @@ final class Link<M> implements Network.ConnectionListener {
     return relay != DIRECT;
   }
 
-  Network.PacketCounts packets() {
-    Network.Connection current = connection;
-    return current == null ? Network.PacketCounts.UNKNOWN : current.packets();
+  Lanes<M> lanes() {
+    return lanes;
   }
 
   int relay() {
@@ -147,21 +134,26 @@ final class Link<M> implements Network.ConnectionListener {
 
   /// Whether nothing has arrived for two ping intervals.
   boolean isSilent() {
-    return missedPings >= MISSED_PINGS_SILENT && !receivedSinceCheck;
+    return control.hasMissed(MISSED_PINGS_SILENT);
   }
 
   /// Whether tunnels may run over this link.
   boolean mayCarry() {
+    return supports(Feature.RELAYS) && !isRelayed() && !ended && !isSilent();
+  }
+
+  private boolean supports(Feature feature) {
     Hello hello = theirs;
     return hello != null
-        && Feature.RELAYS.isIn(Math.min(messenger.versionMax(messenger.self()), hello.versionMax()))
-        && !isRelayed()
-        && !ended
-        && !isSilent();
+        && feature.isIn(Math.min(messenger.versionMax(messenger.self()), hello.versionMax()));
   }
 
   boolean isOpen() {
-    return connection != null && !ended;
+    return control.connection() != null && !ended;
+  }
+
+  boolean isRetired() {
+    return retired;
   }
 
   boolean hasEnded() {
@@ -175,10 +167,8 @@ final class Link<M> implements Network.ConnectionListener {
 
   @Override
   public void opened(Network.Connection opened) {
-    connection = opened;
-    if (ended) {
-      opened.close();
-    } else if (!isIncoming()) {
+    control.onOpened(opened);
+    if (!ended && !isIncoming()) {
       sendHello(expected < Handshake.FIRST_SEED ? expected : 0);
     }
   }
@@ -193,39 +183,61 @@ final class Link<M> implements Network.ConnectionListener {
 
   @Override
   public void frame(ByteBuffer bytes) {
-    if (ended) {
-      return;
+    if (joined != null) {
+      joined.frame(bytes);
+    } else if (!ended) {
+      receivedAtNanos = messenger.environment().clock().monotonicNanos();
+      try {
+        dispatch(control.parse(bytes));
+      } catch (IOException e) {
+        onCorruptFrame();
+      }
     }
-    messenger.metrics().received.increment();
-    messenger.metrics().receivedBytes.add(bytes.remaining());
-    receivedSinceCheck = true;
-    receivedAtNanos = messenger.environment().clock().monotonicNanos();
-    try {
-      dispatch(Frame.parse(bytes));
-    } catch (IOException e) {
-      messenger.metrics().hit(RpcMetrics.CORRUPT_FRAME);
-      end();
-    }
+  }
+
+  void onCorruptFrame() {
+    messenger.metrics().hit(RpcMetrics.CORRUPT_FRAME);
+    end();
   }
 
   private void dispatch(Frame frame) throws IOException {
     Hello peer = theirs;
-    if (peer != null) {
+    if (frame.kind() == Frame.Kind.REJECTION) {
+      onRejected(Handshake.decode(new MessageInput(frame.body())));
+    } else if (peer != null) {
       dispatchFrom(peer.identity(), frame);
     } else if (frame.kind() == Frame.Kind.HELLO) {
       onHello(Hello.decode(new MessageInput(frame.body())));
-    } else if (frame.kind() == Frame.Kind.REJECTION) {
-      onRejected(Handshake.decode(new MessageInput(frame.body())));
+    } else if (frame.kind() == Frame.Kind.JOIN && isIncoming() && !isRelayed()) {
+      onJoin(LaneOffer.Join.decode(frame));
     } else {
       throw new IOException("frame received before the hello");
     }
   }
 
-  private void onHello(Hello hello) {
-    Network.Connection current = connection;
+  private Network.Connection connection() {
+    Network.Connection current = control.connection();
     if (current == null) {
       throw new IllegalStateException("frame received before the connection was opened");
     }
+    return current;
+  }
+
+  /// Passes the connection to the link that it asks to join. This link is then never established.
+  private void onJoin(LaneOffer.Join join) {
+    @Nullable Link<M> target = messenger.linkTo(join.node());
+    if (target != null && connection().mayBe(join.node())) {
+      joined = target.lanes.onJoin(join, connection());
+    }
+    if (joined == null) {
+      end();
+    } else {
+      ended = true;
+    }
+  }
+
+  private void onHello(Hello hello) {
+    Network.Connection current = connection();
     @Nullable HandshakeRejection rejection = messenger.evaluate(hello, expected, current);
     Peer.Verdict verdict =
         rejection == null ? messenger.establish(this, hello) : new Peer.Verdict(false, rejection);
@@ -258,16 +270,18 @@ final class Link<M> implements Network.ConnectionListener {
     pingLater();
   }
 
+  /// Invites the peer to open further connections, if this side accepted the first.
+  void offerLanes() {
+    if (isIncoming() && !isRelayed() && supports(Feature.LANES)) {
+      lanes.offer(messenger.newOffer());
+    }
+  }
+
   private void dispatchFrom(long from, Frame frame) throws IOException {
     switch (frame.kind()) {
-      case MESSAGE -> message(from, frame);
       case RELAY -> relayFrame(frame);
-      case REQUEST -> request(from, frame);
-      case RESPONSE -> deliver(frame, () -> onResponse(frame));
-      case FAILURE -> failure(frame);
-      case PING -> {}
-      case REJECTION -> onRejected(Handshake.decode(new MessageInput(frame.body())));
-      case HELLO -> throw new IOException("duplicate hello");
+      case OFFER -> onOffer(LaneOffer.decode(frame));
+      default -> control.dispatch(from, frame);
     }
   }
 
@@ -278,132 +292,13 @@ final class Link<M> implements Network.ConnectionListener {
     messenger.tunnels().receive(this, RelayFrame.decode(frame));
   }
 
-  private void message(long from, Frame frame) {
-    @Nullable M message = retired ? null : decode(frame);
-    if (message != null) {
-      messenger.receiver().message(from, message);
+  private void onOffer(LaneOffer offer) throws IOException {
+    if (isIncoming() || isRelayed()) {
+      throw new IOException("lanes were offered to the wrong side");
     }
-  }
-
-  private void request(long from, Frame frame) {
-    if (requests.incrementAndGet() > messenger.limits().callsMax()) {
-      messenger.metrics().hit(RpcMetrics.REQUEST_REJECTED);
-      sendFailure(frame.id(), Reason.OVERLOADED);
-    } else {
-      deliver(frame, () -> onRequest(from, frame));
+    if (!retired) {
+      lanes.onOffer(offer);
     }
-  }
-
-  private void deliver(Frame frame, Runnable delivery) {
-    if (frame.body().remaining() > LongStep.SHORT_BYTES_MAX) {
-      largeFrames.execute(new LongStep(delivery));
-    } else {
-      delivery.run();
-    }
-  }
-
-  private void onRequest(long from, Frame frame) {
-    @Nullable M message = retired || ended ? null : decode(frame);
-    if (message == null) {
-      sendFailure(frame.id(), Reason.NOT_SENT);
-      return;
-    }
-    messenger.receiver().request(from, message, new LinkReply(frame.id()));
-  }
-
-  private final class LinkReply extends Reply<M> {
-    private final long id;
-
-    LinkReply(long id) {
-      this.id = id;
-    }
-
-    /// Drops the response if the send queue is full; the caller then times out.
-    @Override
-    void deliver(M response) {
-      MessageOutput body = body(response);
-      if (isTooLarge(body)) {
-        sendFailure(id, Reason.RESPONSE_TOO_LARGE);
-        return;
-      }
-      requests.decrementAndGet();
-      if (!ended && !sendFrame(Frame.seal(body, Frame.Kind.RESPONSE, id))) {
-        messenger.metrics().dropped(RpcMetrics.Drop.FULL);
-      }
-    }
-  }
-
-  private void sendFailure(long id, Reason reason) {
-    requests.decrementAndGet();
-    MessageOutput out = Frame.begin();
-    out.varint(1, reason.number());
-    sendFrame(Frame.seal(out, Frame.Kind.FAILURE, id));
-  }
-
-  private void onResponse(Frame frame) {
-    @Nullable M response = decode(frame);
-    if (response == null) {
-      calls.fail(frame.id(), Reason.LOST);
-    } else {
-      calls.complete(frame.id(), response);
-    }
-  }
-
-  private void failure(Frame frame) throws IOException {
-    MessageInput in = new MessageInput(frame.body());
-    calls.fail(frame.id(), Reason.of(in.next() && in.field() == 1 ? in.count() : 0));
-  }
-
-  private @Nullable M decode(Frame frame) {
-    try {
-      return messenger.codec().decode(new MessageInput(frame.body()));
-    } catch (IOException e) {
-      messenger.metrics().hit(RpcMetrics.UNREADABLE_MESSAGE);
-      return null;
-    }
-  }
-
-  private MessageOutput body(M message) {
-    MessageOutput out = Frame.begin();
-    messenger.codec().encode(message, out);
-    return out;
-  }
-
-  /// The limit reserves space for the relay header, so it is the same for direct and relayed links.
-  private static boolean isTooLarge(MessageOutput body) {
-    return body.size() > Network.FRAME_BYTES_MAX - RelayFrame.OVERHEAD_BYTES_MAX;
-  }
-
-  /// Sends a one-way message, or counts it as dropped.
-  void send(M message) {
-    MessageOutput body = body(message);
-    if (isTooLarge(body)) {
-      messenger.metrics().dropped(RpcMetrics.Drop.TOO_LARGE);
-    } else if (!sendFrame(Frame.seal(body, Frame.Kind.MESSAGE, 0))) {
-      messenger.metrics().dropped(RpcMetrics.Drop.FULL);
-    }
-  }
-
-  void call(M request, Duration deadline, Consumer<CallOutcome<M>> done) {
-    MessageOutput body = body(request);
-    if (isTooLarge(body)) {
-      messenger.metrics().rejected(Reason.REQUEST_TOO_LARGE);
-      done.accept(new Failed<>(Reason.REQUEST_TOO_LARGE));
-      return;
-    }
-    long id = calls.add(deadline, body.size(), done);
-    if (id < 0) {
-      Reason reason = id == PendingCalls.OVERLOADED ? Reason.OVERLOADED : Reason.NOT_SENT;
-      messenger.metrics().rejected(reason);
-      done.accept(new Failed<>(reason));
-    } else if (!sendFrame(Frame.seal(body, Frame.Kind.REQUEST, id))) {
-      calls.fail(id, ended ? Reason.NOT_SENT : Reason.OVERLOADED);
-    }
-  }
-
-  /// Fails all pending calls on this link as lost.
-  void abandonCalls() {
-    calls.abandonAll();
   }
 
   /// Another link to the same process has replaced this one. Calls in flight still get their
@@ -417,33 +312,28 @@ final class Link<M> implements Network.ConnectionListener {
   }
 
   boolean sendFrame(ByteBuffer frame) {
-    Network.Connection current = connection;
-    int bytes = frame.remaining();
-    if (current == null || !current.send(frame)) {
-      return false;
-    }
-    messenger.metrics().sent.increment();
-    messenger.metrics().sentBytes.add(bytes);
-    return true;
+    return control.sendFrame(frame);
   }
 
   private void pingLater() {
     messenger.environment().tasks().after(PING_INTERVAL, this::ping);
   }
 
-  /// Sends a ping and checks for missed ones. Both sides ping periodically, so prolonged silence
-  /// means that the peer is unreachable.
+  /// Pings on every lane and checks for missed pings. Both sides ping periodically, so prolonged
+  /// silence means that the peer is unreachable.
   private void ping() {
     if (ended) {
       return;
     }
-    missedPings = receivedSinceCheck ? 0 : missedPings + 1;
-    receivedSinceCheck = false;
-    if (missedPings > MISSED_PINGS_MAX) {
+    int missed = 0;
+    for (Lane<M> lane : lanes.all()) {
+      missed = Math.max(missed, lane.ping());
+    }
+    if (missed > MISSED_PINGS_MAX) {
       messenger.metrics().hit(RpcMetrics.PEER_SILENT);
       end(Kind.NO_RESPONSE, "no data received for 5 s; its process may be paused");
     } else {
-      sendFrame(Frame.of(Frame.Kind.PING));
+      lanes.repeatOffer();
       pingLater();
       if (isSilent()) {
         messenger.silent(this);
@@ -453,13 +343,29 @@ final class Link<M> implements Network.ConnectionListener {
 
   @Override
   public void closed(@Nullable IOException reason) {
+    if (joined != null) {
+      joined.closed(reason);
+    } else {
+      onClosed(control, reason);
+    }
+  }
+
+  /// Ends the link. A peer that shuts down closes its lanes in any order, so this first waits
+  /// briefly for the others.
+  void onClosed(Lane<M> lane, @Nullable IOException reason) {
     if (reason instanceof ConnectionFailure known) {
       fail(known);
     } else if (reason != null) {
       fail(
           new ConnectionFailure(Kind.LOST, "the connection broke: " + reason.getMessage(), reason));
     }
-    end();
+    lane.close();
+    if (lanes.all().stream().allMatch(Lane::isClosed)) {
+      end();
+    } else {
+      messenger.environment().tasks().after(CLOSING_MAX, this::end);
+      lane.endCalls();
+    }
   }
 
   private void end(Kind kind, String message) {
@@ -482,12 +388,9 @@ final class Link<M> implements Network.ConnectionListener {
   /// Closes the link. Further frames are ignored, and calls in flight fail as lost.
   void end() {
     ended = true;
-    Network.Connection current = connection;
-    if (current != null) {
-      current.close();
-    }
+    lanes.close();
     messenger.ended(this);
-    calls.close(Reason.LOST);
+    lanes.all().forEach(Lane::endCalls);
     messenger.tunnels().carrierEnded(this);
   }
 }

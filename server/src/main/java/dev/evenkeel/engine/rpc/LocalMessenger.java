@@ -87,7 +87,8 @@ public final class LocalMessenger<M> implements Messenger<M> {
 
   private void onPeerJoined(LocalMessenger<M> other) {
     if (other.open) {
-      LocalPeer<M> peer = new LocalPeer<>(other, new PendingCalls<>(environment, limits, metrics));
+      LocalPeer<M> peer =
+          new LocalPeer<>(other, new PendingCalls<>(environment, new CallBudget(limits), metrics));
       if (peers.putIfAbsent(other.self, peer) == null) {
         metrics.hit(RpcMetrics.CONNECTED);
         listener.connected(other.self);

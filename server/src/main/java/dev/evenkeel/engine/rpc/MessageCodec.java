@@ -9,6 +9,17 @@ import java.io.IOException;
 ///
 /// @param <M> the message type
 public interface MessageCodec<M> {
+  /// The [#laneKey] of small messages that must not wait behind others.
+  long CONTROL = -1;
+
+  /// The [#laneKey] of large transfers that no client waits for.
+  long BULK = -2;
+
+  /// Returns a key that selects the message's lane. Only messages with equal keys stay in order.
+  default long laneKey(M message) {
+    return CONTROL;
+  }
+
   /// Writes the message's fields. The caller is responsible for keeping the message within the
   /// frame size.
   void encode(M message, MessageOutput out);

@@ -33,9 +33,9 @@ public interface Messenger<M> extends AutoCloseable {
   void start() throws IOException;
 
   /// Sends a message at most once. While a node stays connected, it receives one thread's messages
-  /// and calls in the order they were sent, except that a large call may be overtaken. The message
-  /// is dropped and counted if the node is unreachable or a different incarnation, or if the send
-  /// queue is full.
+  /// and calls with equal [MessageCodec#laneKey]s in the order they were sent. The exceptions are
+  /// large calls, and messages sent while a link opens its lanes. The message is dropped and
+  /// counted if the node is unreachable or a different incarnation, or if the send queue is full.
   void send(long node, M message);
 
   /// Sends a request and passes exactly one outcome to `done`, either on a thread of the

@@ -20,6 +20,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,7 @@ public final class NetworkMessenger<M> implements Messenger<M> {
   private final Hello.Sender sender;
   private final Affiliation affiliation;
   private final Tunnels<M> tunnels;
+  private final AtomicLong lastId;
 
   /// Keyed by node number.
   private final ConcurrentSkipListMap<Integer, Peer<M>> peers = new ConcurrentSkipListMap<>();
@@ -62,7 +64,8 @@ public final class NetworkMessenger<M> implements Messenger<M> {
     this.metrics = new RpcMetrics(telemetry);
     this.sender = sender;
     this.affiliation = affiliation;
-    this.tunnels = new Tunnels<>(this, sender);
+    this.tunnels = new Tunnels<>(this);
+    this.lastId = new AtomicLong((sender.process() ^ sender.identity()) * Lanes.SPREAD);
     RpcMetrics.gaugePeers(telemetry, this);
   }
 
@@ -164,7 +167,7 @@ public final class NetworkMessenger<M> implements Messenger<M> {
     } else if (link.identity() != node) {
       metrics.dropped(Drop.OTHER_INCARNATION);
     } else {
-      link.send(message);
+      link.lanes().select(message).send(message);
     }
   }
 
@@ -175,7 +178,7 @@ public final class NetworkMessenger<M> implements Messenger<M> {
       metrics.rejected(Reason.NOT_SENT);
       done.accept(new Failed<>(Reason.NOT_SENT));
     } else {
-      link.call(request, deadline, done);
+      link.lanes().select(request).call(request, deadline, done);
     }
   }
 
@@ -183,13 +186,30 @@ public final class NetworkMessenger<M> implements Messenger<M> {
   public void abandonCalls(long node) {
     @Nullable Link<M> link = link(node);
     if (link != null && link.identity() == node) {
-      link.abandonCalls();
+      link.lanes().all().forEach(Lane::abandonCalls);
     }
   }
 
   private @Nullable Link<M> link(long identity) {
-    @Nullable Peer<M> peer = peers.get(NodeIdentity.node(identity));
+    return linkTo(NodeIdentity.node(identity));
+  }
+
+  @Nullable Link<M> linkTo(int node) {
+    @Nullable Peer<M> peer = peers.get(node);
     return peer == null ? null : peer.link();
+  }
+
+  /// Returns a number that no other process or call gets.
+  long newId() {
+    return lastId.incrementAndGet();
+  }
+
+  /// Offers enough keyed lanes that the links to all storage nodes together use every network
+  /// thread.
+  LaneOffer newOffer() {
+    long nodes = Math.max(1, peers.values().stream().filter(Peer::isWanted).count());
+    long keyedLanes = Math.ceilDiv(environment.network().threads(), nodes);
+    return new LaneOffer(newId(), Math.clamp(keyedLanes, 1, Lanes.KEYED_MAX));
   }
 
   @Override
@@ -228,7 +248,7 @@ public final class NetworkMessenger<M> implements Messenger<M> {
   @Override
   public Network.PacketCounts packets(long node) {
     @Nullable Link<M> link = link(node);
-    return link == null ? Network.PacketCounts.UNKNOWN : link.packets();
+    return link == null ? Network.PacketCounts.UNKNOWN : link.lanes().packets();
   }
 
   @Override
@@ -254,8 +274,7 @@ public final class NetworkMessenger<M> implements Messenger<M> {
 
   /// Returns the link to `node` if it can carry a tunnel, otherwise null.
   @Nullable Link<M> carrier(int node) {
-    @Nullable Peer<M> peer = peers.get(node);
-    @Nullable Link<M> link = peer == null ? null : peer.link();
+    @Nullable Link<M> link = linkTo(node);
     return link != null && link.mayCarry() ? link : null;
   }
 
@@ -346,6 +365,7 @@ public final class NetworkMessenger<M> implements Messenger<M> {
     }
     // The identity may have changed during the handshake.
     endIfOutdated(link);
+    link.offerLanes();
     return verdict;
   }
 

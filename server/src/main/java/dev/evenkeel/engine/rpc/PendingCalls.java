@@ -15,8 +15,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// The calls to one peer that are waiting for a response. The thread that removes a call delivers
-/// its outcome, so each call has exactly one.
+/// The calls on one connection that are waiting for a response. The thread that removes a call
+/// delivers its outcome, so each call has exactly one.
 ///
 /// All deadlines share one timer, set for the earliest of them. When it fires, it fails the expired
 /// calls and is rescheduled for the next deadline.
@@ -32,14 +32,13 @@ final class PendingCalls<M> {
   private static final long SWEEP_NANOS_MIN = 2_000_000;
 
   private final Environment environment;
-  private final RpcLimits limits;
+  private final CallBudget budget;
   private final RpcMetrics metrics;
   private final ReentrantLock lock = new ReentrantLock();
 
   /// Keyed by call ID. This and all following fields are guarded by `lock`.
   private final Map<Long, Pending<M>> calls = new LinkedHashMap<>();
 
-  private long bytes;
   private long lastId;
   private boolean closed;
   private Tasks.@Nullable Timer sweep;
@@ -48,9 +47,9 @@ final class PendingCalls<M> {
   private record Pending<M>(
       Consumer<CallOutcome<M>> done, int bytes, long sinceNanos, long deadlineNanos) {}
 
-  PendingCalls(Environment environment, RpcLimits limits, RpcMetrics metrics) {
+  PendingCalls(Environment environment, CallBudget budget, RpcMetrics metrics) {
     this.environment = environment;
-    this.limits = limits;
+    this.budget = budget;
     this.metrics = metrics;
   }
 
@@ -66,11 +65,10 @@ final class PendingCalls<M> {
       if (closed) {
         return CLOSED;
       }
-      if (calls.size() >= limits.callsMax() || bytes + size > limits.callBytesMax()) {
+      if (!budget.tryAcquire(size)) {
         return OVERLOADED;
       }
       Pending<M> call = new Pending<>(done, size, now, now + Math.max(0, deadline.toNanos()));
-      bytes += size;
       calls.put(++lastId, call);
       metrics.called();
       sweepAt(call.deadlineNanos, now);
@@ -119,7 +117,7 @@ final class PendingCalls<M> {
       }
       List<Pending<M>> all = new ArrayList<>(calls.values());
       calls.clear();
-      bytes = 0;
+      all.forEach(call -> budget.release(call.bytes));
       return all;
     } finally {
       lock.unlock();
@@ -131,7 +129,7 @@ final class PendingCalls<M> {
     try {
       @Nullable Pending<M> call = calls.remove(id);
       if (call != null) {
-        bytes -= call.bytes;
+        budget.release(call.bytes);
       }
       return call;
     } finally {
@@ -178,7 +176,7 @@ final class PendingCalls<M> {
       Pending<M> call = all.next();
       if (call.deadlineNanos - now <= 0) {
         all.remove();
-        bytes -= call.bytes;
+        budget.release(call.bytes);
         due.add(call);
       } else {
         next = Math.min(next, call.deadlineNanos - now);

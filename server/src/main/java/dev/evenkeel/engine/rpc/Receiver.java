@@ -2,9 +2,8 @@ package dev.evenkeel.engine.rpc;
 
 import java.util.function.Consumer;
 
-/// Handles messages from other nodes. Called on a transport thread, in the order in which each peer
-/// sent them. Large requests are the exception: they arrive on another thread, and may be
-/// overtaken. Must not block.
+/// Handles messages from other nodes. Called on a transport thread, concurrently for different
+/// lanes; see [Messenger#send] for the order. Must not block.
 ///
 /// @param <M> the message type
 public interface Receiver<M> {

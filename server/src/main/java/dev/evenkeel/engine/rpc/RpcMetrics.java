@@ -15,6 +15,7 @@ final class RpcMetrics {
   static final String CONNECTION_REPLACED = "rpc.connection-replaced";
   static final String CORRUPT_FRAME = "rpc.corrupt-frame";
   static final String HANDSHAKE_SLOW = "rpc.handshake-slow";
+  static final String LANE_OPENED = "rpc.lane-opened";
   static final String LATE_RESPONSE = "rpc.late-answer";
   static final String PEER_SILENT = "rpc.peer-silent";
   static final String CONNECTED_THROUGH_RELAY = "rpc.connected-through-relay";

@@ -7,7 +7,6 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /// Connects two nodes that cannot reach each other through a third node, the relay.
@@ -18,24 +17,18 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param <M> the message type
 final class Tunnels<M> {
-  private static final long SPREAD = 0x9E37_79B9_7F4A_7C15L;
-
   private final NetworkMessenger<M> messenger;
-
-  /// Starts at a value that depends on the process, so that no other process uses the same ids.
-  private final AtomicLong lastId;
 
   /// The tunnels that end at this node, by id.
   private final Map<Long, Tunnel> open = new ConcurrentSkipListMap<>();
 
-  Tunnels(NetworkMessenger<M> messenger, Hello.Sender self) {
+  Tunnels(NetworkMessenger<M> messenger) {
     this.messenger = messenger;
-    this.lastId = new AtomicLong((self.process() ^ self.identity()) * SPREAD);
   }
 
   /// Connects `link` to `node` through the peer of `carrier`.
   void connect(Link<M> link, int node, Link<M> carrier) {
-    new Tunnel(lastId.incrementAndGet(), node, carrier, link).open();
+    new Tunnel(messenger.newId(), node, carrier, link).open();
   }
 
   /// Handles a frame that arrived on the direct link `carrier`.
@@ -127,7 +120,7 @@ final class Tunnels<M> {
 
     @Override
     public Network.PacketCounts packets() {
-      return carrier.packets();
+      return carrier.lanes().packets();
     }
 
     @Override

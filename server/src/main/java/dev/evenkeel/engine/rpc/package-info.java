@@ -4,15 +4,17 @@
 /// network, and [LocalMessenger] between the nodes of one process.
 ///
 /// ```
-/// message ─▶ MessageCodec ─▶ frame ─▶ Link ─▶ environment.Network ─▶ Link ─▶ Receiver
-///                                      │ hello, ping, PendingCalls
-///            Peer: one per node number ┘ reconnects indefinitely
+/// message ─▶ MessageCodec ─▶ Lane ─▶ environment.Network ─▶ Lane ─▶ Receiver
+///                             │ one connection: frames, PendingCalls
+///                            Link: hello, pings, Lanes
+///                             │
+///                            Peer: one per node number; reconnects indefinitely
 /// ```
 ///
 /// ## Guarantees
 ///
 /// - A message arrives at most once, intact, and after all messages that the same thread sent
-///   earlier on the same connection. Nothing is retransmitted. [Messenger#send] reports no outcome.
+///   earlier on the same lane. Nothing is retransmitted. [Messenger#send] reports no outcome.
 /// - A [Messenger#call] has exactly one outcome. NOT_SENT and OVERLOADED mean that the request was
 ///   not executed. LOST and TIMED_OUT mean that it may have been ([CallOutcome.Reason#isUnknown]).
 /// - A message that does not fit into a frame fails only its own call. A one-way message is dropped
@@ -37,6 +39,7 @@
 ///            └──────── checksum covers ──────────┘          └──────┘
 /// kind  1 hello   2 rejection   3 message   4 request   5 response   6 failure   7 ping
 ///       8 relay: 1 step (1 open, 2 data, 3 close)   2 forwarded   3 node   4 the wrapped frame
+///       9 offer: 1 keyed lanes   10 join: 1 node   2 index; the request id of both is the token
 /// ```
 ///
 /// Bodies use the protobuf wire format ([MessageOutput], [MessageInput]). Each side's first frame
@@ -61,6 +64,20 @@
 ///
 /// The node decides whether a rejection makes it shut down. Each side sends a ping every second,
 /// and a peer that is silent for five seconds is disconnected.
+///
+/// ## Lanes
+///
+/// A direct link has several connections, so that several threads can serve it and large transfers
+/// delay nothing else. [MessageCodec#laneKey] selects one for each message:
+///
+/// - The *control* lane is the first connection. It also carries the hellos and the tunnels.
+/// - The *bulk* lane carries large background transfers.
+/// - Up to eight *keyed* lanes carry the rest, spread by key.
+///
+/// The side that accepted the link sends a [LaneOffer] if both nodes support cluster version 4. The
+/// other side opens the connections, and starts each with a join instead of a hello. Until a lane
+/// is open, its messages use the control lane. If an open lane breaks or falls silent, the link
+/// ends.
 ///
 /// ## Relaying
 ///

@@ -343,8 +343,7 @@ public final class MultiProcessTopology implements Topology {
               + " is reachable beyond loopback without TLS: anyone who can connect to it can read and"
               + " change all data and access keys; set --node-cert, --node-key and --node-ca");
     }
-    return new NetworkOptions(
-        member.number(), bind, this::socketAddress, tls(), NetworkOptions.QUEUE_BYTES_MAX);
+    return new NetworkOptions(member.number(), bind, this::socketAddress, tls());
   }
 
   private NetworkOptions.@Nullable TlsFiles tls() {

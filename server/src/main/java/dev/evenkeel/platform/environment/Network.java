@@ -17,6 +17,14 @@ public interface Network {
   /// The maximum frame size. Longer frames are never sent, and receiving one breaks the connection.
   int FRAME_BYTES_MAX = 16 << 20;
 
+  /// A connection drops further frames while this many bytes are queued.
+  long QUEUE_BYTES_MAX = 16L << 20;
+
+  /// Returns the number of threads over which the connections are spread.
+  default int threads() {
+    return 1;
+  }
+
   /// Accepts connections from other nodes until the returned handle is closed.
   ///
   /// @throws IOException with a message for the operator if this node cannot listen on its address
@@ -62,6 +70,10 @@ public interface Network {
   /// @param sent the packets sent, including retransmissions
   record PacketCounts(long sent, long retransmitted) {
     public static final PacketCounts UNKNOWN = new PacketCounts(0, 0);
+
+    public PacketCounts plus(PacketCounts other) {
+      return new PacketCounts(sent + other.sent, retransmitted + other.retransmitted);
+    }
   }
 
   /// One end of a connection. Thread-safe.
@@ -72,6 +84,11 @@ public interface Network {
     /// @param frame a heap buffer whose remaining bytes are sent; it must not be modified
     ///   afterwards
     boolean send(ByteBuffer frame);
+
+    /// Returns the size of the frames that wait to be sent.
+    default long queuedBytes() {
+      return 0;
+    }
 
     /// Whether the peer could be the given node. False only if its certificate identifies it as
     /// something else.

@@ -53,7 +53,6 @@ final class FrameChannel extends ByteToMessageDecoder implements Network.Connect
   /// Whether the connection was ever established. Accessed only on the event loop.
   private boolean active;
 
-  private final long queueBytesMax;
   private final Queue<ByteBuffer> queue = new ConcurrentLinkedQueue<>();
   private final AtomicLong queuedBytes = new AtomicLong();
   private final AtomicBoolean isDrainScheduled = new AtomicBoolean();
@@ -75,32 +74,24 @@ final class FrameChannel extends ByteToMessageDecoder implements Network.Connect
 
   private FrameChannel(
       FatalErrors fatal,
-      long queueBytesMax,
       Supplier<Network.ConnectionListener> listeners,
       Network.@Nullable Acceptor acceptor,
       ConnectionDiagnosis diagnosis) {
     this.fatal = fatal;
-    this.queueBytesMax = queueBytesMax;
     this.listeners = listeners;
     this.acceptor = acceptor;
     this.diagnosis = diagnosis;
   }
 
   static FrameChannel outgoing(
-      FatalErrors fatal,
-      long queueBytesMax,
-      Network.ConnectionListener listener,
-      ConnectionDiagnosis diagnosis) {
-    return new FrameChannel(fatal, queueBytesMax, () -> listener, null, diagnosis);
+      FatalErrors fatal, Network.ConnectionListener listener, ConnectionDiagnosis diagnosis) {
+    return new FrameChannel(fatal, () -> listener, null, diagnosis);
   }
 
   /// Creates an incoming channel. The acceptor supplies the listener once the connection is open.
   static FrameChannel incoming(
-      FatalErrors fatal,
-      long queueBytesMax,
-      Network.Acceptor acceptor,
-      ConnectionDiagnosis diagnosis) {
-    return new FrameChannel(fatal, queueBytesMax, acceptor::accepted, acceptor, diagnosis);
+      FatalErrors fatal, Network.Acceptor acceptor, ConnectionDiagnosis diagnosis) {
+    return new FrameChannel(fatal, acceptor::accepted, acceptor, diagnosis);
   }
 
   @Override
@@ -109,7 +100,7 @@ final class FrameChannel extends ByteToMessageDecoder implements Network.Connect
     if (bytes > Network.FRAME_BYTES_MAX) {
       throw new IllegalArgumentException("frame too large: " + bytes + " bytes");
     }
-    if (closed || queuedBytes.get() >= queueBytesMax) {
+    if (closed || queuedBytes.get() >= Network.QUEUE_BYTES_MAX) {
       return false;
     }
     queuedBytes.addAndGet(bytes);
@@ -169,6 +160,11 @@ final class FrameChannel extends ByteToMessageDecoder implements Network.Connect
     batch.clear();
     channel().write(buffer);
     return true;
+  }
+
+  @Override
+  public long queuedBytes() {
+    return queuedBytes.get();
   }
 
   @Override

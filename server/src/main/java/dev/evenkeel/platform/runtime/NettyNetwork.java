@@ -30,15 +30,15 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// TCP connections between nodes. They have their own event loop, so that a busy HTTP endpoint does
-/// not delay them.
+/// TCP connections between nodes. They have their own event loops, so that a busy HTTP endpoint
+/// does not delay them.
 ///
 /// Futures are ignored because the result of a close is not actionable.
 @SuppressWarnings("FutureReturnValueIgnored")
 final class NettyNetwork implements Network, AutoCloseable {
-  /// One thread suffices because a node has few peers, and it keeps their frames in order without
-  /// locks.
-  private static final int THREADS = 1;
+  /// On two cores, a second thread would only add wake-ups.
+  private static final int THREADS =
+      Math.clamp(Runtime.getRuntime().availableProcessors() - 1L, 1, 32);
 
   private static final int CONNECT_MILLIS_MAX = 2_000;
 
@@ -78,12 +78,16 @@ final class NettyNetwork implements Network, AutoCloseable {
     }
   }
 
-  /// Schedules the next poll of the certificate files. It runs on its own thread, because file I/O
-  /// may be slow.
+  @Override
+  public int threads() {
+    return THREADS;
+  }
+
   List<String> expiringCertificates() {
     return certificates == null ? List.of() : certificates.expiring();
   }
 
+  /// The poll runs on its own thread, because file I/O may be slow.
   private void scheduleCertificatePoll(CertificateFiles<NodeCertificates> files) {
     group.schedule(
         () ->
@@ -171,8 +175,7 @@ final class NettyNetwork implements Network, AutoCloseable {
   private void connect(String name, InetSocketAddress address, ConnectionListener listener) {
     @Nullable NodeCertificates tls = certificates == null ? null : certificates.current();
     FrameChannel channel =
-        FrameChannel.outgoing(
-            fatal, options.queueBytesMax(), listener, new ConnectionDiagnosis(name, tls));
+        FrameChannel.outgoing(fatal, listener, new ConnectionDiagnosis(name, tls));
     new Bootstrap()
         .group(group)
         .channel(epoll ? EpollSocketChannel.class : NioSocketChannel.class)
@@ -240,12 +243,11 @@ final class NettyNetwork implements Network, AutoCloseable {
       installHandlers(
           channel,
           tls == null ? null : tls.server(),
-          FrameChannel.incoming(
-              fatal, options.queueBytesMax(), acceptor, new ConnectionDiagnosis(from, tls)));
+          FrameChannel.incoming(fatal, acceptor, new ConnectionDiagnosis(from, tls)));
     }
   }
 
-  /// Closes all connections and stops the event loop.
+  /// Closes all connections and stops the event loops.
   @Override
   public void close() {
     resolver.close();

@@ -13,16 +13,11 @@ import org.jspecify.annotations.Nullable;
 ///   each connection attempt, so that nodes can move; must not block. An unresolved address is
 ///   looked up on each attempt
 /// @param tls the TLS files, or null for plaintext
-/// @param queueBytesMax the maximum bytes queued per connection; further frames are dropped
 public record NetworkOptions(
     int node,
     @Nullable InetSocketAddress bind,
     IntFunction<@Nullable InetSocketAddress> directory,
-    @Nullable TlsFiles tls,
-    long queueBytesMax) {
-  /// The default limit on queued bytes per connection.
-  public static final long QUEUE_BYTES_MAX = 16L << 20;
-
+    @Nullable TlsFiles tls) {
   /// The PEM files for mutual TLS. Each side requires the peer's certificate to be issued by the CA
   /// and to have a DNS subject alternative name for its node: `node-3`, or `node-3.` followed by
   /// any domain. Nodes both make and accept connections, so certificates must be valid for client

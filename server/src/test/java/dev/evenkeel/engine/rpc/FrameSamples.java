@@ -33,6 +33,14 @@ public final class FrameSamples {
         yield decoded(frame, bytes, reason, out -> out.varint(1, reason.number()));
       }
       case PING -> decoded(frame, bytes, body, _ -> {});
+      case OFFER -> {
+        LaneOffer offer = LaneOffer.decode(frame);
+        yield new Decoded(List.of(frame.kind(), offer)).writes(bytes, () -> bytes(offer.encode()));
+      }
+      case JOIN -> {
+        LaneOffer.Join join = LaneOffer.Join.decode(frame);
+        yield new Decoded(List.of(frame.kind(), join)).writes(bytes, () -> bytes(join.encode()));
+      }
       case RELAY -> {
         RelayFrame relay = RelayFrame.decode(frame);
         yield new Decoded(List.of(frame.kind(), relay)).writes(bytes, () -> bytes(relay.encode()));

@@ -90,6 +90,18 @@ abstract class MessengerContract {
   }
 
   @Test
+  final void callsWithEveryLaneKeyGetTheirOwnResponses() throws Exception {
+    TestNode one = TestNode.start(world, ONE);
+    TestNode two = TestNode.start(world, TWO);
+    one.awaitPeers(two);
+    for (int i = 0; i < 500; i++) {
+      long key = MessageCodec.BULK + i % 10;
+      assertThat(one.call(two, Note.keyed(key, i, 0)).await())
+          .isEqualTo(new Responded<>(Note.keyed(key, i + 1, 0)));
+    }
+  }
+
+  @Test
   final void sendsNothingToUnreachableNode() throws Exception {
     TestNode one = TestNode.start(world, ONE);
     one.messenger.send(TWO, Note.of(1));

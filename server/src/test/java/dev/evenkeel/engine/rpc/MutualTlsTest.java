@@ -86,8 +86,7 @@ class MutualTlsTest {
     TlsFiles missing =
         new TlsFiles(
             directory.resolve("no.crt"), directory.resolve("no.key"), directory.resolve("ca"));
-    NetworkOptions options =
-        new NetworkOptions(1, new InetSocketAddress(0), node -> null, missing, 1 << 20);
+    NetworkOptions options = new NetworkOptions(1, new InetSocketAddress(0), node -> null, missing);
     assertThatThrownBy(() -> RealEnvironment.inMemory(0, options, bug -> {}))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("no.crt");

@@ -63,9 +63,7 @@ final class RealWorld implements MessengerWorld {
 
   private RealEnvironment environment(int node, InetSocketAddress bind) {
     try {
-      NetworkOptions options =
-          new NetworkOptions(
-              0, bind, this::address, certificates.apply(node), NetworkOptions.QUEUE_BYTES_MAX);
+      NetworkOptions options = new NetworkOptions(0, bind, this::address, certificates.apply(node));
       return RealEnvironment.inMemory(1 << 20, options, bug::set);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

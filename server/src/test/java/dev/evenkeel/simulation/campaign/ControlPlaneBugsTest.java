@@ -28,7 +28,7 @@ class ControlPlaneBugsTest {
   private static final InjectedBug FATAL_MESSAGE =
       new InjectedBug(
           "throws on an oversized message",
-          "engine/rpc/Link.java",
+          "engine/rpc/Lane.java",
           "return body.size() > Network.FRAME_BYTES_MAX - RelayFrame.OVERHEAD_BYTES_MAX;",
           "if (body.size() > Network.FRAME_BYTES_MAX) { throw new IllegalArgumentException(\"a message does not fit into a frame\"); } return false;");
 
