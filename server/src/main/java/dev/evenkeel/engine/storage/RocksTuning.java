@@ -8,6 +8,7 @@ import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.Env;
+import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.Options;
 import org.rocksdb.RateLimiter;
@@ -141,29 +142,37 @@ final class RocksTuning implements AutoCloseable {
   }
 
   /// Keeps indexes and filters with the files, which all stay open, instead of in the block cache,
-  /// so that scans cannot evict them. With a strict budget, they are cached with a high priority.
-  /// Every block has a checksum that is verified on read.
+  /// so that scans cannot evict them. Every block has a checksum that is verified on read.
   private BlockBasedTableConfig blocks() {
-    return new BlockBasedTableConfig()
-        .setBlockCache(memory.blocks())
-        .setBlockSize(BLOCK_BYTES)
-        .setFilterPolicy(filter)
-        .setWholeKeyFiltering(true)
-        .setCacheIndexAndFilterBlocks(memory.isStrict())
-        .setCacheIndexAndFilterBlocksWithHighPriority(true)
-        .setPinL0FilterAndIndexBlocksInCache(true);
+    BlockBasedTableConfig blocks =
+        new BlockBasedTableConfig()
+            .setBlockCache(memory.blocks())
+            .setBlockSize(BLOCK_BYTES)
+            .setFilterPolicy(filter)
+            .setWholeKeyFiltering(true);
+    return memory.isStrict() ? withCachedMetadata(blocks) : blocks;
   }
 
-  /// Disables concurrent memtable writes: batches are large and come from few writers, so
-  /// single-threaded inserts are cheaper. A Bloom filter lets reads skip memtables that do not
-  /// contain the key.
+  /// Caches indexes and filters with a high priority, in small parts. Once they outgrow the cache,
+  /// a read loads a few kilobytes of them instead of those of a whole file.
+  private static BlockBasedTableConfig withCachedMetadata(BlockBasedTableConfig blocks) {
+    return blocks
+        .setCacheIndexAndFilterBlocks(true)
+        .setCacheIndexAndFilterBlocksWithHighPriority(true)
+        .setPinL0FilterAndIndexBlocksInCache(true)
+        .setIndexType(IndexType.kTwoLevelIndexSearch)
+        .setPartitionFilters(true)
+        .setPinTopLevelIndexAndFilter(true);
+  }
+
+  /// A Bloom filter lets reads skip memtables that do not contain the key.
   private void memtables(RocksSettings settings) {
     options
         .setWriteBufferManager(memory.memtables())
         .setWriteBufferSize(settings.memtableBytes())
         .setMaxWriteBufferNumber(settings.memtables())
         .setMaxBackgroundJobs(settings.backgroundJobs())
-        .setAllowConcurrentMemtableWrite(false)
+        .setAllowConcurrentMemtableWrite(settings.hasConcurrentInserts())
         .setMemtableMaxRangeDeletions(MEMTABLE_RANGE_DELETIONS_MAX)
         .setMemtableWholeKeyFiltering(true)
         .setMemtablePrefixBloomSizeRatio(MEMTABLE_FILTER_SHARE);

@@ -1,5 +1,6 @@
 package dev.evenkeel.node.directory;
 
+import com.sun.management.OperatingSystemMXBean;
 import dev.evenkeel.cluster.catalogue.RegionId;
 import dev.evenkeel.engine.rpc.Affiliation;
 import dev.evenkeel.engine.storage.ItemStore;
@@ -14,6 +15,7 @@ import dev.evenkeel.replication.replica.LostRanges;
 import dev.evenkeel.replication.storagenode.NodeFile;
 import dev.evenkeel.service.scrub.Evidence;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,9 +36,21 @@ public final class StoreDirectory {
 
   /// Returns the memory budget shared by all stores in this process.
   public static StoreMemory memory() {
+    return memory(0);
+  }
+
+  /// Like [#memory()], for a node that has its machine to itself.
+  public static StoreMemory memoryOfClusterNode() {
+    return memory(
+        ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize());
+  }
+
+  private static StoreMemory memory(long machineBytes) {
     MemoryBudget budget =
         MemoryBudget.of(
-            System.getProperty(MemoryBudget.PROPERTY), Runtime.getRuntime().maxMemory());
+            System.getProperty(MemoryBudget.PROPERTY),
+            Runtime.getRuntime().maxMemory(),
+            machineBytes);
     return budget.isStrict()
         ? StoreMemory.strict(budget.storeBytes())
         : StoreMemory.of(budget.storeBytes());
@@ -141,7 +155,8 @@ public final class StoreDirectory {
       Consumer<StoppedStoreException> stopped)
       throws IOException {
     Path directory = quarantine.path().resolve(NAME);
-    RocksSettings settings = RocksSettings.of(directory);
+    RocksSettings settings =
+        RocksSettings.of(directory).withProcessors(Runtime.getRuntime().availableProcessors());
     if (node.expected() == ExpectedContents.NOTHING) {
       ItemStore store = quarantine.open(settings, memory, stopped);
       DurableDirectories.sync(directory);

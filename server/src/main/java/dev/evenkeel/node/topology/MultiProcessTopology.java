@@ -141,7 +141,7 @@ public final class MultiProcessTopology implements Topology {
     }
     Quarantine quarantine = quarantine();
     quarantine.setReopener(() -> stopHandlers.stop().accept(RESTART));
-    StoreMemory memory = lifecycle.add(StoreDirectory.memory());
+    StoreMemory memory = lifecycle.add(StoreDirectory.memoryOfClusterNode());
     try {
       return open(affiliations, quarantine, memory);
     } catch (Quarantine.IdentityLostException _) {
