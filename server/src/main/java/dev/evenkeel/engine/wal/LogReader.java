@@ -39,18 +39,33 @@ final class LogReader {
   /// Reads the records of a loan. Returns false once the size limit is reached.
   private boolean read(SegmentFormat.Identity identity, SlotOffsets.Run run, Found found)
       throws IOException {
-    try (Disk.File file = directory.disk().open(directory.segment(identity.number()))) {
+    String name = directory.segment(identity.number());
+    int first = found.records.size();
+    try {
+      return read(new Segment(identity, directory.disk().open(name)), run, 0, found);
+    } catch (CorruptLogException _) {
+      // The writer bypasses the page cache, so only the device can prove damage.
+      Segment uncached = new Segment(identity, directory.disk().openUncached(name));
+      return read(uncached, run, found.records.size() - first, found);
+    } finally {
+      locator.returnLoan(identity.number());
+    }
+  }
+
+  /// Reads a run from its record at index `from` onward, and closes the segment's file.
+  private boolean read(Segment segment, SlotOffsets.Run run, int from, Found found)
+      throws IOException {
+    try (Disk.File _ = segment.file()) {
       // Buffered data is only as recent as the loan, so each loan gets a new window.
-      ByteBuffer window = ByteBuffer.allocate(WINDOW_BYTES);
-      SegmentReader reader = new SegmentReader(new Segment(identity, file), window);
-      for (int i = 0; i < run.size(); i++) {
-        if (!found.add(record(reader, identity, run.location(i), found.group, run.slot(i)))) {
+      SegmentReader reader = new SegmentReader(segment, ByteBuffer.allocate(WINDOW_BYTES));
+      for (int i = from; i < run.size(); i++) {
+        LogRecord record =
+            record(reader, segment.identity(), run.location(i), found.group, run.slot(i));
+        if (!found.add(record)) {
           return false;
         }
       }
       return true;
-    } finally {
-      locator.returnLoan(identity.number());
     }
   }
 

@@ -200,7 +200,7 @@ final class SegmentAllocator {
     String name = fresh ? directory.unfinished(requested) : directory.spare(spares.removeFirst());
     var identity = new SegmentFormat.Identity(requested, salts.nextLong(), bytes);
     try {
-      Segment segment = new Segment(identity, disk.open(name));
+      Segment segment = new Segment(identity, disk.openForDirectWrites(name));
       write(new Preparation(segment, name, fresh), fresh ? 0 : bytes);
     } catch (IOException e) {
       discard(name, e);
@@ -262,7 +262,7 @@ final class SegmentAllocator {
     try {
       directory.rename(name, directory.segment(segment.number()));
       range.extendTo(segment.number());
-      segment.moveTo(disk.open(directory.segment(segment.number())));
+      segment.moveTo(disk.openForDirectWrites(directory.segment(segment.number())));
     } catch (IOException e) {
       closeAfter(segment, e);
       discard(name, e);

@@ -34,6 +34,7 @@ final class TailRepair {
   /// @param done called with null once the repair is durable, or with the error
   void inPlace(int sealBytes, int remainsEnd, Consumer<@Nullable IOException> done)
       throws IOException {
+    reopen();
     copy(segment.end() - sealBytes, segment.end(), segment.file());
     erase(segment.end(), remainsEnd);
     segment.file().sync(done);
@@ -66,11 +67,15 @@ final class TailRepair {
     try {
       file.close();
       directory.rename(name, directory.segment(segment.number()));
-      segment.moveTo(directory.disk().open(directory.segment(segment.number())));
+      reopen();
       return null;
     } catch (IOException e) {
       return e;
     }
+  }
+
+  private void reopen() throws IOException {
+    segment.moveTo(directory.disk().openForDirectWrites(directory.segment(segment.number())));
   }
 
   private void copy(int from, int to, Disk.File target) throws IOException {

@@ -32,6 +32,12 @@ public interface Disk {
     return open(name);
   }
 
+  /// Like [#open], but writes of whole blocks bypass the page cache where possible. They still need
+  /// a sync.
+  default File openForDirectWrites(String name) throws IOException {
+    return open(name);
+  }
+
   /// Atomically renames a file, replacing `to`.
   void rename(String from, String to) throws IOException;
 

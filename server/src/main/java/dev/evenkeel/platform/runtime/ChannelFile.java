@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param name the name passed to [FileDisk], used in error messages
 record ChannelFile(String name, FileChannel channel) implements Disk.File {
+  /// The alignment of [#buffer], which allows direct I/O.
+  static final int ALIGNMENT = 4096;
+
   @Override
   public long size() throws IOException {
     try {
@@ -23,7 +26,7 @@ record ChannelFile(String name, FileChannel channel) implements Disk.File {
   /// Allocates a direct buffer, because a heap buffer would be copied on every system call.
   @Override
   public ByteBuffer buffer(int bytes) {
-    return ByteBuffer.allocateDirect(bytes);
+    return ByteBuffer.allocateDirect(bytes + 2 * ALIGNMENT).alignedSlice(ALIGNMENT).slice(0, bytes);
   }
 
   @Override

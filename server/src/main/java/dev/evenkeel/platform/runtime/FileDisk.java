@@ -69,7 +69,7 @@ final class FileDisk implements Disk {
   }
 
   @Override
-  public File open(String name) throws IOException {
+  public ChannelFile open(String name) throws IOException {
     try {
       return new ChannelFile(
           name,
@@ -90,6 +90,12 @@ final class FileDisk implements Disk {
     } catch (IOException e) {
       throw failure("open", name, e);
     }
+  }
+
+  @Override
+  public File openForDirectWrites(String name) throws IOException {
+    long blockBytes = store.getBlockSize();
+    return DirectWriteFile.open(open(name), resolve(name), blockBytes);
   }
 
   @Override

@@ -16,14 +16,21 @@ import org.jspecify.annotations.Nullable;
 record UncachedFile(ChannelFile file, int blockBytes) implements Disk.File {
   /// Falls back to ordinary reads on a file system without direct I/O.
   static Disk.File open(String name, Path path, int blockBytes) throws IOException {
+    @Nullable FileChannel direct = openDirect(path, StandardOpenOption.READ);
+    return direct == null
+        ? new ChannelFile(name, FileChannel.open(path, StandardOpenOption.READ))
+        : new UncachedFile(new ChannelFile(name, direct), blockBytes);
+  }
+
+  /// Returns null if the file cannot be opened for direct I/O.
+  static @Nullable FileChannel openDirect(Path path, OpenOption access) {
     try {
       // The compiler warns about any direct use of this class.
       Object option =
           Class.forName("com.sun.nio.file.ExtendedOpenOption").getField("DIRECT").get(null);
-      FileChannel direct = FileChannel.open(path, StandardOpenOption.READ, (OpenOption) option);
-      return new UncachedFile(new ChannelFile(name, direct), blockBytes);
+      return FileChannel.open(path, access, (OpenOption) option);
     } catch (IOException | UnsupportedOperationException | ReflectiveOperationException _) {
-      return new ChannelFile(name, FileChannel.open(path, StandardOpenOption.READ));
+      return null;
     }
   }
 

@@ -52,6 +52,24 @@ class DiskTest {
     }
 
     @Test
+    void directWritesAreVisibleToAReaderThatHasCachedTheFile() throws IOException {
+      Disk disk = disk();
+      try (Disk.File writer = disk.openForDirectWrites("a");
+          Disk.File reader = disk.open("a")) {
+        writer.write(0, writer.buffer(1 << 16));
+        for (int block = 0; block < 8; block++) {
+          int at = block << 12;
+          assertThat(read(reader, at, 2)).isEqualTo("\0\0");
+          ByteBuffer data = block % 2 == 0 ? writer.buffer(4096) : ByteBuffer.allocate(4096);
+          writer.write(at, data.put(0, (byte) 'a'));
+          writer.write(at + 1L, bytes("b"));
+          assertThat(data.hasRemaining()).isFalse();
+          assertThat(read(reader, at, 2)).isEqualTo("ab");
+        }
+      }
+    }
+
+    @Test
     void listsFilesInOrder() throws IOException {
       Disk disk = disk();
       disk.createDirectory("wal/deep");
