@@ -421,16 +421,17 @@ final class Leader implements Role {
       send(progress, batch, now);
       sent = true;
     }
-    if (!sent && progress.isIdle() && needsUpdate(progress)) {
+    if (!sent && needsUpdate(progress)) {
       sendStatus(progress, false, now);
     }
   }
 
-  /// Whether the member's view of the chosen or stored slots is out of date. Stored slots are sent
-  /// even when there are no new proposals, because the member cannot truncate its log without them.
+  /// Stored slots are sent even without new proposals, because members need them to truncate logs.
   private boolean needsUpdate(Progress progress) {
-    return progress.chosenSent < Math.min(participant.learner.chosen(), progress.match)
-        || (progress.responded && progress.storesSent < storedByAll() + storedByQuorum());
+    return progress.missesChosen(participant.learner.chosen(), participant.log.last())
+        || (progress.isIdle()
+            && progress.responded
+            && progress.storesSent < storedByAll() + storedByQuorum());
   }
 
   private void send(Progress progress, List<Entry> batch, long now) {

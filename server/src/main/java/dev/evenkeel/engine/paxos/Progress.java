@@ -63,6 +63,15 @@ final class Progress {
     return inWindow == 0;
   }
 
+  /// Whether the member needs a message only to learn that slots are chosen. While entries are in
+  /// flight or open, the next message tells it. After the last entry, it must not have to wait for
+  /// its own sync.
+  boolean missesChosen(long chosenSlot, long lastSlot) {
+    return isIdle()
+        ? chosenSent < Math.min(chosenSlot, match)
+        : chosenSlot == lastSlot && chosenSent < chosenSlot && chosenSlot < next;
+  }
+
   /// Records a sent message that ends at slot `last`.
   void sent(long last, long now) {
     if (inWindow == 0) {

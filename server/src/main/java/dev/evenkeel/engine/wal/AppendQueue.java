@@ -1,6 +1,7 @@
 package dev.evenkeel.engine.wal;
 
 import java.util.Deque;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -9,22 +10,29 @@ import org.jspecify.annotations.Nullable;
 final class AppendQueue {
   private final AtomicReference<@Nullable PendingRecord> newest = new AtomicReference<>();
 
-  /// Adds a record. Returns true if the queue was empty, in which case the caller must wake the
-  /// writer.
-  boolean add(PendingRecord record) {
+  private final AtomicBoolean isDue = new AtomicBoolean();
+
+  /// Adds a record. The writer takes it only after [#markDue].
+  void add(PendingRecord record) {
     @Nullable PendingRecord before;
     do {
       before = newest.get();
       record.next = before;
     } while (!newest.compareAndSet(before, record));
-    return before == null;
   }
 
-  /// Moves all records to the end of `backlog`, the oldest first.
+  /// Makes all records available to the writer. Returns whether the caller must wake it.
+  boolean markDue() {
+    return newest.get() != null && !isDue.get() && !isDue.getAndSet(true);
+  }
+
+  /// If the queue is due, moves all records to the end of `backlog`, the oldest first.
   void drainTo(Deque<PendingRecord> backlog) {
-    if (newest.get() == null) {
+    if (!isDue.get()) {
       return;
     }
+    // Cleared first, so that a record is either taken now or marks the queue again.
+    isDue.set(false);
     @Nullable PendingRecord record = newest.getAndSet(null);
     @Nullable PendingRecord oldest = null;
     while (record != null) {

@@ -168,6 +168,7 @@ final class GroupCommit implements SegmentAllocator.Listener {
   void close(CompletableFuture<Void> closed) {
     writer.execute(() -> {
       closing = closed;
+      queue.markDue();
       step();
     });
   }

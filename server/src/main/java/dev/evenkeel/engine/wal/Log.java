@@ -5,15 +5,24 @@ import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// The node's write-ahead log.
 public final class Log implements AutoCloseable {
+  /// See [LogGroup#appendDeferred].
+  public static final Duration DEFERRAL = Duration.ofMillis(2);
+
+  /// A batch of this size gains nothing from growing further.
+  private static final long DEFERRED_BYTES_MAX = 256 << 10;
+
   private final Disk disk;
+  private final Tasks tasks;
   private final LogOptions options;
   private final AppendQueue queue = new AppendQueue();
   private final LogMetrics metrics;
@@ -23,6 +32,7 @@ public final class Log implements AutoCloseable {
   private final LogReader reader;
   private final SegmentAllocator allocator;
   private final GroupCommit commit;
+  private final AtomicBoolean hasDeferralTimer = new AtomicBoolean();
   private volatile boolean closed;
 
   private Log(
@@ -31,7 +41,7 @@ public final class Log implements AutoCloseable {
       LogMetrics metrics,
       RecordLocator locator,
       RecoveredLog recovered) {
-    Tasks tasks = environment.tasks();
+    this.tasks = environment.tasks();
     this.disk = environment.disk();
     this.options = options;
     this.metrics = metrics;
@@ -139,7 +149,7 @@ public final class Log implements AutoCloseable {
     commit.retire(group);
   }
 
-  AppendOutcome append(PendingRecord record) {
+  AppendOutcome append(PendingRecord record, boolean isDeferred) {
     int cost = record.cost();
     if (record.payload.length > options.payloadBytesMax()) {
       throw new IllegalArgumentException(
@@ -148,10 +158,26 @@ public final class Log implements AutoCloseable {
     AppendOutcome outcome = reserve(cost);
     if (outcome != AppendOutcome.ACCEPTED) {
       pendingBytes.addAndGet(-cost);
-    } else if (queue.add(record)) {
-      commit.wake();
+      return outcome;
+    }
+    queue.add(record);
+    if (!isDeferred || pendingBytes.get() > DEFERRED_BYTES_MAX) {
+      requestSync();
+    } else if (!hasDeferralTimer.get() && !hasDeferralTimer.getAndSet(true)) {
+      tasks.after(DEFERRAL, this::endDeferral);
     }
     return outcome;
+  }
+
+  private void endDeferral() {
+    hasDeferralTimer.set(false);
+    requestSync();
+  }
+
+  private void requestSync() {
+    if (queue.markDue()) {
+      commit.wake();
+    }
   }
 
   /// Reserves queue space before checking disk space, so that every append admitted before the disk

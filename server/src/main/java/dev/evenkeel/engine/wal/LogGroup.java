@@ -54,9 +54,18 @@ public final class LogGroup {
   /// @param slot non-negative; the record is kept until this slot is released
   /// @param payload must not be modified afterwards; at most [LogOptions#payloadBytesMax] bytes
   public AppendOutcome append(byte kind, long ballot, long slot, byte[] payload) {
-    PendingRecord record = new PendingRecord(this, kind, ballot, slot, payload);
+    return append(new PendingRecord(this, kind, ballot, slot, payload), false);
+  }
+
+  /// Like [#append], for a record that nobody is likely to wait for. It starts no sync for up to
+  /// [Log#DEFERRAL], so that it can share one with later records.
+  public AppendOutcome appendDeferred(byte kind, long ballot, long slot, byte[] payload) {
+    return append(new PendingRecord(this, kind, ballot, slot, payload), true);
+  }
+
+  private AppendOutcome append(PendingRecord record, boolean isDeferred) {
     record.sequence = appended + 1;
-    AppendOutcome outcome = log.append(record);
+    AppendOutcome outcome = log.append(record, isDeferred);
     if (outcome == AppendOutcome.ACCEPTED) {
       appended++;
     }

@@ -4,7 +4,8 @@
 /// writer collects the pending records of all groups into a batch, which takes one write and one
 /// sync. It then notifies each group once of its durable position. The position is an append
 /// number, not a slot, because slots may be written out of order or rewritten under a higher
-/// ballot.
+/// ballot. A deferred record ([LogGroup#appendDeferred]) waits briefly for others to share its
+/// sync.
 ///
 /// ```
 /// append (any thread) ─▶ AppendQueue ─▶ GroupCommit ──▶ write + sync ──▶ LogListener.durable

@@ -2,6 +2,7 @@ package dev.evenkeel.replication.replica;
 
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.engine.paxos.AcceptorRecord;
+import dev.evenkeel.engine.wal.AppendOutcome;
 import dev.evenkeel.engine.wal.LogGroup;
 import dev.evenkeel.platform.environment.Environment;
 import java.time.Duration;
@@ -18,6 +19,7 @@ final class AcceptorLog {
   private final Environment environment;
   private final Executor serial;
   private final Deque<LogRecords.Encoded> waiting = new ArrayDeque<>(0);
+  private final SpareVote spare = new SpareVote();
   private long sequence;
 
   AcceptorLog(LogGroup log, Environment environment, Executor serial) {
@@ -28,6 +30,24 @@ final class AcceptorLog {
 
   void append(AcceptorRecord record, long newestSlot) {
     append(LogRecords.encode(record, newestSlot));
+  }
+
+  /// Appends an entry that another node has proposed; see [SpareVote].
+  void appendAsFollower(AcceptorRecord.Accepted accepted) {
+    long slot = accepted.entry().slot();
+    LogRecords.Encoded line = LogRecords.encode(accepted, slot);
+    if (spare.onAppend(slot, sequence + 1)
+        && waiting.isEmpty()
+        && line.appendDeferredTo(log) == AppendOutcome.ACCEPTED) {
+      sequence++;
+    } else {
+      append(line);
+    }
+  }
+
+  /// See [SpareVote#onDurable].
+  void onDurable(long durableSequence, long chosen) {
+    spare.onDurable(durableSequence, chosen);
   }
 
   /// Appends the first record of a new replica.

@@ -36,6 +36,10 @@ final class LogRecords {
     AppendOutcome appendTo(LogGroup log) {
       return log.append(kind, ballot, slot, payload);
     }
+
+    AppendOutcome appendDeferredTo(LogGroup log) {
+      return log.appendDeferred(kind, ballot, slot, payload);
+    }
   }
 
   /// @param newestSlot the slot stored with a promise, so that it is retained as long as the

@@ -424,6 +424,7 @@ public final class StorageReplica implements LocalReplica, LogListener {
   public void durable(long sequence) {
     step(now -> {
       if (sequence > foreignAppends) {
+        records.onDurable(sequence, delivered);
         commitTimes.onDurable(sequence, now);
         participant.durable(sequence - foreignAppends, now);
         commitTimes.onChosen(delivered, 0, now);
@@ -539,7 +540,12 @@ public final class StorageReplica implements LocalReplica, LogListener {
     @Override
     public void append(AcceptorRecord record) {
       progress.onAppended();
-      records.append(record, delivered + 1);
+      if (record instanceof AcceptorRecord.Accepted vote
+          && vote.entry().ballot().node() != node.self()) {
+        records.appendAsFollower(vote);
+      } else {
+        records.append(record, delivered + 1);
+      }
     }
 
     @Override

@@ -60,6 +60,30 @@ class LogTest {
   }
 
   @Test
+  void deferredRecordsWaitForATimerAnotherRecordOrTheClose() throws IOException {
+    LogRun run = LogRun.begin(19);
+    RecordingListener listener = new RecordingListener(new ArrayList<>());
+    LogGroup handle = run.log().group(1, listener);
+    handle.appendDeferred((byte) 1, 1, 1, new byte[1]);
+    handle.appendDeferred((byte) 1, 1, 2, new byte[1]);
+    run.world().settle();
+    assertThat(listener.sequences).isEmpty();
+    run.world().passTime(Log.DEFERRAL);
+    assertThat(listener.sequences).containsExactly(2L);
+
+    handle.appendDeferred((byte) 1, 1, 3, new byte[1]);
+    append(run, 2, 1);
+    run.world().settle();
+    assertThat(listener.sequences).containsExactly(2L, 3L);
+
+    handle.appendDeferred((byte) 1, 1, 4, new byte[1]);
+    var ended = run.log().end();
+    run.world().settle();
+    assertThat(ended).isCompleted();
+    assertThat(listener.sequences).containsExactly(2L, 3L, 4L);
+  }
+
+  @Test
   void durableReportsAppendNumbersNotSlots() throws IOException {
     LogRun run = LogRun.begin(19);
     RecordingListener listener = new RecordingListener(new ArrayList<>());
