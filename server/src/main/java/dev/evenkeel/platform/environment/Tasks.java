@@ -14,12 +14,23 @@ public interface Tasks {
   /// log. Tasks run one at a time, in submission order, and never on the calling thread.
   Executor dedicated(String name);
 
-  /// Returns the small thread pool for reads that may access the disk.
+  /// Returns the small thread pool for reads that may access the disk and take much CPU time.
   Executor reads();
 
   /// Returns the number of threads in [#reads].
   default int readThreads() {
     return 4;
+  }
+
+  /// Returns the large thread pool for short reads that clients wait for. It keeps many requests in
+  /// flight at the disk.
+  default Executor lookups() {
+    return reads();
+  }
+
+  /// Returns the number of threads in [#lookups].
+  default int lookupThreads() {
+    return readThreads();
   }
 
   /// Runs sequential code on a new virtual thread. It may block on futures and

@@ -22,6 +22,7 @@ public final class RealEnvironment implements Environment, AutoCloseable {
   private final QueueProbe virtualThreads =
       new QueueProbe(Thread::startVirtualThread, CLOCK::monotonicNanos);
   private final QueueProbe reads;
+  private final QueueProbe lookups;
   private final SystemTasks tasks;
   private final Disk disk;
   private final Network network;
@@ -33,6 +34,7 @@ public final class RealEnvironment implements Environment, AutoCloseable {
     this.disk = disk;
     this.tasks = new SystemTasks(fatal);
     this.reads = new QueueProbe(tasks.reads(), CLOCK::monotonicNanos);
+    this.lookups = new QueueProbe(tasks.lookups(), CLOCK::monotonicNanos);
     this.sockets = sockets;
     this.network = sockets == null ? new NoNetwork(tasks.serial("no-network")) : sockets;
     if (sockets != null) {
@@ -119,7 +121,8 @@ public final class RealEnvironment implements Environment, AutoCloseable {
 
   @Override
   public long queueDelayNanos() {
-    return Math.max(WakeupBatch.queueDelayNanos(), Math.max(virtualThreads.poll(), reads.poll()));
+    long pools = Math.max(reads.poll(), lookups.poll());
+    return Math.max(WakeupBatch.queueDelayNanos(), Math.max(virtualThreads.poll(), pools));
   }
 
   /// Stops the threads, then closes the connections. Later tasks are dropped and timers no longer

@@ -16,8 +16,13 @@ import java.util.concurrent.TimeUnit;
 
 /// The production [Tasks], backed by platform and virtual threads.
 final class SystemTasks implements Tasks, AutoCloseable {
-  /// The number of threads that can block on disk reads concurrently.
-  static final int READ_THREADS = Math.max(4, 2 * Runtime.getRuntime().availableProcessors());
+  private static final int PROCESSORS = Runtime.getRuntime().availableProcessors();
+
+  static final int READ_THREADS = Math.max(4, 2 * PROCESSORS);
+
+  /// On a disk with a latency of 1 ms, a core can start about this many reads before the first
+  /// ends.
+  static final int LOOKUP_THREADS = Math.clamp(32L * PROCESSORS, 64, 512);
 
   /// How long [#close] waits for threads to exit.
   static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
@@ -28,6 +33,7 @@ final class SystemTasks implements Tasks, AutoCloseable {
   private final ThreadPoolExecutor serialRuns;
   private final ThreadPoolExecutor longSteps;
   private final ThreadPoolExecutor reads;
+  private final ReaderPool lookups;
   private final ScheduledThreadPoolExecutor timers;
   private final List<DedicatedExecutor> dedicated = new CopyOnWriteArrayList<>();
   private final Set<Thread> forked = ConcurrentHashMap.newKeySet();
@@ -35,9 +41,10 @@ final class SystemTasks implements Tasks, AutoCloseable {
 
   SystemTasks(FatalErrors fatal) {
     this.fatal = fatal;
-    this.serialRuns = pool("serial", Runtime.getRuntime().availableProcessors());
-    this.longSteps = pool("long-step", Runtime.getRuntime().availableProcessors());
+    this.serialRuns = pool("serial", PROCESSORS);
+    this.longSteps = pool("long-step", PROCESSORS);
     this.reads = pool("read", READ_THREADS);
+    this.lookups = new ReaderPool(LOOKUP_THREADS, IDLE_THREAD_TIMEOUT, daemons("lookup"));
     this.timers = new ScheduledThreadPoolExecutor(1, daemons("timer"));
     timers.setRemoveOnCancelPolicy(true);
     timers.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
@@ -64,6 +71,16 @@ final class SystemTasks implements Tasks, AutoCloseable {
   @Override
   public int readThreads() {
     return READ_THREADS;
+  }
+
+  @Override
+  public Executor lookups() {
+    return task -> lookups.execute(() -> fatal.run(task));
+  }
+
+  @Override
+  public int lookupThreads() {
+    return LOOKUP_THREADS;
   }
 
   @Override
@@ -105,6 +122,7 @@ final class SystemTasks implements Tasks, AutoCloseable {
     serialRuns.shutdown();
     longSteps.shutdown();
     reads.shutdown();
+    lookups.close();
     forked.forEach(Thread::interrupt);
     dedicated.forEach(DedicatedExecutor::close);
     try {
@@ -119,6 +137,9 @@ final class SystemTasks implements Tasks, AutoCloseable {
       if (!pool.awaitTermination(remaining(deadlineNanos).toNanos(), TimeUnit.NANOSECONDS)) {
         return;
       }
+    }
+    if (!lookups.awaitTermination(remaining(deadlineNanos))) {
+      return;
     }
     for (DedicatedExecutor executor : dedicated) {
       if (!executor.awaitTermination(remaining(deadlineNanos))) {

@@ -4,9 +4,10 @@
 /// RealEnvironment ─┬ SystemClock     BootClock or System.nanoTime, and the wall clock
 ///                  ├ SystemTasks     SerialExecutor: one task at a time, inline when idle
 ///                  │                 DedicatedExecutor: one platform thread
+///                  │                 ReaderPool: many threads for short disk reads
 ///                  │                 a read pool, an overflow pool, a timer thread, virtual threads
 ///                  ├ FileDisk        a directory in the local file system (or MemoryDisk)
-///                  ├ NettyNetwork    frames over TCP on one event loop, with optional mutual TLS
+///                  ├ NettyNetwork    frames over TCP on event loops, with optional mutual TLS
 ///                  │ (or NoNetwork)  FrameChannel: queue ─▶ one drain, one flush
 ///                  │                 HostResolver: DNS lookups on separate threads
 ///                  │                 CertificateFiles, PeerTrust: reloading and validation
@@ -35,10 +36,10 @@
 /// never interrupted, because that would close the file for its other users.
 ///
 /// **Sockets.** Any thread can queue a frame. One event loop task copies all queued frames into one
-/// buffer. If the socket is not writable, the queue grows to [NetworkOptions#queueBytesMax], after
-/// which frames are dropped. A node proves its number with its certificate
-/// ([NetworkOptions.TlsFiles]), regardless of its address. DNS lookups and certificate reloads run
-/// off the event loop, because it carries the heartbeats that leases depend on.
+/// buffer. If the socket is not writable, the queue grows to its limit, after which frames are
+/// dropped. A node proves its number with its certificate ([NetworkOptions.TlsFiles]), regardless
+/// of its address. DNS lookups and certificate reloads run off the event loop, because it carries
+/// the heartbeats that leases depend on.
 ///
 /// **Client TLS.** [EndpointTls] provides the certificate that the HTTP endpoint presents to
 /// clients.

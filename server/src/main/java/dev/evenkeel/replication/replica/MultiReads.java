@@ -143,7 +143,7 @@ final class MultiReads {
         case Lookup.Found found -> items.add(BinaryItem.wrap(found.value()));
         case Lookup.Absent _ -> items.add(null);
         case Lookup.OnDisk _ -> {
-          environment.tasks().reads().execute(() -> readDisk(keys, slot, attempts, done));
+          environment.tasks().lookups().execute(() -> readDisk(keys, slot, attempts, done));
           return;
         }
       }

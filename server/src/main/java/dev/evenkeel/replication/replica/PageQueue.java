@@ -8,7 +8,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/// Runs the slices of a node's pages on the read pool. One table gets at most half of the threads,
+/// Runs the slices of a node's pages on a thread pool. One table gets at most half of the threads,
 /// and its other slices wait here, so that no other table waits behind them. Thread-safe.
 public final class PageQueue {
   private final Executor pool;
@@ -23,7 +23,7 @@ public final class PageQueue {
     private int inPool;
   }
 
-  public PageQueue(Executor pool, int threads) {
+  PageQueue(Executor pool, int threads) {
     this.pool = pool;
     this.slicesMax = Math.max(1, threads / 2);
   }

@@ -54,7 +54,8 @@ final class Reads {
   private final StorageReplica replica;
   private final ItemStore store;
   private final Tasks tasks;
-  private final Executor slices;
+  private final Executor firstSlices;
+  private final Executor laterSlices;
   private final long self;
   private final Counter skippedTombstones;
   private final LoadSample load = new LoadSample();
@@ -66,8 +67,10 @@ final class Reads {
     this.self = node.self();
     this.skippedTombstones = node.skippedTombstones();
     this.tasks = node.environment().tasks();
-    this.slices = slice -> node.pages().execute(replica.partition().table(), slice);
-    this.limiter = new PartitionLimiter(node.limits(), replica.partition().table());
+    long table = replica.partition().table();
+    this.firstSlices = slice -> node.pages().first().execute(table, slice);
+    this.laterSlices = slice -> node.pages().later().execute(table, slice);
+    this.limiter = new PartitionLimiter(node.limits(), table);
   }
 
   /// See [StorageReplica#limiter].
@@ -119,7 +122,7 @@ final class Reads {
           done.accept(counted(key, new ReadOutcome.Item(BinaryItem.wrap(found.value())), lease));
       case Lookup.Absent _ -> done.accept(counted(key, new ReadOutcome.Item(null), lease));
       case Lookup.OnDisk _ ->
-          timer.submit(tasks.reads(), () -> done.accept(counted(key, fromDisk(key), lease)));
+          timer.submit(tasks.lookups(), () -> done.accept(counted(key, fromDisk(key), lease)));
     }
   }
 
@@ -164,15 +167,20 @@ final class Reads {
   PageOutcome page(PageRead read, boolean consistent, BooleanSupplier abandoned, CallTimer timer) {
     onArrival(timer);
     CompletableFuture<PageOutcome> outcome = new CompletableFuture<>();
-    admit(read, consistent, new PageCall(abandoned, timer, mayAwaitPool(), outcome::complete));
+    PageCall call = new PageCall(abandoned, timer, mayAwaitPool(), outcome::complete);
+    if (call.yields) {
+      timer.submit(firstSlices, () -> admit(read, consistent, call));
+    } else {
+      admit(read, consistent, call);
+    }
     return outcome.join();
   }
 
-  /// Reads a page on the read pool.
+  /// Reads a page on the [PagePools].
   void page(PageRead read, boolean consistent, CallTimer timer, Consumer<PageOutcome> done) {
     onArrival(timer);
     timer.submit(
-        slices, () -> admit(read, consistent, new PageCall(() -> false, timer, true, done)));
+        firstSlices, () -> admit(read, consistent, new PageCall(() -> false, timer, true, done)));
   }
 
   /// Reads a page without admission control. Blocks.
@@ -185,14 +193,15 @@ final class Reads {
     return outcome.join();
   }
 
-  /// Waiting frees a virtual thread's carrier. Any other thread may itself belong to the pool.
+  /// Waiting frees a virtual thread's carrier, which a disk read would block. Any other thread may
+  /// itself belong to the pool.
   private boolean mayAwaitPool() {
     return tasks.isOnVirtualThread();
   }
 
   /// The caller of a page.
   ///
-  /// @param yields whether the slices after the first go through the [PageQueue]
+  /// @param yields whether the slices run on the [PagePools]
   private record PageCall(
       BooleanSupplier abandoned, CallTimer timer, boolean yields, Consumer<PageOutcome> done) {}
 
@@ -237,7 +246,7 @@ final class Reads {
       }
       if (page == null) {
         call.timer.lap(Stage.STORAGE);
-        call.timer.submit(slices, () -> readSlices(reader, lease, call));
+        call.timer.submit(laterSlices, () -> readSlices(reader, lease, call));
         return;
       }
       outcome = isValid(lease) ? new PageOutcome.Read(page) : notLeader();

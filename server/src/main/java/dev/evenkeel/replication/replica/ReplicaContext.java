@@ -24,7 +24,7 @@ import java.util.List;
 public record ReplicaContext(
     Environment environment,
     ItemStore store,
-    PageQueue pages,
+    PagePools pages,
     Log log,
     Messenger<NodeMessage> messenger,
     Support support,

@@ -357,11 +357,11 @@ final class Writes {
         () -> process(request, kind, done, Attempt.LONG));
   }
 
-  /// Loads items from disk on the read pool, so that the serial executor finds them in memory. If
+  /// Loads items from disk on the lookup pool, so that the serial executor finds them in memory. If
   /// one has been evicted again by then, a long step reads it from disk.
   private void warm(List<byte[]> keys, Caller done, Runnable then) {
     done.continueOn(
-        environment.tasks().reads(),
+        environment.tasks().lookups(),
         () -> {
           try {
             for (byte[] key : keys) {

@@ -16,8 +16,8 @@
 ///
 /// A **consistent read** uses the leader's applied state, and checks the lease before and after
 /// reading ([Reads]). An **eventually consistent read** uses the applied state of any storage
-/// replica. Both run on the caller's thread if the data is in memory, and otherwise on the small
-/// read pool.
+/// replica. Both run on the caller's thread if the data is in memory, and otherwise on a thread
+/// pool.
 ///
 /// A **split** ([SplitProposer]) is the group's last entry. Applying it writes the states of two
 /// children, which own the items from then on. The parent keeps only its change records

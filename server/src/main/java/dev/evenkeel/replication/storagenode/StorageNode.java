@@ -21,7 +21,7 @@ import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.replica.ClockOffsets;
 import dev.evenkeel.replication.replica.DiskReserve;
 import dev.evenkeel.replication.replica.GroupRecovery;
-import dev.evenkeel.replication.replica.PageQueue;
+import dev.evenkeel.replication.replica.PagePools;
 import dev.evenkeel.replication.replica.ReplicaContext;
 import dev.evenkeel.replication.replica.ReplicaJobs;
 import dev.evenkeel.replication.replica.StorageReplica;
@@ -115,8 +115,7 @@ public final class StorageNode implements AutoCloseable {
         new ReplicaContext(
             setup.environment,
             setup.store,
-            new PageQueue(
-                setup.environment.tasks().reads(), setup.environment.tasks().readThreads()),
+            PagePools.of(setup.environment.tasks()),
             log,
             setup.messenger,
             support,
