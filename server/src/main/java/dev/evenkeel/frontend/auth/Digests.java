@@ -7,6 +7,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
 
 /// Thread-local SHA-256 and HMAC-SHA-256 instances, which avoid allocating them per request.
 final class Digests {
@@ -15,6 +16,9 @@ final class Digests {
 
   private final MessageDigest sha256;
   private final Mac hmac;
+
+  /// The key that `hmac` is initialized with.
+  private @Nullable SecretKeySpec hmacKey;
 
   private Digests() {
     try {
@@ -35,9 +39,13 @@ final class Digests {
   }
 
   /// @param text the input; each character represents one byte
+  @SuppressWarnings("ReferenceEquality")
   byte[] hmac(SecretKeySpec key, String text) {
     try {
-      hmac.init(key);
+      if (key != hmacKey) {
+        hmac.init(key);
+        hmacKey = key;
+      }
     } catch (InvalidKeyException e) {
       throw new IllegalStateException("HMAC rejected a raw key", e);
     }

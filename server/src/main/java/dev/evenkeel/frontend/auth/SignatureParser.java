@@ -3,6 +3,7 @@ package dev.evenkeel.frontend.auth;
 import dev.evenkeel.data.model.ApiException;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -101,8 +102,9 @@ final class SignatureParser {
               + credential
               + "'");
     }
-    Instant time = parseTime(sentDate);
-    String timestamp = BASIC.format(time.atOffset(ZoneOffset.UTC));
+    @Nullable Instant usual = parseUsualTime(sentDate);
+    Instant time = usual == null ? parseTime(sentDate) : usual;
+    String timestamp = usual == null ? BASIC.format(time.atOffset(ZoneOffset.UTC)) : sentDate;
     List<String> signed = List.of(parameters.getOrDefault("SignedHeaders", "").split(";", -1));
     String signature = parameters.getOrDefault("Signature", "");
     return new SignatureClaim(
@@ -182,6 +184,39 @@ final class SignatureParser {
       dates = head.headers("date");
     }
     return dates.isEmpty() ? null : String.join(",", dates);
+  }
+
+  /// Parses the format that all SDKs send, or returns null. Parsing and formatting it with a
+  /// formatter takes a third of the time of a verification.
+  private static @Nullable Instant parseUsualTime(String sent) {
+    if (sent.length() != BASIC_CHARS || sent.charAt(8) != 'T' || sent.charAt(15) != 'Z') {
+      return null;
+    }
+    int date = digits(sent, 0, 8);
+    int time = digits(sent, 9, 15);
+    if (date < 0 || time < 0) {
+      return null;
+    }
+    try {
+      return LocalDate.of(date / 10_000, date / 100 % 100, date % 100)
+          .atTime(time / 10_000, time / 100 % 100, time % 100)
+          .toInstant(ZoneOffset.UTC);
+    } catch (DateTimeException _) {
+      return null;
+    }
+  }
+
+  /// Returns −1 if the range contains anything but ASCII digits.
+  private static int digits(String text, int from, int to) {
+    int number = 0;
+    for (int at = from; at < to; at++) {
+      int digit = text.charAt(at) - '0';
+      if (digit < 0 || digit > 9) {
+        return -1;
+      }
+      number = 10 * number + digit;
+    }
+    return number;
   }
 
   /// Parses a time in ISO 8601 basic format, or in the HTTP date format used by the `Date` header.
