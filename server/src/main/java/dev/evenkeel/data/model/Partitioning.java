@@ -32,6 +32,7 @@ public final class Partitioning {
   private final long table;
   private final int initialCount;
   private final List<Split> splits;
+  private final int count;
 
   /// This and `lookup` are derived on first use, so a process holds them only for the tables that
   /// it uses. The field is not volatile because a `Ranges` is immutable.
@@ -68,6 +69,7 @@ public final class Partitioning {
     this.table = table;
     this.initialCount = initialCount;
     this.splits = List.copyOf(splits);
+    this.count = initialCount + splits.size() - planned().size();
   }
 
   private Ranges ranges() {
@@ -153,7 +155,7 @@ public final class Partitioning {
   }
 
   public int count() {
-    return splits.isEmpty() ? initialCount : all().size();
+    return count;
   }
 
   /// Returns the active partitions in key order.
@@ -220,8 +222,15 @@ public final class Partitioning {
   /// Whether the group belongs to an active partition, or to the child of a planned split that may
   /// already have completed.
   public boolean mayHave(long group) {
-    Split origin = origin(group);
-    return has(group) || (origin != null && origin.state() == Split.State.PLANNED);
+    // Scans instead of using the lookup, because the caller tries every table.
+    boolean exists = group >= firstGroup() && group < firstGroup() + initialCount;
+    for (Split split : splits) {
+      if (split.parent() == group && split.state() != Split.State.PLANNED) {
+        return false;
+      }
+      exists |= group == split.first() || group == split.first() + 1;
+    }
+    return exists;
   }
 
   /// Returns the splits that have not been completed yet.
