@@ -18,6 +18,11 @@
       <groupId>dev.evenkeel</groupId>
       <artifactId>evenkeel-server</artifactId>
     </dependency>
+    <!-- The gRPC client for etcd. -->
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-codec-http2</artifactId>
+    </dependency>
     <!-- Draws the charts. -->
     <dependency>
       <groupId>dev.evenkeel</groupId>
@@ -26,4 +31,28 @@
       <type>test-jar</type>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <!-- bench/run takes all other libraries from the server's build. -->
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <artifact>io.netty:netty-codec-http2:${netty.version}</artifact>
+              <outputDirectory>${project.build.directory}/lib</outputDirectory>
+              <stripVersion>true</stripVersion>
+              <overWriteReleases>true</overWriteReleases>
+              <silent>true</silent>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -40,8 +40,8 @@ final class Archiving {
       }
       Rounds rounds = new Rounds(new ArrayList<>(), new ArrayList<>());
       for (int round = 0; round < Plan.PAIRS; round++) {
-        rounds.first().add(runRound(without));
-        rounds.second().add(runRound(with));
+        rounds.first().add(runRound(without).cost());
+        rounds.second().add(runRound(with).cost());
       }
       return List.of(
           cost(rounds),

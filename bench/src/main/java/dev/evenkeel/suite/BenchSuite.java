@@ -31,7 +31,15 @@ public final class BenchSuite {
   /// Parts that run only on request, because they take long or build another commit.
   private static final Set<String> EXTRA =
       Set.of(
-          "emptied", "against", "tables", "partitions", "scrub", "global", "transfers", "counting");
+          "emptied",
+          "against",
+          "cluster-against",
+          "tables",
+          "partitions",
+          "scrub",
+          "global",
+          "transfers",
+          "counting");
 
   private final Plan plan;
   private final Set<String> chosen;
@@ -54,12 +62,16 @@ public final class BenchSuite {
     parts.put("items", this::items);
     parts.put("zones", this::zones);
     parts.put("memory", _ -> Memory.measure(plan));
-    parts.put("growth", this::growth);
+    parts.put("growth", _ -> Growth.measure(plan, "growth"));
+    parts.put("cold", _ -> ColdReads.measure(plan));
+    parts.put("filters", _ -> LargeFilters.measure(plan));
     parts.put("scan", few -> ScanRate.measure(plan, few));
     parts.put("query", few -> List.of(QueryPage.measure(plan, few)));
     parts.put("many", few -> ManyItems.measure(plan, few));
     parts.put("tls", few -> SignedTls.measure(plan, few));
     parts.put("peer", _ -> Peer.measure(plan));
+    parts.put("cluster", _ -> Clusters.againstEtcd(plan));
+    parts.put("cores", _ -> SerialShare.measure(plan));
     parts.put("routers", _ -> Routers.measure(plan));
     parts.put("emptied", _ -> EmptyRouteCache.measure(plan));
     parts.put("indexes", few -> Indexes.measure(plan, few));
@@ -72,6 +84,7 @@ public final class BenchSuite {
     parts.put("transfers", _ -> Transfers.measure(plan));
     parts.put("counting", _ -> CountingCost.measure());
     parts.put("against", _ -> CommitComparison.measure(plan, commit));
+    parts.put("cluster-against", _ -> Clusters.againstCommit(plan, commit));
   }
 
   /// Runs the suite and prints the report.
@@ -105,7 +118,7 @@ public final class BenchSuite {
         new BenchSuite(isQuick ? Plan.quick(root, work) : Plan.full(root, work), chosen, commit);
     if (!chosen.equals(Set.of(PREDICTABILITY))) {
       chosen.stream().filter(name -> !suite.parts.containsKey(name)).forEach(invalid::add);
-      if (chosen.contains("against") == commit.isEmpty()) {
+      if (chosen.stream().anyMatch(name -> name.endsWith("against")) == commit.isEmpty()) {
         invalid.add("'against' without --commit, or vice versa");
       }
     }
@@ -169,13 +182,6 @@ public final class BenchSuite {
   private List<Figure> items(Server few) throws IOException, BenchFailure {
     Load.of(few.process(), few.port(), Workload.LOAD, "answers", 1).prepare();
     return SingleItem.measure(plan, few);
-  }
-
-  private List<Figure> growth(Server few) throws IOException, BenchFailure {
-    try (Server many = Server.start(plan, "many")) {
-      Load.of(many.process(), many.port(), Workload.LOAD, "many", plan.manyItems()).prepare();
-      return Growth.measure(plan, few, many);
-    }
   }
 
   private List<Figure> zones(Server one) throws IOException, BenchFailure {

@@ -13,7 +13,7 @@ import java.util.List;
 ///
 /// @param repository the repository that contains the commit
 /// @param root the root of the worktree
-record Checkout(Path repository, Path root) implements AutoCloseable {
+record Checkout(Path repository, Path root, boolean isTemporary) implements AutoCloseable {
   /// Whether the repository contains the commit. A shallow clone may not.
   static boolean isKnown(Path repository, String commit) throws IOException {
     return run(List.of("git", "-C", repository.toString(), "cat-file", "-e", commit + "^{commit}"))
@@ -21,11 +21,16 @@ record Checkout(Path repository, Path root) implements AutoCloseable {
   }
 
   /// Checks out and builds the commit, which takes a minute or two.
+  ///
+  /// @param commit a commit, or the directory of an existing checkout, which is then kept
   static Checkout of(Plan plan, String commit) throws IOException, BenchFailure {
+    if (Files.isRegularFile(Path.of(commit, "evenkeel"))) {
+      return new Checkout(plan.root(), Path.of(commit), false);
+    }
     if (!isKnown(plan.root(), commit)) {
       throw new BenchFailure("commit %s not found in this repository", commit);
     }
-    Checkout checkout = new Checkout(plan.root(), plan.work().resolve("checkout"));
+    Checkout checkout = new Checkout(plan.root(), plan.work().resolve("checkout"), true);
     // An interrupted run may have left its worktree behind.
     checkout.close();
     Files.createDirectories(plan.work());
@@ -68,7 +73,9 @@ record Checkout(Path repository, Path root) implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    git("worktree", "remove", "--force", "--force", root.toString());
-    git("worktree", "prune");
+    if (isTemporary) {
+      git("worktree", "remove", "--force", "--force", root.toString());
+      git("worktree", "prune");
+    }
   }
 }

@@ -9,7 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -77,16 +79,40 @@ final class ChildProcess implements AutoCloseable {
     return ticks * NANOS_PER_TICK;
   }
 
+  /// Returns the CPU time that several processes have used together.
+  static long totalCpuNanos(List<ChildProcess> processes) throws IOException {
+    long nanos = 0;
+    for (ChildProcess each : processes) {
+      nanos += each.cpuNanos();
+    }
+    return nanos;
+  }
+
+  /// A thread of the process.
+  record Task(String id, String name) {}
+
+  /// Returns the CPU time of each thread that is running now.
+  Map<Task, Long> threadNanos() throws IOException {
+    return schedulerNanos(0);
+  }
+
   /// Returns the time so far in which the JIT compilers ran or waited for a core.
   long compilerNanos() throws IOException {
-    long nanos = 0;
+    return Stream.concat(threadNanos().entrySet().stream(), schedulerNanos(1).entrySet().stream())
+        .filter(thread -> thread.getKey().name.contains("Compiler"))
+        .mapToLong(Map.Entry::getValue)
+        .sum();
+  }
+
+  /// @param field 0 for the time on a core, 1 for the time waiting for one
+  private Map<Task, Long> schedulerNanos(int field) throws IOException {
+    Map<Task, Long> nanos = new HashMap<>();
     try (DirectoryStream<Path> threads = Files.newDirectoryStream(proc("task"))) {
       for (Path thread : threads) {
         try {
-          if (Files.readString(thread.resolve("comm"), UTF_8).contains("Compiler")) {
-            String[] times = Files.readString(thread.resolve("schedstat"), UTF_8).split(" ", -1);
-            nanos += Long.parseLong(times[0]) + Long.parseLong(times[1]);
-          }
+          String name = Files.readString(thread.resolve("comm"), UTF_8).strip();
+          String[] times = Files.readString(thread.resolve("schedstat"), UTF_8).split(" ", -1);
+          nanos.put(new Task(thread.toString(), name), Long.valueOf(times[field]));
         } catch (IOException _) {
           // The thread has just ended.
         }

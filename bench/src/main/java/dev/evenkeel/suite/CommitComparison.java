@@ -8,11 +8,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Compares the end-to-end cost of GetItem and PutItem in this checkout with another commit. Both
-/// servers run at the same time and are measured alternately. They are restarted several times,
-/// because JIT compilation varies between starts by more than most code changes cost.
+/// Compares the end-to-end cost of GetItem, PutItem and Query in this checkout with another commit.
+/// Both servers run at the same time and are measured alternately. They are restarted several
+/// times, because JIT compilation varies between starts by more than most code changes cost.
 final class CommitComparison {
-  private static final int STARTS = 7;
   private static final int PAIRS_EACH = 3;
   private static final double COST_MAX = 1.05;
   private static final String TABLE = "few";
@@ -21,15 +20,18 @@ final class CommitComparison {
 
   static List<Figure> measure(Plan plan, String commit) throws IOException, BenchFailure {
     Map<Workload, Rounds> all = new LinkedHashMap<>();
-    for (Workload workload : List.of(Workload.GET, Workload.WRITE_ONLY)) {
+    for (Workload workload : List.of(Workload.GET, Workload.WRITE_ONLY, Workload.QUERY)) {
       all.put(workload, new Rounds(new ArrayList<>(), new ArrayList<>()));
     }
+    List<Figure> figures = new ArrayList<>();
     try (Checkout checkout = Checkout.of(plan, commit)) {
-      for (int start = 0; start < STARTS; start++) {
+      for (int start = 0; start < plan.rounds(); start++) {
         try (Server other = Server.start(plan.in(checkout.root()), "there-" + start);
             Server current = Server.start(plan, "here-" + start)) {
-          load(plan, other, Workload.LOAD).prepare();
-          load(plan, current, Workload.LOAD).prepare();
+          for (Server server : List.of(other, current)) {
+            load(plan, server, Workload.GET).prepare();
+            load(plan, server, Workload.QUERY).prepare();
+          }
           for (Map.Entry<Workload, Rounds> each : all.entrySet()) {
             Rounds rounds =
                 Rounds.of(
@@ -41,26 +43,25 @@ final class CommitComparison {
           }
         }
       }
+      all.forEach((workload, rounds) ->
+          figures.add(
+              rounds
+                  .cpuFigure(
+                      Text.of("CPU per %s, against %s", Text.operation(workload), commit),
+                      COST_MAX,
+                      commit,
+                      "here")
+                  .with(plan.rounds() + " starts")));
+      figures.addAll(Growth.measure(plan, "growth-here"));
+      Growth.measure(plan.in(checkout.root()), "growth-there")
+          .forEach(figure -> figures.add(figure.at(commit)));
     }
-    return all.entrySet().stream()
-        .map(each -> figure(each.getKey(), each.getValue(), commit))
-        .toList();
-  }
-
-  private static Figure figure(Workload workload, Rounds rounds, String commit) {
-    double ratio = rounds.cpuRatio();
-    return new Figure(
-        "CPU per "
-            + (workload == Workload.GET ? "consistent GetItem" : "PutItem")
-            + ", against "
-            + commit,
-        Text.of("%.3f ×", ratio),
-        Text.of("≤ %.2f ×", COST_MAX),
-        ratio <= COST_MAX,
-        Text.of("%d starts, %s; %s", STARTS, rounds.cpuSpread(), rounds.cpuDetail(commit, "here")));
+    return figures;
   }
 
   private static Load load(Plan plan, Server server, Workload workload) {
-    return Load.of(server.process(), server.port(), workload, TABLE, plan.fewItems());
+    return workload == Workload.QUERY
+        ? QueryPage.load(plan, server)
+        : Load.of(server.process(), server.port(), workload, TABLE, plan.fewItems());
   }
 }

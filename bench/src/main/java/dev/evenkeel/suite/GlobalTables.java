@@ -85,10 +85,10 @@ record GlobalTables(Plan plan, Server east, Server west, Server regional) {
 
   /// Includes the time for sending the last writes.
   private double cpuMicros(Load load, double rate) throws IOException, BenchFailure {
-    long before = load.process().cpuNanos();
+    long before = ChildProcess.totalCpuNanos(load.processes());
     long writes = load.run(plan.round().multipliedBy(2), rate).result().operations();
     LockSupport.parkNanos(DRAIN.toNanos());
-    return (load.process().cpuNanos() - before) / 1e3 / writes;
+    return (ChildProcess.totalCpuNanos(load.processes()) - before) / 1e3 / writes;
   }
 
   private static Figure lag(double[] before, double[] after, double rate) throws BenchFailure {

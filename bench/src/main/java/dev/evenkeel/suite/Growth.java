@@ -6,31 +6,35 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Compares the cost of an operation on a small and a large table, alternating between two servers.
+/// Compares the cost of an operation on a table that fits into the default cache with its cost on a
+/// table of ten times the size, alternating between two servers.
 final class Growth {
-  private static final double DRIFT_MAX = 0.15;
+  private static final long FEW_ITEMS = 100_000;
+  private static final long MANY_ITEMS = 10 * FEW_ITEMS;
+  private static final double COST_MAX = 1.5;
 
   private Growth() {}
 
-  /// Measures the servers `few` and `many`, whose tables must already be loaded.
-  static List<Figure> measure(Plan plan, Server few, Server many) throws IOException, BenchFailure {
+  /// @param name the prefix of the directories and logs
+  static List<Figure> measure(Plan plan, String name) throws IOException, BenchFailure {
     List<Figure> figures = new ArrayList<>();
-    for (Workload workload : List.of(Workload.GET, Workload.WRITE_ONLY)) {
-      Load small = Load.of(few.process(), few.port(), workload, "few", plan.fewItems());
-      Load large = Load.of(many.process(), many.port(), workload, "many", plan.manyItems());
-      Rounds rounds = Rounds.of(plan, small, large);
-      double drift = rounds.cpuRatio() - 1;
-      figures.add(
-          new Figure(
-              Text.of(
-                  "CPU per %s, %,d against %,d items",
-                  workload == Workload.GET ? "GetItem" : "PutItem",
-                  plan.manyItems(),
-                  plan.fewItems()),
-              Text.of("%+.0f %%", drift * 100),
-              "± 15 %",
-              Math.abs(drift) <= DRIFT_MAX,
-              rounds.cpuDetail("few", "many")));
+    try (Server few = Server.start(plan, name + "-few");
+        Server many = Server.start(plan, name + "-many")) {
+      Load small = Load.of(few.process(), few.port(), Workload.LOAD, "items", FEW_ITEMS);
+      Load large = Load.of(many.process(), many.port(), Workload.LOAD, "items", MANY_ITEMS);
+      small.prepare();
+      large.prepare();
+      for (Workload workload : List.of(Workload.GET, Workload.WRITE_ONLY)) {
+        figures.add(
+            Rounds.inShortPairs(plan, small.withWorkload(workload), large.withWorkload(workload))
+                .cpuFigure(
+                    Text.of(
+                        "CPU per %s, %,d against %,d items",
+                        Text.operation(workload), MANY_ITEMS, FEW_ITEMS),
+                    COST_MAX,
+                    "few",
+                    "many"));
+      }
     }
     return figures;
   }

@@ -55,7 +55,7 @@ final class Indexes {
             Text.of("≥ %.1f ×", THROUGHPUT_MIN),
             still.throughputRatio() >= THROUGHPUT_MIN,
             "entries of 1 KB change in place; " + still.throughputDetail("none", "one")));
-    figures.add(lag(Median.of(still.second(), Load.Sample::throughput) / 2));
+    figures.add(lag(Median.of(still.second(), Rounds.Cost::throughput) / 2));
     Rounds moving = against("moving");
     figures.add(
         Figure.note(

@@ -12,12 +12,13 @@ import java.io.PrintStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 
-/// Generates load on one port and measures the CPU cost for the process that serves it.
+/// Generates load on one port and measures the CPU cost for the processes that serve it.
 ///
-/// @param process the process whose CPU time is measured
+/// @param processes the processes whose CPU time is measured
 /// @param options the load options; the duration is set per run
-record Load(ChildProcess process, BenchOptions options) {
+record Load(List<ChildProcess> processes, BenchOptions options) implements Rounds.Side {
   private static final PrintStream SILENT =
       new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
   private static final int CONNECTIONS = 64;
@@ -30,6 +31,10 @@ record Load(ChildProcess process, BenchOptions options) {
       return result.throughput();
     }
 
+    Rounds.Cost cost() {
+      return new Rounds.Cost(cpuMicros, throughput());
+    }
+
     double millis(double percentile) {
       return result.overall().getValueAtPercentile(percentile) / 1e6;
     }
@@ -37,6 +42,11 @@ record Load(ChildProcess process, BenchOptions options) {
 
   /// Creates a closed-loop load with 64 connections, 1 KB items, uniform keys and consistent reads.
   static Load of(ChildProcess process, int port, Workload workload, String table, long items) {
+    return of(List.of(process), port, workload, table, items);
+  }
+
+  static Load of(
+      List<ChildProcess> processes, int port, Workload workload, String table, long items) {
     BenchOptions options =
         new BenchOptions(
             new BenchOptions.Target(
@@ -49,14 +59,14 @@ record Load(ChildProcess process, BenchOptions options) {
             new BenchOptions.Data(items, 1_024, 10, 1, null, false, 1),
             pace(CONNECTIONS, 0, Duration.ZERO),
             false);
-    return new Load(process, options);
+    return new Load(processes, options);
   }
 
   /// Returns a copy that uses single-field items of the given size.
   Load withItemBytes(int itemBytes) {
     BenchOptions.Data data = options.data();
     return new Load(
-        process,
+        processes,
         options.withData(
             new BenchOptions.Data(data.items(), itemBytes, 1, 1, null, false, data.seed())));
   }
@@ -65,7 +75,7 @@ record Load(ChildProcess process, BenchOptions options) {
   Load withCollection(int collection) {
     BenchOptions.Data data = options.data();
     return new Load(
-        process,
+        processes,
         options.withData(
             new BenchOptions.Data(
                 data.items(),
@@ -80,7 +90,7 @@ record Load(ChildProcess process, BenchOptions options) {
   Load withUniformKeys() {
     BenchOptions.Data data = options.data();
     return new Load(
-        process,
+        processes,
         options.withData(
             new BenchOptions.Data(
                 data.items(),
@@ -93,16 +103,21 @@ record Load(ChildProcess process, BenchOptions options) {
   }
 
   Load withConnections(int connections) {
-    return new Load(process, options.withPace(pace(connections, 0, Duration.ZERO)));
+    return new Load(processes, options.withPace(pace(connections, 0, Duration.ZERO)));
   }
 
   Load withTarget(BenchOptions.Target target) {
-    return new Load(process, options.withTarget(target));
+    return new Load(processes, options.withTarget(target));
   }
 
   /// Returns a copy with a different workload.
   Load withWorkload(Workload workload) {
-    return new Load(process, options.withWorkload(workload));
+    return new Load(processes, options.withWorkload(workload));
+  }
+
+  @Override
+  public Rounds.Cost measure(Duration length) throws BenchFailure, IOException {
+    return run(length).cost();
   }
 
   /// Runs at maximum throughput for the given time.
@@ -147,9 +162,9 @@ record Load(ChildProcess process, BenchOptions options) {
   }
 
   private Sample run(BenchOptions.Pace pace) throws BenchFailure, IOException {
-    long before = process.cpuNanos();
+    long before = ChildProcess.totalCpuNanos(processes);
     BenchResult result = Bench.drive(options.withPace(pace), SILENT);
-    long used = process.cpuNanos() - before;
+    long used = ChildProcess.totalCpuNanos(processes) - before;
     if (result.failures() > conflicts(result) || result.notFound() > 0) {
       throw new BenchFailure(
           "%s: %d failures %s, %d items not found",

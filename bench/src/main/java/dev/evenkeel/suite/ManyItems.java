@@ -5,6 +5,7 @@ import dev.evenkeel.tools.bench.Operation;
 import dev.evenkeel.tools.bench.Workload;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
 
 /// Compares the items per second written by batches and transactions with those written by PutItem.
 final class ManyItems {
@@ -43,19 +44,26 @@ final class ManyItems {
 
   private Figure figure(String name, Workload workload, int items, double minRatio)
       throws IOException, BenchFailure {
-    Rounds rounds = Rounds.of(plan, load(Workload.WRITE_ONLY, TABLE), load(workload, TABLE));
+    LongAdder conflicts = new LongAdder();
+    Rounds rounds =
+        Rounds.of(
+            plan,
+            load(Workload.WRITE_ONLY, TABLE),
+            length -> {
+              Load.Sample sample = load(workload, TABLE).run(length);
+              conflicts.add(Load.conflicts(sample.result()));
+              return sample.cost();
+            });
     double ratio = items * rounds.throughputRatio();
     return new Figure(
         "items/s of " + name + ", against PutItem",
         Text.of("%.2f ×", ratio),
         Text.of("≥ %.1f ×", minRatio),
         ratio >= minRatio,
-        rounds.throughputDetail("PutItem", "requests") + conflicts(rounds));
+        rounds.throughputDetail("PutItem", "requests") + conflicts(conflicts.sum()));
   }
 
-  private static String conflicts(Rounds rounds) {
-    long conflicts =
-        rounds.second().stream().mapToLong(each -> Load.conflicts(each.result())).sum();
+  private static String conflicts(long conflicts) {
     return conflicts == 0 ? "" : Text.of(", %,d canceled by conflicts, not counted", conflicts);
   }
 

@@ -67,7 +67,7 @@ final class Peer {
     return new Figure(
         Text.of(
             "%s/s with --connections %d, against Dynoxide %s",
-            workload == Workload.GET ? "GetItem" : "PutItem", connections, VERSION),
+            Text.operation(workload), connections, VERSION),
         Text.of("%.2f ×", rounds.throughputRatio()),
         isLoneWrite ? "≥ 1.3 ×" : "",
         rounds.throughputRatio() >= 1.3,
@@ -78,10 +78,11 @@ final class Peer {
     double[] switches = new double[plan.rounds()];
     double[] cpu = new double[plan.rounds()];
     for (int round = 0; round < plan.rounds(); round++) {
-      long before = load.process().contextSwitches();
+      long before = load.processes().getFirst().contextSwitches();
       Load.Sample sample = load.run(plan.round(), LONE_RATE);
       switches[round] =
-          (double) (load.process().contextSwitches() - before) / sample.result().operations();
+          (double) (load.processes().getFirst().contextSwitches() - before)
+              / sample.result().operations();
       cpu[round] = sample.cpuMicros();
     }
     double switchesEach = Median.of(switches);

@@ -71,6 +71,11 @@ record Plan(
     return withRounds(count, round);
   }
 
+  Plan withWarmup(Duration length) {
+    return new Plan(
+        root, work, starts, length, rounds, round, halfLoad, fewItems, manyItems, smallItems);
+  }
+
   Plan withRounds(int count, Duration length) {
     return new Plan(
         root, work, starts, warmup, count, length, halfLoad, fewItems, manyItems, smallItems);

@@ -2,8 +2,6 @@ package dev.evenkeel.suite;
 
 import dev.evenkeel.tools.bench.BenchFailure;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -110,8 +108,6 @@ final class Predictability {
     }
     if (commit.isEmpty()) {
       here.saturate(selected, plan, "the same build", report);
-    } else if (Files.isRegularFile(Path.of(commit, "evenkeel"))) {
-      here.runOther(selected, plan.in(Path.of(commit)), commit, report);
     } else {
       try (Checkout checkout = Checkout.of(plan, commit)) {
         here.runOther(selected, plan.in(checkout.root()), commit, report);

@@ -19,11 +19,14 @@ final class QueryPage {
 
   private QueryPage() {}
 
+  static Load load(Plan plan, Server server) {
+    return Load.of(server.process(), server.port(), Workload.QUERY, TABLE, plan.fewItems())
+        .withCollection(ITEMS);
+  }
+
   /// Loads a table of collections into `server` and measures.
   static Figure measure(Plan plan, Server server) throws IOException, BenchFailure {
-    Load load =
-        Load.of(server.process(), server.port(), Workload.QUERY, TABLE, plan.fewItems())
-            .withCollection(ITEMS);
+    Load load = load(plan, server);
     load.prepare();
     Path response = server.recordResponse(plan, "Query", BODY);
     int port = Probe.freePort();

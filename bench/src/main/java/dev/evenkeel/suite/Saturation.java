@@ -3,7 +3,6 @@ package dev.evenkeel.suite;
 import dev.evenkeel.tools.bench.BenchFailure;
 import dev.evenkeel.tools.bench.Workload;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -11,29 +10,19 @@ import java.util.List;
 final class Saturation {
   private static final double RATIO_MIN = 0.95;
 
-  /// The machine's speed changes within seconds, so many short pairs agree better than a few long
-  /// ones.
-  private static final Duration ROUND = Duration.ofMillis(500);
-
-  private static final int PAIRS_PER_ROUND = 12;
-
   private Saturation() {}
 
   /// Alternates between the two sides. If they are the same, the ratio shows the noise.
   static List<Figure> measure(Testbed bed, Testbed other, String otherName)
       throws IOException, BenchFailure {
     List<Figure> figures = new ArrayList<>();
-    Plan plan = bed.plan().withRounds(PAIRS_PER_ROUND * bed.plan().rounds(), ROUND);
     for (Workload workload : List.of(Workload.GET, Workload.WRITE_ONLY)) {
-      // On saturated cores, the compilers would not finish before the first round.
-      load(other, workload).withConnections(2).run(plan.warmup());
-      load(bed, workload).withConnections(2).run(plan.warmup());
-      Rounds rounds = Rounds.of(plan, load(other, workload), load(bed, workload));
+      Rounds rounds = Rounds.inShortPairs(bed.plan(), load(other, workload), load(bed, workload));
       figures.add(
           new Figure(
               Text.of(
                   "Throughput of %s at saturation, against %s",
-                  workload == Workload.GET ? "GetItem" : "PutItem", otherName),
+                  Text.operation(workload), otherName),
               Text.of("%.2f ×", rounds.throughputRatio()),
               "≥ 0.95 ×",
               rounds.throughputRatio() >= RATIO_MIN,

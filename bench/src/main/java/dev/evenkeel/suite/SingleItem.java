@@ -86,9 +86,9 @@ final class SingleItem {
   }
 
   /// Runs an open loop at half the throughput of `reached` and reports the median of three runs.
-  private Figure halfLoad(String name, Load load, List<Load.Sample> reached, String target)
+  private Figure halfLoad(String name, Load load, List<Rounds.Cost> reached, String target)
       throws IOException, BenchFailure {
-    double rate = Median.of(reached, Load.Sample::throughput) / 2;
+    double rate = Median.of(reached, Rounds.Cost::throughput) / 2;
     List<Load.Sample> runs = new ArrayList<>();
     for (int run = 0; run < 3; run++) {
       runs.add(load.run(plan.halfLoad().dividedBy(3), rate));

@@ -1,5 +1,6 @@
 package dev.evenkeel.suite;
 
+import dev.evenkeel.tools.bench.Workload;
 import java.util.Arrays;
 import java.util.Locale;
 
@@ -10,6 +11,16 @@ final class Text {
   @SuppressWarnings("AnnotateFormatMethod")
   static String of(String format, Object... values) {
     return String.format(Locale.ROOT, format, values);
+  }
+
+  /// Returns the name of a workload's only operation.
+  static String operation(Workload workload) {
+    return switch (workload) {
+      case GET -> "GetItem";
+      case WRITE_ONLY -> "PutItem";
+      case QUERY -> "Query";
+      default -> workload.description();
+    };
   }
 
   /// Formats the minimum and maximum of the values.

@@ -6,6 +6,9 @@
 /// - [StartUp]: time to the first response, and resident memory
 /// - [SingleItem]: GetItem and PutItem against the ceiling, and their latency at half load
 /// - [Growth]: the same costs on a small and a large table
+/// - [ColdReads], [LargeFilters]: reads from data that is larger than the cache
+/// - [Clusters]: three nodes against etcd or another commit
+/// - [SerialShare]: the thread that would limit a node with many cores
 /// - [ScanRate]: Scan throughput on small items
 /// - [QueryPage]: Query of an item collection against the ceiling
 /// - [ManyItems]: batches and transactions against single-item writes
@@ -15,7 +18,7 @@
 /// - [Backups]: restoring a table against writing it
 /// - [ScrubCost]: the CPU time and memory of scrub
 /// - [Predictability]: latency beside other tables, background jobs and restarts
-/// - [CommitComparison]: GetItem in this checkout against another commit
+/// - [CommitComparison]: this checkout against another commit
 ///
 /// The main metric is the **CPU time of the server process** per operation. It is read from `/proc`
 /// and covers user and system time, including garbage collection, compilation, flushes and
@@ -25,8 +28,7 @@
 ///
 /// Every process is warmed up before it is measured. Child processes exit with the suite.
 ///
-/// Requires Linux. The load generator is part of the server module. There are no microbenchmarks in
-/// this package.
+/// Requires Linux. The load generator is part of the server module.
 @NullMarked
 package dev.evenkeel.suite;
 
