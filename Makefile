@@ -27,7 +27,8 @@ SHORT_RUN := -XX:Tier4InvocationThreshold=30000 -XX:Tier4CompileThreshold=60000 
   -XX:MaxInlineLevel=5 -XX:InlineSmallCode=500 -XX:LoopOptsCount=5 -XX:-DoEscapeAnalysis \
   -XX:+UseSerialGC -Xms1g $(if $(filter Linux,$(shell uname)),-XX:+UseTransparentHugePages)
 CHAOS := $(MAVEN) test -pl chaos -am -Dtests.excluded=none $(if $(LONG),-Dchaos.long=true) \
-  $(if $(PARTITIONS),-Dchaos.partitions=$(PARTITIONS)) -Djunit.jupiter.tempdir.cleanup.mode.default=ON_SUCCESS
+  $(if $(PARTITIONS),-Dchaos.partitions=$(PARTITIONS)) $(if $(CORES),-Dchaos.cores=$(CORES)) \
+  -Djunit.jupiter.tempdir.cleanup.mode.default=ON_SUCCESS
 # The build's own shell scripts.
 SCRIPTS := .ci/run spec/run evenkeel packaging/third-party $(filter-out %.txt,$(wildcard scripts/*))
 # Reports the missing clients whose tests will be skipped.
@@ -111,7 +112,7 @@ fuzz: ## fuzz the API and the import readers for SECONDS=n each (SEED=n sets the
 	  -Dsurefire.failIfNoSpecifiedTests=false
 
 # Most chaos tests spend much of their time waiting, so two run at once. Those that limit latencies run alone.
-chaos: ## test real processes under load with kills, network partitions, pauses and power failures; PARTITIONS=n per table; JOBS=n tests at once; LONG=1 runs until 100,000 operations are acknowledged
+chaos: ## test real processes under load with kills, network partitions, pauses and power failures; PARTITIONS=n per table; CORES=n per server; JOBS=n tests at once; LONG=1 runs until 100,000 operations are acknowledged
 	@command -v gcc >/dev/null || echo 'not installed, so power failure tests are skipped: gcc'
 	@rm -f chaos/target/surefire-reports/*-output.txt
 	@status=0; \

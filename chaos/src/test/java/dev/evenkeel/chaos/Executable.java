@@ -63,6 +63,9 @@ record Executable(String name, int version, String classPath, List<String> optio
   List<String> command(Path temporary) {
     List<String> command = new ArrayList<>(List.of(ServerProcess.java()));
     command.addAll(options);
+    if (Integer.getInteger("chaos.cores") instanceof Integer cores) {
+      command.add("-XX:ActiveProcessorCount=" + cores);
+    }
     command.addAll(
         List.of(
             "-Xmx512m",
