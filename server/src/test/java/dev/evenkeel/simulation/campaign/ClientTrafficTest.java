@@ -21,13 +21,15 @@ class ClientTrafficTest {
   void clientsMakeNodesBusyButCanariesDoNot() {
     calls.createTable("tab");
     calls.until("DescribeCanaries", "{}", body -> body.contains("key-"));
+    // Only a running job polls often enough to notice requests.
+    busyNodesAfter(0);
     for (int i = 0; i < 10; i++) {
       calls.call("PutItem", "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"S\":\"%d\"}}}".formatted(i));
     }
-    assertThat(busyNodesAfter(SECOND)).as("the leader and its followers").isEqualTo(3);
+    assertThat(busyNodesAfter(SECOND / 2)).as("the leader and its followers").isEqualTo(3);
     assertThat(busyNodesAfter(5 * SECOND)).isZero();
     calls.scan("tab");
-    assertThat(busyNodesAfter(SECOND)).as("the leader").isEqualTo(1);
+    assertThat(busyNodesAfter(SECOND / 2)).as("the leader").isEqualTo(1);
   }
 
   @Test
