@@ -10,6 +10,7 @@ import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Table;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -152,13 +153,16 @@ public final class Catalogue {
         isChanged = true;
       }
     }
-    for (BinaryItem item : updates.changed()) {
-      String key = SystemTable.key(item);
+    Map<String, BinaryItem> changed = new LinkedHashMap<>();
+    updates.changed().forEach(item -> changed.put(SystemTable.key(item), item));
+    for (Map.Entry<String, BinaryItem> each : changed.entrySet()) {
+      String key = each.getKey();
+      BinaryItem item = each.getValue();
       keys.add(key);
       iam.apply(key, item);
       @Nullable Stored<Table> before = cached(key);
       if (key.startsWith(TableItem.PREFIX) && (before == null || !before.item().equals(item))) {
-        cache(records.decode(item));
+        cache(records.decode(item, changed));
         isChanged = true;
       } else if (key.equals(LedgerRecord.KEY)) {
         ledger = LedgerRecord.CODEC.decode(item).value();

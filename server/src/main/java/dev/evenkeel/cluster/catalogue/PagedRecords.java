@@ -77,6 +77,11 @@ final class PagedRecords<T> {
 
   /// @throws ApiException if a page is missing because the record has been deleted since
   Stored<T> decode(BinaryItem item) {
+    return decode(item, Map.of());
+  }
+
+  /// @param read system items by key. Pages are immutable, so those among them are not read again.
+  Stored<T> decode(BinaryItem item, Map<String, BinaryItem> read) {
     ItemFields fields = ItemFields.of(item);
     String key = SystemTable.key(item);
     Map<String, Chain> chains = chains(fields);
@@ -92,7 +97,8 @@ final class PagedRecords<T> {
                 if (chain == null) {
                   return List.of();
                 }
-                List<E> all = extended(known.getOrDefault(chain.id, List.of()), chain, decoder);
+                List<E> all =
+                    extended(known.getOrDefault(chain.id, List.of()), chain, decoder, read);
                 used.put(chain.id, all);
                 return all.subList(0, chain.elements());
               }
@@ -103,10 +109,17 @@ final class PagedRecords<T> {
 
   /// @param known was decoded from the same chain, and therefore by the same decoder
   @SuppressWarnings("unchecked")
-  private <E> List<E> extended(List<?> known, Chain chain, Function<AttributeValue, E> decoder) {
+  private <E> List<E> extended(
+      List<?> known,
+      Chain chain,
+      Function<AttributeValue, E> decoder,
+      Map<String, BinaryItem> read) {
     List<E> all = new ArrayList<>((List<E>) known);
     while (all.size() < chain.elements()) {
-      @Nullable List<AttributeValue> page = page(chain.id, all.size() / PAGE_ELEMENTS).get();
+      int ordinal = all.size() / PAGE_ELEMENTS;
+      @Nullable BinaryItem item = read.get(pageKey(chain.id, ordinal));
+      @Nullable List<AttributeValue> page =
+          item == null ? page(chain.id, ordinal).get() : PAGE.decode(item).value();
       if (page == null) {
         throw ApiException.internal("the catalogue changed while it was read: a page is missing");
       }
@@ -200,7 +213,11 @@ final class PagedRecords<T> {
   }
 
   private SystemRecord<List<AttributeValue>> page(long id, int ordinal) {
-    return new SystemRecord<>(items, "page/" + id + "/" + ordinal, PAGE);
+    return new SystemRecord<>(items, pageKey(id, ordinal), PAGE);
+  }
+
+  private static String pageKey(long id, int ordinal) {
+    return "page/" + id + "/" + ordinal;
   }
 
   private static AttributeValue encode(Map.Entry<String, Chain> chain) {

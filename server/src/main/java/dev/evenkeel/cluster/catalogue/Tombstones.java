@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// `numbers` attribute is a string of IDs and inclusive ranges, such as `2-7 9`. Before cluster
 /// version 3, the item `dropped` holds all IDs; the first drop after finalization empties it.
 public final class Tombstones {
+  private static final String KEY = "dropped";
   private static final int BLOCK_IDS = 4_096;
   private static final Codec<Ranges> CODEC = Codec.text("numbers", Ranges::parse);
 
@@ -92,7 +94,7 @@ public final class Tombstones {
 
   public Tombstones(SystemTable items) {
     this.items = items;
-    this.record = new SystemRecord<>(items, "dropped", CODEC);
+    this.record = new SystemRecord<>(items, KEY, CODEC);
     this.version = new ClusterVersion(items);
   }
 
@@ -131,21 +133,29 @@ public final class Tombstones {
   }
 
   private SystemRecord<Ranges> block(long block) {
-    return new SystemRecord<>(items, "dropped/" + block, CODEC);
+    return new SystemRecord<>(items, KEY + "/" + block, CODEC);
+  }
+
+  /// Whether a system item holds dropped IDs.
+  public static boolean isKey(String key) {
+    return key.equals(KEY) || key.startsWith(KEY + "/");
   }
 
   /// Returns those of the given IDs that were dropped.
   public List<Long> among(Collection<Long> groups) {
+    return groups.stream().filter(reader()).toList();
+  }
+
+  /// Returns a test for dropped IDs that reads each item at most once. It may therefore miss IDs
+  /// that are dropped later. Not thread-safe.
+  public Predicate<Long> reader() {
     // Read in this order, because IDs move from the single item to the blocks.
     Ranges earlier = record.getOrElse(Ranges.NONE);
     Map<Long, Ranges> blocks = new HashMap<>();
-    return groups.stream()
-        .filter(group ->
-            earlier.contains(group)
-                || blocks
-                    .computeIfAbsent(
-                        group / BLOCK_IDS, block -> block(block).getOrElse(Ranges.NONE))
-                    .contains(group))
-        .toList();
+    return group ->
+        earlier.contains(group)
+            || blocks
+                .computeIfAbsent(group / BLOCK_IDS, block -> block(block).getOrElse(Ranges.NONE))
+                .contains(group);
   }
 }

@@ -160,7 +160,7 @@ public final class Autoadmin {
         .start(setup.environment, runner);
     runner.start(new DeletedTableCleaner(regionTime, deleted, partitions).task());
     runner.start(new LedgerBootstrap(region, partitions).task());
-    runner.start(new OrphanReplicaCleaner(nodes, setup.tombstones).task());
+    runner.start(new OrphanReplicaCleaner(nodes, catalogue, setup.tombstones).task());
     splits.start(setup.environment, runner);
     if (setup.partitionBytesMax > 0) {
       runner.start(

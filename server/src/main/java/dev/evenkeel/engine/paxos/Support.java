@@ -280,6 +280,16 @@ public final class Support {
     return until;
   }
 
+  /// Whether [#lapsed] would report the node now.
+  public boolean hasLapsed(long node, long now) {
+    lock.lock();
+    try {
+      return hasLapsedLocked(locked(node), now);
+    } finally {
+      lock.unlock();
+    }
+  }
+
   private static boolean hasLapsedLocked(Peer peer, long now) {
     boolean active = isActiveLocked(peer, now);
     boolean epochChanged = peer.epoch != peer.polledEpoch;

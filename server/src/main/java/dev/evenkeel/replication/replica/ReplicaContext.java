@@ -56,7 +56,7 @@ public record ReplicaContext(
     void onBusy(StorageReplica replica);
 
     /// Called when a peer reports its state, which may have ended this node's support for it.
-    void onPeerReport();
+    void onPeerReport(long peer);
 
     /// Called when the replica's leader, configuration or state changes.
     void onChanged(StorageReplica replica);

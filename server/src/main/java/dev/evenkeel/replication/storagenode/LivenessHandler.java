@@ -45,7 +45,7 @@ final class LivenessHandler implements MessageHandler<LivenessMessage>, PeerList
                 from,
                 new LivenessMessage.Supports(
                     context.support().onHeartbeat(from, heartbeat, now())));
-        context.host().onPeerReport();
+        context.host().onPeerReport(from);
       }
       case LivenessMessage.Supports(var supported) -> {
         if (context.support().received(from, supported, now())) {

@@ -41,8 +41,8 @@ record NodeReplicaHost(StorageNode node, ReplicaConditions conditions, AtomicLon
   }
 
   @Override
-  public void onPeerReport() {
-    node.ticker().onPeerReport();
+  public void onPeerReport(long peer) {
+    node.ticker().onPeerReport(peer);
   }
 
   @Override

@@ -101,10 +101,10 @@ final class Ticker implements AutoCloseable {
 
   /// Called when a peer reports. Its support may have ended early, or this node's clock may have
   /// paused.
-  void onPeerReport() {
+  void onPeerReport(long peer) {
     Support support = context.support();
     if (support.isInDoubt()
-        || (isIdle && support.untilLapse(environment.clock().monotonicNanos()) == 0)) {
+        || (isIdle && support.hasLapsed(peer, environment.clock().monotonicNanos()))) {
       wake(Duration.ZERO);
     }
   }
@@ -114,7 +114,7 @@ final class Ticker implements AutoCloseable {
   void onPeerShutdown(long peer) {
     leaving.add(peer);
     context.support().withdraw(peer);
-    onPeerReport();
+    onPeerReport(peer);
   }
 
   void onDisconnected(long peer) {
