@@ -141,13 +141,15 @@ bench: ## run the benchmarks; see bench/README.md
 	./bench/run $(ARGS)
 
 SIMULATOR_JAVA = $$(./scripts/find-java)/bin/java -Xmx14g -XX:+UseParallelGC -XX:+UseCompactObjectHeaders \
-  -Djdk.trackAllThreads=false --add-opens java.base/java.lang=ALL-UNNAMED --enable-native-access=ALL-UNNAMED \
+  -Djdk.trackAllThreads=false --enable-native-access=ALL-UNNAMED \
+  $(foreach package,lang util util.concurrent util.concurrent.atomic util.concurrent.locks, \
+    --add-opens java.base/java.$(package)=ALL-UNNAMED) \
   -cp "server/target/classes:server/target/test-classes:server/target/app/lib/*"
 
-scale: ## measure the control plane of simulated clusters with NODES nodes, and the partition map at a million partitions; writes charts to docs/images
+scale: ## measure the control plane of simulated clusters with NODES nodes, and the catalogue and the partition map at a million partitions; writes charts to docs/images
 	@./evenkeel --version
 	@$(MAVEN) --quiet test-compile -pl server
-	@for program in 'simulation.scale.ControlPlaneGrowth $(or $(NODES),6 30 60)' \
+	@for program in 'simulation.scale.ControlPlaneGrowth $(or $(NODES),6 30 60)' 'simulation.scale.LargeCatalogue 300 1000' \
 	    'control.autoadmin.balance.RegionAtScale docs/images' 'cluster.memds.MapSize docs/images'; do \
 	  $(SIMULATOR_JAVA) dev.evenkeel.$$program || exit; \
 	done

@@ -42,6 +42,17 @@ public final class Internals {
     }
   }
 
+  /// Returns the value of a field.
+  public static <T> T field(Object owner, String name, Class<T> type) {
+    try {
+      Field field = owner.getClass().getDeclaredField(name);
+      field.setAccessible(true);
+      return type.cast(Objects.requireNonNull(get(field, owner)));
+    } catch (NoSuchFieldException e) {
+      throw new LinkageError(name, e);
+    }
+  }
+
   static @Nullable Object get(Field field, @Nullable Object owner) {
     try {
       return field.get(owner);

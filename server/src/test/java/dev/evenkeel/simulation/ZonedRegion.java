@@ -204,7 +204,11 @@ public final class ZonedRegion implements FaultTarget {
 
   /// @param version the highest cluster version that the process supports
   public ZonedNode join(String zone, int version) {
-    int number = zones.zones().size() + ++joined;
+    return joinAs(zones.zones().size() + ++joined, zone, version);
+  }
+
+  /// Like [#join], with a number that the caller knows to be unused.
+  public ZonedNode joinAs(int number, String zone, int version) {
     network.place(number, zone.isEmpty() ? "a" : zone);
     ZonedNode node = new ZonedNode(this, network, number);
     node.enableDiscovery(zone.isEmpty() ? Map.of() : Map.of(number, zone), zone);

@@ -26,7 +26,7 @@ public record RegionCalls(Simulator simulator, ZonedRegion region) {
   }
 
   /// Like [#start], for a region that further nodes can join.
-  static RegionCalls startGrowing(
+  public static RegionCalls startGrowing(
       long seed, int nodes, int partitions, Consumer<ZonedRegion> before) {
     return start(
         ZonedRegion.growing(new Simulator(seed), nodes, ZonedRegion.LOG), partitions, before);

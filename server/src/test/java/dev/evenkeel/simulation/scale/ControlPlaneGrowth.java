@@ -6,8 +6,6 @@ import java.util.logging.LogManager;
 
 /// `ControlPlaneGrowth NODES...` measures a [ClusterAtScale] of each size and prints a Markdown
 /// table.
-///
-/// The target size is 1,000,000 partitions on 300 nodes.
 final class ControlPlaneGrowth {
   private ControlPlaneGrowth() {}
 

@@ -30,11 +30,19 @@ final class WorkMeter {
 
   /// Returns the work of the busiest and the median node during the action.
   Work during(Runnable action) {
+    double[] sorted =
+        byActor(action).values().stream().mapToDouble(each -> each).sorted().toArray();
+    return new Work(sorted[sorted.length - 1], sorted[sorted.length / 2]);
+  }
+
+  /// Returns the milliseconds that each incarnation of a node worked during the action.
+  Map<String, Double> byActor(Runnable action) {
     nanos.clear();
     previous = threads.getCurrentThreadCpuTime();
     action.run();
     nanos.remove("world");
-    long[] sorted = nanos.values().stream().mapToLong(each -> each).sorted().toArray();
-    return new Work(sorted[sorted.length - 1] / 1e6, sorted[sorted.length / 2] / 1e6);
+    Map<String, Double> millis = new HashMap<>();
+    nanos.forEach((actor, each) -> millis.put(actor, each / 1e6));
+    return millis;
   }
 }
