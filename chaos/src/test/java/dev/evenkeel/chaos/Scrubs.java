@@ -24,7 +24,10 @@ import java.util.concurrent.Callable;
 final class Scrubs {
   private static final String TABLE = "ballast";
   private static final int BATCH = 25;
-  private static final Duration LIMIT = Duration.ofMinutes(2);
+
+  /// On busy cores, scrub slows to a quarter of `--scrub-max`. Reading a node's log then takes
+  /// minutes.
+  private static final Duration LIMIT = Duration.ofMinutes(6);
 
   private Scrubs() {}
 

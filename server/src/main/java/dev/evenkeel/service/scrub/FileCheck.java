@@ -81,11 +81,16 @@ final class FileCheck {
     }
     FilePass now = pass == null ? resume() : pass;
     ScrubRun request = context.store().request().cached();
-    if (request.isRunning() && request.scope().isAll() && request.number() > now.request()) {
+    if (isOpen(request, now)) {
       fulfill(request.number(), now);
     } else if (!context.options().interval().isZero()) {
       advance(now);
     }
+  }
+
+  /// Whether an operator waits for a pass that this node has not made yet.
+  private static boolean isOpen(ScrubRun request, FilePass now) {
+    return request.isRunning() && request.scope().isAll() && request.number() > now.request();
   }
 
   private FilePass resume() throws IOException {
@@ -118,7 +123,9 @@ final class FileCheck {
     double share = context.options().dueShare(now.startedMillis(), context.nowMillis());
     while (!remaining.isEmpty()
         && doneBytes + remaining.firstEntry().getValue() <= share * totalBytes
-        && !task.isStopped()) {
+        && !task.isStopped()
+        // A request reads all files again, so it must not wait for a pass that has fallen behind.
+        && !isOpen(context.store().request().cached(), now)) {
       Map.Entry<String, Long> file = remaining.firstEntry();
       @Nullable IOException failure = verify(file.getKey(), file.getValue());
       now = now.after(file.getKey(), failure == null ? "" : String.valueOf(failure.getMessage()));
