@@ -86,11 +86,13 @@ final class Clusters {
     return Load.of(processes, nodes.all().getFirst().port(), Workload.LOAD, "few", plan.fewItems());
   }
 
-  /// Loads the table, and returns a load of writes. One client leaves CPU time to the compilers.
+  /// Loads the table, and returns a load of writes.
   private static Load warm(Plan plan, Load load) throws IOException, BenchFailure {
     load.withConnections(8).prepare();
     Load writes = load.withWorkload(Workload.WRITE_ONLY);
-    writes.withConnections(2).run(plan.warmup().multipliedBy(WARM_UP_FACTOR));
+    // Many clients make the code hot, and then one client leaves CPU time to the compilers.
+    writes.withConnections(32).run(plan.warmup().multipliedBy(WARM_UP_FACTOR));
+    writes.withConnections(1).run(plan.warmup().multipliedBy(2));
     return writes;
   }
 }

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /// Measures a table that is larger than the cache, on a disk that takes 1 ms for each read. Needs a
@@ -42,10 +43,9 @@ final class ColdReads {
       throws IOException, BenchFailure {
     double[] rates = new double[plan.rounds()];
     for (int round = 0; round < rates.length; round++) {
-      double before = server.metrics(List.of(MISSES))[0];
+      double before = missCount(server);
       Load.Sample sample = reads.run(plan.round());
-      rates[round] =
-          sample.result().perSecond((long) (server.metrics(List.of(MISSES))[0] - before));
+      rates[round] = sample.result().perSecond((long) (missCount(server) - before));
     }
     return new Figure(
         "GetItem/s that miss the cache, with 1 ms per disk read",
@@ -53,6 +53,13 @@ final class ColdReads {
         Text.of("≥ %,.0f", READS_MIN),
         Median.of(rates) >= READS_MIN,
         "range " + Text.range(rates));
+  }
+
+  private static double missCount(Server server) throws IOException {
+    return server.metrics().entrySet().stream()
+        .filter(series -> series.getKey().startsWith(MISSES))
+        .mapToDouble(Map.Entry::getValue)
+        .sum();
   }
 
   /// ListTables runs on a virtual thread, so it waits if the queries occupy all carrier threads.

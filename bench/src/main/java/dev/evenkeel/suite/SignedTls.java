@@ -9,6 +9,7 @@ import java.util.List;
 /// Compares signed requests over TLS, as in production, with unsigned requests over plain HTTP.
 final class SignedTls {
   private static final double COST_MAX = 1.4;
+  private static final int ROUNDS_MIN = 7;
 
   private SignedTls() {}
 
@@ -17,9 +18,12 @@ final class SignedTls {
       secure.load(1, Workload.LOAD).prepare();
       List<Figure> figures = new ArrayList<>();
       for (Workload workload : List.of(Workload.GET, Workload.WRITE_ONLY)) {
+        // On saturated cores, the compilers would not finish before the first round.
+        secure.load(1, workload).withConnections(2).run(plan.warmup());
+        // Each round opens new connections, so short rounds would also measure handshakes.
         Rounds rounds =
-            Rounds.inShortPairs(
-                plan,
+            Rounds.of(
+                plan.withRounds(Math.max(ROUNDS_MIN, plan.rounds())),
                 Load.of(plain.process(), plain.port(), workload, "few", plan.fewItems()),
                 secure.load(1, workload));
         figures.add(
