@@ -69,7 +69,11 @@ public final class Partitioning {
     this.table = table;
     this.initialCount = initialCount;
     this.splits = List.copyOf(splits);
-    this.count = initialCount + splits.size() - planned().size();
+    int partitions = initialCount;
+    for (Split split : splits) {
+      partitions += split.state() == Split.State.PLANNED ? 0 : 1;
+    }
+    this.count = partitions;
   }
 
   private Ranges ranges() {

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,7 +36,8 @@ class LanesTest {
     assertThat(world.network.connections(1, 3)).hasSize(CONNECTIONS);
   }
 
-  private void start() throws IOException {
+  @BeforeEach
+  void start() throws IOException {
     start(1, RpcLimits.DEFAULT);
   }
 
@@ -47,7 +49,6 @@ class LanesTest {
 
   @Test
   void messagesWithOneKeyStayInOrder() throws IOException {
-    start();
     for (int sequence = 0; sequence < 100; sequence++) {
       for (int key = 0; key < KEYS; key++) {
         one.messenger.send(three.id(), Note.keyed(key, sequence, 0));
@@ -76,7 +77,6 @@ class LanesTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3})
   void silentLaneIsReplaced(int blocked) throws Exception {
-    start();
     world.network.connections(1, 3).get(blocked).block();
     List<TestNode.Outcomes> calls = callWithEveryKey();
     world.advance(10 * SECOND);
@@ -90,7 +90,6 @@ class LanesTest {
 
   @Test
   void brokenLaneFailsTheCallsOfAllLanesAndReconnects() throws IOException {
-    start();
     three.holds = true;
     List<TestNode.Outcomes> calls = callWithEveryKey();
     world.await(() -> three.held.size() == calls.size());
@@ -125,7 +124,6 @@ class LanesTest {
 
   @Test
   void lanesShareTheLimitOnQueuedBytes() throws IOException {
-    start();
     for (int i = 0; i < 64; i++) {
       one.messenger.send(three.id(), Note.keyed(i, 0, 1 << 20));
     }
@@ -136,7 +134,6 @@ class LanesTest {
 
   @Test
   void connectionWithAnotherTokenCannotJoin() throws IOException {
-    start();
     List<String> events = new ArrayList<>();
     world
         .start(world.node(2))

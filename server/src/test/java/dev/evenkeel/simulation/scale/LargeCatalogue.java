@@ -101,7 +101,7 @@ final class LargeCatalogue {
           node == leader ? "System leader" : node == plain ? "Storage node" : "Router",
           replicas,
           ReachableBytes.from(requireNonNull(node.machine().service())) / 1e6,
-          idle.get("node-" + node.number() + "/1") / IDLE_SECONDS);
+          requireNonNull(idle.get("node-" + node.number() + "/1")) / IDLE_SECONDS);
     }
   }
 
@@ -202,7 +202,7 @@ final class LargeCatalogue {
     AtomicReference<HealthVerdict> verdict = new AtomicReference<>();
     node.verdict(verdict::set);
     await("the verdict", () -> verdict.get() != null);
-    return verdict.get();
+    return requireNonNull(verdict.get());
   }
 
   private void run(ZonedNode node, Runnable work) {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
 
 /// A balanced placement of partitions. Each *column* of three nodes, one per zone, has an equal
@@ -54,7 +55,8 @@ final class Layout {
     int first = node - (node - 1) % ZONES;
     return Configuration.first(
         IntStream.range(index, index + ZONES)
-            .mapToObj(i -> new Member(identities.get(first + i % ZONES), Member.Kind.STORAGE))
+            .mapToObj(i -> Objects.requireNonNull(identities.get(first + i % ZONES)))
+            .map(identity -> new Member(identity, Member.Kind.STORAGE))
             .toList());
   }
 }
