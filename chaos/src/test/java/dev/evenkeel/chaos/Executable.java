@@ -63,7 +63,8 @@ record Executable(String name, int version, String classPath, List<String> optio
   List<String> command(Path temporary) {
     List<String> command = new ArrayList<>(List.of(ServerProcess.java()));
     command.addAll(options);
-    if (Integer.getInteger("chaos.cores") instanceof Integer cores) {
+    Integer cores = Integer.getInteger("chaos.cores");
+    if (cores != null) {
       command.add("-XX:ActiveProcessorCount=" + cores);
     }
     command.addAll(
