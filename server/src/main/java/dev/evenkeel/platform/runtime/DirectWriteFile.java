@@ -12,7 +12,17 @@ import org.jspecify.annotations.Nullable;
 /// A file whose aligned writes use direct I/O. That saves a copy and the write-back of the page
 /// cache, whose units can be far larger than a write. All other calls use the page cache, which the
 /// kernel keeps consistent with direct writes.
-record DirectWriteFile(ChannelFile cached, ChannelFile direct) implements Disk.File {
+final class DirectWriteFile implements Disk.File {
+  private final ChannelFile cached;
+  private final ChannelFile direct;
+
+  private volatile boolean hasWrittenDirectly;
+
+  DirectWriteFile(ChannelFile cached, ChannelFile direct) {
+    this.cached = cached;
+    this.direct = direct;
+  }
+
   /// Returns `cached` itself on a file system without direct I/O, or with larger blocks.
   static Disk.File open(ChannelFile cached, Path path, long blockBytes) {
     @Nullable FileChannel direct =
@@ -39,16 +49,20 @@ record DirectWriteFile(ChannelFile cached, ChannelFile direct) implements Disk.F
     return cached.read(position, into);
   }
 
-  /// If a direct write fails, the ordinary one either reports the cause or shows that the file
-  /// system rejects only direct I/O.
+  /// If the first direct write fails, the ordinary one either reports the cause or shows that the
+  /// file system rejects only direct I/O. A later failure is a fault of the disk, and is thrown.
   @Override
   public void write(long position, ByteBuffer from) throws IOException {
     if (isAligned(position, from)) {
       try {
         direct.write(position, from.duplicate());
         from.position(from.limit());
+        hasWrittenDirectly = true;
         return;
-      } catch (IOException _) {
+      } catch (IOException e) {
+        if (hasWrittenDirectly) {
+          throw e;
+        }
         direct.close();
       }
     }
