@@ -35,7 +35,7 @@ record AdmissionServers(LocalNodes nodes) implements UsageReporter.Servers {
           }
         };
     if (server == localNode.self()) {
-      localNode.dispatcher().request(server, report, onResponse);
+      localNode.dispatcher().localRequest(server, report, onResponse);
       return;
     }
     localNode

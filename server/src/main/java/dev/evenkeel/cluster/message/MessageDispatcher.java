@@ -67,9 +67,15 @@ public final class MessageDispatcher implements Receiver<NodeMessage> {
       replicas.onRequest(from, replicaMessage, respond);
       return;
     }
+    exclusively(() -> localRequest(from, request, respond));
+  }
+
+  /// Passes a request from this process to a thread-safe handler. It skips the lock, because the
+  /// network threads would otherwise wait for a virtual thread to be scheduled.
+  public void localRequest(long from, NodeMessage request, Consumer<NodeMessage> respond) {
     @Nullable Registration<?> registration = find(request.getClass());
     if (registration != null) {
-      exclusively(() -> registration.onRequest(from, request, respond));
+      registration.onRequest(from, request, respond);
     } else {
       respond.accept(new PlacementMessage.Declined("the node is still starting"));
     }
