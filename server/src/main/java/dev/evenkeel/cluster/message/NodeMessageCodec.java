@@ -8,7 +8,7 @@ import java.io.IOException;
 /// Encodes messages between nodes by delegating to the codec of their family. The package
 /// documentation describes the format.
 public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
-  /// The messages about one group stay in order.
+  /// The messages about one group share a lane.
   @Override
   public long laneKey(NodeMessage message) {
     return switch (message) {
