@@ -146,10 +146,10 @@ SIMULATOR_JAVA = $$(./scripts/find-java)/bin/java -Xmx14g -XX:+UseParallelGC -XX
     --add-opens java.base/java.$(package)=ALL-UNNAMED) \
   -cp "server/target/classes:server/target/test-classes:server/target/app/lib/*"
 
-scale: ## measure the control plane of simulated clusters with NODES nodes, and the catalogue and the partition map at a million partitions; writes charts to docs/images
+scale: ## measure the control plane of simulated clusters with NODES nodes, a catalogue of TABLES tables, and the partition map at a million partitions; writes charts to docs/images
 	@./evenkeel --version
 	@$(MAVEN) --quiet test-compile -pl server
-	@for program in 'simulation.scale.ControlPlaneGrowth $(or $(NODES),6 30 60)' 'simulation.scale.LargeCatalogue 300 1000' \
+	@for program in 'simulation.scale.ControlPlaneGrowth $(or $(NODES),6 30 60)' 'simulation.scale.LargeCatalogue 300 $(or $(TABLES),100)' \
 	    'control.autoadmin.balance.RegionAtScale docs/images' 'cluster.memds.MapSize docs/images'; do \
 	  $(SIMULATOR_JAVA) dev.evenkeel.$$program || exit; \
 	done
