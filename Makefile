@@ -149,7 +149,7 @@ SIMULATOR_JAVA = $$(./scripts/find-java)/bin/java -Xmx14g -XX:+UseParallelGC -XX
 scale: ## measure the control plane of simulated clusters with NODES nodes, a catalogue of TABLES tables, and the partition map at a million partitions; writes charts to docs/images
 	@./evenkeel --version
 	@$(MAVEN) --quiet test-compile -pl server
-	@for program in 'simulation.scale.ControlPlaneGrowth $(or $(NODES),6 30 60)' 'simulation.scale.LargeCatalogue 300 $(or $(TABLES),100)' \
+	@for program in 'simulation.scale.ControlPlaneGrowth $(or $(NODES),6 30 60)' 'simulation.scale.LargeCatalogue 300 $(or $(TABLES),1000)' \
 	    'control.autoadmin.balance.RegionAtScale docs/images' 'cluster.memds.MapSize docs/images'; do \
 	  $(SIMULATOR_JAVA) dev.evenkeel.$$program || exit; \
 	done
