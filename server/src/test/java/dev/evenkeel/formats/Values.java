@@ -23,7 +23,12 @@ import org.jspecify.annotations.Nullable;
 final class Values {
   /// Fields that are computed from other fields.
   private static final Set<String> DERIVED =
-      Set.of("Partitioning.lookup", "Partitioning.ranges", "Update.tree", "ApiException.complete");
+      Set.of(
+          "Partitioning.count",
+          "Partitioning.lookup",
+          "Partitioning.ranges",
+          "Update.tree",
+          "ApiException.complete");
 
   private static final ClassValue<List<Field>> FIELDS =
       new ClassValue<>() {
