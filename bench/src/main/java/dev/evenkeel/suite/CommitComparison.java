@@ -13,6 +13,7 @@ import java.util.Map;
 /// times, because JIT compilation varies between starts by more than most code changes cost.
 final class CommitComparison {
   private static final int PAIRS_EACH = 3;
+  private static final int STARTS = 7;
   private static final double COST_MAX = 1.05;
   private static final String TABLE = "few";
 
@@ -25,7 +26,7 @@ final class CommitComparison {
     }
     List<Figure> figures = new ArrayList<>();
     try (Checkout checkout = Checkout.of(plan, commit)) {
-      for (int start = 0; start < plan.rounds(); start++) {
+      for (int start = 0; start < STARTS; start++) {
         try (Server other = Server.start(plan.in(checkout.root()), "there-" + start);
             Server current = Server.start(plan, "here-" + start)) {
           for (Server server : List.of(other, current)) {
@@ -51,7 +52,7 @@ final class CommitComparison {
                       COST_MAX,
                       commit,
                       "here")
-                  .with(plan.rounds() + " starts")));
+                  .with(STARTS + " starts")));
       figures.addAll(Growth.measure(plan, "growth-here"));
       Growth.measure(plan.in(checkout.root()), "growth-there")
           .forEach(figure -> figures.add(figure.at(commit)));

@@ -11,7 +11,8 @@ import java.util.List;
 final class Growth {
   private static final long FEW_ITEMS = 100_000;
   private static final long MANY_ITEMS = 10 * FEW_ITEMS;
-  private static final double COST_MAX = 1.5;
+  private static final double READ_COST_MAX = 1.5;
+  private static final double WRITE_COST_MAX = 1.15;
 
   private Growth() {}
 
@@ -31,7 +32,7 @@ final class Growth {
                     Text.of(
                         "CPU per %s, %,d against %,d items",
                         Text.operation(workload), MANY_ITEMS, FEW_ITEMS),
-                    COST_MAX,
+                    workload == Workload.GET ? READ_COST_MAX : WRITE_COST_MAX,
                     "few",
                     "many"));
       }
