@@ -89,30 +89,35 @@ final class ChildProcess implements AutoCloseable {
   }
 
   /// A thread of the process.
-  record Task(String id, String name) {}
+  record Task(String id, String name) {
+    boolean isCompiler() {
+      return name.contains("Compiler");
+    }
+  }
 
   /// Returns the CPU time of each thread that is running now.
   Map<Task, Long> threadNanos() throws IOException {
-    return schedulerNanos(0);
+    return schedulerNanos(false);
   }
 
   /// Returns the time so far in which the JIT compilers ran or waited for a core.
   long compilerNanos() throws IOException {
-    return Stream.concat(threadNanos().entrySet().stream(), schedulerNanos(1).entrySet().stream())
-        .filter(thread -> thread.getKey().name.contains("Compiler"))
+    return schedulerNanos(true).entrySet().stream()
+        .filter(thread -> thread.getKey().isCompiler())
         .mapToLong(Map.Entry::getValue)
         .sum();
   }
 
-  /// @param field 0 for the time on a core, 1 for the time waiting for one
-  private Map<Task, Long> schedulerNanos(int field) throws IOException {
+  /// @param includesWaiting whether to add the time spent waiting for a core
+  private Map<Task, Long> schedulerNanos(boolean includesWaiting) throws IOException {
     Map<Task, Long> nanos = new HashMap<>();
     try (DirectoryStream<Path> threads = Files.newDirectoryStream(proc("task"))) {
       for (Path thread : threads) {
         try {
           String name = Files.readString(thread.resolve("comm"), UTF_8).strip();
           String[] times = Files.readString(thread.resolve("schedstat"), UTF_8).split(" ", -1);
-          nanos.put(new Task(thread.toString(), name), Long.valueOf(times[field]));
+          long waiting = includesWaiting ? Long.parseLong(times[1]) : 0;
+          nanos.put(new Task(thread.toString(), name), Long.parseLong(times[0]) + waiting);
         } catch (IOException _) {
           // The thread has just ended.
         }

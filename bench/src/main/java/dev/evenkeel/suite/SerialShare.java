@@ -90,7 +90,7 @@ final class SerialShare {
     for (int node = 0; node < NODES; node++) {
       Map<ChildProcess.Task, Long> start = before.get(node);
       Map<ChildProcess.Task, Long> used = cluster.processes().get(node).threadNanos();
-      used.keySet().removeIf(thread -> thread.name().contains("Compiler"));
+      used.keySet().removeIf(ChildProcess.Task::isCompiler);
       used.replaceAll((thread, nanos) -> nanos - start.getOrDefault(thread, 0L));
       double total = used.values().stream().mapToLong(Long::longValue).sum();
       used.forEach((thread, nanos) -> shares.add(new Share(thread.name(), nanos / total)));
