@@ -125,6 +125,7 @@ final class Lanes<M> {
       if (members.compareAndSet(index, null, member)) {
         member.join = new LaneOffer.Join(messenger.node(), theirs.token(), index);
         messenger.environment().network().connect(link.node(), member);
+        messenger.environment().tasks().after(Link.HANDSHAKE_MAX, member::endSlowJoin);
       }
     }
   }
@@ -180,6 +181,13 @@ final class Lanes<M> {
         lane.sendFrame(first.encode());
       } else {
         connection.close();
+      }
+    }
+
+    /// Gives up on a connection that has not joined. The next offer opens another.
+    void endSlowJoin() {
+      if (!hasJoined) {
+        lane.close();
       }
     }
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param <M> the message type
 final class Link<M> implements Network.ConnectionListener {
-  private static final Duration HANDSHAKE_MAX = Duration.ofSeconds(3);
+  static final Duration HANDSHAKE_MAX = Duration.ofSeconds(3);
   static final Duration PING_INTERVAL = Duration.ofSeconds(1);
 
   /// The number of consecutive pings that may be missed before the link is closed.

@@ -89,6 +89,21 @@ class LanesTest {
   }
 
   @Test
+  void laneThatNeverJoinsIsOpenedAgain() throws IOException {
+    world = new SimulatedWorld(1);
+    one = TestNode.start(world, NodeIdentity.of(1, 1));
+    three = TestNode.start(world, NodeIdentity.of(3, 3));
+    world.await(() -> one.events.contains("+3") && world.network.connections(1, 3).size() > 1);
+    world.network.connections(1, 3).getLast().block();
+    world.network.connections(3, 1).getLast().block();
+    world.advance(10 * SECOND);
+    assertThat(one.events).containsExactly("+3");
+    assertThat(world.count(RpcMetrics.LANE_OPENED))
+        .as("both ends")
+        .isEqualTo(2 * (CONNECTIONS - 1));
+  }
+
+  @Test
   void brokenLaneFailsTheCallsOfAllLanesAndReconnects() throws IOException {
     three.holds = true;
     List<TestNode.Outcomes> calls = callWithEveryKey();
