@@ -6,7 +6,9 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -26,6 +28,7 @@ public final class SimulatedDisk implements Disk {
   private final Completion completion;
   private final DiskFaults faults;
   private final List<SectorFile.DurableRuns> observers = new ArrayList<>();
+  private final Map<SectorFile, SectorFile> stalePages = new IdentityHashMap<>();
   private FileNames names = new FileNames();
   private @Nullable BiConsumer<String, byte[]> writeObserver;
 
@@ -76,6 +79,7 @@ public final class SimulatedDisk implements Disk {
   public void crash(CrashLoss loss) {
     incarnation++;
     faults.poweredUp();
+    stalePages.clear();
     names.files().forEach(file -> file.crash(loss, random));
     names.crash(loss, random);
   }
@@ -155,6 +159,20 @@ public final class SimulatedDisk implements Disk {
     return names.find(name) != null;
   }
 
+  /// Makes cached reads of a file return `contents` until the power fails.
+  public void cacheStalePages(String name, byte[] contents) throws FileNotFoundException {
+    SectorFile stale = new SectorFile();
+    stale.write(0, ByteBuffer.wrap(contents));
+    stalePages.put(names.get(name), stale);
+  }
+
+  @Override
+  public File openUncached(String name) throws IOException {
+    faults.before(DiskFaults.Operation.NAMES, name);
+    SectorFile file = names.get(name);
+    return new OpenFile(name, file, file);
+  }
+
   @Override
   public File open(String name) throws IOException {
     faults.before(DiskFaults.Operation.NAMES, name);
@@ -164,7 +182,7 @@ public final class SimulatedDisk implements Disk {
       names.create(name, file);
       report(name, ByteBuffer.allocate(0));
     }
-    return new OpenFile(name, file, incarnation);
+    return new OpenFile(name, file, stalePages.getOrDefault(file, file));
   }
 
   @Override
@@ -195,13 +213,14 @@ public final class SimulatedDisk implements Disk {
   private final class OpenFile implements File {
     private final String name;
     private final SectorFile file;
-    private final int openedIn;
+    private final SectorFile readFrom;
+    private final int openedIn = incarnation;
     private boolean closed;
 
-    OpenFile(String name, SectorFile file, int openedIn) {
+    OpenFile(String name, SectorFile file, SectorFile readFrom) {
       this.name = name;
       this.file = file;
-      this.openedIn = openedIn;
+      this.readFrom = readFrom;
     }
 
     @Override
@@ -222,7 +241,7 @@ public final class SimulatedDisk implements Disk {
     public int read(long position, ByteBuffer into) throws IOException {
       requireOpen();
       faults.before(DiskFaults.Operation.READ, name);
-      return file.read(position, into);
+      return readFrom.read(position, into);
     }
 
     /// A failed write may have written some of its bytes.

@@ -55,7 +55,7 @@ final class LogRecovery {
     requireNoGap(numbers);
     try {
       for (long number : numbers) {
-        segments.add(open(number, directory.disk().open(directory.segment(number))));
+        segments.add(open(number));
       }
       if (!segments.isEmpty()) {
         replayAll(replay);
@@ -76,7 +76,7 @@ final class LogRecovery {
     try {
       try {
         for (long number : numbers) {
-          segments.add(open(number, directory.disk().openUncached(directory.segment(number))));
+          segments.add(open(number));
         }
       } finally {
         replayAll(replay);
@@ -136,8 +136,10 @@ final class LogRecovery {
     }
   }
 
-  private Segment open(long number, Disk.File file) throws IOException {
+  /// Opens a segment for reading from the device. A stale cached page would look like a torn tail.
+  private Segment open(long number) throws IOException {
     String name = directory.segment(number);
+    Disk.File file = directory.disk().openUncached(name);
     try {
       ByteBuffer block = ByteBuffer.allocate(SegmentFormat.BLOCK_BYTES);
       file.read(0, block);

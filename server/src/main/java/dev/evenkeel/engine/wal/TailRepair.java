@@ -9,11 +9,12 @@ import org.jspecify.annotations.Nullable;
 /// Repairs the last segment of a recovered log so that all its batches are durable and nothing
 /// follows them.
 ///
-/// The recovered data may exist only in the page cache, and after a failed sync it can stay there
-/// without ever being written. A segment that ends in a batch of records is therefore copied to
-/// another file, which takes the segment's name once it is durable. Rewriting acknowledged bytes in
-/// place could destroy them if power failed during the write. A seal holds no data, so it is safe
-/// to rewrite in place.
+/// The recovered data may exist only in the device's cache. Without direct I/O it may be in the
+/// page cache, and after a failed sync it can stay there without ever being written. A segment that
+/// ends in a batch of records is therefore copied to another file, which takes the segment's name
+/// once it is durable. Rewriting acknowledged bytes in place could destroy them if power failed
+/// during the write. A seal holds no data, so it is safe to rewrite in place once nothing follows
+/// it. A torn seal before intact records would look like corruption.
 final class TailRepair {
   private static final int CHUNK_BYTES = 1 << 20;
 
@@ -34,9 +35,30 @@ final class TailRepair {
   /// @param done called with null once the repair is durable, or with the error
   void inPlace(int sealBytes, int remainsEnd, Consumer<@Nullable IOException> done)
       throws IOException {
-    reopen();
-    copy(segment.end() - sealBytes, segment.end(), segment.file());
-    erase(segment.end(), remainsEnd);
+    ByteBuffer seal = ByteBuffer.allocate(sealBytes);
+    segment.file().read(segment.end() - sealBytes, seal);
+    Disk.File writable = openForWriting();
+    try {
+      erase(segment.end(), remainsEnd, writable);
+    } finally {
+      segment.moveTo(writable);
+    }
+    writable.sync(failure -> {
+      if (failure == null) {
+        rewrite(seal.flip(), done);
+      } else {
+        done.accept(failure);
+      }
+    });
+  }
+
+  private void rewrite(ByteBuffer seal, Consumer<@Nullable IOException> done) {
+    try {
+      segment.file().write(segment.end() - seal.remaining(), seal);
+    } catch (IOException e) {
+      done.accept(e);
+      return;
+    }
     segment.file().sync(done);
   }
 
@@ -54,7 +76,7 @@ final class TailRepair {
     }
     Disk.File file = directory.disk().open(name);
     try {
-      copy(0, segment.end(), file);
+      copyTo(file);
       fill(file);
     } catch (IOException e) {
       file.close();
@@ -67,20 +89,20 @@ final class TailRepair {
     try {
       file.close();
       directory.rename(name, directory.segment(segment.number()));
-      reopen();
+      segment.moveTo(openForWriting());
       return null;
     } catch (IOException e) {
       return e;
     }
   }
 
-  private void reopen() throws IOException {
-    segment.moveTo(directory.disk().openForDirectWrites(directory.segment(segment.number())));
+  private Disk.File openForWriting() throws IOException {
+    return directory.disk().openForDirectWrites(directory.segment(segment.number()));
   }
 
-  private void copy(int from, int to, Disk.File target) throws IOException {
-    for (int position = from; position < to; position += CHUNK_BYTES) {
-      chunk.clear().limit(Math.min(CHUNK_BYTES, to - position));
+  private void copyTo(Disk.File target) throws IOException {
+    for (int position = 0; position < segment.end(); position += CHUNK_BYTES) {
+      chunk.clear().limit(Math.min(CHUNK_BYTES, segment.end() - position));
       segment.file().read(position, chunk);
       target.write(position, chunk.flip());
     }
@@ -97,14 +119,14 @@ final class TailRepair {
   }
 
   /// Zeroes a range, skipping chunks that are already zero.
-  private void erase(int from, int to) throws IOException {
+  private void erase(int from, int to, Disk.File target) throws IOException {
     for (int position = from; position < to; position += CHUNK_BYTES) {
       int length = Math.min(CHUNK_BYTES, to - position);
       chunk.clear().limit(length);
       segment.file().read(position, chunk);
       if (hasContent(chunk.flip())) {
         clearChunk();
-        segment.file().write(position, chunk.clear().limit(length));
+        target.write(position, chunk.clear().limit(length));
       }
     }
   }

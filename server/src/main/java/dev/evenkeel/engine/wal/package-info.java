@@ -49,6 +49,9 @@
 /// - The last batch may be torn in any of its blocks. It is then dropped entirely, and its remains
 ///   are overwritten before anything else is written. An invalid batch followed by a valid record
 ///   of a later batch is corruption: [CorruptLogException].
+/// - Writes bypass the page cache, so only a read from the device proves that a record is damaged
+///   or missing. Recovery always reads the device; a live read does so after a cached read has
+///   failed.
 /// - The last recovered batch is made durable before anything is acknowledged. A crashed process
 ///   may have left it only in the page cache, where a failed sync would discard it.
 /// - A seal is written after the last batch on open and on close, so that corruption in that batch

@@ -2,9 +2,12 @@ package dev.evenkeel.engine.wal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.evenkeel.platform.environment.Disk;
+import dev.evenkeel.simulation.PowerLoss;
 import dev.evenkeel.simulation.SimulatedDisk;
+import dev.evenkeel.tools.gameday.disk.CrashLoss;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -41,6 +44,37 @@ class LogDamageTest {
       List<Long> expected = isSame(disk, copy, recordsEnd) ? SIX : FOUR;
       assertThat(slots(copy)).as("cut at %d", cut).isEqualTo(expected);
       assertThat(slots(copy)).as("cut at %d, second time", cut).isEqualTo(expected);
+    }
+  }
+
+  @Test
+  void lastBatchThatIsMissingFromThePageCacheIsKept() throws IOException {
+    SimulatedDisk disk = threeBatches(1).world().disk();
+    byte[] stale = disk.contents(SEGMENT);
+    Arrays.fill(stale, LAST_BATCH, stale.length, (byte) 0);
+    disk.cacheStalePages(SEGMENT, stale);
+    assertThat(slots(disk)).isEqualTo(SIX);
+    assertThat(slots(disk.durableCopy())).isEqualTo(SIX);
+  }
+
+  /// The log ends in a seal, which is followed by the intact second half of a torn batch.
+  @Test
+  void powerLossDuringARepairIsNeverReportedAsCorruption() throws IOException {
+    CrashLoss damaging = new CrashLoss(0, 1, 0, 1, false);
+    for (int seed = 0; seed < 40; seed++) {
+      for (int operation = 1; operation < 40; operation++) {
+        SimulatedDisk disk = SimulatedDisk.inline(seed);
+        appendTwoBlocks(disk, (byte) 1);
+        appendTwoBlocks(disk, (byte) 2);
+        int second = LAST_BATCH + SegmentFormat.BLOCK_BYTES;
+        zero(disk, second, second + SegmentFormat.BLOCK_BYTES);
+        disk.open(SEGMENT).sync(_ -> {});
+        disk.faults().powerLossAtOperation(operation);
+        catchThrowableOfType(PowerLoss.class, () -> slots(disk));
+        disk.crash(damaging);
+        disk.faults().heal();
+        assertThat(slots(disk)).isEqualTo(FOUR);
+      }
     }
   }
 
