@@ -32,7 +32,9 @@ class ByteFlipTest {
   @Test
   @Timeout(3_600)
   void everyFlipIsRepairedOrHarmless() throws Exception {
-    RegionProcesses region = new RegionProcesses(directory, RegionSetup.plain().withTables(2));
+    // Each flip needs two scrubs, and each scrub reads a log that grows throughout the test.
+    RegionSetup setup = RegionSetup.plain().withTables(2).withEach(List.of("--scrub-max=64MB"));
+    RegionProcesses region = new RegionProcesses(directory, setup);
     RegionRun.of(
         ByteFlipTest.class,
         region,
