@@ -3,9 +3,7 @@ package dev.evenkeel.config;
 import dev.evenkeel.config.SettingKey.Kind;
 import dev.evenkeel.config.SettingKey.Parser;
 import dev.evenkeel.data.model.CapacityMode;
-import dev.evenkeel.data.model.GlobalDefinition;
 import dev.evenkeel.data.model.Limits;
-import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.platform.telemetry.LogLevel;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -71,7 +69,7 @@ public final class SettingKeys {
           "region",
           "NAME",
           "local",
-          SettingKeys::region,
+          ClusterValues::region,
           "Region name used in ARNs and signatures (default: {default}).");
 
   public static final SettingKey<List<String>> REGIONS =
@@ -80,7 +78,7 @@ public final class SettingKeys {
           "regions",
           "NAME,...",
           "",
-          SettingKeys::regions,
+          ClusterValues::regions,
           "Run these regions in one process, paired for global tables. They get consecutive ports.");
 
   public static final SettingKey<Integer> ZONES =
@@ -107,7 +105,7 @@ public final class SettingKeys {
           "partitions",
           "N",
           "1",
-          SettingKeys::partitions,
+          ClusterValues::partitions,
           "Initial number of partitions of a table or global secondary index (default: {default}, or 4 in a multi-node cluster or"
               + " with --capacity enforce).");
 
@@ -505,6 +503,27 @@ public final class SettingKeys {
           SettingValue::path,
           "Certificate (PEM) of the CA that issued all node certificates.");
 
+  public static final SettingKey<Path> INIT =
+      optional(
+          "init",
+          "DIR",
+          SettingValue::path,
+          "Create the tables that the JSON files in this directory define, and load TABLE.jsonl or TABLE.csv. Existing tables are left alone.");
+
+  public static final SettingKey<Boolean> TEST_CONTROLS =
+      toggle(
+          "test-controls",
+          "Allow 'evenkeel fault', and 'evenkeel reset', which deletes all data (default: on with --in-memory).");
+
+  public static final SettingKey<Integer> ROOT_STATUS =
+      define(
+          Kind.VALUE,
+          "root-status",
+          "N",
+          "200",
+          value -> Integer.valueOf(value.matching("[24]00", "200 or 400")),
+          "HTTP status of GET /. Health checks for DynamoDB Local expect 400 (default: {default}).");
+
   public static final SettingKey<Path> READY_FILE =
       optional(
           "ready-file",
@@ -554,35 +573,5 @@ public final class SettingKeys {
 
   private static SettingKey<Boolean> toggle(String name, String help) {
     return define(Kind.SWITCH, name, "", "false", SettingValue::bool, help);
-  }
-
-  private static String region(SettingValue value) throws CommandException {
-    return value.matching(
-        "[a-z0-9][a-z0-9-]{0,62}", "a valid region name (lowercase letters, digits and dashes)");
-  }
-
-  private static List<String> regions(SettingValue value) throws CommandException {
-    List<String> names = new ArrayList<>();
-    for (String name : value.value().isBlank() ? new String[0] : value.value().split(",", -1)) {
-      names.add(region(new SettingValue(value.source(), name.strip())));
-    }
-    if (names.size() == 1
-        || names.size() > GlobalDefinition.REPLICAS_MAX
-        || Set.copyOf(names).size() < names.size()) {
-      throw CommandException.usage(
-          value.source()
-              + ": must list from 2 to "
-              + GlobalDefinition.REPLICAS_MAX
-              + " different regions");
-    }
-    return names;
-  }
-
-  private static int partitions(SettingValue value) throws CommandException {
-    int count = value.integer(Partitioning.COUNT_MAX);
-    if (count == 0) {
-      throw CommandException.usage(value.source() + ": must be at least 1");
-    }
-    return count;
   }
 }

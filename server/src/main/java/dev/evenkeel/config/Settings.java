@@ -61,6 +61,7 @@ public record Settings(
     long scrubbedPerSecond,
     MonitoringSettings monitoring,
     AccessSettings access,
+    TestSettings testing,
     List<String> regions,
     Map<String, SettingValue> shown) {
   /// The archive's subdirectory within the data directory of a single-process cluster.
@@ -103,6 +104,7 @@ public record Settings(
         scrubbedPerSecond,
         monitoring,
         access,
+        name.equals(region) ? testing : testing.withoutInit(),
         List.of(),
         shown);
   }

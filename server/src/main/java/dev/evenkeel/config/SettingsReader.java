@@ -28,6 +28,7 @@ import static dev.evenkeel.config.SettingKeys.CORS_ORIGIN;
 import static dev.evenkeel.config.SettingKeys.DATA_DIR;
 import static dev.evenkeel.config.SettingKeys.EXIT_WITH_PARENT;
 import static dev.evenkeel.config.SettingKeys.INDEX_WAIT;
+import static dev.evenkeel.config.SettingKeys.INIT;
 import static dev.evenkeel.config.SettingKeys.INITIAL_KEY_ID;
 import static dev.evenkeel.config.SettingKeys.INITIAL_KEY_SECRET;
 import static dev.evenkeel.config.SettingKeys.INITIAL_KEY_SECRET_FILE;
@@ -58,11 +59,13 @@ import static dev.evenkeel.config.SettingKeys.READY_FILE;
 import static dev.evenkeel.config.SettingKeys.REGION;
 import static dev.evenkeel.config.SettingKeys.REGIONS;
 import static dev.evenkeel.config.SettingKeys.ROLES;
+import static dev.evenkeel.config.SettingKeys.ROOT_STATUS;
 import static dev.evenkeel.config.SettingKeys.SCRUB_INTERVAL;
 import static dev.evenkeel.config.SettingKeys.SCRUB_MAX;
 import static dev.evenkeel.config.SettingKeys.SLOW_REQUEST;
 import static dev.evenkeel.config.SettingKeys.STOP_WAIT;
 import static dev.evenkeel.config.SettingKeys.TABLES_MAX;
+import static dev.evenkeel.config.SettingKeys.TEST_CONTROLS;
 import static dev.evenkeel.config.SettingKeys.ZONE;
 import static dev.evenkeel.config.SettingKeys.ZONES;
 
@@ -156,6 +159,7 @@ public final class SettingsReader {
         get(SCRUB_MAX),
         monitoring(),
         access(member),
+        testing(member),
         regions,
         shown());
   }
@@ -201,6 +205,14 @@ public final class SettingsReader {
         new AccessSettings.InitialKey(get(INITIAL_KEY_ID), initialSecret()),
         get(PRIVATE_MONITORING),
         auditLog);
+  }
+
+  private TestSettings testing(@Nullable MemberSettings member) throws CommandException {
+    if (member != null) {
+      rejectIfSet(List.of(INIT, TEST_CONTROLS), SINGLE_PROCESS_ONLY);
+    }
+    return new TestSettings(
+        isSet(INIT) ? get(INIT) : null, getOr(TEST_CONTROLS, get(IN_MEMORY)), get(ROOT_STATUS));
   }
 
   private String initialSecret() throws CommandException {

@@ -68,6 +68,7 @@ public final class Database implements AutoCloseable {
   /// @param affiliation the cluster that this process belongs to; shared with its messenger
   /// @param tablesMax the table quota
   /// @param repairs one for each local node, or none if the nodes have no files
+  /// @param hasTestControls whether clients may request faults and resets
   public record Options(
       String region,
       TableOperations.Endpoint endpoint,
@@ -85,7 +86,8 @@ public final class Database implements AutoCloseable {
       List<NodeRepair> repairs,
       MonitoringOptions monitoring,
       Iam.Options iam,
-      GlobalWiring.Options global) {}
+      GlobalWiring.Options global,
+      boolean hasTestControls) {}
 
   Database(
       Lifecycle lifecycle,

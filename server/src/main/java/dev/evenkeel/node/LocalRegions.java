@@ -54,7 +54,11 @@ final class LocalRegions implements Launcher.Running {
   }
 
   /// See [Node#open].
-  static LocalRegions open(Settings settings, InetAddress address, Consumer<Runnable> stoppable)
+  static LocalRegions open(
+      Settings settings,
+      InetAddress address,
+      @Nullable ResettableServer resettable,
+      Consumer<Runnable> stoppable)
       throws CommandException {
     Path root =
         settings.inMemory()
@@ -67,7 +71,7 @@ final class LocalRegions implements Launcher.Running {
           new LocalRegions(
               settings, AccessKeys.open(root.resolve(DataDirectory.KEYS), RealEnvironment.CLOCK));
       stoppable.accept(regions::close);
-      regions.openNodes(root, address);
+      regions.openNodes(root, address, resettable);
       regions.pairAll();
       isOpen = true;
       return regions;
@@ -84,7 +88,7 @@ final class LocalRegions implements Launcher.Running {
   }
 
   /// Opens the first region last, because scripts wait for its port.
-  private void openNodes(Path root, InetAddress address)
+  private void openNodes(Path root, InetAddress address, @Nullable ResettableServer resettable)
       throws CommandException, InterruptedException {
     for (String region : settings.regions().reversed()) {
       if (isClosed) {
@@ -96,6 +100,7 @@ final class LocalRegions implements Launcher.Running {
               settings.ofRegion(region, root.resolve(DataDirectory.REGIONS).resolve(region)),
               address,
               this,
+              resettable,
               stops::add));
     }
   }

@@ -73,6 +73,9 @@ final class Node implements Launcher.Running {
   /// Null unless the process runs several regions.
   private final @Nullable LocalRegions neighbours;
 
+  /// Owns the endpoint if the server can be reset; otherwise null.
+  private final @Nullable ResettableServer resettable;
+
   private final Lifecycle lifecycle = new Lifecycle();
   private final Telemetry telemetry = new Telemetry();
 
@@ -96,7 +99,9 @@ final class Node implements Launcher.Running {
   private volatile @Nullable Iam identities;
   private volatile @Nullable Backend backend;
 
-  private Node(Settings settings, @Nullable LocalRegions neighbours) {
+  private Node(
+      Settings settings, @Nullable LocalRegions neighbours, @Nullable ResettableServer resettable) {
+    this.resettable = resettable;
     this.neighbours = neighbours;
     this.settings = settings;
   }
@@ -110,9 +115,10 @@ final class Node implements Launcher.Running {
       Settings settings,
       InetAddress address,
       @Nullable LocalRegions neighbours,
+      @Nullable ResettableServer resettable,
       Consumer<Runnable> stoppable)
       throws CommandException {
-    Node node = new Node(settings, neighbours);
+    Node node = new Node(settings, neighbours, resettable);
     stoppable.accept(node::close);
     boolean opened = false;
     try {
@@ -204,7 +210,8 @@ final class Node implements Launcher.Running {
             new PeerGate(database.globalTables(), time, neighbours));
     boolean warmsUp = member != null && database.monitoring().needsWarmUp();
     database.nodes().peers().setWarmingUp(warmsUp);
-    serve(started, early, bind);
+    loadInitialTables(database);
+    serve(started, early, bind, locked == null ? null : directory);
     database.announceServing();
     watch.started();
     new KeyTasks(settings, accessKeys, topology, database).start(runner, archivedKeys);
@@ -291,9 +298,34 @@ final class Node implements Launcher.Running {
         () -> accessKeys() > 0);
   }
 
+  private void loadInitialTables(Database database) throws CommandException {
+    @Nullable Path init = settings.testing().init();
+    try {
+      if (init != null) {
+        InitDirectory.load(init, database.dispatcher(), settings.usesDisk());
+      }
+    } catch (CommandException e) {
+      if (resettable == null) {
+        throw e;
+      }
+      resettable.onInitFailure(e);
+    }
+  }
+
   /// @param early the endpoint, if it was opened before the database
-  private void serve(Backend started, @Nullable HttpEndpoint early, InetSocketAddress bind)
+  /// @param directory the data directory, or null if none is used
+  private void serve(
+      Backend started,
+      @Nullable HttpEndpoint early,
+      InetSocketAddress bind,
+      @Nullable Path directory)
       throws IOException {
+    if (resettable != null) {
+      Backend guarded = resettable.guard(started);
+      backend = guarded;
+      endpoint = resettable.serve(httpOptions(bind), guarded, directory);
+      return;
+    }
     backend = started;
     if (early != null) {
       early.serve(started);
@@ -392,7 +424,8 @@ final class Node implements Launcher.Running {
         opened.repairs(),
         MonitoringWiring.options(settings),
         iam,
-        globalOptions(agreedTime(opened)));
+        globalOptions(agreedTime(opened)),
+        resettable != null);
   }
 
   private static Clock agreedTime(Topology.Opened opened) {
@@ -437,6 +470,7 @@ final class Node implements Launcher.Running {
     HttpOptions options = HttpOptions.of(bind, settings.region());
     return options
         .withTls(tls)
+        .withRootStatus(settings.testing().rootStatus())
         .withOrigins(new AllowedOrigins(settings.corsOrigins()))
         .withLimits(FileDescriptorLimit.fit(options.limits()))
         .withTimeouts(options.timeouts().withDrain(DRAIN_TIMEOUT));

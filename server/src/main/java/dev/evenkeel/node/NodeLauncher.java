@@ -37,9 +37,21 @@ public final class NodeLauncher implements Launcher {
     InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
     RecentLogs.install();
     InetAddress address = resolve(settings.bind());
+    return settings.testing().hasControls()
+        ? ResettableServer.open(
+            settings, (server, stop) -> openNodes(settings, address, server, stop), stoppable)
+        : openNodes(settings, address, null, stoppable);
+  }
+
+  private static Running openNodes(
+      Settings settings,
+      InetAddress address,
+      @Nullable ResettableServer resettable,
+      Consumer<Runnable> stoppable)
+      throws CommandException {
     return settings.regions().isEmpty()
-        ? RestartingNode.open(settings, address, stoppable)
-        : LocalRegions.open(settings, address, stoppable);
+        ? RestartingNode.open(settings, address, resettable, stoppable)
+        : LocalRegions.open(settings, address, resettable, stoppable);
   }
 
   @Override

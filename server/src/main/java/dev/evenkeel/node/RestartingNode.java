@@ -16,20 +16,27 @@ import org.jspecify.annotations.Nullable;
 final class RestartingNode implements Launcher.Running {
   private final Settings settings;
   private final InetAddress address;
+  private final @Nullable ResettableServer resettable;
 
   private volatile Runnable stop = () -> {};
   private volatile boolean isClosed;
   private volatile @Nullable Node node;
 
-  private RestartingNode(Settings settings, InetAddress address) {
+  private RestartingNode(
+      Settings settings, InetAddress address, @Nullable ResettableServer resettable) {
+    this.resettable = resettable;
     this.settings = settings;
     this.address = address;
   }
 
   /// See [Node#open].
-  static RestartingNode open(Settings settings, InetAddress address, Consumer<Runnable> stoppable)
+  static RestartingNode open(
+      Settings settings,
+      InetAddress address,
+      @Nullable ResettableServer resettable,
+      Consumer<Runnable> stoppable)
       throws CommandException {
-    RestartingNode restarting = new RestartingNode(settings, address);
+    RestartingNode restarting = new RestartingNode(settings, address, resettable);
     stoppable.accept(restarting::close);
     restarting.openNode();
     return restarting;
@@ -41,6 +48,7 @@ final class RestartingNode implements Launcher.Running {
             settings,
             address,
             null,
+            resettable,
             action -> {
               stop = action;
               if (isClosed) {

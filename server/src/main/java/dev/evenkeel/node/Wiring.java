@@ -59,6 +59,7 @@ import dev.evenkeel.frontend.api.table.PolicyRules;
 import dev.evenkeel.frontend.api.table.TableOperations;
 import dev.evenkeel.frontend.api.table.TableResolver;
 import dev.evenkeel.frontend.api.table.TableService;
+import dev.evenkeel.frontend.api.table.TableWaiter;
 import dev.evenkeel.frontend.api.transfer.TransferOperations;
 import dev.evenkeel.frontend.api.transfer.TransferRequests;
 import dev.evenkeel.frontend.iam.Iam;
@@ -123,6 +124,7 @@ final class Wiring {
   private final ScrubStore scrubs;
   private final IamStore identities;
   private final Iam iam;
+  private final TestWiring testing;
 
   private final Lifecycle lifecycle;
   private final TaskRunner runner;
@@ -138,6 +140,7 @@ final class Wiring {
     this.nodes = nodes;
     this.zones = zones;
     this.options = options;
+    this.testing = new TestWiring(environment, options.hasTestControls());
     this.arns = new Arns(options.region());
     this.isMultiProcess = zones.mayGrow() || nodes.size() < zones.zones().size();
     this.replicas = new RegionReplicas(nodes, zones);
@@ -194,7 +197,8 @@ final class Wiring {
                 startupState.tombstones(),
                 options.partitionBytesMax(),
                 isMultiProcess,
-                archiving == null ? null : archiving::awaitEnd));
+                archiving == null ? null : archiving::awaitEnd,
+                testing::holdsCreation));
   }
 
   Database start() {
@@ -225,11 +229,15 @@ final class Wiring {
     startPartitionTasks(propagator, nodeRegistry);
     TableAdmission admission = startAdmission();
     TableService tables =
-        TableService.settled(
+        new TableService(
             environment,
             new TableResolver(catalogue, arns, options.tablesMax()),
-            isMultiProcess ? refresher::latestPosition : () -> {},
             replicas,
+            testing.around(
+                TableWaiter.of(
+                    environment.tasks(),
+                    catalogue,
+                    isMultiProcess ? refresher::latestPosition : () -> {})),
             options.partitions());
     GlobalWiring global =
         new GlobalWiring(
@@ -355,7 +363,9 @@ final class Wiring {
               replica -> !replica.progress().archived().isBehind()));
     }
     runner.start(
-        new ExpirySweeper(environment, options.telemetry(), nodes, catalogue, scheduler).task());
+        new ExpirySweeper(
+                environment, options.telemetry(), nodes, catalogue, scheduler, testing::holdsExpiry)
+            .task());
     runner.start(new ExpiryBackfiller(environment, nodes, router, catalogue, scheduler).task());
   }
 
@@ -387,9 +397,7 @@ final class Wiring {
     Tasks tasks = environment.tasks();
     StreamReader streams =
         new StreamReader(catalogue, autoadmin.deleted(), router, environment.clock());
-    List<Operation> all = new ArrayList<>();
-    all.addAll(ItemOperations.of(items, transactions.coordinator(), tasks));
-    all.addAll(StatementOperations.of(items, transactions.coordinator(), tasks));
+    List<Operation> all = onItems(items, transactions);
     all.addAll(StreamOperations.of(streams, arns, tasks));
     PolicyRules policies =
         new PolicyRules(
@@ -430,10 +438,24 @@ final class Wiring {
     }
     all.addAll(control);
     all.add(new DescribeKey(arns));
+    List<Operation> served =
+        testing.addTo(
+            all,
+            faults -> onItems(items.with(faults), transactions),
+            catalogue,
+            nodes,
+            items.indexWait());
     return new MeteredDispatcher(
-        new Operations(all, iam.authorizer(), ErrorMembers::write, Wiring::unexpected),
+        new Operations(served, iam.authorizer(), ErrorMembers::write, Wiring::unexpected),
         admission.meters(),
         monitoring.requests()::start);
+  }
+
+  private List<Operation> onItems(ItemService items, TransactionService transactions) {
+    List<Operation> all = new ArrayList<>();
+    all.addAll(ItemOperations.of(items, transactions.coordinator(), environment.tasks()));
+    all.addAll(StatementOperations.of(items, transactions.coordinator(), environment.tasks()));
+    return all;
   }
 
   private List<Operation> transferOperations(TableService tables, PolicyRules policies) {

@@ -139,6 +139,7 @@ final class Blueprint {
         "control.autoadmin.table",
         "service.archive",
         "service.globaltable.peer");
+    allow("control.testing", "frontend.api.item", "frontend.api.admin", "replication.storagenode");
     allow("control.availability", "frontend.api");
     allow("control.alarm", "control.availability", "control.membership");
     allow("control.activity", "control.availability", "control.membership");

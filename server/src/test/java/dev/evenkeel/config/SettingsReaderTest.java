@@ -71,6 +71,7 @@ class SettingsReaderTest {
                     Duration.ofMillis(100),
                     LogLevel.INFO),
                 new AccessSettings(false, null, false, null),
+                new TestSettings(null, false, 200),
                 List.of(),
                 Map.of()));
   }

@@ -187,7 +187,8 @@ public final class DatabaseBuilder {
         List.of(),
         monitoring,
         iam(),
-        global);
+        global,
+        false);
   }
 
   /// Every database has the same cluster secret, as if the nodes had shared it.

@@ -89,7 +89,7 @@ class EveryOperationDeniedTest {
       'Url':'https://peer','Token':'token','Region':'other','Regions':['other'],'TableArn':'$T','S3Bucket':'bucket',
       'S3BucketSource':{'S3Bucket':'bucket'},'InputFormat':'CSV','TableCreationParameters':{'TableName':'things',
         'AttributeDefinitions':[{'AttributeName':'p','AttributeType':'S'}],'KeySchema':[{'AttributeName':'p','KeyType':'HASH'}]},
-      'KeyId':'alias/aws/dynamodb','Alarm':'DiskFull','Level':'info','Seconds':1,'Id':'id','Observations':[]
+      'KeyId':'alias/aws/dynamodb','Alarm':'DiskFull','Level':'info','Seconds':1,'Id':'id','Kind':'error','Observations':[]
       """
           .replace("$T", TABLE + "things");
 

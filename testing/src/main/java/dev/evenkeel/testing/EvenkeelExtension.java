@@ -1,6 +1,8 @@
 package dev.evenkeel.testing;
 
 import java.net.URI;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -25,8 +27,8 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 /// Alternatively, use `@ExtendWith(EvenkeelExtension.class)` and declare a parameter of type
 /// [Evenkeel].
 ///
-/// With [#withFreshTables], each test starts with no tables on a server that it has to itself.
-/// Tests can run in parallel in either mode.
+/// With [#withFreshTables], each test starts with only the initial tables on a server that it has
+/// to itself. Tests can run in parallel in either mode.
 public final class EvenkeelExtension
     implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, ParameterResolver {
   private static final Namespace NAMESPACE = Namespace.create(EvenkeelExtension.class);
@@ -37,19 +39,28 @@ public final class EvenkeelExtension
       new InheritableThreadLocal<>();
 
   private final boolean isFresh;
+  private final Servers servers;
 
   /// Creates an extension in which all tests share one server and its tables.
   public EvenkeelExtension() {
-    this(false);
+    this(false, List.of());
   }
 
-  private EvenkeelExtension(boolean isFresh) {
+  private EvenkeelExtension(boolean isFresh, List<String> options) {
+    this.servers = Servers.with(options);
     this.isFresh = isFresh;
   }
 
-  /// Creates an extension in which each test starts with no tables.
+  /// Creates an extension in which each test starts with only the tables of `--init`, if any.
   public static EvenkeelExtension withFreshTables() {
-    return new EvenkeelExtension(true);
+    return new EvenkeelExtension(true, List.of());
+  }
+
+  /// Returns an extension that passes more options to `evenkeel start`, such as `--init` and a
+  /// directory. Only extensions with equal options share a server.
+  public EvenkeelExtension withOptions(String... options) {
+    return new EvenkeelExtension(
+        isFresh, Stream.concat(servers.options().stream(), Stream.of(options)).toList());
   }
 
   /// Returns the server's endpoint. With fresh tables, it can differ from test to test.
@@ -57,7 +68,12 @@ public final class EvenkeelExtension
   /// @throws IllegalStateException if the executable is not found or fails to start, or if fresh
   ///   tables are used and no test is running
   public URI endpoint() {
-    return evenkeel(isFresh ? OWN.get() : Servers.shared()).endpoint();
+    return server().endpoint();
+  }
+
+  /// Returns the server, for a reset or a fault. See [#endpoint].
+  public Evenkeel server() {
+    return evenkeel(isFresh ? OWN.get() : servers.shared());
   }
 
   private static Evenkeel evenkeel(@Nullable Server server) {
@@ -72,14 +88,14 @@ public final class EvenkeelExtension
   @Override
   public void beforeAll(ExtensionContext context) {
     if (!isFresh) {
-      Servers.shared();
+      servers.shared();
     }
   }
 
   @Override
   public void beforeEach(ExtensionContext context) throws Exception {
     if (isFresh) {
-      Server server = Servers.acquire();
+      Server server = servers.acquire();
       context.getStore(NAMESPACE).put(this, server);
       OWN.set(server);
     }
@@ -90,7 +106,7 @@ public final class EvenkeelExtension
     @Nullable Server server = context.getStore(NAMESPACE).remove(this, Server.class);
     if (server != null) {
       OWN.remove();
-      Servers.release(server);
+      servers.release(server);
     }
   }
 
@@ -102,6 +118,6 @@ public final class EvenkeelExtension
   @Override
   public Evenkeel resolveParameter(ParameterContext parameter, ExtensionContext context) {
     return evenkeel(
-        isFresh ? context.getStore(NAMESPACE).get(this, Server.class) : Servers.shared());
+        isFresh ? context.getStore(NAMESPACE).get(this, Server.class) : servers.shared());
   }
 }

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -27,8 +28,8 @@ final class Server {
 
   private final Process process;
 
-  /// A temporary working directory, so that the server does not pick up the configuration or access
-  /// keys of the project under test.
+  /// Holds an empty configuration and data directory, so that the server does not pick up the
+  /// settings or access keys of the project under test.
   private final Path directory;
 
   private final Evenkeel evenkeel;
@@ -41,22 +42,22 @@ final class Server {
 
   /// Starts a server and waits until it is ready.
   ///
+  /// @param options more arguments for `evenkeel start`
   /// @throws IllegalStateException with the end of the server's log, if it fails to start
-  static Server start(Path program) throws IOException, InterruptedException {
+  static Server start(Path program, List<String> options) throws IOException, InterruptedException {
     Path directory = Files.createTempDirectory("evenkeel-testing");
     Path log = directory.resolve("log");
     Path ready = directory.resolve("ready");
+    List<String> command = new ArrayList<>(List.of(program.toString(), "start"));
+    command.addAll(options);
+    addUnlessGiven(command, "--port", "0");
+    addUnlessGiven(command, "--data-dir", directory.resolve("data").toString());
+    addUnlessGiven(command, "--config", Files.createFile(directory.resolve("config")).toString());
+    addUnlessGiven(command, "--in-memory");
+    addUnlessGiven(command, "--exit-with-parent");
+    command.addAll(List.of("--ready-file", ready.toString()));
     ProcessBuilder builder =
-        new ProcessBuilder(
-                program.toString(),
-                "start",
-                "--port",
-                "0",
-                "--in-memory",
-                "--exit-with-parent",
-                "--ready-file",
-                ready.toString())
-            .directory(directory.toFile())
+        new ProcessBuilder(command)
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
             .redirectError(log.toFile());
     builder
@@ -81,6 +82,13 @@ final class Server {
     }
     URI endpoint = URI.create(Files.readString(ready).strip());
     return new Server(process, directory, new Evenkeel(endpoint));
+  }
+
+  private static void addUnlessGiven(List<String> command, String flag, String... value) {
+    if (command.stream().noneMatch(each -> each.equals(flag) || each.startsWith(flag + "="))) {
+      command.add(flag);
+      command.addAll(List.of(value));
+    }
   }
 
   private static String lastLines(Path log) throws IOException {

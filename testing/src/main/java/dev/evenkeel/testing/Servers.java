@@ -1,28 +1,45 @@
 package dev.evenkeel.testing;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 
-/// Manages this JVM's servers: one shared by all tests, plus one for each concurrently running test
-/// that needs fresh tables. They all exit with the JVM.
+/// Manages this JVM's servers with one list of options: one shared by all tests, plus one for each
+/// concurrently running test that needs fresh tables. They all exit with the JVM.
 final class Servers {
-  private static final FutureTask<Server> SHARED = new FutureTask<>(Servers::start);
+  private static final Map<List<String>, Servers> BY_OPTIONS = new ConcurrentHashMap<>();
+
+  private final List<String> options;
+  private final FutureTask<Server> shared = new FutureTask<>(this::start);
 
   /// Servers that no test is using. They still hold the previous test's tables.
-  private static final ConcurrentLinkedDeque<Server> IDLE = new ConcurrentLinkedDeque<>();
+  private final ConcurrentLinkedDeque<Server> idleServers = new ConcurrentLinkedDeque<>();
 
-  private Servers() {}
+  private Servers(List<String> options) {
+    this.options = options;
+  }
+
+  static Servers with(List<String> options) {
+    return BY_OPTIONS.computeIfAbsent(options, Servers::new);
+  }
+
+  List<String> options() {
+    return options;
+  }
 
   /// Returns the shared server, starting it on first use. If startup fails, every caller gets the
   /// error.
-  static Server shared() {
-    SHARED.run();
+  Server shared() {
+    shared.run();
     try {
-      return SHARED.get();
+      return shared.get();
     } catch (ExecutionException e) {
       Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
       throw new IllegalStateException(cause.getMessage(), cause);
@@ -32,24 +49,35 @@ final class Servers {
     }
   }
 
-  /// Returns a server with no tables, for the caller's exclusive use until it is released.
-  static Server acquire() throws IOException, InterruptedException {
-    @Nullable Server idle = IDLE.pollFirst();
+  /// Returns a server in its initial state, for the caller's exclusive use until it is released.
+  Server acquire() throws IOException, InterruptedException {
+    @Nullable Server idle = idleServers.pollFirst();
     while (idle != null) {
-      if (idle.isAlive() && new Tables(idle.evenkeel()).deleteAll()) {
+      if (idle.isAlive() && tryReset(idle)) {
         return idle;
       }
       idle.stop();
-      idle = IDLE.pollFirst();
+      idle = idleServers.pollFirst();
     }
     return start();
   }
 
-  static void release(Server server) {
-    IDLE.addFirst(server);
+  /// If this fails, starting a new server either succeeds or reports the cause.
+  private static boolean tryReset(Server server) {
+    try {
+      server.evenkeel().reset();
+      return true;
+    } catch (IllegalStateException | UncheckedIOException e) {
+      return false;
+    }
   }
 
-  private static Server start() throws IOException, InterruptedException {
-    return Server.start(Program.find(System.getProperty(Program.PROPERTY), System.getenv()));
+  void release(Server server) {
+    idleServers.addFirst(server);
+  }
+
+  private Server start() throws IOException, InterruptedException {
+    return Server.start(
+        Program.find(System.getProperty(Program.PROPERTY), System.getenv()), options);
   }
 }

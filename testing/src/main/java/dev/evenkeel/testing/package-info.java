@@ -3,7 +3,7 @@
 /// ```
 /// EvenkeelExtension ─▶ Servers ─▶ Server ─▶ Program     locates the `evenkeel` executable
 ///                         │          └▶ evenkeel start --port 0 --in-memory --exit-with-parent
-///                         └▶ Tables                     deleted before a server is reused
+///                         └▶ Evenkeel ─▶ AdminClient    resets a server before it is reused
 /// ```
 ///
 /// Each server runs in a separate process, so none of its classes or libraries are on the test

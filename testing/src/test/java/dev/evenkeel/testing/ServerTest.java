@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,13 +29,13 @@ class ServerTest {
   }
 
   @Test
-  void runsInTemporaryDirectoryUntilStopped() throws Exception {
+  void runsWithTemporarySettingsUntilStopped() throws Exception {
     Path seen = directory.resolve("seen");
     Server server =
         Server.start(
             program(
                 """
-                pwd >%1$s
+                echo "${5}" >%1$s
                 echo "for $EVENKEEL_STARTED_BY" >>%1$s
                 echo "$@" >>%1$s
                 for last; do :; done
@@ -42,13 +43,15 @@ class ServerTest {
                 mv "$last.new" "$last"
                 exec sleep 1000
                 """
-                    .formatted(seen)));
+                    .formatted(seen)),
+            List.of("--port", "4711"));
     assertThat(server.evenkeel().endpoint()).isEqualTo(URI.create("http://127.0.0.1:4711"));
     assertThat(server.isAlive()).isTrue();
     assertThat(Files.readString(seen))
         .contains("for " + ProcessHandle.current().pid() + "\n")
-        .contains("start --port 0 --in-memory --exit-with-parent --ready-file ");
-    Path workDirectory = Path.of(Files.readAllLines(seen).get(0));
+        .containsPattern(
+            "start --port 4711 --data-dir \\S+ --config \\S+ --in-memory --exit-with-parent --ready-file ");
+    Path workDirectory = Path.of(Files.readAllLines(seen).get(0)).getParent();
     assertThat(workDirectory).isDirectory();
     server.stop();
     assertThat(server.isAlive()).isFalse();
@@ -59,7 +62,7 @@ class ServerTest {
   void startupFailureIncludesLog() throws IOException {
     Path program = program("echo 'evenkeel: there is no JDK' >&2; exit 1\n");
     assertThatIllegalStateException()
-        .isThrownBy(() -> Server.start(program))
+        .isThrownBy(() -> Server.start(program, List.of()))
         .withMessage("%s exited during startup:\nevenkeel: there is no JDK", program);
   }
 }

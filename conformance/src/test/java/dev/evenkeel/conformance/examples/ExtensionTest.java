@@ -1,12 +1,18 @@
 package dev.evenkeel.conformance.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import dev.evenkeel.testing.Evenkeel;
 import dev.evenkeel.testing.EvenkeelExtension;
+import dev.evenkeel.testing.Fault;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
@@ -28,10 +35,12 @@ import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.AttributeDefinition;
+import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 import software.amazon.awssdk.services.dynamodb.model.BillingMode;
 import software.amazon.awssdk.services.dynamodb.model.KeySchemaElement;
 import software.amazon.awssdk.services.dynamodb.model.KeyType;
 import software.amazon.awssdk.services.dynamodb.model.ScalarAttributeType;
+import software.amazon.awssdk.services.dynamodb.model.TransactionConflictException;
 
 @ExtendWith(EvenkeelExtension.class)
 @Tag("extended")
@@ -69,6 +78,31 @@ class ExtensionTest {
     assertThat(evenkeel.endpoint()).isEqualTo(new EvenkeelExtension().endpoint());
     try (DynamoDbClient client = client(evenkeel.endpoint())) {
       assertThat(client.listTables().hasTableNames()).isTrue();
+    }
+  }
+
+  @Test
+  void optionsFaultsAndResetReachTheServer(@TempDir Path tables) throws IOException {
+    Files.writeString(
+        tables.resolve("places.json"),
+        """
+        {"TableName":"places","BillingMode":"PAY_PER_REQUEST",
+         "AttributeDefinitions":[{"AttributeName":"k","AttributeType":"S"}],
+         "KeySchema":[{"AttributeName":"k","KeyType":"HASH"}]}\
+        """);
+    Evenkeel server = new EvenkeelExtension().withOptions("--init", tables.toString()).server();
+    assertThat(createTableAndCount(server.endpoint())).isEqualTo(2);
+    try (DynamoDbClient client = client(server.endpoint())) {
+      server.fault(Fault.of("conflict").onTable("places").onOperation("PutItem").count(1));
+      assertThatExceptionOfType(TransactionConflictException.class)
+          .isThrownBy(() ->
+              client.putItem(
+                  put -> put.tableName("places").item(Map.of("k", AttributeValue.fromS("a")))));
+      assertThatIllegalStateException()
+          .isThrownBy(() -> server.fault(Fault.of("latency")))
+          .withMessageContaining("needs a delay");
+      server.reset();
+      assertThat(client.listTables().tableNames()).containsExactly("places");
     }
   }
 

@@ -56,6 +56,7 @@ public final class Autoadmin {
   /// @param rebalances whether to rebalance across nodes; false if all nodes share one process
   /// @param archive waits briefly for a table that is being deleted to be fully archived, and
   ///   returns false while the deletion must wait for more of its log; null if there is no archive
+  /// @param staysCreating whether a test wants a table to stay CREATING for now
   public record Setup(
       Environment environment,
       RegionView region,
@@ -64,7 +65,8 @@ public final class Autoadmin {
       Tombstones tombstones,
       long partitionBytesMax,
       boolean rebalances,
-      @Nullable BiPredicate<Table, Long> archive) {}
+      @Nullable BiPredicate<Table, Long> archive,
+      Predicate<Table> staysCreating) {}
 
   public Autoadmin(Setup setup) {
     this.setup = setup;
@@ -156,7 +158,8 @@ public final class Autoadmin {
     Catalogue catalogue = region.catalogue();
     Clock clock = setup.environment.clock();
     Clock regionTime = region.peers().time();
-    new TableLifecycle(regionTime, catalogue, deleted, partitions, this::isBeingBackedUp)
+    new TableLifecycle(
+            regionTime, catalogue, deleted, partitions, this::isBeingBackedUp, setup.staysCreating)
         .start(setup.environment, runner);
     runner.start(new DeletedTableCleaner(regionTime, deleted, partitions).task());
     runner.start(new LedgerBootstrap(region, partitions).task());

@@ -1,10 +1,14 @@
 package dev.evenkeel.frontend.api;
 
+import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.ResponseBudget;
+import dev.evenkeel.frontend.policy.Access;
 import dev.evenkeel.platform.environment.LongStep;
 import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.telemetry.RequestTrace;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -44,13 +48,13 @@ public final class Reply {
     this.interceptor = _ -> false;
   }
 
-  private Reply(Reply other, Predicate<Throwable> interceptor) {
+  private Reply(Reply other, Consumer<Response> receiver, Predicate<Throwable> interceptor) {
     this.operation = other.operation;
     this.action = other.action;
     this.failures = other.failures;
     this.authorizer = other.authorizer;
     this.caller = other.caller;
-    this.receiver = other.receiver;
+    this.receiver = receiver;
     this.interceptor = interceptor;
   }
 
@@ -66,7 +70,24 @@ public final class Reply {
   /// Returns a reply to the same request that offers each failure to `interceptor` first. If that
   /// returns true, nothing is sent and the interceptor must respond.
   Reply withInterceptor(Predicate<Throwable> interceptor) {
-    return new Reply(this, interceptor);
+    return new Reply(this, receiver, interceptor);
+  }
+
+  /// Returns a reply to the same request that sends `error` in place of a successful response.
+  public Reply failingWith(ApiException error) {
+    return new Reply(
+        this,
+        response -> receiver.accept(response.error().isEmpty() ? failures.error(error) : response),
+        interceptor);
+  }
+
+  /// Returns the permissions that the request needs, without checking them.
+  ///
+  /// @throws ApiException if the request is invalid
+  public List<Access> accesses(Operation called, Members members) {
+    List<Access> accesses = new ArrayList<>();
+    called.needs(members, authorizer.needs(caller.origin(), action, accesses::add));
+    return accesses;
   }
 
   /// See [Caller#hasDisconnected].
@@ -92,8 +113,8 @@ public final class Reply {
     receiver.accept(response);
   }
 
-  /// Responds with the error if the cause is an [dev.evenkeel.data.model.ApiException]. Any other
-  /// cause is reported and returned as an InternalServerError.
+  /// Responds with the error if the cause is an [ApiException]. Any other cause is reported and
+  /// returned as an InternalServerError.
   public void fail(Throwable cause) {
     if (!interceptor.test(cause)) {
       receiver.accept(failures.response(operation, cause, isRequestValidation));

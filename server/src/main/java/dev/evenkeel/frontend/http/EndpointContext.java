@@ -5,7 +5,7 @@ import java.util.function.Supplier;
 
 /// The state shared by all connections of an endpoint.
 ///
-/// @param backends supplies the current backend, which changes once if the endpoint opens early
+/// @param backends supplies the current backend, which changes after an early opening and a reset
 /// @param bodies the memory budget for large request bodies
 /// @param responses the memory budget for large responses
 /// @param offloadExecutor runs work that is too slow for an event loop
@@ -30,7 +30,7 @@ record EndpointContext(
         bodies,
         responses,
         new HttpMetrics(backends.get().telemetry(), bodies, responses),
-        new StatusPages(options.region(), backends, offloadExecutor),
+        new StatusPages(options, backends, offloadExecutor),
         new ConsolePages(
             options.region(), () -> backends.get().gate(), options.tls() != null, offloadExecutor),
         new RequestDecompressor(options.limits().bodyBytesMax(), bodies, offloadExecutor),

@@ -61,7 +61,7 @@ final class EventLoopState {
   EventLoopState(EventExecutor executor, EndpointContext service, SplittableRandom random) {
     this.executor = executor;
     this.service = service;
-    this.writer = new ResponseWriter(new RequestIds(random), service.metrics().sentBytes);
+    this.writer = new ResponseWriter(new RequestIds(random), service.metrics());
     this.routes = new Routes(this);
     tick();
   }
@@ -121,6 +121,11 @@ final class EventLoopState {
       meters.put(operation, meter);
     }
     return meter;
+  }
+
+  /// Call after the backend's telemetry has changed.
+  void forgetMeters() {
+    meters.clear();
   }
 
   void add(Connection connection) {

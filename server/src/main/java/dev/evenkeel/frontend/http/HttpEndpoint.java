@@ -122,6 +122,13 @@ public final class HttpEndpoint implements AutoCloseable {
     backend = started;
   }
 
+  /// Switches to the backend of another node in this process. Connections stay open.
+  public void replace(Backend successor) {
+    service.metrics().countIn(successor.telemetry());
+    backend = successor;
+    loops.forEach((executor, loop) -> executor.execute(loop::forgetMeters));
+  }
+
   /// Returns the listen address, with the actual port if port 0 was requested.
   public InetSocketAddress address() {
     return (InetSocketAddress) listener.localAddress();

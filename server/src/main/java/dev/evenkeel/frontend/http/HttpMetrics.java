@@ -7,17 +7,27 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /// The endpoint's metrics that are not specific to an operation.
 final class HttpMetrics {
-  final Counter accepted;
-  final Counter rejected;
-  final Counter receivedBytes;
-  final Counter sentBytes;
-  final Counter malformed;
-  final Counter timeouts;
-  final Counter queueRejections;
-  final LatencyHistogram loopDelay;
+  volatile Counter accepted;
+  volatile Counter rejected;
+  volatile Counter receivedBytes;
+  volatile Counter sentBytes;
+  volatile Counter malformed;
+  volatile Counter timeouts;
+  volatile Counter queueRejections;
+  volatile LatencyHistogram loopDelay;
   final AtomicInteger open = new AtomicInteger();
 
+  private final MemoryBound bodies;
+  private final MemoryBound responses;
+
   HttpMetrics(Telemetry telemetry, MemoryBound bodies, MemoryBound responses) {
+    this.bodies = bodies;
+    this.responses = responses;
+    countIn(telemetry);
+  }
+
+  /// Registers the metrics. From now on, they are counted only there.
+  void countIn(Telemetry telemetry) {
     accepted = telemetry.counter("http.connections.accepted", "Connections accepted.");
     rejected =
         telemetry.counter(

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// @param nativeTransport whether to use epoll, if available, instead of Java NIO
 /// @param tls supplies the TLS context for each new connection; null for plain HTTP
 /// @param origins the web pages that may send requests while there are no access keys
+/// @param rootStatus the status of `GET /`
 public record HttpOptions(
     InetSocketAddress bind,
     String region,
@@ -21,7 +22,8 @@ public record HttpOptions(
     HttpLimits limits,
     HttpTimeouts timeouts,
     @Nullable Supplier<SslContext> tls,
-    AllowedOrigins origins) {
+    AllowedOrigins origins,
+    int rootStatus) {
   public static HttpOptions of(InetSocketAddress bind, String region) {
     int loops = Runtime.getRuntime().availableProcessors();
     return new HttpOptions(
@@ -32,34 +34,42 @@ public record HttpOptions(
         HttpLimits.defaults(),
         HttpTimeouts.defaults(),
         null,
-        AllowedOrigins.LOOPBACK_ONLY);
+        AllowedOrigins.LOOPBACK_ONLY,
+        200);
   }
 
   public HttpOptions withEventLoops(int loops) {
-    return new HttpOptions(bind, region, loops, nativeTransport, limits, timeouts, tls, origins);
+    return new HttpOptions(
+        bind, region, loops, nativeTransport, limits, timeouts, tls, origins, rootStatus);
   }
 
   public HttpOptions withNativeTransport(boolean enabled) {
-    return new HttpOptions(bind, region, eventLoops, enabled, limits, timeouts, tls, origins);
+    return new HttpOptions(
+        bind, region, eventLoops, enabled, limits, timeouts, tls, origins, rootStatus);
   }
 
   public HttpOptions withLimits(HttpLimits changed) {
     return new HttpOptions(
-        bind, region, eventLoops, nativeTransport, changed, timeouts, tls, origins);
+        bind, region, eventLoops, nativeTransport, changed, timeouts, tls, origins, rootStatus);
   }
 
   public HttpOptions withTimeouts(HttpTimeouts changed) {
     return new HttpOptions(
-        bind, region, eventLoops, nativeTransport, limits, changed, tls, origins);
+        bind, region, eventLoops, nativeTransport, limits, changed, tls, origins, rootStatus);
   }
 
   public HttpOptions withTls(@Nullable Supplier<SslContext> contexts) {
     return new HttpOptions(
-        bind, region, eventLoops, nativeTransport, limits, timeouts, contexts, origins);
+        bind, region, eventLoops, nativeTransport, limits, timeouts, contexts, origins, rootStatus);
   }
 
   public HttpOptions withOrigins(AllowedOrigins allowed) {
     return new HttpOptions(
-        bind, region, eventLoops, nativeTransport, limits, timeouts, tls, allowed);
+        bind, region, eventLoops, nativeTransport, limits, timeouts, tls, allowed, rootStatus);
+  }
+
+  public HttpOptions withRootStatus(int status) {
+    return new HttpOptions(
+        bind, region, eventLoops, nativeTransport, limits, timeouts, tls, origins, status);
   }
 }

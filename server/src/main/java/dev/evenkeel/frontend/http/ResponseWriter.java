@@ -2,7 +2,6 @@ package dev.evenkeel.frontend.http;
 
 import dev.evenkeel.frontend.api.wire.ResponseBudget;
 import dev.evenkeel.frontend.api.wire.ResponseBuffer;
-import dev.evenkeel.platform.telemetry.Counter;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
@@ -41,7 +40,7 @@ final class ResponseWriter {
   private static final byte[] MAX_AGE = ascii("\r\nAccess-Control-Max-Age: 172800");
 
   private final RequestIds ids;
-  private final Counter sentBytes;
+  private final HttpMetrics metrics;
   private byte[] date = {};
   private byte[] head = new byte[HEAD_BYTES];
   private int length;
@@ -49,9 +48,9 @@ final class ResponseWriter {
   /// Where the last request ID is in `head`.
   private int idOffset;
 
-  ResponseWriter(RequestIds ids, Counter sentBytes) {
+  ResponseWriter(RequestIds ids, HttpMetrics metrics) {
     this.ids = ids;
-    this.sentBytes = sentBytes;
+    this.metrics = metrics;
   }
 
   void setDate(String text) {
@@ -75,9 +74,9 @@ final class ResponseWriter {
     int bodyBytes = isStreamed || exchange.isBodyless() ? 0 : body.length();
     ByteBuf buffer = context.alloc().ioBuffer(length + bodyBytes, length + bodyBytes);
     buffer.writeBytes(head, 0, length).writeBytes(body.array(0), 0, bodyBytes);
-    sentBytes.add(buffer.readableBytes());
+    metrics.sentBytes.add(buffer.readableBytes());
     if (isStreamed) {
-      sentBytes.add(body.length());
+      metrics.sentBytes.add(body.length());
       context.write(buffer, context.voidPromise());
       return new ResponseRegion(exchange, body);
     }

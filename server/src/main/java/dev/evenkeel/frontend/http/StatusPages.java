@@ -25,22 +25,24 @@ final class StatusPages {
   private final Supplier<Backend> backend;
   private final Executor offloadExecutor;
   private final byte[] healthLine;
+  private final int rootStatus;
 
   /// Metrics requests waiting for the next rendering.
   private final Queue<Exchange> waiting = new ConcurrentLinkedQueue<>();
 
   private final AtomicBoolean rendering = new AtomicBoolean();
 
-  StatusPages(String region, Supplier<Backend> backend, Executor offloadExecutor) {
+  StatusPages(HttpOptions options, Supplier<Backend> backend, Executor offloadExecutor) {
     this.backend = backend;
+    this.rootStatus = options.rootStatus();
     this.offloadExecutor = offloadExecutor;
-    this.healthLine = utf8("healthy: dynamodb." + region + ".amazonaws.com ");
+    this.healthLine = utf8("healthy: dynamodb." + options.region() + ".amazonaws.com ");
   }
 
   /// Serves a read-only page. Returns false if the path is unknown.
   boolean serve(Exchange exchange, RequestHead head) {
     switch (head.path()) {
-      case "/" -> exchange.respond(OK, MediaTypes.TEXT, healthLine);
+      case "/" -> exchange.respond(rootStatus, MediaTypes.TEXT, healthLine);
       case "/status" ->
           guarded(
               exchange,

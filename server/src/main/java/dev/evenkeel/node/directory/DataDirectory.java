@@ -5,6 +5,7 @@ import dev.evenkeel.config.CommandException;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.rpc.Affiliation;
 import dev.evenkeel.engine.rpc.ClusterIdentity;
+import dev.evenkeel.platform.runtime.DirectoryTrees;
 import dev.evenkeel.platform.runtime.DurableDirectories;
 import dev.evenkeel.platform.task.Lifecycle;
 import java.io.IOException;
@@ -35,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 /// evenkeel.format   the cluster version that a release must support to open the directory;
 ///                   releases before version 3 know only format 1
 /// cluster           the [ClusterIdentity]: its stage and ID; missing before version 3
+/// reset             present while a reset deletes the data
 /// ```
 public final class DataDirectory implements AutoCloseable {
   /// Name of the file that identifies an Evenkeel data directory.
@@ -49,6 +51,12 @@ public final class DataDirectory implements AutoCloseable {
   public static final String REGIONS = "regions";
 
   static final String CLUSTER = "cluster";
+  private static final String RESET = "reset";
+
+  /// What a reset deletes. The access keys, the audit log, buckets and unknown files stay.
+  private static final Pattern CLUSTER_DATA =
+      Pattern.compile("cluster|nodes?|log|store|zone-[a-c]|archive|evidence|damaged([-.].+)?");
+
   private static final String NEW = ".new";
   private static final String FORMAT = "evenkeel data directory, format ";
   private static final int FIRST_FORMAT = 1;
@@ -90,6 +98,7 @@ public final class DataDirectory implements AutoCloseable {
         DurableDirectories.sync(path);
         // The previous holder of the lock may have raised the format.
         readFormat(path);
+        clearIfMarked(path);
       } catch (IOException | CommandException e) {
         lockFile.close();
         throw e;
@@ -98,6 +107,28 @@ public final class DataDirectory implements AutoCloseable {
     } catch (IOException e) {
       throw unusable(path, e);
     }
+  }
+
+  /// Makes the next [#open] delete the cluster's data. A crash then cannot leave a part of it.
+  public static void clearAtNextOpening(Path path) throws IOException {
+    write(path, RESET, "the data in this directory is being deleted by 'evenkeel reset'");
+  }
+
+  private static void clearIfMarked(Path path) throws IOException {
+    if (!Files.exists(path.resolve(RESET))) {
+      return;
+    }
+    try (Stream<Path> entries = Files.list(path)) {
+      for (Path entry : entries.toList()) {
+        if (CLUSTER_DATA.matcher(entry.getFileName().toString()).matches()) {
+          DirectoryTrees.delete(entry);
+          Files.deleteIfExists(entry);
+        }
+      }
+    }
+    DurableDirectories.sync(path);
+    Files.delete(path.resolve(RESET));
+    DurableDirectories.sync(path);
   }
 
   /// Durably creates the directory if necessary, without locking it.

@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Deletes expired items from locally led partitions. Pauses while the node's wall clock appears to
@@ -40,6 +41,7 @@ public final class ExpirySweeper {
   private final Environment environment;
   private final LocalNodes nodes;
   private final Catalogue catalogue;
+  private final Predicate<Table> keepsExpired;
   private final Pace pace;
   private final Probes probes;
   private final Counter deleted;
@@ -49,12 +51,15 @@ public final class ExpirySweeper {
 
   private final BackgroundTask task;
 
+  /// @param keepsExpired whether a test wants a table's expired items to stay for now
   public ExpirySweeper(
       Environment environment,
       Telemetry telemetry,
       LocalNodes nodes,
       Catalogue catalogue,
-      BackgroundScheduler scheduler) {
+      BackgroundScheduler scheduler,
+      Predicate<Table> keepsExpired) {
+    this.keepsExpired = keepsExpired;
     this.environment = environment;
     this.nodes = nodes;
     this.catalogue = catalogue;
@@ -98,7 +103,7 @@ public final class ExpirySweeper {
   /// @return how many seconds overdue the oldest one was
   private long sweep(StorageReplica replica) {
     Table table = table(replica.partition().table());
-    if (table == null) {
+    if (table == null || keepsExpired.test(table)) {
       return 0;
     }
     long oldest = -1;

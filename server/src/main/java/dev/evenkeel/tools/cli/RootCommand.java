@@ -11,6 +11,7 @@ import dev.evenkeel.tools.cli.admin.CanaryCommand;
 import dev.evenkeel.tools.cli.admin.CsmAgentCommand;
 import dev.evenkeel.tools.cli.admin.DecommissionCommand;
 import dev.evenkeel.tools.cli.admin.DrainCommand;
+import dev.evenkeel.tools.cli.admin.FaultCommand;
 import dev.evenkeel.tools.cli.admin.ForgetRoutesCommand;
 import dev.evenkeel.tools.cli.admin.HealthCommand;
 import dev.evenkeel.tools.cli.admin.HotCommand;
@@ -21,6 +22,7 @@ import dev.evenkeel.tools.cli.admin.MoveCommand;
 import dev.evenkeel.tools.cli.admin.NodesCommand;
 import dev.evenkeel.tools.cli.admin.PartitionsCommand;
 import dev.evenkeel.tools.cli.admin.PolicyCommand;
+import dev.evenkeel.tools.cli.admin.ResetCommand;
 import dev.evenkeel.tools.cli.admin.SafeToStopCommand;
 import dev.evenkeel.tools.cli.admin.ScrubCommand;
 import dev.evenkeel.tools.cli.admin.SlowCommand;
@@ -50,6 +52,7 @@ import dev.evenkeel.tools.cli.rollout.RolloutCommand;
 import dev.evenkeel.tools.cli.server.DumpCommand;
 import dev.evenkeel.tools.cli.server.KeysCommand;
 import dev.evenkeel.tools.cli.server.Launcher;
+import dev.evenkeel.tools.cli.server.LocalFlags;
 import dev.evenkeel.tools.cli.server.RecoverCommand;
 import dev.evenkeel.tools.cli.server.RestoreCommand;
 import dev.evenkeel.tools.cli.server.StartCommand;
@@ -128,7 +131,7 @@ public final class RootCommand implements Runnable {
         .setErr(writer(context.err()))
         .setParameterExceptionHandler((failure, given) -> onUsageError(failure))
         .setExecutionExceptionHandler((failure, at, given) -> onFailure(failure, at));
-    return line.execute(args);
+    return line.execute(name.equals("start") ? LocalFlags.translate(args) : args);
   }
 
   static Subcommands commands(Launcher launcher, CommandContext context) {
@@ -186,6 +189,8 @@ public final class RootCommand implements Runnable {
     commands.add("peers", () -> PeersCommand.line(context));
     commands.add("replicas", () -> ReplicasCommand.line(context));
     commands.group("Testing commands");
+    commands.add("reset", () -> new ResetCommand(context));
+    commands.add("fault", () -> new FaultCommand(context));
     commands.add("bench", () -> new BenchCommand(context));
     commands.add("gameday", () -> new GameDayCommand(context));
     commands.add("ttl", () -> TtlCommand.line(context));

@@ -131,7 +131,8 @@ final class TableSweepTest {
             telemetry,
             new LocalNodes(List.of(partition.node())),
             catalogue,
-            new BackgroundScheduler(partition.environment(), telemetry, () -> false));
+            new BackgroundScheduler(partition.environment(), telemetry, () -> false),
+            _ -> false);
     put("past", AttributeValue.N.of(now - 1), 1);
     setPeerClocks((now - Duration.ofDays(1).toSeconds()) * 1_000_000);
     sweeper.runOnce();

@@ -33,15 +33,19 @@ public final class TableLifecycle {
   private final PartitionAdmin partitions;
 
   private final Predicate<Table> isBeingBackedUp;
+  private final Predicate<Table> staysCreating;
 
   /// @param time the region clock
   /// @param isBeingBackedUp whether the items of a table being deleted are still needed
+  /// @param staysCreating whether a test wants a table to stay CREATING for now
   public TableLifecycle(
       Clock time,
       Catalogue catalogue,
       DeletedTables deleted,
       PartitionAdmin partitions,
-      Predicate<Table> isBeingBackedUp) {
+      Predicate<Table> isBeingBackedUp,
+      Predicate<Table> staysCreating) {
+    this.staysCreating = staysCreating;
     this.time = time;
     this.catalogue = catalogue;
     this.deleted = deleted;
@@ -74,6 +78,9 @@ public final class TableLifecycle {
   }
 
   private void create(Table table) throws IOException, InterruptedException {
+    if (staysCreating.test(table)) {
+      return;
+    }
     if (table.restoreState() == null) {
       // A restored table's partitions already exist, and their membership may have changed.
       partitions.create(table.schema().partitioning());

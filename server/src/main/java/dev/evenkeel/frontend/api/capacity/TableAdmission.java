@@ -14,28 +14,24 @@ import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.telemetry.RequestMeters;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Admits client requests within their tables' throughput limits and counts the consumed capacity.
 /// All amounts are in half units. Thread-safe.
 public final class TableAdmission {
-  /// A table tag that sets the fraction of requests to throttle regardless of load, so that tests
-  /// can exercise a client's throttling behaviour.
-  static final String TAG = "evenkeel:throttle";
-
   private final RouterBuckets buckets;
   private final Clock clock;
   private final boolean enforces;
   private final Supplier<NodeLimits> node;
   private final CapacityMetrics metrics;
   private final HotTables hot;
-  private final RequestMeters meters = new RequestMeters();
-  private final ActivityCounters activity = new ActivityCounters();
+  private final RequestMeters meters;
+  private final ActivityCounters activity;
 
-  /// Counts requests to tables that have the throttle tag.
-  private final AtomicLong taggedRequests = new AtomicLong();
+  /// Selects the requests to throttle regardless of load.
+  private final Predicate<Table> isThrottled;
 
   /// @param enforces whether to enforce throughput limits; if false, usage is only counted
   /// @param node the limits of the node that receives the requests
@@ -51,6 +47,26 @@ public final class TableAdmission {
     this.enforces = enforces;
     this.metrics = new CapacityMetrics(telemetry);
     this.hot = new HotTables(clock);
+    this.meters = new RequestMeters();
+    this.activity = new ActivityCounters();
+    this.isThrottled = new ThrottleTag()::throttles;
+  }
+
+  private TableAdmission(TableAdmission other, Predicate<Table> isThrottled) {
+    this.node = other.node;
+    this.buckets = other.buckets;
+    this.clock = other.clock;
+    this.enforces = other.enforces;
+    this.metrics = other.metrics;
+    this.hot = other.hot;
+    this.meters = other.meters;
+    this.activity = other.activity;
+    this.isThrottled = isThrottled;
+  }
+
+  /// Returns a view that also throttles whatever `more` selects.
+  public TableAdmission throttling(Predicate<Table> more) {
+    return new TableAdmission(this, more.or(isThrottled));
   }
 
   /// Whether an overloaded node forwards the next request that writes to the table. Rejecting it
@@ -179,7 +195,7 @@ public final class TableAdmission {
   }
 
   private @Nullable ApiException take(Resource resource, long halves) {
-    if (isThrottledByTag(resource.table())) {
+    if (isThrottled.test(resource.table())) {
       return exhaustedError(resource);
     }
     boolean isAdmitted =
@@ -214,25 +230,6 @@ public final class TableAdmission {
     } else if (!resource.capacity().onDemand()) {
       // Auto scaling may need the consumed capacity.
       buckets.count(resource.meter(), resource.rate(), resource.ceiling(), consumed, now());
-    }
-  }
-
-  /// Whether the throttle tag selects this request. Selection is evenly spaced: a fraction of 0.5
-  /// throttles every second request.
-  private boolean isThrottledByTag(Table table) {
-    if (table.tags().isEmpty()) {
-      return false;
-    }
-    double fraction = fraction(table.tags().get(TAG));
-    long before = fraction > 0 ? taggedRequests.getAndIncrement() : 0;
-    return Math.floor((before + 1) * fraction) > Math.floor(before * fraction);
-  }
-
-  private static double fraction(@Nullable String tag) {
-    try {
-      return tag == null ? 0 : Math.clamp(Double.parseDouble(tag), 0, 1);
-    } catch (NumberFormatException e) {
-      return 0;
     }
   }
 

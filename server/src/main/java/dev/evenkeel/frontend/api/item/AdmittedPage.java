@@ -16,16 +16,19 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param table null if the table has just been deleted
 /// @param partition the table partition key shared by the whole range, or null if there is none
+/// @param past what to read instead of the current state, or null
 public record AdmittedPage(
     RequestRouter router,
     TableAdmission admission,
     @Nullable Table table,
     SearchRange range,
     @Nullable AttributeValue partition,
-    boolean consistent) {
+    boolean consistent,
+    Interference.@Nullable PastState past) {
   /// See [RequestRouter#pageFromMemory].
   @Nullable Page fromMemory(PageRead read) {
-    @Nullable Page page = router.pageFromMemory(range.partitioning(), read, consistent);
+    @Nullable Page page =
+        past != null ? null : router.pageFromMemory(range.partitioning(), read, consistent);
     if (page != null) {
       settle(page);
       recordRequest(false);
@@ -38,7 +41,10 @@ public record AdmittedPage(
   /// @throws ApiException if the read fails or a partition throttles it
   public Page read(PageRead read, BooleanSupplier abandoned) {
     try {
-      Page page = router.page(range.partitioning(), read, consistent, abandoned);
+      Page page =
+          past != null
+              ? past.page(read)
+              : router.page(range.partitioning(), read, consistent, abandoned);
       settle(page);
       recordRequest(false);
       return page;

@@ -7,12 +7,14 @@ import dev.evenkeel.cluster.message.ReadRejected;
 import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.Capacity;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.frontend.api.capacity.TableAdmission;
+import dev.evenkeel.frontend.api.item.Interference.PastState;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -30,21 +32,32 @@ public final class AdmittedRouter {
   private final RequestRouter router;
   private final Catalogue catalogue;
   private final TableAdmission admission;
+  private final Interference interference;
   private final Runnable countThrottled;
 
-  AdmittedRouter(RequestRouter router, Catalogue catalogue, TableAdmission admission) {
-    this(router, catalogue, admission, admission::throttledRequest);
+  AdmittedRouter(
+      RequestRouter router,
+      Catalogue catalogue,
+      TableAdmission admission,
+      Interference interference) {
+    this(router, catalogue, admission, interference, admission::throttledRequest);
   }
 
   private AdmittedRouter(
       RequestRouter router,
       Catalogue catalogue,
       TableAdmission admission,
+      Interference interference,
       Runnable countThrottled) {
+    this.interference = interference;
     this.router = router;
     this.catalogue = catalogue;
     this.admission = admission;
     this.countThrottled = countThrottled;
+  }
+
+  AdmittedRouter with(TableAdmission other, Interference faults) {
+    return new AdmittedRouter(router, catalogue, other, faults);
   }
 
   /// Returns a router for one batch request. The batch counts as one throttled request, however
@@ -55,6 +68,7 @@ public final class AdmittedRouter {
         router,
         catalogue,
         admission,
+        interference,
         () -> {
           if (!counted.getAndSet(true)) {
             countThrottled.run();
@@ -67,6 +81,10 @@ public final class AdmittedRouter {
     @Nullable Table table = catalogue.find(write.table().name());
     if (table == null) {
       router.write(write, done);
+      return;
+    }
+    if (interference.conflicts(table)) {
+      done.accept(new WriteOutcome.Conflict());
       return;
     }
     long taken = estimatedHalves(write);
@@ -220,12 +238,13 @@ public final class AdmittedRouter {
       done.accept(new ReadRejected(rejection));
       return;
     }
-    router.read(
-        schema,
-        partition,
-        sort,
-        consistent,
-        outcome -> settle(table, partition, consistent, outcome, done));
+    Consumer<ReadOutcome> settled = outcome -> settle(table, partition, consistent, outcome, done);
+    @Nullable PastState past = consistent ? null : interference.pastState(table, false);
+    if (past == null) {
+      router.read(schema, partition, sort, consistent, settled);
+    } else {
+      settled.accept(new ReadOutcome.Item(past.item(StoredKeys.item(table.id(), partition, sort))));
+    }
   }
 
   private void settle(
@@ -262,7 +281,12 @@ public final class AdmittedRouter {
       @Nullable AttributeValue partition,
       boolean consistent) {
     @Nullable Table table = catalogue.find(schema.name());
-    AdmittedPage page = new AdmittedPage(router, admission, table, range, partition, consistent);
+    @Nullable PastState past =
+        table == null || consistent
+            ? null
+            : interference.pastState(table, range instanceof GlobalRange);
+    AdmittedPage page =
+        new AdmittedPage(router, admission, table, range, partition, consistent, past);
     if (table != null) {
       long number = range.partitioning().table();
       ApiException rejection = admission.read(table, number, Capacity.readHalves(0, consistent));

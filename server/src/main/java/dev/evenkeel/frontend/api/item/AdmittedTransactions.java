@@ -31,8 +31,14 @@ public final class AdmittedTransactions {
   private final Coordinator coordinator;
   private final Catalogue catalogue;
   private final TableAdmission admission;
+  private final Interference interference;
 
-  AdmittedTransactions(Coordinator coordinator, Catalogue catalogue, TableAdmission admission) {
+  AdmittedTransactions(
+      Coordinator coordinator,
+      Catalogue catalogue,
+      TableAdmission admission,
+      Interference interference) {
+    this.interference = interference;
     this.coordinator = coordinator;
     this.catalogue = catalogue;
     this.admission = admission;
@@ -52,6 +58,10 @@ public final class AdmittedTransactions {
 
   private WriteResult admitAndWrite(@Nullable String token, List<TransactionAction> actions) {
     List<TableSchema> tables = actions.stream().map(action -> action.write().table()).toList();
+    List<Reason> conflict = injectedConflict(tables);
+    if (!conflict.isEmpty()) {
+      return new WriteResult.Canceled(conflict);
+    }
     List<Long> taken = actions.stream().map(action -> estimatedHalves(action.write())).toList();
     List<Reason> reasons = takeTokens(tables, taken, admission::write);
     if (!reasons.isEmpty()) {
@@ -80,6 +90,20 @@ public final class AdmittedTransactions {
       }
     }
     return result;
+  }
+
+  /// Returns one reason per action if a test has requested a conflict, otherwise an empty list.
+  private List<Reason> injectedConflict(List<TableSchema> tables) {
+    for (int i = 0; i < tables.size(); i++) {
+      @Nullable Table table = catalogue.find(tables.get(i).name());
+      if (table != null && interference.conflicts(table)) {
+        List<Reason> reasons =
+            new ArrayList<>(Collections.nCopies(tables.size(), Reason.None.INSTANCE));
+        reasons.set(i, Reason.Conflict.INSTANCE);
+        return reasons;
+      }
+    }
+    return List.of();
   }
 
   private WriteResult throttled(List<Reason> reported, List<TableSchema> tables, List<Long> taken) {
@@ -129,6 +153,10 @@ public final class AdmittedTransactions {
   ///   read, or if it conflicts with another transaction
   public List<@Nullable BinaryItem> read(List<ItemKey> items) {
     List<TableSchema> tables = items.stream().map(ItemKey::table).toList();
+    List<Reason> conflict = injectedConflict(tables);
+    if (!conflict.isEmpty()) {
+      throw TransactionErrors.canceled(conflict);
+    }
     long each = Capacity.HALVES * Capacity.readHalves(0, true);
     List<Reason> reasons =
         takeTokens(

@@ -30,6 +30,7 @@ public final class ItemService {
   private final IndexWait indexWait;
   private final Expressions expressions;
   private final ClusterVersion version;
+  private final Interference interference;
 
   public ItemService(
       Catalogue catalogue,
@@ -40,18 +41,38 @@ public final class ItemService {
     this.version = version;
     this.catalogue = catalogue;
     this.admission = admission;
-    this.router = new AdmittedRouter(router, catalogue, admission);
+    this.router = new AdmittedRouter(router, catalogue, admission, Interference.NONE);
+    this.interference = Interference.NONE;
     this.indexWait = indexWait;
     this.expressions = new Expressions();
+  }
+
+  private ItemService(ItemService other, Interference interference) {
+    this.version = other.version;
+    this.catalogue = other.catalogue;
+    this.admission = other.admission.throttling(interference::throttles);
+    this.router = other.router.with(admission, interference);
+    this.interference = interference;
+    this.indexWait = other.indexWait;
+    this.expressions = other.expressions;
+  }
+
+  /// Returns the service for one request with faults.
+  public ItemService with(Interference faults) {
+    return new ItemService(this, faults);
   }
 
   public AdmittedRouter router() {
     return router;
   }
 
+  public IndexWait indexWait() {
+    return indexWait;
+  }
+
   /// Wraps a transaction coordinator with admission control.
   public AdmittedTransactions admitted(Coordinator coordinator) {
-    return new AdmittedTransactions(coordinator, catalogue, admission);
+    return new AdmittedTransactions(coordinator, catalogue, admission, interference);
   }
 
   /// Whether Query rejects a start key that no item can follow. Nodes of older releases return such

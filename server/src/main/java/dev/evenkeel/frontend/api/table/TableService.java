@@ -30,23 +30,6 @@ public final class TableService {
     this.ids = new ResourceIds(environment);
   }
 
-  /// Creates a service whose operations wait briefly for autoadmin to complete the change.
-  ///
-  /// @param refresh see [TableWaiter#of]
-  public static TableService settled(
-      Environment environment,
-      TableResolver tables,
-      Runnable refresh,
-      TableStatistics statistics,
-      int partitions) {
-    return new TableService(
-        environment,
-        tables,
-        statistics,
-        TableWaiter.of(environment.tasks(), tables.catalogue(), refresh),
-        partitions);
-  }
-
   public Environment environment() {
     return environment;
   }

@@ -25,6 +25,7 @@ import picocli.CommandLine.Mixin;
       "",
       "Options such as --data-dir can also be set with an environment variable (EVENKEEL_DATA_DIR) or in the configuration file (data-dir=...).",
       "Flags override environment variables, which override the file.",
+      "The flags of DynamoDB Local also work: -inMemory, -port, -dbPath, -cors and -sharedDb.",
     })
 public class StartCommand implements Callable<Integer> {
   private final Launcher launcher;

@@ -108,7 +108,12 @@ final class TableLifecycleTest {
   private TaskRunner start() {
     TaskRunner runner = new TaskRunner(environment, telemetry, () -> isLeader);
     new TableLifecycle(
-            environment.clock(), catalogue, new DeletedTables(items), partitions, _ -> false)
+            environment.clock(),
+            catalogue,
+            new DeletedTables(items),
+            partitions,
+            _ -> false,
+            _ -> false)
         .start(environment, runner);
     return runner;
   }

@@ -1,0 +1,201 @@
+package dev.evenkeel.node;
+
+import dev.evenkeel.config.CommandException;
+import dev.evenkeel.config.Settings;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.frontend.http.Backend;
+import dev.evenkeel.frontend.http.HttpEndpoint;
+import dev.evenkeel.frontend.http.HttpOptions;
+import dev.evenkeel.node.directory.DataDirectory;
+import dev.evenkeel.tools.cli.server.Launcher;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// A server that `evenkeel reset` returns to its initial state. A reset replaces the nodes with new
+/// ones, so no feature can leave anything behind. Only the endpoints and their connections stay.
+final class ResettableServer implements Launcher.Running {
+  /// Opens the nodes; see [Node#open].
+  @FunctionalInterface
+  interface Opener {
+    Launcher.Running open(ResettableServer server, Consumer<Runnable> stoppable)
+        throws CommandException;
+  }
+
+  /// @param directory null in memory
+  private record Region(
+      HttpEndpoint endpoint, ResettableDispatcher dispatcher, @Nullable Path directory) {}
+
+  private final Settings settings;
+  private final Opener opener;
+  private final Map<String, Region> regions = new ConcurrentHashMap<>();
+
+  /// Held during a reset.
+  private final ReentrantLock resetting = new ReentrantLock();
+
+  private volatile Launcher.@Nullable Running nodes;
+  private volatile Runnable stop = () -> {};
+  private volatile boolean isClosed;
+
+  /// Why the current reset could not load the initial tables. Guarded by `resetting`.
+  private @Nullable CommandException initFailure;
+
+  /// Why a reset has left the server without nodes. Guarded by `resetting`.
+  private @Nullable String fatalFailure;
+
+  private ResettableServer(Settings settings, Opener opener) {
+    this.settings = settings;
+    this.opener = opener;
+  }
+
+  static ResettableServer open(Settings settings, Opener opener, Consumer<Runnable> stoppable)
+      throws CommandException {
+    ResettableServer server = new ResettableServer(settings, opener);
+    stoppable.accept(server::close);
+    try {
+      server.openNodes();
+    } catch (CommandException e) {
+      server.close();
+      throw e;
+    }
+    return server;
+  }
+
+  private void openNodes() throws CommandException {
+    nodes =
+        opener.open(
+            this,
+            action -> {
+              stop = action;
+              if (isClosed) {
+                Thread.ofVirtual().start(action);
+              }
+            });
+  }
+
+  /// Returns the backend through which a new node must be called.
+  Backend guard(Backend backend) {
+    return backend.with(new ResettableDispatcher(backend.dispatcher(), this::reset));
+  }
+
+  /// Serves a region's new node, on the endpoint of its predecessor if there is one.
+  ///
+  /// @param guarded from [#guard]
+  /// @param directory the node's data directory, or null in memory
+  HttpEndpoint serve(HttpOptions options, Backend guarded, @Nullable Path directory)
+      throws IOException {
+    @Nullable Region before = regions.get(options.region());
+    HttpEndpoint endpoint = before == null ? HttpEndpoint.open(options, guarded) : before.endpoint;
+    if (before != null) {
+      endpoint.replace(guarded);
+    }
+    regions.put(
+        options.region(),
+        new Region(endpoint, (ResettableDispatcher) guarded.dispatcher(), directory));
+    return endpoint;
+  }
+
+  /// A bad file stops the first start. After a reset, the server runs and the reset fails.
+  void onInitFailure(CommandException failure) throws CommandException {
+    if (!resetting.isHeldByCurrentThread()) {
+      throw failure;
+    }
+    initFailure = failure;
+  }
+
+  private void reset() {
+    resetting.lock();
+    try {
+      initFailure = null;
+      replaceNodes();
+      if (initFailure != null) {
+        throw ApiException.validation(
+            "The data was deleted, but not all initial tables were loaded: "
+                + initFailure.getMessage());
+      }
+    } finally {
+      resetting.unlock();
+    }
+  }
+
+  private void replaceNodes() {
+    Launcher.Running old = nodes();
+    regions.values().forEach(region -> region.dispatcher.retire());
+    try {
+      for (Region region : regions.values()) {
+        if (region.directory != null) {
+          DataDirectory.clearAtNextOpening(region.directory);
+        }
+      }
+      if (!settings.inMemory()) {
+        old.close();
+      }
+      openNodes();
+    } catch (IOException | CommandException | RuntimeException e) {
+      fatalFailure = isClosed ? null : "the reset failed: " + e.getMessage();
+      throw ApiException.internal("The reset failed, and the server stops: " + e.getMessage());
+    } finally {
+      Thread.ofVirtual().start(old::close);
+    }
+  }
+
+  private Launcher.Running nodes() {
+    return Objects.requireNonNull(nodes);
+  }
+
+  @Override
+  public Optional<String> await() throws InterruptedException {
+    while (true) {
+      Launcher.Running awaited = nodes();
+      Optional<String> reason = awaited.await();
+      resetting.lockInterruptibly();
+      try {
+        if (awaited.equals(nodes)) {
+          return fatalFailure == null ? reason : Optional.of(fatalFailure);
+        }
+      } finally {
+        resetting.unlock();
+      }
+    }
+  }
+
+  @Override
+  public InetSocketAddress address() {
+    return nodes().address();
+  }
+
+  @Override
+  public int port(String region) {
+    return nodes().port(region);
+  }
+
+  @Override
+  public @Nullable String certifiedHost() {
+    return nodes().certifiedHost();
+  }
+
+  @Override
+  public int accessKeys() {
+    return nodes().accessKeys();
+  }
+
+  @Override
+  public String restore(String region, @Nullable Instant at) throws CommandException {
+    return nodes().restore(region, at);
+  }
+
+  @Override
+  public void close() {
+    isClosed = true;
+    regions.values().parallelStream().forEach(region -> region.endpoint.close());
+    stop.run();
+  }
+}
