@@ -7,9 +7,9 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
@@ -38,6 +38,10 @@ final class KeyFiles {
   private final Path keys;
   private final Path master;
   private final Path lockFile;
+
+  /// Exists until the first key file is complete, so that a crash does not look like its loss.
+  private final Path unwritten;
+
   private final SecureRandom random;
 
   KeyFiles(Path directory, SecureRandom random) {
@@ -45,6 +49,7 @@ final class KeyFiles {
     this.keys = directory.resolve("access-keys.json");
     this.master = directory.resolve("master.key");
     this.lockFile = directory.resolve("access-keys.lock");
+    this.unwritten = directory.resolve("access-keys.unwritten");
     this.random = random;
   }
 
@@ -93,25 +98,35 @@ final class KeyFiles {
 
   /// Whether keys were stored here, but their file is gone.
   boolean isLost() {
-    return Files.exists(lockFile) && Files.exists(master) && !Files.exists(keys);
+    return Files.exists(lockFile)
+        && Files.exists(master)
+        && !Files.exists(keys)
+        && !Files.exists(unwritten);
   }
 
   /// Replaces the file atomically and durably.
   void write(KeyRing all) throws IOException {
     createMasterKey();
     byte[] content = KeyFileFormat.format(all, new SecretBox(masterKey(), random));
-    Path temporary = directory.resolve("access-keys.json.new");
+    replace(keys, content);
+  }
+
+  private void replace(Path file, byte[] content) throws IOException {
+    Path temporary = file.resolveSibling(file.getFileName() + ".new");
     Files.deleteIfExists(temporary);
     writeNew(temporary, content);
     Files.move(
-        temporary, keys, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     sync(directory);
   }
 
   /// Runs `change` under a lock that excludes writers in other processes.
   void exclusively(Change change) throws IOException {
     createKeyDirectory();
-
+    if (!Files.exists(keys) && !isLost() && !Files.exists(unwritten)) {
+      Files.write(unwritten, new byte[0]);
+      sync(directory);
+    }
     try (FileChannel channel =
             FileChannel.open(lockFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         FileLock lock = channel.lock()) {
@@ -120,6 +135,9 @@ final class KeyFiles {
       }
       transferOwnership(lockFile);
       change.run();
+      if (Files.exists(keys) && Files.deleteIfExists(unwritten)) {
+        sync(directory);
+      }
     }
   }
 
@@ -139,14 +157,10 @@ final class KeyFiles {
   }
 
   private void createMasterKey() throws IOException {
-    byte[] key = new byte[SecretBox.KEY_BYTES];
-    random.nextBytes(key);
-    try {
-      writeNew(master, Base64.getEncoder().encode(key));
-      sync(directory);
-    } catch (FileAlreadyExistsException e) {
-      // Keep the existing master key.
-      return;
+    if (!Files.exists(master, LinkOption.NOFOLLOW_LINKS)) {
+      byte[] key = new byte[SecretBox.KEY_BYTES];
+      random.nextBytes(key);
+      replace(master, Base64.getEncoder().encode(key));
     }
   }
 
@@ -197,7 +211,6 @@ final class KeyFiles {
       }
       channel.force(true);
     } catch (IOException e) {
-      // A full disk must not leave an empty master key.
       Files.delete(file);
       throw new IOException("cannot write " + file + ": " + e.getMessage(), e);
     }

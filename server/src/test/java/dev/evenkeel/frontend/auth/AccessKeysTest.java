@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.runtime.MemoryObjectStore;
+import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.simulation.fault.ObservedObjects;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -44,6 +45,22 @@ class AccessKeysTest {
   @BeforeEach
   void setUp() {
     directory = data.resolve("keys");
+  }
+
+  @Test
+  void interruptedFirstWriteIsNotMistakenForALostFile(@TempDir Path parent) throws IOException {
+    Path home = parent.resolve("keys");
+    // The write fails after it has created the master key.
+    Path obstacle = Files.createDirectories(home.resolve("access-keys.json.new/obstacle"));
+    AccessKeys keys = AccessKeys.open(home, RealEnvironment.CLOCK);
+    assertThatThrownBy(keys::add).isInstanceOf(IOException.class);
+    assertThat(home.resolve("master.key")).exists();
+    assertThat(AccessKeys.areLostIn(home)).isFalse();
+
+    Files.delete(obstacle);
+    keys.add();
+    Files.delete(home.resolve("access-keys.json"));
+    assertThat(AccessKeys.areLostIn(home)).isTrue();
   }
 
   @Test
