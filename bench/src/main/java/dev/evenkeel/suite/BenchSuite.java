@@ -70,6 +70,7 @@ public final class BenchSuite {
     parts.put("many", few -> ManyItems.measure(plan, few));
     parts.put("tls", few -> SignedTls.measure(plan, few));
     parts.put("peer", _ -> Peer.measure(plan));
+    parts.put("tests", _ -> TestServer.measure(plan));
     parts.put("cluster", _ -> Clusters.againstEtcd(plan));
     parts.put("cores", _ -> SerialShare.measure(plan));
     parts.put("routers", _ -> Routers.measure(plan));

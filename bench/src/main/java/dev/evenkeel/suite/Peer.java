@@ -18,7 +18,8 @@ final class Peer {
 
   static List<Figure> measure(Plan plan) throws IOException, BenchFailure {
     int port = Probe.freePort();
-    try (ChildProcess peer = start(plan, port);
+    try (ChildProcess peer =
+            start(plan, port, List.of("--db-path=" + plan.work().resolve("data/dynoxide.db")));
         Server server = Server.start(plan, "beside-peer", 3)) {
       Load theirs = Load.of(peer, port, Workload.WRITE_ONLY, "few", plan.fewItems());
       Load ours =
@@ -41,7 +42,9 @@ final class Peer {
     }
   }
 
-  private static ChildProcess start(Plan plan, int port) throws IOException, BenchFailure {
+  /// Installs and starts Dynoxide. Without options, it runs in memory.
+  static ChildProcess start(Plan plan, int port, List<String> options)
+      throws IOException, BenchFailure {
     Path prefix = plan.work().resolve("dynoxide");
     Path log = plan.work().resolve("dynoxide.log");
     ChildProcess.run(
@@ -54,10 +57,9 @@ final class Peer {
             PACKAGE + "@" + VERSION),
         log);
     Path program = prefix.resolve("node_modules/" + PACKAGE + "/dynoxide");
-    Path database = plan.work().resolve("data/dynoxide.db");
-    ChildProcess peer =
-        ChildProcess.start(
-            List.of(program.toString(), "--port=" + port, "--db-path=" + database), log);
+    List<String> command = new ArrayList<>(List.of(program.toString(), "--port=" + port));
+    command.addAll(options);
+    ChildProcess peer = ChildProcess.start(command, log);
     Server.await(peer, port);
     return peer;
   }

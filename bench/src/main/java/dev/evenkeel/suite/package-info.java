@@ -12,6 +12,7 @@
 /// - [ScanRate]: Scan throughput on small items
 /// - [QueryPage]: Query of an item collection against the ceiling
 /// - [ManyItems]: batches and transactions against single-item writes
+/// - [TestServer]: what a test suite waits for
 /// - [Indexes]: write cost, lag and backfill rate of a global index
 /// - [Routers]: the cost of a separate router process
 /// - [EmptyRouteCache]: the impact of clearing a router's route cache

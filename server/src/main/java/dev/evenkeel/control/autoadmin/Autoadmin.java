@@ -29,9 +29,11 @@ import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.task.Backoff;
 import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.storagenode.LocalNodes;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiPredicate;
@@ -41,6 +43,12 @@ import org.jspecify.annotations.Nullable;
 
 /// Assembles and starts the autoadmin loops. They run only in processes that store replicas.
 public final class Autoadmin {
+  /// A deletion waits this long for a small backup, because the step's next attempt is a second
+  /// away.
+  private static final Duration SHORT_BACKUP = Duration.ofMillis(200);
+
+  private static final Backoff BACKUP_POLLS = Backoff.ofMillis(1, 20);
+
   private final Setup setup;
   private final DeletedTables deleted;
   private final BackupStore backups;
@@ -108,7 +116,15 @@ public final class Autoadmin {
     if (table.settings().recovery() != null && table.restoreState() == null) {
       backups.addFinalBackup(table, setup.region.peers().time().wallMillis());
     }
-    return backupsInProgress(table).anyMatch(each -> each.moment() == null);
+    try {
+      return !BACKUP_POLLS.await(
+          setup.environment.tasks(),
+          SHORT_BACKUP,
+          () -> backupsInProgress(table).allMatch(each -> each.moment() != null));
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      return true;
+    }
   }
 
   /// Includes the backups that point-in-time restores build from the archived log.

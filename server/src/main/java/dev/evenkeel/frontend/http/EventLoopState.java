@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -29,10 +28,6 @@ final class EventLoopState {
   private static final Duration SEND_TIME_SLICE = Duration.ofMillis(1);
 
   private static final System.Logger LOG = System.getLogger(EventLoopState.class.getName());
-
-  /// Java's RFC 1123 formatter writes single-digit days, which RFC 9110 does not allow.
-  private static final DateTimeFormatter DATE =
-      DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.US);
 
   private final EventExecutor executor;
   private final EndpointContext service;
@@ -211,11 +206,19 @@ final class EventLoopState {
   void tick() {
     tickNanos = nanos();
     Instant now = Instant.ofEpochMilli(service.backend().clock().wallMillis());
-    writer.setDate(DATE.format(now.atOffset(ZoneOffset.UTC)));
+    writer.setDate(date(now));
     NodeState node = service.backend().state();
     queues.tick(tickNanos, node.commitNanos(), node.isShared());
     for (Connection connection : connections()) {
       connection.checkDeadlines(tickNanos);
     }
+  }
+
+  /// Java's RFC 1123 formatter writes single-digit days, which RFC 9110 does not allow. A pattern
+  /// would load the locale data, which slows the start.
+  private static String date(Instant now) {
+    return DateTimeFormatter.RFC_1123_DATE_TIME
+        .format(now.atOffset(ZoneOffset.UTC))
+        .replaceFirst(", (\\d) ", ", 0$1 ");
   }
 }

@@ -1,6 +1,8 @@
 package dev.evenkeel.platform.task;
 
+import dev.evenkeel.platform.environment.Tasks;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 
 /// Exponential backoff: the delay doubles with each retry, up to a maximum.
 
@@ -18,5 +20,22 @@ public record Backoff(Duration initial, Duration max) {
     return overflows || nanos << retries >= max.toNanos()
         ? max
         : Duration.ofNanos(nanos << retries);
+  }
+
+  /// Checks a condition after each delay until it holds. Blocks.
+  ///
+  /// @param limit the total delay after which to give up
+  /// @return whether the condition holds
+  public boolean await(Tasks tasks, Duration limit, BooleanSupplier condition)
+      throws InterruptedException {
+    Duration waited = Duration.ZERO;
+    for (int retries = 0; !condition.getAsBoolean(); retries++) {
+      if (waited.compareTo(limit) >= 0) {
+        return false;
+      }
+      tasks.pause(delay(retries));
+      waited = waited.plus(delay(retries));
+    }
+    return true;
   }
 }

@@ -7,6 +7,7 @@ import dev.evenkeel.data.model.Table;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.environment.Tasks;
+import dev.evenkeel.platform.task.Backoff;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -28,7 +29,7 @@ public final class RecoveryWindowCache {
   /// How long a caller waits for one lookup in a slow object store.
   private static final Duration READ_TIMEOUT = Duration.ofSeconds(15);
 
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+  private static final Backoff POLLS = Backoff.ofMillis(1, 250);
   private static final int LOOKUPS_MAX = 64;
   private static final int CACHED_MAX = 10_000;
 
@@ -146,11 +147,10 @@ public final class RecoveryWindowCache {
         "archive-window",
         () -> {
           try {
-            for (Duration delay = POLL_INTERVAL;
-                time.monotonicNanos() - startedAt < TIMEOUT.toNanos() && !isMet(condition);
-                delay = delay.plus(POLL_INTERVAL)) {
-              tasks.pause(delay);
-            }
+            POLLS.await(
+                tasks,
+                TIMEOUT,
+                () -> time.monotonicNanos() - startedAt >= TIMEOUT.toNanos() || isMet(condition));
           } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
           } finally {

@@ -189,10 +189,10 @@ public final class RootCommand implements Runnable {
     commands.add("peers", () -> PeersCommand.line(context));
     commands.add("replicas", () -> ReplicasCommand.line(context));
     commands.group("Testing commands");
-    commands.add("reset", () -> new ResetCommand(context));
-    commands.add("fault", () -> new FaultCommand(context));
     commands.add("bench", () -> new BenchCommand(context));
     commands.add("gameday", () -> new GameDayCommand(context));
+    commands.add("reset", () -> new ResetCommand(context));
+    commands.add("fault", () -> new FaultCommand(context));
     commands.add("ttl", () -> TtlCommand.line(context));
     commands.add("link", () -> new LinkCommand(context));
     commands.add("isolate", () -> new IsolateCommand(context));

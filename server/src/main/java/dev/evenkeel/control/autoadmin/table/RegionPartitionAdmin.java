@@ -21,11 +21,14 @@ import dev.evenkeel.engine.paxos.Configuration;
 import dev.evenkeel.engine.paxos.Member;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.platform.environment.Tasks;
+import dev.evenkeel.platform.task.Backoff;
 import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -42,8 +45,10 @@ import java.util.function.Supplier;
 /// The initial nodes of a table or index are decided once, by a conditional write of its
 /// [Placement]. Repeated or concurrent steps therefore open the same groups.
 public final class RegionPartitionAdmin implements PartitionAdmin {
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
-  private static final int POLLS_MAX = 1_000;
+  /// In memory, an election takes a fraction of a millisecond.
+  private static final Backoff POLLS = new Backoff(Duration.ofNanos(100_000), Duration.ofMillis(5));
+
+  private static final Duration ELECTION_MAX = Duration.ofSeconds(5);
 
   private final LocalNodes localNodes;
   private final StorageNodeClient client;
@@ -117,17 +122,18 @@ public final class RegionPartitionAdmin implements PartitionAdmin {
   }
 
   private void awaitLeaders(Partitioning table) throws IOException, InterruptedException {
-    int led = 0;
-    for (int polls = 0; polls < POLLS_MAX; polls++) {
-      while (led < table.count() && hasLeader(table.group(led))) {
-        led++;
-      }
-      if (led == table.count()) {
-        return;
-      }
-      tasks.pause(POLL_INTERVAL);
+    Deque<Long> leaderless = new ArrayDeque<>(table.groups());
+    if (!POLLS.await(tasks, ELECTION_MAX, () -> removeLed(leaderless))) {
+      throw new IOException("a partition has no leader yet");
     }
-    throw new IOException("a partition has no leader yet");
+  }
+
+  /// Removes groups from the front while they have a leader. Returns whether none is left.
+  private boolean removeLed(Deque<Long> groups) {
+    while (!groups.isEmpty() && hasLeader(groups.getFirst())) {
+      groups.removeFirst();
+    }
+    return groups.isEmpty();
   }
 
   private boolean hasLeader(long group) {
