@@ -1,0 +1,25 @@
+const path = require('node:path');
+
+/**
+ * Returns the path of the executable: EVENKEEL_PROGRAM, or the launcher in an installed platform package.
+ * @returns {string}
+ */
+function findProgram() {
+  if (process.env.EVENKEEL_PROGRAM) {
+    return process.env.EVENKEEL_PROGRAM;
+  }
+  const platform = `${process.platform}-${process.arch}`;
+  for (const name of [platform, 'portable']) {
+    try {
+      return path.join(path.dirname(require.resolve(`@evenkeel/${name}/package.json`)), 'evenkeel');
+    } catch {
+      // This package is not installed.
+    }
+  }
+  throw new Error(
+    `no Evenkeel executable is installed for ${platform}; ` +
+      'install evenkeel with its optional dependencies, or set EVENKEEL_PROGRAM',
+  );
+}
+
+module.exports = { findProgram };
