@@ -1,0 +1,167 @@
+"""An in-memory server in a child process."""
+
+from __future__ import annotations
+
+import atexit
+import json
+import os
+import shutil
+import subprocess
+import tempfile
+import time
+import urllib.error
+import urllib.request
+from collections.abc import Sequence
+from pathlib import Path
+from typing import Literal
+
+FaultKind = Literal[
+    "error",
+    "error-after-write",
+    "latency",
+    "throttle",
+    "unprocessed",
+    "conflict",
+    "stale-read",
+    "index-lag",
+    "slow-create",
+    "no-expiry",
+]
+
+# Generous, because a source checkout builds itself on first start.
+_START_TIMEOUT_SECONDS = 600
+_REQUEST_TIMEOUT_SECONDS = 300
+_POLL_SECONDS = 0.02
+_LINES_SHOWN = 20
+# Any other EVENKEEL_ variable is meant for a different server.
+_INHERITED_VARIABLES = ("EVENKEEL_HEAP", "EVENKEEL_JAVA_OPTIONS")
+# The server is local, so proxy settings must not apply.
+_HTTP = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+
+
+class EvenkeelError(Exception):
+    """The server failed to start, or rejected a request."""
+
+
+class Server:
+    """A server that `start` has started. As a context manager, it stops on exit."""
+
+    endpoint: str
+    """The server's URL."""
+
+    def __init__(self, process: subprocess.Popen[bytes], directory: Path) -> None:
+        self._process = process
+        self._directory = directory
+        self._owner = os.getpid()
+        atexit.register(self.stop)
+
+    def __enter__(self) -> Server:
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.stop()
+
+    def reset(self) -> None:
+        """Returns the server to its initial state, and clears all faults."""
+        self._post("reset", {})
+
+    def fault(
+        self,
+        kind: FaultKind,
+        *,
+        table: str | None = None,
+        operation: str | None = None,
+        count: int | None = None,
+        fraction: float | None = None,
+        millis: int | None = None,
+    ) -> None:
+        """Injects a fault into the next `count` matching requests, a `fraction` of them, or all of them."""
+        request = {
+            "Kind": kind,
+            "TableName": table,
+            "Operation": operation,
+            "Count": count,
+            "Fraction": fraction,
+            "Millis": millis,
+        }
+        self._post("fault-add", {name: value for name, value in request.items() if value is not None})
+
+    def clear_faults(self) -> None:
+        """Clears all faults."""
+        self._post("fault-clear", {})
+
+    def stop(self) -> None:
+        """Stops the server and discards its data. Does nothing in a forked process."""
+        if os.getpid() == self._owner:
+            atexit.unregister(self.stop)
+            self._process.kill()
+            self._process.wait()
+            shutil.rmtree(self._directory, ignore_errors=True)
+
+    def _post(self, action: str, body: dict[str, object]) -> None:
+        request = urllib.request.Request(
+            f"{self.endpoint}/admin/v1/{action}", json.dumps(body).encode(), {"Content-Type": "application/json"}
+        )
+        try:
+            _HTTP.open(request, timeout=_REQUEST_TIMEOUT_SECONDS).close()
+        except urllib.error.HTTPError as error:
+            with error:
+                reason = error.read().decode()
+            raise EvenkeelError(f"Evenkeel rejected {action} with status {error.code}: {reason}") from None
+
+
+def find_program() -> str:
+    """Returns the path of the executable: EVENKEEL_PROGRAM, or the bundled launcher."""
+    return os.environ.get("EVENKEEL_PROGRAM") or str(Path(__file__).parent / "bundle" / "evenkeel")
+
+
+def start(*, init: str | os.PathLike[str] | None = None, args: Sequence[str] = ()) -> Server:
+    """Starts an in-memory server on a free port, and waits until it is ready. The server exits with this process.
+
+    `init` is a directory with the initial tables and items. `args` are more arguments for `evenkeel start`.
+    """
+    program = find_program()
+    # The server gets its own data directory and configuration, so that it ignores the project's keys and settings.
+    directory = Path(tempfile.mkdtemp(prefix="evenkeel-"))
+    config, data, log, ready = (directory / name for name in ("config", "data", "log", "ready"))
+    config.touch()
+    flags = ["--in-memory", "--exit-with-parent", f"--config={config}", f"--data-dir={data}", f"--ready-file={ready}"]
+    if not any(arg.partition("=")[0] in ("--port", "-port") for arg in args):
+        flags.append("--port=0")
+    if init is not None:
+        flags.append(f"--init={os.fspath(init)}")
+    try:
+        with log.open("wb") as errors:
+            process = subprocess.Popen(
+                [program, "start", *flags, *args],
+                env=_server_variables(),
+                stdin=subprocess.DEVNULL,
+                stdout=subprocess.DEVNULL,
+                stderr=errors,
+            )
+    except OSError as error:
+        shutil.rmtree(directory)
+        raise EvenkeelError(f"cannot run {program}: {error.strerror}") from error
+
+    server = Server(process, directory)
+    deadline = time.monotonic() + _START_TIMEOUT_SECONDS
+    while not ready.exists():
+        has_exited = process.poll() is not None
+        if has_exited or time.monotonic() > deadline:
+            failure = "exited during startup" if has_exited else "did not become ready in time"
+            lines = log.read_text("utf-8", "replace").splitlines()[-_LINES_SHOWN:]
+            server.stop()
+            raise EvenkeelError("\n".join([f"{program} {failure}:", *lines]))
+        time.sleep(_POLL_SECONDS)
+    server.endpoint = ready.read_text("utf-8").strip()
+    return server
+
+
+def _server_variables() -> dict[str, str]:
+    inherited = {
+        name: value
+        for name, value in os.environ.items()
+        if not name.startswith("EVENKEEL_") or name in _INHERITED_VARIABLES
+    }
+    # Pass our PID, because this process may be killed before the server can look up its parent.
+    return {**inherited, "EVENKEEL_STARTED_BY": str(os.getpid())}
