@@ -30,12 +30,22 @@ CHAOS := $(MAVEN) test -pl chaos -am -Dtests.excluded=none $(if $(LONG),-Dchaos.
   $(if $(PARTITIONS),-Dchaos.partitions=$(PARTITIONS)) $(if $(CORES),-Dchaos.cores=$(CORES)) \
   -Djunit.jupiter.tempdir.cleanup.mode.default=ON_SUCCESS
 # The build's own shell scripts.
-SCRIPTS := .ci/run spec/run evenkeel packaging/third-party $(filter-out %.txt,$(wildcard scripts/*))
+SCRIPTS := .ci/run spec/run evenkeel $(filter-out %.txt,$(wildcard scripts/*)) \
+  $(addprefix packaging/,arm64-root dynamodb-local evenkeel image npm-package restore-times third-party variant) \
+  $(addprefix conformance/src/test/packages/,arm64 project)
+# The npm and Python packages, with their tests.
+EXAMPLES := conformance/src/test/applications/examples
+JAVASCRIPT := clients/npm/src clients/npm/eslint.config.mjs $(EXAMPLES)/jest/*.js $(EXAMPLES)/vitest/*.js
+PYTHON := clients/python/evenkeel packaging/wheel.py
+RUFF := --no-cache --config clients/python/ruff.toml $(PYTHON) $(EXAMPLES)/pytest
+NPM_BIN := clients/npm/node_modules/.bin
+# The platforms that `make dist` builds in addition to Linux x64.
+VARIANTS ?= portable linux-arm64
 # Reports the missing clients whose tests will be skipped.
 SKIPPED := ./scripts/missing-clients | sed 's/^/not installed, so tests that need it are skipped: /'
 
 .DEFAULT_GOAL := help
-.PHONY: help build test test-extended test-long release-check format check check-scripts simulate simulate-campaigns simulate-scenarios model mutants fuzz chaos upgrade-test conformance clients bench scale growth package dist dist-test deploy-test clean
+.PHONY: help build test test-extended test-long release-check format check check-scripts check-launchers simulate simulate-campaigns simulate-scenarios model mutants fuzz chaos upgrade-test conformance clients bench scale growth package dist dist-test deploy-test clean
 
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -56,7 +66,7 @@ test-long: ## run the fixed seeds and scenarios that take too long for CI
 	$(MAVEN) test -Dtests.included=long -Dtests.excluded=none
 
 release-check: ## run every tier, or resume at the same commit; requires root; see docs/internals/releasing.md
-	@./scripts/release-check check check-scripts test test-extended test-long model simulate mutants fuzz \
+	@./scripts/release-check check check-scripts check-launchers test test-extended test-long model simulate mutants fuzz \
 	  chaos upgrade-test clients dist dist-test deploy-test
 
 format: ## format all Java sources
@@ -70,6 +80,15 @@ check: ## check formatting (Spotless), bug patterns (Error Prone) and null safet
 check-scripts: ## check the build's shell scripts with shfmt and ShellCheck
 	shfmt --indent 2 --case-indent --diff $(SCRIPTS)
 	shellcheck $(SCRIPTS)
+
+check-launchers: ## check the npm and Python packages with Prettier, ESLint, TypeScript, Ruff and mypy
+	npm --prefix clients/npm ci --prefer-offline --no-audit --no-fund
+	$(NPM_BIN)/prettier --config clients/npm/prettier.json --check $(JAVASCRIPT) clients/npm/types
+	$(NPM_BIN)/eslint --config clients/npm/eslint.config.mjs --max-warnings 0 $(JAVASCRIPT)
+	$(NPM_BIN)/tsc --project clients/npm
+	ruff format --diff $(RUFF)
+	ruff check $(RUFF)
+	mypy --strict --cache-dir target/mypy $(PYTHON)
 
 simulate: ## simulate every scenario with fresh seeds; SEEDS=n sets the number of seeds, HOURS=n the duration; SEED=n, REGION_SEED=n, TRANSACTION_SEED=n, ARCHIVE_SEED=n, CONTROL_SEED=n, FEATURES_SEED=n, PROTOCOL_SEED=n [FAULTS=A,B] [UNTIL=milliseconds] or TEST_SEED=n reproduces a failure
 	@end=$$(( $$(date +%s) + $(or $(HOURS),0) * 3600 )); \
@@ -163,12 +182,21 @@ growth: ## simulate an on-demand table that grows to 8,000 writes per second; wr
 package: ## build the executable in server/target/app
 	./evenkeel --version
 
-dist: ## build a tarball, a Debian package and a container image for Linux x64 in dist/; see docs/get-started/installation.md
+dist: ## build the tarballs, container images, npm packages, wheels and the Debian package in dist/; VARIANTS= builds only for Linux x64; see docs/get-started/installation.md
 	@rm -rf dist
-	@program=$$(./packaging/program) && \
-	  ./packaging/tarball "$$program" && \
-	  ./packaging/debian-package "$$program" && \
-	  ./packaging/image "$$program"
+	@set -e; program=$$(./packaging/program); \
+	  ./packaging/debian-package "$$program"; \
+	  ./packaging/npm-package --launcher "$$program"; \
+	  for platform in linux-x64 $(VARIANTS); do \
+	    folder=$$program; \
+	    [ $$platform = linux-x64 ] || folder=$$(./packaging/variant "$$program" $$platform); \
+	    ./packaging/tarball "$$folder"; \
+	    ./packaging/npm-package "$$folder"; \
+	    ./packaging/wheel.py "$$folder"; \
+	    [ $$platform != portable ] || continue; \
+	    ./packaging/image "$$folder"; \
+	    ./packaging/image --test "$$folder"; \
+	  done
 
 dist-test: ## install and test the packages from `make dist` in a clean environment; requires root
 	$(MAVEN) test -pl conformance -am -Dsurefire.failIfNoSpecifiedTests=false -Dtests.excluded=none -DforkCount=1 \

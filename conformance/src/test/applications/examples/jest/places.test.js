@@ -1,22 +1,11 @@
-const { CreateTableCommand, DynamoDBClient, waitUntilTableExists } = require("@aws-sdk/client-dynamodb");
-const { DynamoDBDocumentClient, GetCommand, PutCommand } = require("@aws-sdk/lib-dynamodb");
+const { DynamoDB } = require('@aws-sdk/client-dynamodb');
+const evenkeel = require('evenkeel').connect();
 
-const client = new DynamoDBClient({});
-const dynamodb = DynamoDBDocumentClient.from(client);
+const dynamodb = new DynamoDB({});
+beforeEach(() => evenkeel.reset());
 
-beforeAll(async () => {
-  await client.send(new CreateTableCommand({
-    TableName: "places",
-    BillingMode: "PAY_PER_REQUEST",
-    AttributeDefinitions: [{ AttributeName: "city", AttributeType: "S" }],
-    KeySchema: [{ AttributeName: "city", KeyType: "HASH" }],
-  }));
-  await waitUntilTableExists({ client, maxWaitTime: 60 }, { TableName: "places" });
-});
-
-test("a place is found", async () => {
-  const porto = { city: "Porto", people: 231962 };
-  await dynamodb.send(new PutCommand({ TableName: "places", Item: porto }));
-  const { Item } = await dynamodb.send(new GetCommand({ TableName: "places", Key: { city: "Porto" } }));
-  expect(Item).toEqual(porto);
+test('a write survives a server error', async () => {
+  await evenkeel.fault('error', { operation: 'PutItem', count: 1 });
+  await dynamodb.putItem({ TableName: 'places', Item: { city: { S: 'Porto' } } });
+  expect((await dynamodb.scan({ TableName: 'places' })).Count).toBe(1);
 });

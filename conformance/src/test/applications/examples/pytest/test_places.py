@@ -1,8 +1,8 @@
-def test_place_is_found(places):
-    porto = {"city": "Porto", "people": 231962}
-    places.put_item(Item=porto)
-    assert places.get_item(Key={"city": "Porto"})["Item"] == porto
+import boto3
 
 
-def test_table_begins_empty(places):
-    assert places.scan()["Count"] == 0
+def test_write_survives_server_error(evenkeel):
+    places = boto3.resource("dynamodb", endpoint_url=evenkeel.endpoint).Table("places")
+    evenkeel.fault("error", operation="PutItem", count=1)
+    places.put_item(Item={"city": "Porto"})
+    assert places.scan()["Count"] == 1

@@ -31,6 +31,11 @@ final class Dist {
     }
   }
 
+  /// Returns the version of the packages.
+  static String version() throws IOException {
+    return packageEndingWith("-image.tar").getFileName().toString().split("-", -1)[1];
+  }
+
   /// Checks the files that every package must have in its installation directory.
   static void assertHasNoticesAndMonitoring(Path installation) throws IOException {
     String shipped = Files.readString(installation.resolve("THIRD-PARTY.txt"));

@@ -5,6 +5,8 @@
 /// tarball ──▶ a root file system from the image's base layer (C library, shell) ─┐ src/test/packages/container
 /// image   ──▶ its layers, started according to its configuration ────────────────┘
 /// Debian  ──▶ a minimal Debian with systemd, in a private network ───────────────  src/test/packages/machine
+/// npm, wheel ──▶ an empty project with the manual's example and no Java ─────────  src/test/packages/project
+/// arm64   ──▶ an arm64 image's root file system, under qemu-user ────────────────  src/test/packages/arm64
 /// ```
 ///
 /// `make dist-test` runs these tests. They need Linux and root privileges to create mounts and

@@ -1,0 +1,1 @@
+module.exports = { testEnvironment: 'evenkeel/jest', testEnvironmentOptions: { init: 'tables' } };

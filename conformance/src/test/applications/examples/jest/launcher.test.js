@@ -1,0 +1,28 @@
+const { DynamoDB } = require('@aws-sdk/client-dynamodb');
+const { connect, start } = require('evenkeel');
+
+jest.setTimeout(120_000);
+
+test('start() runs a server until it is stopped', async () => {
+  const server = await start({ init: 'tables' });
+  const dynamodb = new DynamoDB({ endpoint: server.endpoint });
+  expect((await dynamodb.listTables({})).TableNames).toEqual(['places']);
+  await server.stop();
+  await expect(fetch(server.endpoint)).rejects.toThrow();
+});
+
+test('a failed start reports the error of the server', async () => {
+  await expect(start({ args: ['--no-such-flag'] })).rejects.toThrow(/exited during startup.*no-such-flag/s);
+});
+
+test('a fault applies until it is cleared', async () => {
+  const dynamodb = new DynamoDB({ maxAttempts: 1 });
+  await connect().fault('error', { table: 'places', operation: 'Scan' });
+  await expect(dynamodb.scan({ TableName: 'places' })).rejects.toMatchObject({ $metadata: { httpStatusCode: 500 } });
+  await connect().clearFaults();
+  await dynamodb.scan({ TableName: 'places' });
+});
+
+test('an invalid fault is rejected', async () => {
+  await expect(connect().fault('latency')).rejects.toThrow(/status 400.*millis/i);
+});

@@ -1,0 +1,3 @@
+import { evenkeel } from 'evenkeel/vitest';
+
+export default { plugins: [evenkeel({ init: 'tables' })] };

@@ -1,0 +1,66 @@
+package dev.evenkeel.conformance.packages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.conformance.Tool;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Installs the npm packages and the wheels in empty projects, and runs parallel test suites.
+@Tag("packages")
+class LaunchersTest {
+  /// Makes startup fail unless the AOT cache can be used.
+  private static final String STRICT = "-XX:AOTMode=on";
+
+  @TempDir private Path directory;
+  @TempDir private Path project;
+
+  private Tool tool(String platform) {
+    Tool tool = Tool.in(directory);
+    return platform.equals("portable")
+        ? tool.with("JAVA_HOME", System.getProperty("java.home"))
+        : tool.with("JAVA_HOME", "").with("EVENKEEL_JAVA_OPTIONS", STRICT);
+  }
+
+  private static Path npmPackage(String name) throws Exception {
+    return Dist.packageEndingWith(name + "-" + Dist.version() + ".tgz");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"jest, linux-x64", "vitest, linux-x64", "vitest, portable"})
+  void npmPackageRunsParallelTests(String runner, String platform) throws Exception {
+    Project.test(tool(platform), runner, project, npmPackage("evenkeel"), npmPackage(platform));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"linux-x64, _x86_64.whl", "portable, -any.whl"})
+  void wheelRunsParallelTests(String platform, String suffix) throws Exception {
+    Path wheel = Dist.packageEndingWith(suffix);
+    assertThat(Files.size(wheel)).isLessThan(100_000_000);
+    Project.test(tool(platform), "pytest", project, wheel);
+  }
+
+  @Test
+  void readOnlyInstallationUsesAotCache() throws Exception {
+    Tool tool = tool("linux-x64");
+    Dist.requireNamespaces(tool);
+    String archive = npmPackage("linux-x64").toString();
+    tool.run(Dist.TIMEOUT, List.of("tar", "--touch", "-xf", archive, "-C", project.toString()))
+        .orFail();
+    Path cache = Files.createDirectory(project.resolve("cache"));
+    Files.setPosixFilePermissions(project, PosixFilePermissions.fromString("rwxr-xr-x"));
+    Files.setPosixFilePermissions(cache, PosixFilePermissions.fromString("rwxrwxrwx"));
+    String launcher = project.resolve("package/evenkeel").toString();
+    tool.with("XDG_CACHE_HOME", cache.toString())
+        .run(Dist.TIMEOUT, List.of("setpriv", "--reuid=65534", launcher, "--version"))
+        .orFail();
+    assertThat(cache.resolve("evenkeel")).isNotEmptyDirectory();
+  }
+}
