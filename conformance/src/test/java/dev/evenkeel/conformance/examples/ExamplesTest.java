@@ -39,7 +39,8 @@ class ExamplesTest {
   @ParameterizedTest
   @CsvSource({"jest, npm", "vitest, npm", "pytest, python"})
   void testRunner(String runner, String launcher, @TempDir Path project) throws Exception {
-    Tool tool = tool().with("EVENKEEL_PROGRAM", PROGRAM.resolve("evenkeel").toAbsolutePath().toString());
+    Tool tool =
+        tool().with("EVENKEEL_PROGRAM", PROGRAM.resolve("evenkeel").toAbsolutePath().toString());
     Project.test(tool, runner, project, Path.of("..", "clients", launcher));
   }
 
