@@ -31,7 +31,7 @@ CHAOS := $(MAVEN) test -pl chaos -am -Dtests.excluded=none $(if $(LONG),-Dchaos.
   -Djunit.jupiter.tempdir.cleanup.mode.default=ON_SUCCESS
 # The build's own shell scripts.
 SCRIPTS := .ci/run spec/run evenkeel $(filter-out %.txt,$(wildcard scripts/*)) \
-  $(addprefix packaging/,arm64-root dynamodb-local evenkeel image npm-package restore-times third-party variant) \
+  $(addprefix packaging/,arm64-root dynamodb-local evenkeel image npm-package rehearse restore-times third-party variant) \
   $(addprefix conformance/src/test/packages/,arm64 project)
 # The npm and Python packages, with their tests.
 EXAMPLES := conformance/src/test/applications/examples
