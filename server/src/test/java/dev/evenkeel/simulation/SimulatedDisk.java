@@ -6,7 +6,7 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -28,7 +28,7 @@ public final class SimulatedDisk implements Disk {
   private final Completion completion;
   private final DiskFaults faults;
   private final List<SectorFile.DurableRuns> observers = new ArrayList<>();
-  private final Map<SectorFile, SectorFile> stalePages = new IdentityHashMap<>();
+  private final Map<SectorFile, SectorFile> stalePages = new HashMap<>();
   private FileNames names = new FileNames();
   private @Nullable BiConsumer<String, byte[]> writeObserver;
 

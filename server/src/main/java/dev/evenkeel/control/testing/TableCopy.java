@@ -57,7 +57,7 @@ final class TableCopy implements Interference.PastState {
         .flatMap(node -> Stream.ofNullable(node.replica(partition.group())))
         .filter(replica -> replica.state().hasItems())
         .max(Comparator.comparingLong(replica -> replica.state().appliedSlot()))
-        .orElseThrow(() -> new IOException("its partitions are changing; try again"));
+        .orElseThrow(() -> new IOException("its partitions are changing; retry"));
   }
 
   private void add(Partition partition, ItemStore source) throws IOException {
