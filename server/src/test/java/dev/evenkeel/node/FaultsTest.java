@@ -94,6 +94,7 @@ class FaultsTest {
     assertThat(put("a", "lost")).isEqualTo(ERROR);
     assertThat(stored()).isEmpty();
     assertThat(put("a", "kept")).isEqualTo("OK");
+    assertThat(run("slow")).doesNotContain(ERROR);
     assertThat(run("fault list")).isEqualTo("no faults\n");
   }
 

@@ -198,6 +198,7 @@ class InitAndResetTest {
         "things.json|[{'p':'a'}]|things.json: |items belong in TABLE.jsonl",
         "things.json|{'TableName':'things','KeySchema':[]}|things.json: |keySchema",
         "zed.json|{'TableName':'things','KeySchema':[]}|zed.json: |also defined in",
+        "things.tsv|p\tv;\tx|things.tsv: line 2: |p",
         "thing.csv|p;a|thing.csv: |no .json file",
         "things.jsonl|{'p':'c'};{'q':'d'}|things.jsonl: line 2: |p",
         "things.jsonl|{'p':'c'};;{'p':'d','v':''}|things.jsonl: line 3: |empty"

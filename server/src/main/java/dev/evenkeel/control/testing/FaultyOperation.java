@@ -12,6 +12,7 @@ import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Structure;
 import dev.evenkeel.frontend.policy.Access;
 import dev.evenkeel.platform.environment.Tasks;
+import dev.evenkeel.platform.telemetry.MeteredRequest;
 import dev.evenkeel.platform.telemetry.RequestTrace;
 import java.time.Duration;
 import java.util.List;
@@ -76,7 +77,7 @@ public record FaultyOperation(
       operation.run(members, reply);
       return;
     }
-    RequestFaults request = new RequestFaults(name(), matching);
+    RequestFaults request = new RequestFaults(name(), matching, () -> dropTrace(reply));
     @Nullable Fault latency = request.striking(FaultKind.LATENCY, tables(accesses));
     if (latency == null) {
       runNow(members, reply, request, accesses);
@@ -85,6 +86,14 @@ public record FaultyOperation(
       tasks.after(
           Duration.ofMillis(Objects.requireNonNull(latency.request().millis())),
           () -> tasks.fork(name(), later));
+    }
+  }
+
+  /// The diagnosis of slow and failed requests would look for a real cause, and name a wrong one.
+  private static void dropTrace(Reply reply) {
+    @Nullable MeteredRequest request = reply.caller().metered();
+    if (request != null) {
+      request.setTrace(null);
     }
   }
 

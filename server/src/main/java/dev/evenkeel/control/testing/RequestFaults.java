@@ -15,13 +15,15 @@ import org.jspecify.annotations.Nullable;
 final class RequestFaults implements Interference {
   private final String operation;
   private final List<Fault> faults;
+  private final Runnable onStrike;
   private final Map<Fault, Boolean> decisions = new ConcurrentHashMap<>();
 
   /// The number of a batch's items that a fault could have left unprocessed so far.
   private final AtomicInteger batchItems = new AtomicInteger();
 
   /// @param faults those that match the operation
-  RequestFaults(String operation, List<Fault> faults) {
+  RequestFaults(String operation, List<Fault> faults, Runnable onStrike) {
+    this.onStrike = onStrike;
     this.operation = operation;
     this.faults = faults;
   }
@@ -32,6 +34,7 @@ final class RequestFaults implements Interference {
   @Nullable Fault striking(FaultKind kind, List<String> tables) {
     for (Fault fault : faults) {
       if (matches(fault, kind, tables) && decisions.computeIfAbsent(fault, Fault::strikes)) {
+        onStrike.run();
         return fault;
       }
     }

@@ -31,6 +31,10 @@ public final class InitialTables {
   private static final int DEFINITION_CHARS_MAX = 1 << 20;
   private static final int TABLES_AT_ONCE = 16;
 
+  /// Workbooks cannot be read, but the error tells the user how to save them.
+  private static final List<String> ITEM_EXTENSIONS =
+      List.of("jsonl", "ndjson", "csv", "tsv", "txt", "xlsx", "xls", "ods");
+
   /// Sends a request to the server. Blocks. Thread-safe.
   @FunctionalInterface
   public interface Server {
@@ -49,6 +53,9 @@ public final class InitialTables {
       Path directory, Server server, boolean isDurable, Consumer<String> warnings)
       throws SyntaxException, InterruptedException {
     List<InitialTable> tables = find(directory);
+    if (tables.isEmpty()) {
+      warnings.accept(directory + " has no .json file, so there are no initial tables");
+    }
     try (ExecutorService threads =
         Executors.newFixedThreadPool(TABLES_AT_ONCE, Thread.ofVirtual().factory())) {
       List<Future<Boolean>> loads = new ArrayList<>();
@@ -81,12 +88,13 @@ public final class InitialTables {
       }
     }
     for (Path file : files) {
-      if (List.of("jsonl", "csv").contains(extension(file))) {
+      if (ITEM_EXTENSIONS.contains(extension(file))) {
         InitialTable table = byName.getOrDefault(stem(file), byFileName.get(stem(file)));
-        if (table == null) {
+        if (table != null) {
+          table.addItems(file);
+        } else if (!extension(file).equals("txt")) {
           throw problem(file, "no .json file in this directory defines the table " + stem(file));
         }
-        table.addItems(file);
       }
     }
     return List.copyOf(byName.values());

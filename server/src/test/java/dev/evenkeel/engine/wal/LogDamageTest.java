@@ -70,7 +70,7 @@ class LogDamageTest {
         zero(disk, second, second + SegmentFormat.BLOCK_BYTES);
         disk.open(SEGMENT).sync(_ -> {});
         disk.faults().powerLossAtOperation(operation);
-        catchThrowableOfType(PowerLoss.class, () -> slots(disk));
+        var _ = catchThrowableOfType(PowerLoss.class, () -> slots(disk));
         disk.crash(damaging);
         disk.faults().heal();
         assertThat(slots(disk)).isEqualTo(FOUR);
