@@ -47,6 +47,9 @@ class DocumentedMetricsTest {
           "evenkeel_canary_success_ratio",
           "evenkeel_traces_dropped_total");
 
+  private static final Set<String> OF_PYTEST_PLUGIN =
+      Set.of("evenkeel_args", "evenkeel_init", "evenkeel_server");
+
   private static final Pattern ALERT = Pattern.compile("alert: (\\w+)");
 
   private static Set<String> exported = Set.of();
@@ -125,7 +128,7 @@ class DocumentedMetricsTest {
             .matcher(documents() + Files.readString(RULES))
             .results()
             .map(MatchResult::group)
-            .filter(name -> !CONDITIONAL.contains(name))
+            .filter(name -> !CONDITIONAL.contains(name) && !OF_PYTEST_PLUGIN.contains(name))
             .collect(Collectors.toCollection(TreeSet::new));
     assertThat(named).isNotEmpty();
     assertThat(exported).containsAll(named);
