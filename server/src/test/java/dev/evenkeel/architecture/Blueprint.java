@@ -48,6 +48,7 @@ final class Blueprint {
     allowOnly("data.model", "platform.telemetry");
     allowOnly("data.codec", "data.model");
     allowOnly("data.text", "data.model");
+    allowOnly("data.stream", "data.model");
     allowOnly("data.expression", "data.codec", "data.model");
     allowOnly("data.monitoring", "data.codec", "data.model", "platform.telemetry");
     allowOnly("data.partiql", "data.expression", "data.codec", "data.model");
