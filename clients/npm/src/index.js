@@ -14,6 +14,19 @@ const LINES_SHOWN = 20;
 const INHERITED_VARIABLES = ['EVENKEEL_HEAP', 'EVENKEEL_JAVA_OPTIONS'];
 
 /**
+ * @param {string} body an error response
+ * @returns {string | undefined}
+ */
+function reason(body) {
+  try {
+    const error = JSON.parse(body);
+    return error.message ?? error.Message;
+  } catch {
+    return undefined;
+  }
+}
+
+/**
  * @param {string} [endpoint]
  * @returns {Evenkeel}
  */
@@ -33,7 +46,7 @@ function connect(endpoint = process.env.AWS_ENDPOINT_URL_DYNAMODB) {
     });
     const body = await response.text();
     if (!response.ok) {
-      throw new Error(`Evenkeel rejected ${action} with status ${response.status}: ${body}`);
+      throw new Error(`Evenkeel rejected ${action}: ${reason(body) ?? `status ${response.status}`}`);
     }
   }
   return {

@@ -106,8 +106,17 @@ class Server:
             _HTTP.open(request, timeout=_REQUEST_TIMEOUT_SECONDS).close()
         except urllib.error.HTTPError as error:
             with error:
-                reason = error.read().decode()
-            raise EvenkeelError(f"Evenkeel rejected {action} with status {error.code}: {reason}") from None
+                reason = _reason(error.read()) or f"status {error.code}"
+            raise EvenkeelError(f"Evenkeel rejected {action}: {reason}") from None
+
+
+def _reason(body: bytes) -> str | None:
+    """Returns the message of an error response."""
+    try:
+        error: dict[str, str] = json.loads(body)
+    except ValueError:
+        return None
+    return error.get("message") or error.get("Message")
 
 
 def find_program() -> str:

@@ -321,8 +321,8 @@ final class Node implements Launcher.Running {
       @Nullable Path directory)
       throws IOException {
     if (resettable != null) {
-      Backend guarded = resettable.guard(started);
-      backend = guarded;
+      ResettableServer.Guarded guarded = resettable.guard(started);
+      backend = guarded.backend();
       endpoint = resettable.serve(httpOptions(bind), guarded, directory);
       return;
     }

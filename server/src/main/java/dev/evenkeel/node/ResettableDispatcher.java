@@ -76,8 +76,11 @@ final class ResettableDispatcher implements Dispatcher {
   }
 
   private Response unavailable() {
-    return error(
-        ApiException.of(ApiException.Kind.SERVICE_UNAVAILABLE, "The server is being reset"));
+    return error(resetting());
+  }
+
+  static ApiException resetting() {
+    return ApiException.of(ApiException.Kind.SERVICE_UNAVAILABLE, "The server is being reset");
   }
 
   private final class Pending implements Caller {

@@ -30,20 +30,24 @@ final class ResettableServer implements Launcher.Running {
         throws CommandException;
   }
 
+  /// The backend through which a node must be called.
+  ///
+  /// @param retire fails the requests in progress and all later ones
+  record Guarded(Backend backend, Runnable retire) {}
+
   /// @param directory null in memory
-  private record Region(
-      HttpEndpoint endpoint, ResettableDispatcher dispatcher, @Nullable Path directory) {}
+  private record Region(HttpEndpoint endpoint, Guarded node, @Nullable Path directory) {}
 
   private final Settings settings;
   private final Opener opener;
   private final Map<String, Region> regions = new ConcurrentHashMap<>();
 
+  private final StopAction stop = new StopAction();
+
   /// Held during a reset.
   private final ReentrantLock resetting = new ReentrantLock();
 
   private volatile Launcher.@Nullable Running nodes;
-  private volatile Runnable stop = () -> {};
-  private volatile boolean isClosed;
 
   /// Why the current reset could not load the initial tables. Guarded by `resetting`.
   private @Nullable CommandException initFailure;
@@ -70,36 +74,35 @@ final class ResettableServer implements Launcher.Running {
   }
 
   private void openNodes() throws CommandException {
-    nodes =
-        opener.open(
-            this,
-            action -> {
-              stop = action;
-              if (isClosed) {
-                Thread.ofVirtual().start(action);
-              }
-            });
+    nodes = opener.open(this, stop::set);
   }
 
-  /// Returns the backend through which a new node must be called.
-  Backend guard(Backend backend) {
-    return backend.with(new ResettableDispatcher(backend.dispatcher(), this::reset));
+  Guarded guard(Backend backend) {
+    ResettableDispatcher operations = new ResettableDispatcher(backend.dispatcher(), this::reset);
+    ResettableDispatcher identities =
+        new ResettableDispatcher(backend.gate().identities(), this::reset);
+    ResettableState state = new ResettableState(backend.state());
+    return new Guarded(
+        backend.with(operations, backend.gate().with(identities), state),
+        () -> {
+          operations.retire();
+          identities.retire();
+          state.retire();
+        });
   }
 
   /// Serves a region's new node, on the endpoint of its predecessor if there is one.
   ///
-  /// @param guarded from [#guard]
   /// @param directory the node's data directory, or null in memory
-  HttpEndpoint serve(HttpOptions options, Backend guarded, @Nullable Path directory)
+  HttpEndpoint serve(HttpOptions options, Guarded node, @Nullable Path directory)
       throws IOException {
     @Nullable Region before = regions.get(options.region());
-    HttpEndpoint endpoint = before == null ? HttpEndpoint.open(options, guarded) : before.endpoint;
+    HttpEndpoint endpoint =
+        before == null ? HttpEndpoint.open(options, node.backend) : before.endpoint;
     if (before != null) {
-      endpoint.replace(guarded);
+      endpoint.replace(node.backend);
     }
-    regions.put(
-        options.region(),
-        new Region(endpoint, (ResettableDispatcher) guarded.dispatcher(), directory));
+    regions.put(options.region(), new Region(endpoint, node, directory));
     return endpoint;
   }
 
@@ -128,7 +131,7 @@ final class ResettableServer implements Launcher.Running {
 
   private void replaceNodes() {
     Launcher.Running old = nodes();
-    regions.values().forEach(region -> region.dispatcher.retire());
+    regions.values().forEach(region -> region.node.retire.run());
     try {
       for (Region region : regions.values()) {
         if (region.directory != null) {
@@ -140,7 +143,7 @@ final class ResettableServer implements Launcher.Running {
       }
       openNodes();
     } catch (IOException | CommandException | RuntimeException e) {
-      fatalFailure = isClosed ? null : "the reset failed: " + e.getMessage();
+      fatalFailure = stop.isRequested() ? null : "the reset failed: " + e.getMessage();
       throw ApiException.internal("The reset failed, and the server stops: " + e.getMessage());
     } finally {
       Thread.ofVirtual().start(old::close);
@@ -194,7 +197,7 @@ final class ResettableServer implements Launcher.Running {
 
   @Override
   public void close() {
-    isClosed = true;
+    stop.request();
     regions.values().parallelStream().forEach(region -> region.endpoint.close());
     stop.run();
   }

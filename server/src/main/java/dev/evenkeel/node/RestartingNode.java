@@ -17,9 +17,8 @@ final class RestartingNode implements Launcher.Running {
   private final Settings settings;
   private final InetAddress address;
   private final @Nullable ResettableServer resettable;
+  private final StopAction stop = new StopAction();
 
-  private volatile Runnable stop = () -> {};
-  private volatile boolean isClosed;
   private volatile @Nullable Node node;
 
   private RestartingNode(
@@ -43,18 +42,7 @@ final class RestartingNode implements Launcher.Running {
   }
 
   private void openNode() throws CommandException {
-    node =
-        Node.open(
-            settings,
-            address,
-            null,
-            resettable,
-            action -> {
-              stop = action;
-              if (isClosed) {
-                Thread.ofVirtual().start(action);
-              }
-            });
+    node = Node.open(settings, address, null, resettable, stop::set);
   }
 
   private Node node() {
@@ -69,7 +57,7 @@ final class RestartingNode implements Launcher.Running {
       try {
         openNode();
       } catch (CommandException e) {
-        return isClosed ? Optional.empty() : Optional.of(String.valueOf(e.getMessage()));
+        return stop.isRequested() ? Optional.empty() : Optional.of(String.valueOf(e.getMessage()));
       }
       reason = node().await();
     }
@@ -103,7 +91,6 @@ final class RestartingNode implements Launcher.Running {
 
   @Override
   public void close() {
-    isClosed = true;
     stop.run();
   }
 }

@@ -238,6 +238,28 @@ class FaultsTest {
   }
 
   @Test
+  void restoredTableStaysCreatingUntilTheFaultIsCleared() {
+    String arn =
+        client.call("CreateBackup", "{'TableName':'things','BackupName':'one'}").get("BackupArn");
+    String backup = "{'BackupArn':'" + arn + "'";
+    AccessClient.await(
+        "the backup",
+        () -> client.call("DescribeBackup", backup + "}").get("BackupStatus").equals("AVAILABLE"));
+    run("fault slow-create --table held");
+    for (String table : List.of("held", "later", "last")) {
+      client.call("RestoreTableFromBackup", backup + ",'TargetTableName':'" + table + "'}").ok();
+      AccessClient.await(table, () -> table.equals("held") || status(table).equals("ACTIVE"));
+    }
+    assertThat(status("held")).isEqualTo("CREATING");
+    run("fault clear");
+    AccessClient.await("the held table", () -> status("held").equals("ACTIVE"));
+  }
+
+  private String status(String table) {
+    return client.call("DescribeTable", "{'TableName':'" + table + "'}").get("TableStatus");
+  }
+
+  @Test
   void expiredItemsStayUntilTheFaultIsCleared() {
     run("fault no-expiry --table things");
     long expired = System.currentTimeMillis() / 1_000 - 10;

@@ -9,8 +9,14 @@ import dev.evenkeel.node.directory.DataDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntSupplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -97,6 +103,55 @@ class InitAndResetTest {
       AccessClient.await("the read", () -> node.run(root, "fault").text().endsWith(" 1\n"));
       node.run(root, "reset");
       assertThat(read.get()).isEqualTo("ServiceUnavailable");
+    }
+  }
+
+  @Test
+  void everyKindOfRequestGetsAResponseDuringResets() throws Exception {
+    try (KeyedNode node = start("test-controls=true zones=1");
+        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      AccessClient root = node.root();
+      AtomicBoolean isDone = new AtomicBoolean();
+      List<IntSupplier> requests =
+          List.of(
+              () -> root.iam("CreateUser", "UserName", "user" + System.nanoTime()).status(),
+              () -> root.http("GET", "/status", "").statusCode(),
+              () -> root.http("GET", "/health/ready", "").statusCode(),
+              () -> root.http("GET", "/health/redundant", "").statusCode());
+      List<Future<?>> clients = new ArrayList<>();
+      for (IntSupplier request : requests) {
+        clients.add(
+            threads.submit(() -> {
+              while (!isDone.get()) {
+                assertThat(request.getAsInt()).isIn(200, 503);
+              }
+            }));
+      }
+      try {
+        for (int round = 0; round < 3; round++) {
+          assertThat(node.run(root, "reset").status()).isZero();
+        }
+      } finally {
+        isDone.set(true);
+      }
+      for (Future<?> client : clients) {
+        client.get();
+      }
+    }
+  }
+
+  @Test
+  void resetKeepsAnArchiveElsewhereButOffersNoneOfItsBackups(@TempDir Path archive)
+      throws Exception {
+    try (KeyedNode node = start("test-controls=true zones=1 archive=file:" + archive)) {
+      AccessClient root = node.root();
+      root.call("CreateBackup", "{'TableName':'things','BackupName':'backup'}").ok();
+      AccessClient.await(
+          "the backup", () -> root.call("ListBackups", "{}").body().contains("AVAILABLE"));
+      assertThat(node.run(root, "reset").status()).isZero();
+      assertThat(root.call("ListBackups", "{'BackupType':'ALL'}").all("BackupArn")).isEmpty();
+      assertThat(values(root, "")).containsExactlyInAnyOrder("one", "two");
+      assertThat(archive).isNotEmptyDirectory();
     }
   }
 

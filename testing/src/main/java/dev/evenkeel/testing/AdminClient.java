@@ -7,6 +7,8 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// Calls the admin API of a server without access keys.
 final class AdminClient {
@@ -19,6 +21,7 @@ final class AdminClient {
   /// A reset loads the initial tables again.
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
+  private static final Pattern MESSAGE = Pattern.compile("\"[mM]essage\":\"(.*)\"}");
   private static final int OK = 200;
 
   private AdminClient() {}
@@ -34,7 +37,12 @@ final class AdminClient {
     try {
       HttpResponse<String> response = CLIENT.send(request, HttpResponse.BodyHandlers.ofString());
       if (response.statusCode() != OK) {
-        throw new IllegalStateException(request.uri() + " failed: " + response.body());
+        Matcher message = MESSAGE.matcher(response.body());
+        throw new IllegalStateException(
+            "Evenkeel rejected "
+                + route
+                + ": "
+                + (message.find() ? message.group(1) : "status " + response.statusCode()));
       }
     } catch (IOException e) {
       throw new UncheckedIOException("cannot call " + request.uri(), e);

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +46,33 @@ class LaunchersTest {
     Path wheel = Dist.packageEndingWith(suffix);
     assertThat(Files.size(wheel)).isLessThan(100_000_000);
     Project.test(tool(platform), "pytest", project, wheel);
+  }
+
+  @Test
+  void installationCommandsOfTheManualWork() throws Exception {
+    String page = Files.readString(Path.of("../docs/get-started/installation.md"));
+    String commands =
+        page.lines()
+            .filter(line -> line.matches("(npm|pip) install .*"))
+            .collect(Collectors.joining("\n"));
+    String script =
+        """
+        set -e
+        cd "$1"
+        echo '{}' >package.json
+        /usr/bin/python3 -m venv --system-site-packages --without-pip .venv
+        pip() { .venv/bin/python -m pip "$@"; }
+        %s
+        rm -r node_modules
+        npm ci
+        node_modules/.bin/evenkeel --version
+        .venv/bin/evenkeel --version
+        """
+            .formatted(commands);
+    tool("linux-x64")
+        .with("DIST", String.valueOf(npmPackage("evenkeel").getParent()))
+        .run(Dist.TIMEOUT, List.of("bash", "-c", script, "install", project.toString()))
+        .orFail();
   }
 
   @Test

@@ -42,7 +42,7 @@ public final class Faults {
 
   /// Whether a table must stay CREATING for now.
   public boolean holdsCreation(Table table) {
-    if (table.status() != Table.Status.CREATING || table.restoreState() != null) {
+    if (table.status() != Table.Status.CREATING) {
       return false;
     }
     long age = clock.wallMillis() - table.identity().createdMillis();

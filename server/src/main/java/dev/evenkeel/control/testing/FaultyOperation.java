@@ -4,12 +4,11 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.FaultKind;
 import dev.evenkeel.data.monitoring.DataOperations;
 import dev.evenkeel.frontend.api.AuditLog;
-import dev.evenkeel.frontend.api.Needs;
+import dev.evenkeel.frontend.api.ForwardingOperation;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Reply;
 import dev.evenkeel.frontend.api.item.Interference;
 import dev.evenkeel.frontend.api.wire.Members;
-import dev.evenkeel.frontend.api.wire.Structure;
 import dev.evenkeel.frontend.policy.Access;
 import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.telemetry.MeteredRequest;
@@ -31,35 +30,10 @@ public record FaultyOperation(
     Function<Interference, List<Operation>> rebuilt,
     Faults faults,
     Tasks tasks)
-    implements Operation {
+    implements ForwardingOperation {
   static final Set<String> BATCHES = Set.of("BatchGetItem", "BatchWriteItem");
 
   private static final Pattern TABLE_IN_ARN = Pattern.compile(":table/([^/]+)");
-
-  @Override
-  public String service() {
-    return operation.service();
-  }
-
-  @Override
-  public String name() {
-    return operation.name();
-  }
-
-  @Override
-  public String id() {
-    return operation.id();
-  }
-
-  @Override
-  public Structure input() {
-    return operation.input();
-  }
-
-  @Override
-  public void needs(Members members, Needs needs) {
-    operation.needs(members, needs);
-  }
 
   @Override
   public void run(Members members, Reply reply) {
@@ -113,14 +87,15 @@ public record FaultyOperation(
             ? reply.failingWith(injected(FaultKind.ERROR_AFTER_WRITE))
             : reply;
     try {
-      rebuilt.apply(request).stream()
-          .filter(each -> each.id().equals(id()))
-          .findAny()
-          .orElse(operation)
-          .run(members, outcome);
+      withFaults(request).run(members, outcome);
     } catch (Throwable cause) {
       outcome.fail(cause);
     }
+  }
+
+  private Operation withFaults(RequestFaults request) {
+    List<Operation> onItems = DataOperations.contains(name()) ? rebuilt.apply(request) : List.of();
+    return onItems.stream().filter(each -> each.id().equals(id())).findAny().orElse(operation);
   }
 
   /// Whether an operation can change anything. PartiQL can, depending on its statements.

@@ -3,7 +3,6 @@ package dev.evenkeel.frontend.api;
 import dev.evenkeel.cluster.catalogue.CatalogueRefresher;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.frontend.api.wire.Members;
-import dev.evenkeel.frontend.api.wire.Structure;
 import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.telemetry.RequestTrace;
 import java.util.List;
@@ -19,7 +18,7 @@ import java.util.Set;
 /// A control-plane change refreshes the view before its first attempt, because a stale view can
 /// also make it succeed wrongly: enabling a setting that the view still shows as enabled writes
 /// nothing.
-public final class StaleCatalogueRetry implements Operation {
+public final class StaleCatalogueRetry implements ForwardingOperation {
   /// Changes that do not involve the catalogue, and that an operator needs during an outage.
   private static final Set<String> WITHOUT_QUORUM =
       Set.of("SetLogLevel", "SilenceAlarm", "TestAlarms");
@@ -52,28 +51,8 @@ public final class StaleCatalogueRetry implements Operation {
   }
 
   @Override
-  public String service() {
-    return operation.service();
-  }
-
-  @Override
-  public String name() {
-    return operation.name();
-  }
-
-  @Override
-  public String id() {
-    return operation.id();
-  }
-
-  @Override
-  public Structure input() {
-    return operation.input();
-  }
-
-  @Override
-  public void needs(Members members, Needs needs) {
-    operation.needs(members, needs);
+  public Operation operation() {
+    return operation;
   }
 
   /// Each attempt is authorized against the view that it runs on.

@@ -31,6 +31,11 @@ public record Backend(
   }
 
   public Backend with(Dispatcher other) {
-    return new Backend(other, gate, telemetry, state, clock, eventLoopRegistrar, regions);
+    return with(other, gate, state);
+  }
+
+  public Backend with(Dispatcher operations, Gate otherGate, NodeState otherState) {
+    return new Backend(
+        operations, otherGate, telemetry, otherState, clock, eventLoopRegistrar, regions);
   }
 }

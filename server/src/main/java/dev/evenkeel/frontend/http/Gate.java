@@ -32,6 +32,10 @@ public record Gate(
     void record(Origin origin, String action, ApiException error);
   }
 
+  public Gate with(Dispatcher otherIdentities) {
+    return new Gate(authenticator, sessions, otherIdentities, monitoring, rejections);
+  }
+
   /// Checks the reader of a monitoring page. Besides a signature, this accepts an access key ID and
   /// its secret by basic authentication, which is what Prometheus can send.
   ///

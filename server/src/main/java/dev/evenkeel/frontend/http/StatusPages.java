@@ -113,7 +113,7 @@ final class StatusPages {
       JsonOut out = JsonOut.start().string("table", table).number("deleted", deleted);
       exchange.respond(OK, MediaTypes.JSON, out.toLine());
     } catch (ApiException error) {
-      exchange.respond(error.kind().status(), MediaTypes.TEXT, utf8(error.getMessage() + "\n"));
+      fail(exchange, error);
     } catch (RuntimeException bug) {
       LOG.log(System.Logger.Level.ERROR, "TTL sweep failed", bug);
       exchange.respond(FAILED, MediaTypes.TEXT, utf8("Internal server error\n"));
@@ -121,7 +121,15 @@ final class StatusPages {
   }
 
   private void status(Exchange exchange) {
-    exchange.respond(OK, MediaTypes.JSON, utf8(backend.get().state().status() + "\n"));
+    try {
+      exchange.respond(OK, MediaTypes.JSON, utf8(backend.get().state().status() + "\n"));
+    } catch (ApiException error) {
+      fail(exchange, error);
+    }
+  }
+
+  private static void fail(Exchange exchange, ApiException error) {
+    exchange.respond(error.kind().status(), MediaTypes.TEXT, utf8(error.getMessage() + "\n"));
   }
 
   private void health(Exchange exchange, Health health, String passed, String failed) {

@@ -47,13 +47,11 @@ final class InitialTable {
   }
 
   /// See [InitialTables#load].
-  ///
-  /// @return false if the table already existed
-  boolean load(Server server, boolean isDurable, Consumer<String> warnings)
+  void load(Server server, boolean isDurable, Consumer<String> warnings)
       throws SyntaxException, InterruptedException {
     try {
       if (isDurable && !makeRoom(server)) {
-        return false;
+        return;
       }
       server.call("CreateTable", request(isDurable));
       Map<String, AttributeValue> table = awaitStable(server);
@@ -71,7 +69,6 @@ final class InitialTable {
             object(
                 "ResourceArn", arn(table), "TagKeys", List.of(new AttributeValue.S(INCOMPLETE))));
       }
-      return true;
     } catch (ClientException e) {
       throw InitialTables.problem(file, e.reason());
     }

@@ -58,11 +58,15 @@ public final class InitialTables {
     }
     try (ExecutorService threads =
         Executors.newFixedThreadPool(TABLES_AT_ONCE, Thread.ofVirtual().factory())) {
-      List<Future<Boolean>> loads = new ArrayList<>();
+      List<Future<?>> loads = new ArrayList<>();
       for (InitialTable table : tables) {
-        loads.add(threads.submit(() -> table.load(server, isDurable, warnings)));
+        loads.add(
+            threads.submit(() -> {
+              table.load(server, isDurable, warnings);
+              return table;
+            }));
       }
-      for (Future<Boolean> load : loads) {
+      for (Future<?> load : loads) {
         load.get();
       }
     } catch (ExecutionException e) {
