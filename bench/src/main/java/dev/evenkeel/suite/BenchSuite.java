@@ -38,6 +38,7 @@ public final class BenchSuite {
           "partitions",
           "scrub",
           "global",
+          "triggers",
           "transfers",
           "counting");
 
@@ -82,6 +83,7 @@ public final class BenchSuite {
     parts.put("partitions", _ -> ManyPartitions.measure(plan));
     parts.put("scrub", _ -> ScrubCost.measure(plan));
     parts.put("global", _ -> GlobalTables.measure(plan));
+    parts.put("triggers", _ -> TriggerRates.measure(plan));
     parts.put("transfers", _ -> Transfers.measure(plan));
     parts.put("counting", _ -> CountingCost.measure());
     parts.put("against", _ -> CommitComparison.measure(plan, commit));

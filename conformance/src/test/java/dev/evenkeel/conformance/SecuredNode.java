@@ -21,6 +21,8 @@ public final class SecuredNode implements AutoCloseable {
     Settings settings =
         SettingsFixture.of(
             directory.resolve("data"),
+            // Nothing is written to a table with a trigger, so this function is never called.
+            "functions=audit=http://127.0.0.1:1/",
             (regions.length == 1 ? "region=" : "regions=") + String.join(",", regions));
     AccessKey key = new NodeLauncher().accessKeys(settings).add();
     node = new NodeLauncher().start(settings, _ -> {});

@@ -4,6 +4,7 @@ import dev.evenkeel.platform.telemetry.RecentLogs;
 import java.net.URI;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /// The definition of one setting. Its flag, environment variable, configuration file entry and help
@@ -41,7 +42,7 @@ public record SettingKey<T>(
   String withoutSecrets(SettingValue value) throws CommandException {
     return switch (label) {
       case "SECRET" -> RecentLogs.REDACTED;
-      case "URL" -> origins(parser.parse(value));
+      case "URL", "NAME=URL,..." -> origins(parser.parse(value));
       default -> value.value();
     };
   }
@@ -50,6 +51,10 @@ public record SettingKey<T>(
     return switch (parsed) {
       case URI url -> url.getScheme() + "://" + url.getRawAuthority().replaceFirst(".*@", "");
       case List<?> urls -> urls.stream().map(SettingKey::origins).collect(Collectors.joining(","));
+      case Map<?, ?> named ->
+          named.entrySet().stream()
+              .map(each -> each.getKey() + "=" + origins(each.getValue()))
+              .collect(Collectors.joining(","));
       default -> RecentLogs.REDACTED;
     };
   }

@@ -205,6 +205,10 @@ public final class SettingKeys {
           ArchiveSetting::endpoint,
           "Endpoint of the S3-compatible server that has those buckets (default: AWS S3).");
 
+  public static final SettingKey<Map<String, URI>> FUNCTIONS = add(FunctionSettings.URLS);
+  public static final SettingKey<Duration> FUNCTION_TIMEOUT = add(FunctionSettings.TIMEOUT);
+  public static final SettingKey<Integer> FUNCTION_CONCURRENCY = add(FunctionSettings.CONCURRENCY);
+
   public static final SettingKey<Long> ARCHIVE_MAX =
       optional(
           "archive-max",
@@ -561,7 +565,10 @@ public final class SettingKeys {
 
   private static <T> SettingKey<T> define(
       Kind kind, String name, String label, String defaultValue, Parser<T> parser, String help) {
-    SettingKey<T> key = new SettingKey<>(kind, name, label, defaultValue, parser, help);
+    return add(new SettingKey<>(kind, name, label, defaultValue, parser, help));
+  }
+
+  private static <T> SettingKey<T> add(SettingKey<T> key) {
     DEFINED.add(key);
     return key;
   }

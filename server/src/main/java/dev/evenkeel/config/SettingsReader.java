@@ -27,6 +27,9 @@ import static dev.evenkeel.config.SettingKeys.COPY_MAX;
 import static dev.evenkeel.config.SettingKeys.CORS_ORIGIN;
 import static dev.evenkeel.config.SettingKeys.DATA_DIR;
 import static dev.evenkeel.config.SettingKeys.EXIT_WITH_PARENT;
+import static dev.evenkeel.config.SettingKeys.FUNCTIONS;
+import static dev.evenkeel.config.SettingKeys.FUNCTION_CONCURRENCY;
+import static dev.evenkeel.config.SettingKeys.FUNCTION_TIMEOUT;
 import static dev.evenkeel.config.SettingKeys.INDEX_WAIT;
 import static dev.evenkeel.config.SettingKeys.INIT;
 import static dev.evenkeel.config.SettingKeys.INITIAL_KEY_ID;
@@ -150,6 +153,7 @@ public final class SettingsReader {
         archive,
         archiveLimits(archive),
         buckets(member, archive, dataDirectory),
+        new FunctionSettings(get(FUNCTIONS), get(FUNCTION_TIMEOUT), get(FUNCTION_CONCURRENCY)),
         serverTls(),
         member,
         get(CORS_ORIGIN),

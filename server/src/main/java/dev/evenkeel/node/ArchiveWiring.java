@@ -15,6 +15,7 @@ import dev.evenkeel.control.autoadmin.Autoadmin;
 import dev.evenkeel.control.fleet.RegionRestorer;
 import dev.evenkeel.control.membership.RegionView;
 import dev.evenkeel.control.status.ArchiveStatus;
+import dev.evenkeel.control.trigger.Triggers;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.engine.rpc.NodeIdentity;
@@ -258,7 +259,7 @@ final class ArchiveWiring {
     return new ImportErrors(objects);
   }
 
-  RegionRestorer restorer(Autoadmin autoadmin, Arns arns, IamStore identities) {
+  RegionRestorer restorer(Autoadmin autoadmin, Arns arns, IamStore identities, Triggers triggers) {
     return new RegionRestorer(
         environment,
         region.catalogue(),
@@ -266,6 +267,7 @@ final class ArchiveWiring {
         new ArchivedRegions(objects, readers, options.stores, version),
         arns,
         identities,
+        triggers::restore,
         this::timeline);
   }
 

@@ -13,6 +13,7 @@ import dev.evenkeel.control.status.Readiness;
 import dev.evenkeel.control.status.RegionStatus;
 import dev.evenkeel.control.status.ReplicationStatus;
 import dev.evenkeel.control.status.ScrubStatus;
+import dev.evenkeel.control.trigger.TriggerOptions;
 import dev.evenkeel.data.model.CapacityMode;
 import dev.evenkeel.engine.rpc.Affiliation;
 import dev.evenkeel.engine.wal.LogOptions;
@@ -87,6 +88,7 @@ public final class Database implements AutoCloseable {
       MonitoringOptions monitoring,
       Iam.Options iam,
       GlobalWiring.Options global,
+      TriggerOptions triggers,
       boolean hasTestControls) {}
 
   Database(

@@ -7,6 +7,7 @@ import dev.evenkeel.config.Settings;
 import dev.evenkeel.control.fleet.RegionFleet;
 import dev.evenkeel.control.status.HealthMonitor;
 import dev.evenkeel.control.status.RegionStatus;
+import dev.evenkeel.control.trigger.TriggerOptions;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.frontend.api.table.TableOperations;
@@ -185,7 +186,8 @@ final class Node implements Launcher.Running {
     // Keys may have been added while the node waited for its peers.
     accessKeys.refresh();
     keys = accessKeys;
-    Database database = openDatabase(topology, opened, options(archive, opened, iam));
+    TriggerOptions triggers = TriggerWiring.options(settings, locked, lifecycle);
+    Database database = openDatabase(topology, opened, options(archive, opened, iam, triggers));
     RealEnvironment environment = opened.environment();
 
     TaskRunner runner = lifecycle.add(new TaskRunner(environment, telemetry));
@@ -399,7 +401,11 @@ final class Node implements Launcher.Running {
   }
 
   private Database.Options options(
-      @Nullable ObjectStore archive, Topology.Opened opened, Iam.Options iam) throws IOException {
+      @Nullable ObjectStore archive,
+      Topology.Opened opened,
+      Iam.Options iam,
+      TriggerOptions triggers)
+      throws IOException {
     LogOptions log = settings.inMemory() ? LogOptions.DEFAULT.inMemory() : LogOptions.DEFAULT;
     return new Database.Options(
         settings.region(),
@@ -425,6 +431,7 @@ final class Node implements Launcher.Running {
         MonitoringWiring.options(settings),
         iam,
         globalOptions(agreedTime(opened)),
+        triggers,
         resettable != null);
   }
 

@@ -1,12 +1,9 @@
 package dev.evenkeel.node;
 
-import dev.evenkeel.cluster.admission.RouterBuckets;
-import dev.evenkeel.cluster.admission.UsageReporter;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.CatalogueRefresher;
 import dev.evenkeel.cluster.catalogue.CatalogueWatch;
 import dev.evenkeel.cluster.catalogue.IamStore;
-import dev.evenkeel.cluster.catalogue.ReservedGroups;
 import dev.evenkeel.cluster.catalogue.ScrubStore;
 import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.cluster.catalogue.TransferStore;
@@ -28,8 +25,11 @@ import dev.evenkeel.control.status.ArchiveStatus;
 import dev.evenkeel.control.status.LimitWarnings;
 import dev.evenkeel.control.status.Readiness;
 import dev.evenkeel.control.status.ScrubStatus;
+import dev.evenkeel.control.trigger.TriggerContext;
+import dev.evenkeel.control.trigger.TriggerMeters;
+import dev.evenkeel.control.trigger.Triggers;
+import dev.evenkeel.control.trigger.api.TriggerOperations;
 import dev.evenkeel.control.upgrade.UpgradeService;
-import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableStreams;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.frontend.api.Arns;
@@ -92,7 +92,6 @@ import dev.evenkeel.service.transaction.TransactionService;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -125,6 +124,7 @@ final class Wiring {
   private final IamStore identities;
   private final Iam iam;
   private final TestWiring testing;
+  private final Triggers triggers;
 
   private final Lifecycle lifecycle;
   private final TaskRunner runner;
@@ -199,6 +199,20 @@ final class Wiring {
                 isMultiProcess,
                 archiving == null ? null : archiving::awaitEnd,
                 testing::holdsCreation));
+    this.triggers =
+        new Triggers(
+            new TriggerContext(
+                environment,
+                options.telemetry(),
+                new TriggerMeters(options.telemetry()),
+                options.triggers(),
+                region,
+                router,
+                system,
+                startupState.history(),
+                new StreamReader(catalogue, autoadmin.deleted(), router, environment.clock()),
+                arns,
+                archiving == null ? Bucket.Resolver.NONE : archiving.buckets()));
   }
 
   Database start() {
@@ -227,7 +241,9 @@ final class Wiring {
     IndexReadBarrier readBarrier =
         new IndexReadBarrier(nodes, propagator, environment.tasks(), options.indexWait());
     startPartitionTasks(propagator, nodeRegistry);
-    TableAdmission admission = startAdmission();
+    TableAdmission admission =
+        new AdmissionWiring(environment, nodes, catalogue)
+            .start(runner, startupState.enforces(), options.telemetry());
     TableService tables =
         new TableService(
             environment,
@@ -276,7 +292,7 @@ final class Wiring {
                 autoadmin.backups(),
                 transfers,
                 scrub),
-            archiving == null ? null : archiving.restorer(autoadmin, arns, identities));
+            archiving == null ? null : archiving.restorer(autoadmin, arns, identities, triggers));
     ItemService items =
         new ItemService(
             catalogue,
@@ -285,6 +301,7 @@ final class Wiring {
             (table, index) -> readBarrier.barrier(table.partitioning(), index.partitioning()),
             startupState.version());
     ArchiveStatus archive = startArchive();
+    lifecycle.add(triggers).start(runner);
     startScrub(propagator, fleet);
     Archives archives =
         new ArchiveAdmin(
@@ -294,7 +311,10 @@ final class Wiring {
             admission,
             fleet,
             new OperationalRules(
-                region, scrub::problems, archive::problems, global.status()::symptoms));
+                region,
+                scrub::problems,
+                archive::problems,
+                List.of(global.status()::symptoms, triggers::symptoms)));
     Dispatcher dispatcher =
         operations(
             tables, global, items, transactions, fleet, upgrades, archives, admission, monitoring);
@@ -369,21 +389,6 @@ final class Wiring {
     runner.start(new ExpiryBackfiller(environment, nodes, router, catalogue, scheduler).task());
   }
 
-  private TableAdmission startAdmission() {
-    RouterBuckets buckets = new RouterBuckets();
-    runner.start(new UsageReporter(buckets, new AdmissionServers(nodes), this::ageSeconds).task());
-    nodes.forEach(node ->
-        node.limits()
-            .enable(table -> !ReservedGroups.has(table), this::owner, startupState.enforces()));
-    nodes.forEach(node -> node.limits().markInternal(this::isInternal));
-    return new TableAdmission(
-        buckets,
-        environment.clock(),
-        startupState.enforces(),
-        () -> nodes.limits(),
-        options.telemetry());
-  }
-
   private Dispatcher operations(
       TableService tables,
       GlobalWiring global,
@@ -395,10 +400,8 @@ final class Wiring {
       TableAdmission admission,
       Monitoring monitoring) {
     Tasks tasks = environment.tasks();
-    StreamReader streams =
-        new StreamReader(catalogue, autoadmin.deleted(), router, environment.clock());
     List<Operation> all = onItems(items, transactions);
-    all.addAll(StreamOperations.of(streams, arns, tasks));
+    all.addAll(StreamOperations.of(triggers.context().streams(), arns, tasks));
     PolicyRules policies =
         new PolicyRules(
             options.endpoint().requiresAccessKey(), startupState.version(), iam.authorizer());
@@ -412,6 +415,9 @@ final class Wiring {
         BackupOperations.of(
             tables, archiving == null ? null : archiving.forBackups(autoadmin, router)));
     control.addAll(transferOperations(tables, policies));
+    control.addAll(
+        TriggerOperations.of(
+            triggers, iam.authorizer(), startupState.version(), tables.ids()::table));
     control.addAll(ScalingOperations.of(environment, catalogue, autoadmin.scalingStore(), arns));
     control.addAll(
         AdminOperations.of(
@@ -531,24 +537,6 @@ final class Wiring {
                 isMultiProcess));
     monitoring.start(runner, () -> rules.evaluate(fleet.verdicts().recent()));
     return lifecycle.add(monitoring);
-  }
-
-  private long owner(long number) {
-    @Nullable Table table = catalogue.owner(number);
-    return table == null ? 0 : table.id();
-  }
-
-  private boolean isInternal(long number) {
-    @Nullable Table table = catalogue.owner(number);
-    return table != null && table.isInternal();
-  }
-
-  /// Returns the age of the table that has the given ID or owns the index with that ID.
-  private long ageSeconds(long number) {
-    @Nullable Table table = catalogue.owner(number);
-    long millis =
-        table == null ? 0 : environment.clock().wallMillis() - table.identity().createdMillis();
-    return TimeUnit.MILLISECONDS.toSeconds(Math.max(0, millis));
   }
 
   /// Whether this process stores replicas. A router-only process belongs to no replica zone.

@@ -79,7 +79,7 @@ final class Blueprint {
     allow("replication.storagenode", "replication.replica", "cluster.memds");
 
     allow("service.transaction", "cluster.router");
-    allow("service.stream", "cluster.catalogue");
+    allow("service.stream", "cluster.catalogue", "data.stream");
     allow("service.expiry", "replication.storagenode", "cluster.catalogue");
     allow("service.index", "replication.storagenode", "cluster.catalogue");
     allow("service.archive", "replication.storagenode", "cluster.catalogue", "service.transaction");
@@ -134,7 +134,8 @@ final class Blueprint {
         "control.autoadmin",
         "control.health",
         "frontend.api.admin",
-        "service.archive");
+        "service.archive",
+        "service.stream");
     allow(
         "control.recovery",
         "control.autoadmin.table",
@@ -142,6 +143,8 @@ final class Blueprint {
         "service.globaltable.peer");
     allow("control.testing", "frontend.api.item", "frontend.api.admin", "replication.storagenode");
     allow("control.availability", "frontend.api");
+    allow("control.trigger", "control.availability", "control.membership", "frontend.api.stream");
+    allow("control.trigger.api", "control.trigger", "frontend.api.admin");
     allow("control.alarm", "control.availability", "control.membership");
     allow("control.activity", "control.availability", "control.membership");
     allow("control.slow", "control.membership", "frontend.api.admin");
@@ -203,6 +206,8 @@ final class Blueprint {
     LIBRARIES.put(
         "tools.jackson",
         Set.of(
+            "control.trigger",
+            "frontend.http",
             "frontend.api",
             "frontend.format",
             "frontend.auth",
@@ -212,6 +217,7 @@ final class Blueprint {
             "tools.client",
             "tools.push",
             "tools.transfer"));
+    LIBRARIES.put("software.amazon.event.ruler", Set.of("control.trigger"));
     LIBRARIES.put("picocli", Set.of("tools.cli", "tools.bench"));
     LIBRARIES.put("io.micrometer", Set.of("platform.telemetry", "frontend.http", "node"));
     LIBRARIES.put("io.prometheus", Set.of("platform.telemetry"));

@@ -48,6 +48,7 @@ class SettingsReaderTest {
                     Duration.ofDays(1),
                     (4L << 20) * Runtime.getRuntime().availableProcessors()),
                 new BucketSettings(Map.of(), Path.of("evenkeel-data", "buckets").toAbsolutePath()),
+                new FunctionSettings(Map.of(), Duration.ofMinutes(1), 64),
                 null,
                 null,
                 Set.of(),

@@ -34,6 +34,8 @@ class GoldenFilesTest {
               "ApiException.Kind.(IAM_LIMIT_EXCEEDED|MALFORMED_POLICY_DOCUMENT)",
               "ApiException.Kind.(INVALID_IDENTITY_TOKEN|IDP_COMMUNICATION_ERROR)",
               "ApiException.Kind.(PACKED_POLICY_TOO_LARGE|KEY_NOT_FOUND)",
+              // Only the request router creates the errors of Lambda.
+              "ApiException.Kind.(INVALID_PARAMETER_VALUE|MAPPING_NOT_FOUND|RESOURCE_CONFLICT)",
               // Only the request router creates these errors of exports and imports.
               "ApiException.Kind.(EXPORT_CONFLICT|IMPORT_CONFLICT|INVALID_EXPORT_TIME)",
               // The caller detects these failures itself.

@@ -30,6 +30,8 @@ final class SystemRecordSamples {
           Map.entry("last-backup/*", "cluster.catalogue.BackupStore#FINAL_BACKUP_TIME"),
           Map.entry("restored/*/*", "cluster.catalogue.RestoreReceipts#CODEC"),
           Map.entry("scaling/*", "cluster.catalogue.ScalingStore#CODEC"),
+          Map.entry("trigger/*", "cluster.catalogue.TriggerStore#CODEC"),
+          Map.entry("trigger-hosts", "control.trigger.CopyGuard#CODEC"),
           Map.entry("cluster-version", "cluster.catalogue.ClusterVersion#CODEC"),
           Map.entry("archive-timeline", "cluster.catalogue.RegionHistory#TIMELINE"),
           Map.entry("history", "cluster.catalogue.RegionHistory#CODEC"),

@@ -14,7 +14,8 @@ public enum Guarantee {
   DERIVED("Indexes, streams and TTL follow the table"),
   EXACT("A copy equals the table at the time it reports"),
   JOBS_END("Every job ends"),
-  HONEST("Healthy means restorable");
+  HONEST("Healthy means restorable"),
+  TRIGGERED("A trigger delivers every change");
 
   private final String title;
 

@@ -134,21 +134,25 @@ public final class ReplicaView {
   ///
   /// @param records the key and the new value of each record of a put
   public void checkStream(List<Map.Entry<String, String>> records, Period period) {
+    checkChanges(records, period, Guarantee.DERIVED);
+  }
+
+  void checkChanges(List<Map.Entry<String, String>> records, Period period, Guarantee promise) {
     Set<Write> seen = new HashSet<>();
     Map<String, Write> latest = new HashMap<>();
     for (Map.Entry<String, String> record : records) {
       Write write = put(record.getKey(), record.getValue());
       @Nullable Write previous = latest.put(write.key, write);
-      Guarantee.DERIVED.require(seen.add(write), "the stream of", this, "repeats", write);
+      promise.require(seen.add(write), "the stream of", this, "repeats", write);
       if (previous != null && previous.beats(write)) {
-        throw Guarantee.DERIVED.violation("the stream of", this, "has", write, "after", previous);
+        throw promise.violation("the stream of", this, "has", write, "after", previous);
       }
     }
     dataset
         .writes()
         .filter(each -> each.origin == this && each.value != null)
         .filter(each -> each.sent > period.from() && each.acknowledged < period.to())
-        .forEach(each -> Guarantee.DERIVED.require(seen.contains(each), "the stream lacks", each));
+        .forEach(each -> promise.require(seen.contains(each), "the stream lacks", each));
   }
 
   /// Returns the put that explains a value, or null for an absence that has an explanation.

@@ -165,9 +165,21 @@ public record AccessClient(URI endpoint, String id, String secret, String token,
     return form.toString();
   }
 
+  /// Calls Lambda's REST API.
+  public Result lambda(String method, String path, String json) {
+    return send("lambda", method, path, Map.of(), json.replace('\'', '"'));
+  }
+
   private Result send(String service, Map<String, String> headers, String body) {
+    return send(service, "POST", "/", headers, body);
+  }
+
+  private Result send(
+      String service, String method, String path, Map<String, String> headers, String body) {
     SdkHttpRequest.Builder unsigned =
-        SdkHttpRequest.builder().uri(endpoint.resolve("/")).method(SdkHttpMethod.POST);
+        SdkHttpRequest.builder()
+            .uri(endpoint.resolve(path))
+            .method(SdkHttpMethod.fromValue(method));
     headers.forEach(unsigned::putHeader);
     SdkHttpRequest signed =
         id.isEmpty()
@@ -189,8 +201,8 @@ public record AccessClient(URI endpoint, String id, String secret, String token,
                                 : region))
                 .request();
     HttpRequest.Builder request =
-        HttpRequest.newBuilder(endpoint.resolve("/"))
-            .POST(HttpRequest.BodyPublishers.ofString(body));
+        HttpRequest.newBuilder(endpoint.resolve(path))
+            .method(method, HttpRequest.BodyPublishers.ofString(body));
     signed.forEachHeader((name, values) -> {
       if (!name.equalsIgnoreCase("Host")) {
         request.header(name, values.getFirst());

@@ -5,6 +5,7 @@ import dev.evenkeel.control.alarm.BudgetRules;
 import dev.evenkeel.control.monitor.MonitoringOptions;
 import dev.evenkeel.control.status.HealthMonitor;
 import dev.evenkeel.control.status.RegionHealth;
+import dev.evenkeel.control.trigger.TriggerOptions;
 import dev.evenkeel.data.model.CapacityMode;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.monitoring.AlarmReceiver;
@@ -59,6 +60,7 @@ public final class DatabaseBuilder {
   private ScrubOptions scrub =
       new ScrubOptions(Duration.ofDays(1), Long.MAX_VALUE, ScrubOptions.POLL_INTERVAL);
   private ArchiveWiring.@Nullable Options archive;
+  private TriggerOptions triggers = TriggerOptions.NONE;
   private MonitoringOptions monitoring = monitoring(Duration.ZERO, null);
 
   private GlobalWiring.Options global =
@@ -157,6 +159,11 @@ public final class DatabaseBuilder {
     return this;
   }
 
+  public DatabaseBuilder withTriggers(TriggerOptions options) {
+    triggers = options;
+    return this;
+  }
+
   public DatabaseBuilder withCapacity(CapacityMode mode) {
     capacity = mode;
     return this;
@@ -188,6 +195,7 @@ public final class DatabaseBuilder {
         monitoring,
         iam(),
         global,
+        triggers,
         false);
   }
 

@@ -40,12 +40,14 @@ class DocumentedMetricsTest {
   private static final Pattern FULL_NAME = Pattern.compile("\\bevenkeel_[a-z_]+\\b");
   private static final Pattern QUOTED = Pattern.compile("`([a-z]+(?:_[a-z]+)+)[`{]");
 
-  /// These exist only while an alarm fires, a canary runs or traces are sent.
+  /// These exist only while an alarm fires, a canary or a trigger runs, or traces are sent.
   private static final Set<String> CONDITIONAL =
       Set.of(
           "evenkeel_alarm_firing",
           "evenkeel_canary_success_ratio",
-          "evenkeel_traces_dropped_total");
+          "evenkeel_traces_dropped_total",
+          "evenkeel_trigger_failing",
+          "evenkeel_trigger_lag_seconds");
 
   private static final Set<String> OF_PYTEST_PLUGIN =
       Set.of("evenkeel_args", "evenkeel_init", "evenkeel_server");

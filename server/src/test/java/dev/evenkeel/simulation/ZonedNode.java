@@ -70,6 +70,9 @@ public final class ZonedNode {
   /// Set by a recovery, so that other runs count only their own requests to the archive.
   boolean checksFence;
 
+  /// Changes whenever the data directory is copied.
+  private String fingerprint = "original";
+
   /// The time until which the machine has no power.
   private long offUntilNanos;
 
@@ -292,6 +295,8 @@ public final class ZonedNode {
                   .withKeys(region.keys())
                   .withMonitoring(region.monitoring())
                   .withAffiliation(affiliation)
+                  .withTriggers(
+                      region.functions().options(number, environment.tasks(), fingerprint))
                   .withGlobal(region.global(environment))
                   .withArchive(archive, region.archived(), ScratchStore::inMemory)
                   .options());
@@ -459,8 +464,14 @@ public final class ZonedNode {
         membership == null ? null : new Membership(membership));
   }
 
-  void putBack(RegionCopy.Directory copy) {
+  /// Copies the data directory to another disk, and continues from there.
+  public void moveDirectory() {
     requireStopped();
+    fingerprint = "copied at " + region.simulator().nowNanos();
+  }
+
+  void putBack(RegionCopy.Directory copy) {
+    moveDirectory();
     machine.disk().putBack(copy.disk());
     machine.store().putBack(copy.store());
     cluster = copy.cluster();

@@ -128,6 +128,7 @@ public final class ZonedRegion implements FaultTarget {
   private ArchiveOptions archived = ARCHIVED;
   private final SimulatedNetwork network;
   private final Zones zones;
+  private final SimulatedFunctions functions;
   private final SortedMap<Integer, ZonedNode> nodes = new TreeMap<>();
   private final List<Consumer<SimulatedNode<Database>>> beforeStart = new ArrayList<>();
   private StorageOptions storage = STORAGE;
@@ -166,6 +167,7 @@ public final class ZonedRegion implements FaultTarget {
     this.simulator = simulator;
     this.random = simulator.stream("region");
     this.log = log;
+    this.functions = new SimulatedFunctions(simulator);
     this.telemetry = telemetry;
     this.probes = telemetry.probes();
     this.scrubFindsNothing = ScrubFindsNothing.watch(simulator, probes);
@@ -278,6 +280,10 @@ public final class ZonedRegion implements FaultTarget {
 
   public String name() {
     return name;
+  }
+
+  public SimulatedFunctions functions() {
+    return functions;
   }
 
   /// Connects the region to others. Takes effect when a node next starts.

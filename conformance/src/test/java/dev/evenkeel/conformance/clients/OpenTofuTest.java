@@ -79,6 +79,20 @@ class OpenTofuTest {
     }
   }
 
+  @Test
+  void createsChangesAndDestroysATrigger(@TempDir Path directory) throws Exception {
+    try (SecuredNode node = new SecuredNode(directory, REGION)) {
+      Tool tofu = initialize(node, directory, "trigger.tf");
+      List<String> list = List.of("aws", "lambda", "list-event-source-mappings");
+      for (String change : List.of("-var=is_changed=false", "-var=is_changed=true")) {
+        assertThat(run(tofu, "apply", "-auto-approve", change)).contains("0 destroyed");
+        run(tofu, "plan", "-detailed-exitcode", change);
+      }
+      assertThat(tofu.run(TIMEOUT, list).orFail().output()).contains("Disabled", "s3:::failed");
+      assertThat(run(tofu, "destroy", "-auto-approve")).contains("2 destroyed");
+    }
+  }
+
   private static Tool initialize(SecuredNode node, Path directory, String file) throws Exception {
     Tool.in(directory).require("OpenTofu is not installed", TIMEOUT, List.of("tofu", "version"));
     Files.copy(Path.of("src/test/applications/opentofu", file), directory.resolve(file));

@@ -84,7 +84,7 @@ public final class ItemFields {
     return M.of(values);
   }
 
-  BinaryItem toItem() {
+  public BinaryItem toItem() {
     return BinaryItem.of(values);
   }
 

@@ -21,12 +21,12 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param scrub returns the unresolved findings of scrub
 /// @param archive returns the problems of the archive
-/// @param replication returns the symptoms of global tables
+/// @param features each returns the symptoms of a feature, such as global tables
 public record OperationalRules(
     RegionView region,
     Supplier<List<Problem>> scrub,
     Supplier<List<Problem>> archive,
-    Supplier<List<Symptom>> replication) {
+    List<Supplier<List<Symptom>>> features) {
   /// The clock offset above which a problem is reported.
   public static final Duration CLOCK_OFFSET_MAX = Duration.ofSeconds(10);
 
@@ -67,7 +67,7 @@ public record OperationalRules(
         "the archive is full, unreachable or damaged; check 'evenkeel status'",
         symptoms);
     region.peers().stable().forEach((node, status) -> addOfNode(node, status, symptoms));
-    symptoms.addAll(replication.get());
+    features.forEach(feature -> symptoms.addAll(feature.get()));
     return new Findings(symptoms, isKnown, outage);
   }
 

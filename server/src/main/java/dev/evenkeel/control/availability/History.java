@@ -1,16 +1,11 @@
 package dev.evenkeel.control.availability;
 
 import dev.evenkeel.cluster.catalogue.ItemFields;
-import dev.evenkeel.cluster.catalogue.SystemPartition;
-import dev.evenkeel.cluster.message.ItemWrite;
 import dev.evenkeel.cluster.message.Page;
 import dev.evenkeel.cluster.message.PageRead;
-import dev.evenkeel.cluster.message.ReadOutcome;
-import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.codec.StoredKeys;
-import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.AttributeValue.Bytes;
 import dev.evenkeel.data.model.InternalTable;
@@ -33,7 +28,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /// Stores one [WindowRecord] per table and window in [InternalTable#AVAILABILITY]. TTL deletes old
@@ -103,7 +97,8 @@ public record History(
       List<WindowSegment> segments,
       SortedSet<String> expected)
       throws IOException {
-    @Nullable BinaryItem item = get(schema, table, window);
+    InternalItems items = new InternalItems(router, schema, "the availability history");
+    @Nullable BinaryItem item = items.get(partitionKey(table), sortKey(window));
     WindowRecord before = item == null ? WindowRecord.EMPTY : decode(item);
     WindowRecord after = before.expecting(expected);
     for (WindowSegment segment : segments) {
@@ -121,30 +116,10 @@ public record History(
     attributes.put(InternalTable.SORT_KEY, sortKey(window));
     attributes.put(InternalTable.EXPIRY, AttributeValue.N.of(expiry));
     attributes.put(RECORD, new AttributeValue.B(new Bytes(after.encode())));
-    CompletableFuture<WriteOutcome> outcome = new CompletableFuture<>();
-    router.write(
-        new ItemWrite(
-            schema,
-            partitionKey(table),
-            sortKey(window),
-            SystemPartition.isAsExpected(item, RECORD),
-            new ItemWrite.Change.Put(BinaryItem.of(attributes))),
-        outcome::complete);
-    switch (outcome.join()) {
-      case WriteOutcome.Applied _ -> {}
+    if (!items.putIf(BinaryItem.of(attributes), item)) {
       // Another monitor has changed the record.
-      case WriteOutcome.ConditionFailed _ -> update(schema, table, window, segments, expected);
-      default -> throw ApiException.internal("the availability history cannot be written now");
+      update(schema, table, window, segments, expected);
     }
-  }
-
-  private @Nullable BinaryItem get(TableSchema schema, String table, long window) {
-    CompletableFuture<ReadOutcome> outcome = new CompletableFuture<>();
-    router.read(schema, partitionKey(table), sortKey(window), true, outcome::complete);
-    if (outcome.join() instanceof ReadOutcome.Item(var item)) {
-      return item;
-    }
-    throw ApiException.internal("the availability history cannot be read now");
   }
 
   /// The table accepts ordinary writes, so an item may be anything.

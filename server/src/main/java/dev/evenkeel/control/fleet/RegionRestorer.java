@@ -4,6 +4,7 @@ import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.IamStore;
 import dev.evenkeel.cluster.catalogue.ScalingStore;
 import dev.evenkeel.cluster.catalogue.SystemTableSnapshot;
+import dev.evenkeel.cluster.catalogue.TriggerStore;
 import dev.evenkeel.control.autoadmin.Autoadmin;
 import dev.evenkeel.control.autoadmin.table.LedgerBootstrap;
 import dev.evenkeel.data.model.ApiException;
@@ -19,11 +20,13 @@ import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.data.model.TableStreams;
+import dev.evenkeel.data.model.Trigger;
 import dev.evenkeel.frontend.api.Arns;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.service.archive.ArchivedRegions;
 import dev.evenkeel.service.archive.LostRegion;
 import dev.evenkeel.service.archive.RegionState;
+import dev.evenkeel.service.stream.TableStream;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -31,6 +34,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -43,10 +47,12 @@ public final class RegionRestorer {
   private final ArchivedRegions archive;
   private final Arns arns;
   private final IamStore identities;
+  private final BiConsumer<Trigger, String> triggers;
 
   /// Returns the ID of this region's timeline.
   private final Supplier<String> ownId;
 
+  /// @param triggers restores a trigger for the stream with the given ARN
   public RegionRestorer(
       Environment environment,
       Catalogue catalogue,
@@ -54,8 +60,10 @@ public final class RegionRestorer {
       ArchivedRegions archive,
       Arns arns,
       IamStore identities,
+      BiConsumer<Trigger, String> triggers,
       Supplier<String> ownId) {
     this.identities = identities;
+    this.triggers = triggers;
     this.environment = environment;
     this.catalogue = catalogue;
     this.autoadmin = autoadmin;
@@ -89,13 +97,15 @@ public final class RegionRestorer {
     RestoredResources resources =
         new RestoredResources(catalogue, identities, autoadmin.backups(), atMillis, isDryRun);
     resources.restoreIamAndBackups(newest, system.tables(), archive);
+    ScalingStore scalings = new ScalingStore(system);
+    List<Trigger> sourceTriggers = new TriggerStore(system).all();
     List<String> names = new ArrayList<>();
     List<String> skipped = new ArrayList<>();
     for (Table table : system.tables()) {
       Backup.@Nullable Moment moment = state.moments().get(table.id());
       @Nullable String reason =
           moment != null
-              ? resources.restore(table, () -> begin(table, moment, new ScalingStore(system)))
+              ? resources.restore(table, () -> begin(table, moment, scalings, sourceTriggers))
               : state.losses().getOrDefault(table.id(), "was " + table.visibleStatus());
       if (reason == null) {
         names.add(table.name());
@@ -188,7 +198,11 @@ public final class RegionRestorer {
     return withTables;
   }
 
-  private void begin(Table source, Backup.Moment moment, ScalingStore sourceScalings) {
+  private void begin(
+      Table source,
+      Backup.Moment moment,
+      ScalingStore sourceScalings,
+      List<Trigger> sourceTriggers) {
     long now = environment.clock().wallMillis();
     Backup backup = Backup.asOf(moment, Backup.newId(now, source.id()), source, now);
     autoadmin.backups().add(backup);
@@ -218,7 +232,18 @@ public final class RegionRestorer {
             RestoreState.started(backup, "", source.arn(), moment.micros() / 1_000));
     // The table comes last, because a repeated restore skips the tables that exist.
     ProvisionedUnits.of(table).forEach(units -> scale(units, source, sourceScalings));
+    for (Trigger trigger : sourceTriggers) {
+      if (trigger.state() != Trigger.State.DELETING && trigger.streamArn().equals(stream(source))) {
+        triggers.accept(trigger, stream(table));
+      }
+    }
     catalogue.create(table);
+  }
+
+  /// Returns the ARN of the table's current stream, or an empty string.
+  private static String stream(Table table) {
+    @Nullable StreamSettings stream = table.derivedState().streams().current();
+    return stream == null ? "" : TableStream.arn(table.arn(), stream.label());
   }
 
   /// Copies the auto scaling settings of the source table, or of its index with the same name.

@@ -87,7 +87,11 @@ public final class ApiException extends ExpectedException {
     IDP_COMMUNICATION_ERROR("IDPCommunicationError", "", 400),
     PACKED_POLICY_TOO_LARGE("PackedPolicyTooLarge", "", 400),
     // A KMS error.
-    KEY_NOT_FOUND("NotFoundException", "", 400);
+    KEY_NOT_FOUND("NotFoundException", "", 400),
+    // Lambda errors.
+    INVALID_PARAMETER_VALUE("InvalidParameterValueException", "", 400),
+    MAPPING_NOT_FOUND("ResourceNotFoundException", "", 404),
+    RESOURCE_CONFLICT("ResourceConflictException", "", 409);
 
     private final String shape;
     private final String prefix;

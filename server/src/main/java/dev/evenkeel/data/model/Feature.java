@@ -36,7 +36,8 @@ public enum Feature {
   ITEM_DELTAS(4, "storing old images as deltas"),
   SESSION_TAGS(4, "session tags"),
   LANES(4, "several connections between two nodes"),
-  APPLIED_BOUNDS(4, "capacity outside the bounds of a scalable target");
+  APPLIED_BOUNDS(4, "capacity outside the bounds of a scalable target"),
+  TRIGGERS(4, "triggers");
 
   /// The version of a cluster that has never been finalized, and the oldest that this release
   /// supports.

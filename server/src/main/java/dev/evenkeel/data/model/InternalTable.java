@@ -9,7 +9,10 @@ public enum InternalTable {
   CANARY("evenkeel.internal.canary"),
 
   /// The availability of each table in past windows.
-  AVAILABILITY("evenkeel.internal.availability");
+  AVAILABILITY("evenkeel.internal.availability"),
+
+  /// The position of each trigger in each shard.
+  TRIGGERS("evenkeel.internal.triggers");
 
   // The attributes that all internal tables have.
   public static final String PARTITION_KEY = "p";
@@ -36,6 +39,8 @@ public enum InternalTable {
   }
 
   public static boolean isName(String name) {
-    return name.equals(CANARY.tableName) || name.equals(AVAILABILITY.tableName);
+    return name.equals(CANARY.tableName)
+        || name.equals(AVAILABILITY.tableName)
+        || name.equals(TRIGGERS.tableName);
   }
 }

@@ -24,6 +24,7 @@ public enum AlarmKind {
   REPLICATION_STALLED("ReplicationStalled", true, 120),
   REPLICA_DAMAGE("ReplicaDamage", true, 0),
   REPLICA_UNVERIFIED("ReplicaUnverified", false, 0),
+  TRIGGER_STALLED("TriggerStalled", false, 0),
   /// Raised only on request. It pages, so that it takes the route of a real page.
   TEST_PAGE("TestPage", true, 0);
 

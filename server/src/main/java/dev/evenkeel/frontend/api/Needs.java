@@ -40,19 +40,23 @@ public final class Needs {
     resource("*");
   }
 
+  /// Returns a declaration for another action than the operation's own.
+  public Needs withAction(String action) {
+    return new Needs(authorizer, origin, action, sink);
+  }
+
   /// Requires an action on a resource that has no tags and no policy.
   public void resource(String arn) {
-    sink.accept(new Access(ownAction, arn, null, authorizer.context(origin)));
+    resource(arn, Context.EMPTY);
+  }
+
+  public void resource(String arn, Context keys) {
+    sink.accept(new Access(ownAction, arn, null, keys.or(authorizer.context(origin))));
   }
 
   /// Requires an action on a resource of a related service.
   public void resource(String service, String resource, Context keys) {
-    sink.accept(
-        new Access(
-            ownAction,
-            authorizer.arns().of(service, resource),
-            null,
-            keys.or(authorizer.context(origin))));
+    resource(authorizer.arns().of(service, resource), keys);
   }
 
   /// Requires the permission to list resources.

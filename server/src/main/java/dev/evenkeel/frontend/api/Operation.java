@@ -10,6 +10,9 @@ public interface Operation {
   /// The `X-Amz-Target` service prefix that most operations use.
   String DYNAMODB = "DynamoDB_20120810";
 
+  /// The service prefix of Lambda's operations, which AWS serves only through REST paths.
+  String LAMBDA = "AWSLambda_20150331";
+
   /// Returns the part of `X-Amz-Target` before the dot.
   default String service() {
     return DYNAMODB;

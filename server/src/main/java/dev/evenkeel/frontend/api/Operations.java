@@ -31,6 +31,8 @@ public final class Operations implements Dispatcher {
           "dynamodb:",
           "AnyScaleFrontendService",
           "application-autoscaling:",
+          Operation.LAMBDA,
+          "lambda:",
           "TrentService",
           "kms:",
           "EvenkeelAdmin_1",

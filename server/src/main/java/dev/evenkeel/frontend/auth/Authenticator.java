@@ -23,9 +23,13 @@ public interface Authenticator {
     Authenticator tables = new SignatureV4(credentials, Scope.tables(region), clock);
     Authenticator scaling = new SignatureV4(credentials, Scope.scaling(region), clock);
     Authenticator kms = new SignatureV4(credentials, Scope.kms(region), clock);
+    Authenticator lambda = new SignatureV4(credentials, Scope.lambda(region), clock);
     Authenticator pages = new SignatureV4(credentials, Scope.tables(Scope.ANY_REGION), clock);
     Authenticator identities = new SignatureV4(credentials, Scope.IDENTITIES, clock);
     return (head, body) -> {
+      if (head.isForLambda()) {
+        return lambda.authenticate(head, body);
+      }
       Authenticator service =
           switch (head.header("x-amz-target")) {
             // IAM and STS name the operation in the body.

@@ -23,4 +23,9 @@ public interface RequestHead {
 
   /// Returns the names of all headers. Their case is not normalized.
   Set<String> names();
+
+  /// Whether the path belongs to one of the versions of Lambda's REST API that Evenkeel serves.
+  default boolean isForLambda() {
+    return path().startsWith("/2015-03-31/") || path().startsWith("/2017-03-31/");
+  }
 }

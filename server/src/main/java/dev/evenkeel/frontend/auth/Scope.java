@@ -22,6 +22,10 @@ record Scope(String region, String service) {
     return new Scope(region, "application-autoscaling");
   }
 
+  static Scope lambda(String region) {
+    return new Scope(region, "lambda");
+  }
+
   static Scope kms(String region) {
     return new Scope(region, "kms");
   }

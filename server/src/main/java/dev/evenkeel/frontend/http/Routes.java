@@ -2,6 +2,7 @@ package dev.evenkeel.frontend.http;
 
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.monitoring.DataOperations;
+import dev.evenkeel.frontend.api.Caller;
 import dev.evenkeel.frontend.api.Dispatcher;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.admin.AdminOperations;
@@ -92,6 +93,8 @@ final class Routes {
       consoleCall(exchange, head, body, backend);
     } else if (method.equals(HttpMethod.OPTIONS)) {
       exchange.allowPreflight(preflight(request.headers()));
+    } else if (head.isForLambda()) {
+      lambda(exchange, head, body, backend.regions().select(backend, head));
     } else if (!servePage(exchange, method, head, body)) {
       exchange.respond(NOT_FOUND, MediaTypes.XML, UNKNOWN);
     }
@@ -138,8 +141,9 @@ final class Routes {
     String target =
         new String(body, 0, Math.min(body.length, FORM_BYTES_MAX), StandardCharsets.ISO_8859_1);
     String operation = gate.identities().operation(target);
-    if (begin(exchange, gate.identities(), operation)
+    if (begin(exchange, exchange, gate.identities(), operation)
         && authenticate(
+            exchange,
             exchange,
             head,
             gate.identities(),
@@ -149,12 +153,32 @@ final class Routes {
     }
   }
 
+  /// Serves event source mappings, whose requests name the operation by method and path.
+  private void lambda(Exchange exchange, ParsedHead head, byte[] body, Backend backend) {
+    LambdaRequest request = new LambdaRequest(head);
+    Caller caller = request.caller(exchange);
+    Dispatcher dispatcher = backend.dispatcher();
+    String operation = dispatcher.operation(request.target());
+    Supplier<Principal> signer = () -> backend.gate().authenticator().authenticate(head, body);
+    Runnable call =
+        () -> {
+          if (authenticate(exchange, caller, head, dispatcher, operation, signer)) {
+            dispatcher.dispatch(operation, request.input(body), caller);
+          }
+        };
+    if (begin(exchange, caller, dispatcher, operation)) {
+      exchange.offload(() -> guarded(exchange, dispatcher, operation, call));
+    }
+  }
+
   /// Starts counting a request. Returns false if it has been rejected.
-  private boolean begin(Exchange exchange, Dispatcher dispatcher, String operation) {
+  ///
+  /// @param caller passes a response on to the exchange
+  private boolean begin(Exchange exchange, Caller caller, Dispatcher dispatcher, String operation) {
     boolean known = !operation.isEmpty();
     exchange.start(loop.meter(known ? operation : UNKNOWN_OPERATION), loop.nanos());
     if (!known) {
-      exchange.accept(dispatcher.error(ApiException.of(ApiException.Kind.UNKNOWN_OPERATION, null)));
+      caller.accept(dispatcher.error(ApiException.of(ApiException.Kind.UNKNOWN_OPERATION, null)));
     }
     return known;
   }
@@ -162,6 +186,7 @@ final class Routes {
   /// Returns false if the request has been rejected. May run on any thread.
   private boolean authenticate(
       Exchange exchange,
+      Caller caller,
       ParsedHead head,
       Dispatcher dispatcher,
       String operation,
@@ -173,7 +198,7 @@ final class Routes {
       return true;
     } catch (ApiException error) {
       exchange.setPrincipal(loop.service().backend().gate().sessions().claimant(head));
-      dispatcher.deny(operation, error, exchange);
+      dispatcher.deny(operation, error, caller);
       return false;
     }
   }
@@ -231,17 +256,17 @@ final class Routes {
     }
 
     void serve(ParsedHead head, byte[] body, Authenticator authenticator) {
-      if (!begin(exchange, dispatcher, operation)) {
+      if (!begin(exchange, exchange, dispatcher, operation)) {
         return;
       }
       Supplier<Principal> signer = () -> authenticator.authenticate(head, body);
       if (body.length >= OFFLOADED_HASH_BYTES_MIN) {
         offload(() -> {
-          if (authenticate(exchange, head, dispatcher, operation, signer)) {
+          if (authenticate(exchange, exchange, head, dispatcher, operation, signer)) {
             loop.execute(() -> decode(head, body));
           }
         });
-      } else if (authenticate(exchange, head, dispatcher, operation, signer)) {
+      } else if (authenticate(exchange, exchange, head, dispatcher, operation, signer)) {
         decode(head, body);
       }
     }

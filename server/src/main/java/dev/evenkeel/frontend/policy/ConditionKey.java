@@ -68,6 +68,7 @@ public record ConditionKey(Kind kind, String suffix) {
     TRANSITIVE_TAG_KEYS("sts:TransitiveTagKeys"),
     SERVICE_NAMESPACE("application-autoscaling:service-namespace"),
     SCALABLE_DIMENSION("application-autoscaling:scalable-dimension"),
+    FUNCTION_ARN("lambda:FunctionArn"),
     /// A key that is absent from every request.
     UNSET("");
 

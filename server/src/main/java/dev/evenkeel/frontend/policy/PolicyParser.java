@@ -34,6 +34,16 @@ final class PolicyParser {
   private static final Pattern ACTION = Pattern.compile("\\*|[a-z0-9-]+:[a-z0-9*?]+");
   private static final Pattern OWN_ACTION =
       Pattern.compile("\\*|(?:dynamodb|evenkeel|iam|sts|application-autoscaling):.*");
+  private static final List<String> LAMBDA_ACTIONS =
+      List.of(
+          "lambda:createeventsourcemapping",
+          "lambda:deleteeventsourcemapping",
+          "lambda:geteventsourcemapping",
+          "lambda:listeventsourcemappings",
+          "lambda:listtags",
+          "lambda:tagresource",
+          "lambda:untagresource",
+          "lambda:updateeventsourcemapping");
 
   private static final Pattern ONE_SCALABLE_TARGET =
       Pattern.compile("arn:[^:]*:application-autoscaling:.*/(?!\\*$).*");
@@ -96,17 +106,39 @@ final class PolicyParser {
       isRelevant |= OWN_ACTION.matcher(lower).matches();
       globs.add(Glob.of(lower));
     }
-    if (!isRelevant) {
-      return Optional.empty();
+    Statement.Selection<Glob> selected = new Statement.Selection<>(globs, actions.isNegated());
+    if (isRelevant) {
+      return Optional.of(statement(given, label, isDeny, selected));
     }
-    return Optional.of(
-        new Statement(
-            label,
-            isDeny,
-            principals(given, isDeny),
-            new Statement.Selection<>(globs, actions.isNegated()),
-            resources(given),
-            conditions(given.get("Condition"), isDeny)));
+    boolean isOfLambda =
+        globs.stream().anyMatch(glob -> LAMBDA_ACTIONS.stream().anyMatch(glob::matches));
+    return isOfLambda ? lambdaStatement(given, label, isDeny, selected) : Optional.empty();
+  }
+
+  private Statement statement(
+      Map<?, ?> given, String label, boolean isDeny, Statement.Selection<Glob> actions)
+      throws InvalidPolicyException {
+    return new Statement(
+        label,
+        isDeny,
+        principals(given, isDeny),
+        actions,
+        resources(given),
+        conditions(given.get("Condition"), isDeny));
+  }
+
+  /// Earlier releases have stored policies without checking their statements about Lambda. Those
+  /// that cannot be evaluated therefore stay valid, and allow as little as they could.
+  private Optional<Statement> lambdaStatement(
+      Map<?, ?> given, String label, boolean isDeny, Statement.Selection<Glob> actions) {
+    try {
+      return Optional.of(statement(given, label, isDeny, actions));
+    } catch (InvalidPolicyException _) {
+      Statement.Selection<Template> all = new Statement.Selection<>(List.of(), true);
+      return isDeny
+          ? Optional.of(new Statement(label, true, null, actions, all, List.of()))
+          : Optional.empty();
+    }
   }
 
   private Statement.Selection<Template> resources(Map<?, ?> given) throws InvalidPolicyException {

@@ -44,6 +44,9 @@ public final class DataDirectory implements AutoCloseable {
 
   static final String LOCK = "lock";
 
+  /// An empty file that never changes.
+  private static final String FINGERPRINT = "fingerprint";
+
   /// Name of the access key directory, which may exist before the first start.
   public static final String KEYS = "keys";
 
@@ -106,6 +109,21 @@ public final class DataDirectory implements AutoCloseable {
       return new DataDirectory(path, lockFile);
     } catch (IOException e) {
       throw unusable(path, e);
+    }
+  }
+
+  /// Returns a text that differs for every copy of the directory's files, or an empty string if the
+  /// disk is too full for that. Moving the directory within its file system does not change it.
+  public String fingerprint() {
+    Path file = path.resolve(FINGERPRINT);
+    try {
+      if (!Files.exists(file)) {
+        Files.createFile(file);
+        DurableDirectories.sync(path);
+      }
+      return Files.getAttribute(file, "unix:ino") + " " + Files.getAttribute(file, "creationTime");
+    } catch (IOException _) {
+      return "";
     }
   }
 

@@ -156,7 +156,7 @@ public final class StreamReader {
         .toList();
   }
 
-  private static @Nullable String parentId(TableStream stream, long group) {
+  static @Nullable String parentId(TableStream stream, long group) {
     Long parent = stream.parent(group);
     return parent == null ? null : stream.shardId(parent);
   }
@@ -263,6 +263,13 @@ public final class StreamReader {
         };
     requireNotTrimmed(after, page);
     return new ShardIterator(stream.arn(), shardId, after, clock.wallMillis());
+  }
+
+  /// Returns the position before the first record that a shard ever had, or null if its partition
+  /// has not been configured with the stream.
+  @Nullable ChangePosition beginning(TableStream stream, String shardId) {
+    StreamSpan span = span(stream, page(group(stream, shardId), END, 1, BYTES_MAX));
+    return span == null ? null : before(next(span.start()));
   }
 
   /// Reads the records that follow an iterator.

@@ -79,6 +79,17 @@ public record TableStream(Table table, StreamSettings settings) {
     return groups;
   }
 
+  /// Whether the group's partition has not been split.
+  boolean isActive(long group) {
+    return partitioning().has(group);
+  }
+
+  /// Returns the active partition that has the lowest keys of the given current or former one.
+  public long firstDescendant(long group) {
+    @Nullable Split end = partitioning().end(group);
+    return end == null || isActive(group) ? group : firstDescendant(end.first());
+  }
+
   private Partitioning partitioning() {
     return table.schema().partitioning();
   }

@@ -29,6 +29,7 @@ import dev.evenkeel.tools.cli.admin.SlowCommand;
 import dev.evenkeel.tools.cli.admin.SplitCommand;
 import dev.evenkeel.tools.cli.admin.StatusCommand;
 import dev.evenkeel.tools.cli.admin.TransferCommand;
+import dev.evenkeel.tools.cli.admin.TriggerCommand;
 import dev.evenkeel.tools.cli.admin.TtlCommand;
 import dev.evenkeel.tools.cli.admin.UpgradeCommand;
 import dev.evenkeel.tools.cli.gameday.GameDayCommand;
@@ -156,6 +157,7 @@ public final class RootCommand implements Runnable {
     commands.add("export", () -> new ExportCommand(context));
     commands.add("dump", () -> new DumpCommand(launcher, context));
     commands.add("import-errors", () -> new ImportErrorsCommand(context));
+    commands.add("trigger", () -> TriggerCommand.line(context));
     commands.group("Cluster commands");
     commands.add("nodes", () -> new NodesCommand(context));
     commands.add("jobs", () -> new JobsCommand(context));

@@ -1,10 +1,13 @@
 package dev.evenkeel.tools.client;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 
 /// Helpers shared by all HTTP requests to a server.
@@ -34,6 +37,11 @@ public final class Connections {
     try (InputStream in = isSuccess ? connection.getInputStream() : connection.getErrorStream()) {
       return in == null ? new byte[0] : in.readAllBytes();
     }
+  }
+
+  /// Returns the `Authorization` header for the user name and password in a URL.
+  public static String basicAuthorization(URI url) {
+    return "Basic " + Base64.getEncoder().encodeToString(url.getUserInfo().getBytes(UTF_8));
   }
 
   /// Sets the headers that a signature covers.

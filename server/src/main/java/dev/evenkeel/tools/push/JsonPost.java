@@ -6,9 +6,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Base64;
 import javax.net.ssl.SSLException;
 
 /// Posts JSON to a URL. A user name and password in the URL are sent by basic authentication.
@@ -32,11 +30,7 @@ record JsonPost(URI url) {
       connection.setDoOutput(true);
       connection.setRequestProperty("Content-Type", "application/json");
       if (url.getUserInfo() != null) {
-        connection.setRequestProperty(
-            "Authorization",
-            "Basic "
-                + Base64.getEncoder()
-                    .encodeToString(url.getUserInfo().getBytes(StandardCharsets.UTF_8)));
+        connection.setRequestProperty("Authorization", Connections.basicAuthorization(url));
       }
       try (OutputStream out = connection.getOutputStream()) {
         out.write(body);

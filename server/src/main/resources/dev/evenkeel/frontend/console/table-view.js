@@ -16,6 +16,7 @@ import { Replicas } from './table/replicas.js';
 import { Tags } from './table/tags.js';
 import { Throughput } from './table/throughput.js';
 import { Traffic } from './table/traffic.js';
+import { Triggers } from './table/triggers.js';
 
 /**
  * @typedef {object} TabProps
@@ -31,7 +32,7 @@ import { Traffic } from './table/traffic.js';
 const AGAIN_MILLIS = 1000;
 
 /** @type {Record<string, (props: TabProps) => any>} */
-const TABS = { Items, Traffic, Partitions, Capacity: Throughput, Stream, Backups, Replicas, Tags, Settings };
+const TABS = { Items, Traffic, Partitions, Capacity: Throughput, Stream, Triggers, Backups, Replicas, Tags, Settings };
 
 /** @param {any} description */
 const isSettled = (description) => description.TableStatus === 'ACTIVE'

@@ -68,6 +68,7 @@ public final class AllFeaturesScenario {
         new NodeChanges(cluster).upgrade();
         all.sleep(2 * SECOND);
       }
+      cluster.triggers.ensure();
     }
   }
 
@@ -89,6 +90,7 @@ public final class AllFeaturesScenario {
     Cluster cluster = all.clusters.get(step.region());
     all.note(step.procedure() + " in " + cluster.name());
     step.procedure().run(cluster);
+    all.clusters.forEach(each -> each.triggers.ensure());
     if (all.random.nextBoolean()) {
       all.note("checking");
       all.clusters.forEach(this::check);
@@ -115,6 +117,7 @@ public final class AllFeaturesScenario {
     for (Cluster cluster : all.clusters) {
       check(cluster);
       all.any(cluster.tables.values()).checkDerivedData();
+      cluster.triggers.check();
       cluster.resources.checkRevoked();
       all.eventually(() -> {
         ClientResponse jobs = cluster.calls.ok("ListJobs", "{}");

@@ -4,6 +4,7 @@ import static dev.evenkeel.simulation.control.Calls.MILLI;
 
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.guarantees.Guarantee;
+import dev.evenkeel.guarantees.Period;
 import dev.evenkeel.guarantees.RegionClock;
 import dev.evenkeel.guarantees.ReplicaView;
 import dev.evenkeel.guarantees.Write;
@@ -258,14 +259,24 @@ final class CheckedTable {
       for (Map<String, AttributeValue> record : Responses.objects(page.json().get("Records"))) {
         Map<String, AttributeValue> item =
             Responses.members(Responses.members(record.get("dynamodb")).get("NewImage"));
-        if (!item.isEmpty() && Long.parseLong(text(item, "v").replaceAll("\\D", "")) > firstValue) {
+        if (isOwnValue(text(item, "v"))) {
           puts.add(Map.entry(text(item, "p"), text(item, "v")));
         }
       }
     }
+    view.checkStream(puts, retained(since));
+  }
+
+  /// Whether a value was written after this client had started.
+  boolean isOwnValue(String value) {
+    return !value.isEmpty() && Long.parseLong(value.replaceAll("\\D", "")) > firstValue;
+  }
+
+  /// Returns the part of the time since `from` whose records the stream still has.
+  Period retained(long from) {
     // The last readings of restarting nodes keep the cluster's clock in the previous day for a
     // moment.
-    view.checkStream(puts, all.since(Math.max(since, all.dayBegan + 5 * RegionClock.TOLERANCE)));
+    return all.since(Math.max(from, all.dayBegan + 5 * RegionClock.TOLERANCE));
   }
 
   static String text(Map<String, AttributeValue> item, String attribute) {

@@ -50,6 +50,7 @@ final class Cluster {
   final RegionClock clock;
   final SortedMap<String, CheckedTable> tables = new TreeMap<>();
   final Resources resources;
+  final CheckedTriggers triggers;
 
   /// All tables that the cluster has had in its current history.
   final List<CheckedTable> everUsed = new ArrayList<>();
@@ -90,6 +91,7 @@ final class Cluster {
             : deployment.world.connectOutbound(region, calls);
     this.clock = new RegionClock(SimulatedClock.WALL_MICROS_AT_START + deployment.advancedMicros());
     this.resources = new Resources(this);
+    this.triggers = new CheckedTriggers(this);
     region.clockError(deployment.advancedMicros());
     region.archiveAll(bucket.link);
     region.archiveOptions(

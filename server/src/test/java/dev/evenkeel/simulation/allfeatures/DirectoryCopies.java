@@ -56,6 +56,7 @@ final class DirectoryCopies {
     cluster.calls.startRegion();
     all.sleepUpTo(2 * SECOND);
     clone.region.nodes().forEach(ZonedNode::stop);
+    clone.triggers.requireSilence();
   }
 
   /// The operator gives up the region's writes since the copy, except those that another region
@@ -68,6 +69,7 @@ final class DirectoryCopies {
     all.others(cluster).forEach(other -> ReplicaChanges.noteReceived(other, cluster));
     cluster.global().view.lose();
     all.note("putting back " + copied);
+    cluster.triggers.expectCopy();
     copy.startIn(cluster.region);
 
     if (all.hasUnreliableClocks) {

@@ -47,6 +47,7 @@ final class QuorumLoss {
         new SimulatedRecovery(cluster.calls, nodes.subList(2, nodes.size()));
     Recovery.Plan plan = recovery.confirm(cluster.bucket.link());
     all.note("recovered: " + plan);
+    cluster.triggers.expectCopy();
     recovery.startSurvivors();
     recovery.bringBack(lost.subList(all.random.nextInt(2), 2));
     recovery.replaceLost();

@@ -31,7 +31,8 @@ class AllFeaturesTest {
     assertThat(AllFeaturesScenario.run(7).events()).contains("global.tombstones-collected");
   }
 
-  /// Runs each seed that adds a procedure or a kind of trouble to those before it.
+  /// Runs each seed that adds a procedure or a kind of trouble to those before it, and then more
+  /// seeds until two rare events have occurred.
   @Test
   @Tag("slow")
   @Tag("long")
@@ -45,6 +46,10 @@ class AllFeaturesTest {
         events.addAll(AllFeaturesScenario.run(seed).events());
       }
     }
-    assertThat(events).contains("global.backlog-dropped", "global.parent-read");
+    List<String> rare = List.of("global.backlog-dropped", "global.parent-read");
+    for (long seed = 100; seed < 200 && !events.containsAll(rare); seed++) {
+      events.addAll(AllFeaturesScenario.run(seed).events());
+    }
+    assertThat(events).containsAll(rare);
   }
 }

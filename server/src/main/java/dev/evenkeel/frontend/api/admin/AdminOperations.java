@@ -65,6 +65,7 @@ public final class AdminOperations {
           Map.entry("/admin/v1/replica-verify", SERVICE + ".VerifyReplicas"),
           Map.entry("/admin/v1/replica-repair", SERVICE + ".RepairReplicas"),
           Map.entry("/admin/v1/replica-remove-lost", SERVICE + ".RemoveLostReplicas"),
+          Map.entry("/admin/v1/triggers", SERVICE + ".DescribeTriggers"),
           Map.entry("/admin/v1/reset", SERVICE + ".Reset"),
           Map.entry("/admin/v1/faults", SERVICE + ".ListFaults"),
           Map.entry("/admin/v1/fault-add", SERVICE + ".AddFault"),

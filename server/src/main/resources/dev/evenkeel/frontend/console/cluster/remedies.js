@@ -20,4 +20,5 @@ export const REMEDIES = {
   ReplicationStalled: "Run 'evenkeel peers' in both regions. If the other region will not return, remove it.",
   ReplicaDamage: "Run 'evenkeel replicas repair' with the correct region, and scrub each region.",
   ReplicaUnverified: 'Raise --scrub-max.',
+  TriggerStalled: "Open the table's Triggers tab, and repair the function within 24 hours.",
 };

@@ -1,0 +1,11 @@
+service: shop
+provider:
+  name: aws
+  runtime: nodejs20.x
+  environment:
+    RECEIVED: ${env:RECEIVED}
+functions:
+  audit:
+    handler: handler.handler
+plugins:
+  - serverless-offline

@@ -1,0 +1,74 @@
+package dev.evenkeel.control.trigger;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.evenkeel.data.model.Trigger;
+import dev.evenkeel.frontend.api.wire.JsonOut;
+import dev.evenkeel.platform.environment.Bucket;
+import java.io.IOException;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// Records that a trigger gives up, in the form that Lambda sends to an on-failure destination.
+///
+/// @param condition `RetryAttemptsExhausted` or `RecordAgeExceeded`
+/// @param calls how often the function has failed on these records
+/// @param status the HTTP status of the last such call, or 0
+record DiscardedBatch(String shardId, List<Event> events, String condition, int calls, int status) {
+  private static final DateTimeFormatter PATH =
+      DateTimeFormatter.ofPattern("uuuu/MM/dd/uuuu-MM-dd'T'HH.mm.ss", Locale.ROOT)
+          .withZone(ZoneOffset.UTC);
+
+  /// Stores the batch in the trigger's failure bucket, if it has one. Blocks.
+  void store(TriggerContext context, Trigger trigger) throws IOException {
+    @Nullable String name = trigger.delivery().failureBucket();
+    if (name == null) {
+      return;
+    }
+    @Nullable Bucket bucket = context.buckets().find(name);
+    if (bucket == null) {
+      throw new IOException("bucket " + name + " is not in the --buckets of this node");
+    }
+    Instant now = Instant.ofEpochMilli(context.nowMillis());
+    String range = events.getFirst().sequenceNumber + events.getLast().sequenceNumber;
+    String id = UUID.nameUUIDFromBytes((shardId + range).getBytes(UTF_8)).toString();
+    String key = String.join("/", "aws/lambda", trigger.uuid(), shardId, PATH.format(now));
+    bucket.put(key + "-" + id, json(id, now, context.functionArn(trigger), trigger.streamArn()));
+  }
+
+  private byte[] json(String id, Instant now, String functionArn, String streamArn) {
+    JsonOut out = JsonOut.start().object("requestContext");
+    out.string("requestId", id)
+        .string("functionArn", functionArn)
+        .string("condition", condition)
+        .number("approximateInvokeCount", calls)
+        .end();
+    if (calls > 0) {
+      out.object("responseContext")
+          .number("statusCode", status)
+          .string("executedVersion", "$LATEST")
+          .string("functionError", "Unhandled")
+          .end();
+    }
+    out.string("version", "1.0").string("timestamp", now.toString());
+    out.object("DDBStreamBatchInfo")
+        .string("shardId", shardId)
+        .string("startSequenceNumber", events.getFirst().sequenceNumber)
+        .string("endSequenceNumber", events.getLast().sequenceNumber)
+        .string("approximateArrivalOfFirstRecord", arrival(events.getFirst()))
+        .string("approximateArrivalOfLastRecord", arrival(events.getLast()))
+        .number("batchSize", events.size())
+        .string("streamArn", streamArn)
+        .end();
+    return out.string("payload", new String(Event.payload(events), UTF_8)).toLine();
+  }
+
+  private static String arrival(Event event) {
+    return Instant.ofEpochSecond(event.commitMillis / 1_000).toString();
+  }
+}

@@ -1,0 +1,52 @@
+package dev.evenkeel.control.trigger;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.KeySchema;
+import dev.evenkeel.frontend.api.stream.RecordJson;
+import dev.evenkeel.service.stream.LocalStream;
+import dev.evenkeel.service.stream.SequenceNumber;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+
+/// A stream record on its way to a function.
+final class Event {
+  final String sequenceNumber;
+  final long commitMillis;
+
+  /// The record as the function receives it.
+  final byte[] json;
+
+  /// The same for all records with one partition key.
+  final int keyHash;
+
+  /// Whether the function has accepted the record, or the record has been discarded.
+  volatile boolean isDone;
+
+  Event(LocalStream.Change change, byte[] json) {
+    KeySchema schema = change.page().stream().table().schema().keys();
+    AttributeValue key =
+        Objects.requireNonNull(
+            RecordJson.keys(schema, change.record()).get(schema.attributes().getFirst().name()));
+    this.sequenceNumber = SequenceNumber.of(change.record().position());
+    this.commitMillis = TimeUnit.MICROSECONDS.toMillis(change.record().commitMicros());
+    this.json = json;
+    this.keyHash = key.hashCode();
+  }
+
+  /// Returns the body of a call.
+  static byte[] payload(List<Event> batch) {
+    byte[] start = "{\"Records\":".getBytes(UTF_8);
+    ByteBuffer out =
+        ByteBuffer.allocate(
+            start.length + batch.stream().mapToInt(event -> 1 + event.json.length).sum() + 2);
+    out.put(start);
+    for (Event event : batch) {
+      out.put((byte) (out.position() == start.length ? '[' : ',')).put(event.json);
+    }
+    return out.put((byte) ']').put((byte) '}').array();
+  }
+}

@@ -1,0 +1,15 @@
+package dev.evenkeel.control.trigger;
+
+import dev.evenkeel.platform.environment.FunctionTransport;
+import java.time.Duration;
+
+/// The settings of triggers.
+///
+/// @param timeout how long the transport lets a call take
+/// @param concurrency the maximum number of calls that this process makes to one function at once
+/// @param fingerprint differs between this process's data directory and any copy of it
+public record TriggerOptions(
+    FunctionTransport functions, Duration timeout, int concurrency, String fingerprint) {
+  public static final TriggerOptions NONE =
+      new TriggerOptions(FunctionTransport.NONE, Duration.ofMinutes(1), 1, "");
+}

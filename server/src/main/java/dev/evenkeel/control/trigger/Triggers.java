@@ -1,0 +1,321 @@
+package dev.evenkeel.control.trigger;
+
+import dev.evenkeel.cluster.catalogue.ClusterVersion;
+import dev.evenkeel.cluster.catalogue.TableSelection;
+import dev.evenkeel.cluster.catalogue.TriggerStore;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Feature;
+import dev.evenkeel.data.model.InternalTable;
+import dev.evenkeel.data.model.Trigger;
+import dev.evenkeel.data.monitoring.Symptom;
+import dev.evenkeel.data.stream.StreamConsumer;
+import dev.evenkeel.platform.task.BackgroundTask;
+import dev.evenkeel.platform.task.Backoff;
+import dev.evenkeel.platform.task.TaskRunner;
+import dev.evenkeel.platform.telemetry.Metric;
+import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.storagenode.StorageNode;
+import dev.evenkeel.service.stream.LocalStream;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/// The triggers of a region, as one process runs and reports them. Thread-safe.
+public final class Triggers implements AutoCloseable {
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration STATUS_INTERVAL = Duration.ofSeconds(10);
+  private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
+  private static final Duration BEGIN_TIMEOUT = Duration.ofSeconds(10);
+  private static final Backoff POLLS = Backoff.ofMillis(5, 200);
+
+  /// The time after which every process knows of a change, and a request that made it has ended.
+  private static final Duration SETTLED = Duration.ofSeconds(3);
+
+  private static final int SYMPTOMS_MAX = 20;
+
+  private final TriggerContext context;
+  private final TriggerStore store;
+  private final CopyGuard guard;
+  private final BackgroundTask delivery = BackgroundTask.onDemand("triggers", this::updateRunners);
+  private final BackgroundTask upkeep = BackgroundTask.onDemand("trigger-upkeep", this::maintain);
+  private final AtomicBoolean isStarted = new AtomicBoolean();
+
+  /// By UUID. Changed only by the delivery task.
+  private final Map<String, TriggerRunner> runners = new ConcurrentSkipListMap<>();
+
+  /// The permits for calls, by function. Accessed only by the delivery task.
+  private final Map<String, Semaphore> calls = new HashMap<>();
+
+  /// Set when alarms are evaluated here, so that other processes do not read every checkpoint.
+  private final AtomicBoolean isStatusWanted = new AtomicBoolean();
+
+  private volatile List<TriggerStatus> statuses = List.of();
+  private long statusMillis = Long.MIN_VALUE / 2;
+
+  public Triggers(TriggerContext context) {
+    this.context = context;
+    this.store = new TriggerStore(context.system());
+    this.guard = new CopyGuard(context, store);
+  }
+
+  public TriggerContext context() {
+    return context;
+  }
+
+  public TriggerStore store() {
+    return store;
+  }
+
+  /// Starts the tasks as soon as the cluster has had a trigger.
+  public void start(TaskRunner runner) {
+    TableSelection table =
+        context
+            .region()
+            .catalogue()
+            .select(each ->
+                each.isInternal() && each.name().equals(InternalTable.TRIGGERS.tableName()));
+    Runnable startIfUsed =
+        () -> {
+          if (!table.isEmpty() && isStarted.compareAndSet(false, true)) {
+            startTasks(runner);
+          }
+        };
+    context.telemetry().collect("triggers", this::metrics);
+    if (table.isEmpty()) {
+      guard.precedeTriggers();
+    }
+    table.onChange(startIfUsed);
+    startIfUsed.run();
+  }
+
+  private void startTasks(TaskRunner runner) {
+    context
+        .region()
+        .catalogue()
+        .onItemChange(
+            key -> key.startsWith(TriggerStore.PREFIX) || key.equals(CopyGuard.KEY), this::wake);
+    for (StorageNode node : context.region().localNodes()) {
+      node.addChangeListener(this::onChanges);
+    }
+    runner.start(delivery);
+    runner.start(upkeep);
+  }
+
+  private void onChanges(StorageReplica replica) {
+    if (replica.serves()) {
+      runners.values().forEach(runner -> runner.onChanges(replica.group()));
+    }
+  }
+
+  /// Makes this process notice a change of the triggers now. Does not block.
+  public void wake() {
+    delivery.wake();
+    upkeep.wake();
+  }
+
+  /// Must be called before a trigger is stored or enabled. Blocks.
+  public void prepare() {
+    context.tables().create(InternalTable.TRIGGERS, 1);
+    // A copy that was noticed later would disable the trigger again.
+    var _ = guard.check();
+  }
+
+  /// Adds a trigger from the archive of another cluster, in the disabled state. Blocks.
+  ///
+  /// @param streamArn the stream of the restored table
+  public void restore(Trigger source, String streamArn) {
+    new ClusterVersion(context.system()).require(Feature.TRIGGERS);
+    prepare();
+    // The table may have been restored before, with checkpoints for another stream.
+    Trigger trigger = Objects.requireNonNullElse(store.find(source.uuid()), source);
+    String reason =
+        trigger.state() == Trigger.State.ENABLED
+            ? "The cluster was restored from an archive"
+            : trigger.reason();
+    store.put(trigger.rewound(streamArn).with(Trigger.State.DISABLED, reason, context.nowMillis()));
+    wake();
+  }
+
+  /// Stores a trigger's first checkpoints, and returns the trigger. Blocks.
+  ///
+  /// @return null if the trigger has been removed
+  /// @throws ApiException if that fails for some seconds; the system leader then continues
+  public @Nullable Trigger begin(Trigger trigger) throws InterruptedException {
+    long deadline = context.monotonicMillis() + BEGIN_TIMEOUT.toMillis();
+    for (int failures = 0; ; failures++) {
+      try {
+        return beginOnce(trigger);
+      } catch (IOException | ApiException e) {
+        if (context.monotonicMillis() > deadline) {
+          throw ApiException.internal("The mapping exists, but has not started: " + e.getMessage());
+        }
+        context.tasks().pause(POLLS.delay(failures));
+      }
+    }
+  }
+
+  private @Nullable Trigger beginOnce(Trigger trigger) throws IOException, InterruptedException {
+    Trigger.Positions positions = trigger.positions();
+    StreamConsumer<LocalStream.Change> consumer =
+        new StreamConsumer<>(
+            new LocalStream(
+                context.streams(),
+                trigger.streamArn(),
+                context.environment().clock(),
+                LocalStream.Selection.ALL),
+            new CheckpointTable(context, trigger),
+            _ -> {},
+            context::nowMillis);
+    if (trigger.startsAtLatest() && positions.generation() == 0) {
+      consumer.beginAtLatest();
+    } else {
+      consumer.beginAtOldest();
+    }
+    return store.change(trigger.uuid(), it -> it.positions().equals(positions) ? it.begun() : it);
+  }
+
+  /// Reads a trigger's progress. Blocks.
+  public TriggerStatus status(Trigger trigger) {
+    try {
+      List<ShardState> shards =
+          trigger.positions().haveBegun() ? new CheckpointTable(context, trigger).all() : List.of();
+      boolean hasStream = context.streams().find(trigger.streamArn()) != null;
+      return TriggerStatus.of(trigger, shards, hasStream, guard::isLive, context.nowMillis());
+    } catch (IOException e) {
+      throw ApiException.internal(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private void updateRunners() {
+    boolean mayDeliver = guard.check();
+    List<Trigger> all = store.all();
+    List<Trigger> wanted = mayDeliver ? all.stream().filter(Trigger::isActive).toList() : List.of();
+    runners.values().removeIf(TriggerRunner::hasEnded);
+    Set<Trigger> current = new HashSet<>(wanted);
+    for (TriggerRunner runner : runners.values()) {
+      if (!current.contains(runner.trigger)) {
+        runner.stop();
+      }
+      if (runner.takeFailure() instanceof Exception failure) {
+        delivery.deferred("trigger " + runner.trigger.uuid() + " cannot continue", failure);
+      }
+    }
+    // A changed trigger starts again once the calls of its previous version have ended.
+    wanted.stream().filter(each -> !runners.containsKey(each.uuid())).forEach(this::startRunner);
+    if (delivery.isStopped()) {
+      runners.values().forEach(TriggerRunner::stop);
+    } else if (!all.isEmpty() || !runners.isEmpty()) {
+      delivery.wakeAfter(POLL_INTERVAL);
+    }
+  }
+
+  private void startRunner(Trigger trigger) {
+    Semaphore permits =
+        calls.computeIfAbsent(
+            trigger.function(), _ -> new Semaphore(context.options().concurrency(), true));
+    TriggerRunner runner = new TriggerRunner(context, trigger, guard, permits);
+    runners.put(trigger.uuid(), runner);
+    context
+        .tasks()
+        .fork(
+            "trigger",
+            () -> {
+              runner.run();
+              delivery.wake();
+            });
+  }
+
+  private void maintain() throws InterruptedException {
+    List<Trigger> all = store.all();
+    if (all.isEmpty()) {
+      statuses = List.of();
+      return;
+    }
+    upkeep.wakeAfter(POLL_INTERVAL);
+    for (Trigger trigger : context.region().isSystemLeader() ? all : List.<Trigger>of()) {
+      try {
+        finishChange(trigger);
+      } catch (IOException | ApiException e) {
+        upkeep.deferred("cannot finish a change of trigger " + trigger.uuid(), e);
+      }
+    }
+    long now = context.monotonicMillis();
+    if (now - statusMillis >= STATUS_INTERVAL.toMillis() && isStatusWanted.getAndSet(false)) {
+      statusMillis = now;
+      statuses = all.stream().map(this::status).toList();
+    }
+  }
+
+  /// Completes a deletion, or a start whose request has failed.
+  private void finishChange(Trigger trigger) throws IOException, InterruptedException {
+    if (Math.abs(context.nowMillis() - trigger.modifiedMillis()) < SETTLED.toMillis()) {
+      return;
+    }
+    if (trigger.state() == Trigger.State.DELETING) {
+      if (!status(trigger).isRunning() && new CheckpointTable(context, trigger).clear()) {
+        store.remove(trigger.uuid());
+      }
+    } else if (!trigger.positions().haveBegun()
+        && (trigger.state() == Trigger.State.ENABLED || trigger.positions().generation() == 0)) {
+      var _ = beginOnce(trigger);
+      wake();
+    }
+  }
+
+  /// Returns the symptoms as of a few seconds ago. Does not block.
+  public List<Symptom> symptoms() {
+    isStatusWanted.set(true);
+    return statuses.stream()
+        .flatMap(status -> status.symptom(context.nowMillis()).stream())
+        .limit(SYMPTOMS_MAX)
+        .toList();
+  }
+
+  private List<Metric> metrics() {
+    Metric lag =
+        new Metric(
+            "evenkeel_trigger_lag_seconds",
+            "Age of the oldest record that waits for the function in this process's shards.",
+            Metric.Type.GAUGE);
+    Metric failing =
+        new Metric(
+            "evenkeel_trigger_failing",
+            "1 if the last attempt in one of this process's shards has failed, else 0.",
+            Metric.Type.GAUGE);
+    for (TriggerRunner runner : runners.values()) {
+      Trigger trigger = runner.trigger;
+      TriggerStatus own =
+          TriggerStatus.of(trigger, runner.states(), true, _ -> true, context.nowMillis());
+      String[] labels = {
+        "trigger", trigger.uuid(), "table", trigger.table(), "function", trigger.function()
+      };
+      lag.add(own.lagMillis() / 1e3, labels);
+      failing.add(own.isFailing() ? 1 : 0, labels);
+    }
+    return List.of(lag, failing);
+  }
+
+  /// Waits briefly for the last checkpoints, so that a planned stop repeats no record.
+  @Override
+  public void close() {
+    delivery.stop();
+    runners.values().forEach(TriggerRunner::stop);
+    try {
+      POLLS.await(
+          context.tasks(),
+          CLOSE_TIMEOUT,
+          () -> runners.values().stream().allMatch(TriggerRunner::hasEnded));
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

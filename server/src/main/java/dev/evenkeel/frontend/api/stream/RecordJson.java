@@ -1,0 +1,94 @@
+package dev.evenkeel.frontend.api.stream;
+
+import dev.evenkeel.cluster.message.ChangeRecord;
+import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.KeySchema;
+import dev.evenkeel.data.model.StreamSettings;
+import dev.evenkeel.frontend.api.Arns;
+import dev.evenkeel.frontend.api.wire.JsonOut;
+import dev.evenkeel.service.stream.SequenceNumber;
+import dev.evenkeel.service.stream.StreamReader;
+import dev.evenkeel.service.stream.TableStream;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Writes stream records as JSON.
+public record RecordJson(StreamReader streams, Arns arns) {
+  private static final String EVENT_VERSION = "1.1";
+  private static final String SERVICE_PRINCIPAL = "dynamodb.amazonaws.com";
+  private static final long MICROS_PER_SECOND = 1_000_000L;
+
+  /// Writes a record as an element of the `Records` that GetRecords returns.
+  void write(StreamReader.Records read, ChangeRecord record, JsonOut out) {
+    writeChange(read, record, out.object());
+    if (record.byService()) {
+      out.object("userIdentity").string("PrincipalId", SERVICE_PRINCIPAL);
+      out.string("Type", "Service").end();
+    }
+    out.end();
+  }
+
+  /// Returns a record as Lambda passes it to a function, in UTF-8.
+  public byte[] forFunction(StreamReader.Records read, ChangeRecord record) {
+    JsonOut out = JsonOut.start();
+    writeChange(read, record, out);
+    if (record.byService()) {
+      out.object("userIdentity").string("type", "Service");
+      out.string("principalId", SERVICE_PRINCIPAL).end();
+    }
+    return out.string("eventSourceARN", read.stream().arn()).finish().body().copy();
+  }
+
+  private void writeChange(StreamReader.Records read, ChangeRecord record, JsonOut out) {
+    TableStream stream = read.stream();
+    out.string("eventID", streams.eventId(read, record))
+        .string("eventName", eventName(record))
+        .string("eventVersion", EVENT_VERSION)
+        .string("eventSource", "aws:dynamodb")
+        .string("awsRegion", arns.region());
+    StreamSettings.View view = stream.settings().view();
+    boolean hasBoth = view == StreamSettings.View.NEW_AND_OLD_IMAGES;
+    BinaryItem keys = keys(stream.table().schema().keys(), record);
+    BinaryItem after = hasBoth || view == StreamSettings.View.NEW_IMAGE ? record.after() : null;
+    BinaryItem before = hasBoth || view == StreamSettings.View.OLD_IMAGE ? record.before() : null;
+    out.object("dynamodb")
+        .number("ApproximateCreationDateTime", record.commitMicros() / MICROS_PER_SECOND);
+    image("Keys", keys, out);
+    image("NewImage", after, out);
+    image("OldImage", before, out);
+    out.string("SequenceNumber", SequenceNumber.of(record.position()))
+        .number(
+            "SizeBytes", (long) keys.size() + BinaryItem.sizeOf(after) + BinaryItem.sizeOf(before))
+        .string("StreamViewType", view.name())
+        .end();
+  }
+
+  private static void image(String name, @Nullable BinaryItem item, JsonOut out) {
+    if (item != null) {
+      out.name(name).item(item);
+    }
+  }
+
+  private static String eventName(ChangeRecord record) {
+    if (record.before() == null) {
+      return "INSERT";
+    }
+    return record.after() == null ? "REMOVE" : "MODIFY";
+  }
+
+  /// Returns the key attributes of the changed item.
+  public static BinaryItem keys(KeySchema schema, ChangeRecord record) {
+    BinaryItem item =
+        Objects.requireNonNull(
+            record.after() == null ? record.before() : record.after(),
+            "change record has no image");
+    Map<String, AttributeValue> keys = new LinkedHashMap<>();
+    for (KeySchema.KeyAttribute key : schema.attributes()) {
+      keys.put(key.name(), Objects.requireNonNull(item.get(key.name()), "missing key attribute"));
+    }
+    return BinaryItem.of(keys);
+  }
+}

@@ -1,0 +1,182 @@
+package dev.evenkeel.tools.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.text.SyntaxException;
+import dev.evenkeel.platform.environment.FunctionTransport;
+import dev.evenkeel.tools.gameday.Result;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.regex.Pattern;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+
+/// Calls functions over HTTP or HTTPS. A URL whose path ends in `/invocations` follows Lambda's
+/// Invoke API, and any other is a webhook.
+public final class HttpFunctions implements FunctionTransport, AutoCloseable {
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+
+  /// Lambda's limit, which is enough to list 10,000 failed records.
+  private static final int RESPONSE_BYTES_MAX = 6 << 20;
+
+  private static final int TOO_LARGE = 413;
+
+  /// The statuses with which a proxy or an overloaded webhook declines a request.
+  private static final Set<Integer> DECLINED = Set.of(401, 403, 404, 408, 429, 502, 503, 504);
+
+  private static final Pattern ERROR_TYPE = Pattern.compile("[\\w.$:]{1,100}");
+
+  private final SortedMap<String, URI> urls;
+  private final Duration timeout;
+  private final Trust trust;
+  private final ReentrantLock lock = new ReentrantLock();
+
+  /// Created on first use, because it starts a thread. Guarded by `lock`.
+  private @Nullable HttpClient client;
+
+  /// @param urls by function name; a user name and password are sent by basic authentication
+  public HttpFunctions(Map<String, URI> urls, Duration timeout, Trust trust) {
+    this.urls = new TreeMap<>(urls);
+    this.timeout = timeout;
+    this.trust = trust;
+  }
+
+  @Override
+  public SortedSet<String> names() {
+    return new TreeSet<>(urls.keySet());
+  }
+
+  @Override
+  public Result invoke(String name, byte[] event) throws InterruptedException {
+    URI url = Objects.requireNonNull(urls.get(name));
+    String host = url.getHost() + (url.getPort() < 0 ? "" : ":" + url.getPort());
+    AtomicBoolean wasSent = new AtomicBoolean();
+    CompletableFuture<HttpResponse<String>> pending =
+        client()
+            .sendAsync(
+                request(url, event, wasSent),
+                HttpResponse.BodyHandlers.limiting(
+                    HttpResponse.BodyHandlers.ofString(UTF_8), RESPONSE_BYTES_MAX));
+    try {
+      return result(url, host, pending.get(timeout.toMillis(), TimeUnit.MILLISECONDS));
+    } catch (TimeoutException _) {
+      return wasSent.get()
+          ? new Failed(0, "the function timed out after " + timeout.toSeconds() + " s")
+          : new Unavailable("cannot reach " + host + " (the connection timed out)");
+    } catch (ExecutionException e) {
+      return new Unavailable("cannot reach " + host + " (" + reason(e.getCause()) + ")");
+    } finally {
+      pending.cancel(true);
+    }
+  }
+
+  private static HttpRequest request(URI url, byte[] event, AtomicBoolean wasSent) {
+    HttpRequest.BodyPublisher body = HttpRequest.BodyPublishers.ofByteArray(event);
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(url)
+            .header("Content-Type", "application/json")
+            .header("X-Amz-Invocation-Type", "RequestResponse")
+            .POST(
+                HttpRequest.BodyPublishers.fromPublisher(
+                    subscriber -> {
+                      wasSent.set(true);
+                      body.subscribe(subscriber);
+                    },
+                    event.length));
+    if (url.getUserInfo() != null) {
+      request.header("Authorization", Connections.basicAuthorization(url));
+    }
+    return request.build();
+  }
+
+  private static Result result(URI url, String host, HttpResponse<String> response) {
+    int status = response.statusCode();
+    boolean isLambda = url.getPath().endsWith("/invocations");
+    if (status / 100 != 2) {
+      // Lambda reports a function's own errors with status 200.
+      boolean hasRun = isLambda ? status == TOO_LARGE : status >= 400 && !DECLINED.contains(status);
+      String reason = host + " returned HTTP " + status;
+      return hasRun ? new Failed(status, reason) : new Unavailable(reason);
+    }
+    // Lambda's runtime interface emulator omits the header.
+    Map<String, AttributeValue> error = isLambda ? error(response.body()) : Map.of();
+    if (error.isEmpty() && response.headers().firstValue("X-Amz-Function-Error").isEmpty()) {
+      return new Returned(response.body());
+    }
+    String type = Responses.text(error.get("errorType"));
+    return new Failed(
+        status,
+        "the function failed" + (ERROR_TYPE.matcher(type).matches() ? " with " + type : ""));
+  }
+
+  /// Returns the members of an error object, or an empty map for any other body.
+  private static Map<String, AttributeValue> error(String body) {
+    try {
+      Map<String, AttributeValue> members =
+          body.contains("errorType") ? Responses.members(JsonText.parse(body)) : Map.of();
+      return members.containsKey("errorType") && members.containsKey("errorMessage")
+          ? members
+          : Map.of();
+    } catch (SyntaxException _) {
+      return Map.of();
+    }
+  }
+
+  private static String reason(@Nullable Throwable failure) {
+    return switch (failure) {
+      case SSLException tls -> Trust.reason(tls);
+      case ConnectException _ -> "the connection was refused, or the host is unknown";
+      case null -> "unknown error";
+      default -> Objects.requireNonNullElse(failure.getMessage(), failure.toString());
+    };
+  }
+
+  private HttpClient client() {
+    lock.lock();
+    try {
+      if (client == null) {
+        client =
+            HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .connectTimeout(CONNECT_TIMEOUT)
+                .proxy(HttpClient.Builder.NO_PROXY)
+                .sslContext(trust.context())
+                .executor(Runnable::run)
+                .build();
+      }
+      return client;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  @Override
+  public void close() {
+    lock.lock();
+    try {
+      if (client != null) {
+        client.shutdownNow();
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+}

@@ -1,0 +1,147 @@
+package dev.evenkeel.simulation.allfeatures;
+
+import dev.evenkeel.guarantees.Deliveries;
+import dev.evenkeel.guarantees.Guarantee;
+import dev.evenkeel.platform.environment.FunctionTransport;
+import dev.evenkeel.simulation.ClientResponse;
+import dev.evenkeel.simulation.SimulatedFunctions;
+import dev.evenkeel.simulation.control.Calls;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/// Keeps a trigger on each table of a cluster, with a function that often fails.
+final class CheckedTriggers {
+
+  private static final String FUNCTION = "audit";
+
+  private final Cluster cluster;
+  private final Deployment all;
+
+  /// By the stream's ARN.
+  private final Map<String, Watched> watched = new TreeMap<>();
+
+  private int calls;
+
+  /// Whether the operator has not enabled any trigger since the cluster began or was copied.
+  private boolean mustBeSilent = true;
+
+  /// Whether the cluster runs on copied directories, or was recovered.
+  private boolean isCopy;
+
+  /// @param since when the trigger was known to be enabled; negative until then
+  private record Watched(CheckedTable table, Deliveries deliveries, long since) {}
+
+  CheckedTriggers(Cluster cluster) {
+    this.cluster = cluster;
+    this.all = cluster.deployment;
+    RandomGenerator random = all.simulator.stream("function");
+    cluster.region.functions().define(FUNCTION, call -> handle(call.records(), random));
+  }
+
+  private FunctionTransport.Result handle(
+      List<SimulatedFunctions.Change> records, RandomGenerator random) {
+    calls++;
+    int fate = random.nextInt(20);
+    int accepted = fate == 0 ? 0 : fate == 1 ? random.nextInt(records.size()) : records.size();
+    for (SimulatedFunctions.Change record : records.subList(0, accepted)) {
+      @Nullable Watched stream = watched.get(record.text("eventSourceARN"));
+      if (stream != null && stream.table.isOwnValue(record.attribute("v"))) {
+        stream.deliveries.accept(record.attribute("p"), record.attribute("v"));
+      }
+    }
+    return switch (fate) {
+      case 0 -> new FunctionTransport.Failed(200, "the function failed");
+      case 1 ->
+          new FunctionTransport.Returned(
+              "{\"batchItemFailures\":[{\"itemIdentifier\":\"%s\"}]}"
+                  .formatted(records.get(accepted).sequenceNumber()));
+      case 2 -> new FunctionTransport.Unavailable("the response was lost");
+      default -> new FunctionTransport.Returned("");
+    };
+  }
+
+  /// Call while a cluster is stopped that will start as a copy or a recovery.
+  void expectCopy() {
+    isCopy = true;
+    mustBeSilent = true;
+    calls = 0;
+  }
+
+  /// Checks that a new, restored or copied cluster has not called the function on its own.
+  void requireSilence() {
+    Guarantee.TRIGGERED.require(calls == 0, "a copy of", cluster.name(), "has called a function");
+  }
+
+  /// Creates or enables the trigger of each table that has no enabled one.
+  void ensure() {
+    if (mustBeSilent) {
+      requireSilence();
+      mustBeSilent = false;
+    }
+    for (CheckedTable table : cluster.tables.values()) {
+      String arn =
+          Calls.member(
+              cluster.calls.ok("DescribeTable", Calls.named(table.name)), "LatestStreamArn");
+      @Nullable Watched known = watched.get(arn);
+      if (known == null || known.table != table) {
+        Watched added = new Watched(table, new Deliveries(), -1);
+        watched.put(arn, added);
+        start(arn);
+        watched.put(arn, new Watched(table, added.deliveries, all.now()));
+      } else if (!state(arn).equals("Enabled")) {
+        // The archive may show only later that the cluster is a copy.
+        Guarantee.TRIGGERED.require(isCopy, "the trigger of", table.view, "is", state(arn));
+        start(arn);
+      }
+    }
+  }
+
+  private boolean isReplaced(Watched stream) {
+    return cluster.tables.get(stream.table.name) != stream.table;
+  }
+
+  private ClientResponse list(String arn) {
+    return cluster.calls.ok(
+        "Lambda.ListEventSourceMappings", "{'EventSourceArn':'%s'}".formatted(arn));
+  }
+
+  private String state(String arn) {
+    return Calls.member(list(arn), "State");
+  }
+
+  private void start(String arn) {
+    cluster.calls.okOr(
+        "ResourceConflictException",
+        "Lambda.CreateEventSourceMapping",
+        """
+        {'EventSourceArn':'%s','FunctionName':'%s','StartingPosition':'%s','BatchSize':%d,
+         'ParallelizationFactor':%d,'BisectBatchOnFunctionError':%s,
+         'FunctionResponseTypes':['ReportBatchItemFailures']}
+        """
+            .formatted(
+                arn,
+                FUNCTION,
+                all.any(List.of("LATEST", "TRIM_HORIZON")),
+                all.any(List.of(3, 100)),
+                all.any(List.of(1, 3)),
+                all.random.nextBoolean()));
+    cluster.calls.ok(
+        "Lambda.UpdateEventSourceMapping",
+        "{'UUID':'%s','Enabled':true}".formatted(Calls.member(list(arn), "UUID")));
+  }
+
+  /// Waits until the function has every put. All clients must be paused.
+  void check() {
+    all.eventually(() -> {
+      ensure();
+      for (Watched stream : watched.values()) {
+        if (!isReplaced(stream)) {
+          stream.deliveries.check(stream.table.view, stream.table.retained(stream.since));
+        }
+      }
+    });
+  }
+}
