@@ -54,7 +54,7 @@ final class ShardWorker implements Runnable {
   private final AtomicBoolean isSaving = new AtomicBoolean();
 
   private volatile @Nullable ClaimedShard claimed;
-  private volatile Round round = new Round(Position.FINISHED);
+  private volatile Round round = new Round(new Position.Finished());
 
   /// The commit time of the last record that was read, while more records are waiting behind it.
   private volatile long backlogMillis;

@@ -4,8 +4,6 @@ import java.util.List;
 
 /// Where a consumer continues in a shard. Unlike a shard iterator, a position does not expire.
 public sealed interface Position {
-  Position FINISHED = new Finished();
-
   /// At the oldest record that the shard still has.
   ///
   /// @param sinceMillis the consumer needs the records from this time on, in epoch milliseconds
@@ -39,7 +37,7 @@ public sealed interface Position {
       case "oldest" -> new Oldest(Long.parseLong(parts.getLast()));
       case "at" -> new At(parts.getLast());
       case "after" -> new After(parts.getLast());
-      case "finished" -> FINISHED;
+      case "finished" -> new Finished();
       default -> throw new IllegalArgumentException("invalid stream position '" + text + "'");
     };
   }

@@ -60,7 +60,7 @@ public final class ShardReader<R> {
         case EXPIRED_ITERATOR -> {}
         case TRIMMED_DATA_ACCESS ->
             skipTo(new Position.Oldest(wallMillis.getAsLong()), "were trimmed");
-        case RESOURCE_NOT_FOUND -> skipTo(Position.FINISHED, "may have expired with the shard");
+        case RESOURCE_NOT_FOUND -> skipTo(new Position.Finished(), "may have expired with the shard");
         default -> throw e;
       }
       iterator = null;
@@ -73,12 +73,12 @@ public final class ShardReader<R> {
       open();
     }
     if (iterator == null) {
-      position = Position.FINISHED;
+      position = new Position.Finished();
       return List.of();
     }
     StreamSource.Page<R> page = source.records(iterator, limit);
     iterator = page.next();
-    position = iterator == null ? Position.FINISHED : after(page.records(), iterator);
+    position = iterator == null ? new Position.Finished() : after(page.records(), iterator);
     return page.records();
   }
 

@@ -67,14 +67,14 @@ public final class StreamConsumer<R> {
     for (Shard shard : shards.values()) {
       if (shard.parent() != null) {
         // A parent is closed before its children begin, even if the listing shows it as open.
-        checkpoints.putIfAbsent(shard.parent(), Position.FINISHED);
+        checkpoints.putIfAbsent(shard.parent(), new Position.Finished());
       }
       @Nullable String iterator =
           shard.isClosed() || parents.contains(shard.id())
               ? null
               : source.iterator(shard.id(), null);
       if (iterator == null) {
-        checkpoints.putIfAbsent(shard.id(), Position.FINISHED);
+        checkpoints.putIfAbsent(shard.id(), new Position.Finished());
       } else if (source.position(iterator) instanceof Position exact) {
         checkpoints.putIfAbsent(shard.id(), exact);
       } else if (checkpoints.get(shard.id()) == null) {

@@ -161,7 +161,7 @@ class StreamConsumerTest {
             new Position.Oldest(5),
             new Position.At("100"),
             new Position.After("100"),
-            Position.FINISHED)
+            new Position.Finished())
         .map(Position::encode)
         .isEqualTo(texts);
     assertThatThrownBy(() -> Position.decode("100")).hasMessageContaining("invalid");
@@ -176,7 +176,7 @@ class StreamConsumerTest {
       for (String shard : consumer.readable()) {
         ShardReader<Integer> reader =
             readers.computeIfAbsent(
-                shard, id -> consumer.open(id, stored.getOrDefault(id, Position.FINISHED)));
+                shard, id -> consumer.open(id, stored.getOrDefault(id, new Position.Finished())));
         received.addAll(reader.read(3));
         stored.put(shard, reader.position());
       }
@@ -199,7 +199,7 @@ class StreamConsumerTest {
 
           @Override
           public void finish(String shardId) {
-            stored.put(shardId, Position.FINISHED);
+            stored.put(shardId, new Position.Finished());
           }
         };
     consumer = new StreamConsumer<>(stream, checkpoints, this::onLoss, () -> now);
