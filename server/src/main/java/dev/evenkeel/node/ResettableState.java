@@ -5,10 +5,10 @@ import dev.evenkeel.frontend.api.Origin;
 import dev.evenkeel.frontend.http.Health;
 import dev.evenkeel.frontend.http.NodeState;
 import java.util.Map;
-import java.util.Set;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -19,7 +19,10 @@ final class ResettableState implements NodeState {
       new Health(false, Map.of("reason", "the server is being reset"));
 
   private final NodeState state;
-  private final Set<CompletableFuture<?>> pending = ConcurrentHashMap.newKeySet();
+
+  /// Each fails one call.
+  private final Queue<Runnable> pending = new ConcurrentLinkedQueue<>();
+
   private volatile boolean isRetired;
 
   ResettableState(NodeState state) {
@@ -29,7 +32,7 @@ final class ResettableState implements NodeState {
   /// Fails the calls in progress and all later ones.
   void retire() {
     isRetired = true;
-    pending.forEach(call -> call.completeExceptionally(ResettableDispatcher.resetting()));
+    pending.forEach(Runnable::run);
   }
 
   @Override
@@ -93,10 +96,11 @@ final class ResettableState implements NodeState {
   @SuppressWarnings("FutureReturnValueIgnored") // Removing an element cannot fail.
   private <T> CompletableFuture<T> track() {
     CompletableFuture<T> call = new CompletableFuture<>();
-    pending.add(call);
-    call.whenComplete((_, _) -> pending.remove(call));
+    Runnable fail = () -> call.completeExceptionally(ResettableDispatcher.resetting());
+    pending.add(fail);
+    call.whenComplete((_, _) -> pending.remove(fail));
     if (isRetired) {
-      call.completeExceptionally(ResettableDispatcher.resetting());
+      fail.run();
     }
     return call;
   }

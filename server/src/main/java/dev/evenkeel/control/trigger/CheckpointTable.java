@@ -45,7 +45,8 @@ final class CheckpointTable implements Checkpoints {
     ShardState.Outcomes outcomes =
         (before == null ? ShardState.Outcomes.NONE : before.outcomes().recovered())
             .lost(shardId + " expired with unread records", context.nowMillis());
-    ShardState next = new ShardState(new Position.Finished(), ShardState.Claim.RELEASED, 0, outcomes);
+    ShardState next =
+        new ShardState(new Position.Finished(), ShardState.Claim.RELEASED, 0, outcomes);
     if (!replace(shardId, before, next)) {
       finish(shardId);
     }

@@ -7,10 +7,8 @@ import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.platform.environment.Bucket;
 import java.io.IOException;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Locale;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -20,10 +18,6 @@ import org.jspecify.annotations.Nullable;
 /// @param calls how often the function has failed on these records
 /// @param status the HTTP status of the last such call, or 0
 record DiscardedBatch(String shardId, List<Event> events, String condition, int calls, int status) {
-  private static final DateTimeFormatter PATH =
-      DateTimeFormatter.ofPattern("uuuu/MM/dd/uuuu-MM-dd'T'HH.mm.ss", Locale.ROOT)
-          .withZone(ZoneOffset.UTC);
-
   /// Stores the batch in the trigger's failure bucket, if it has one. Blocks.
   void store(TriggerContext context, Trigger trigger) throws IOException {
     @Nullable String name = trigger.delivery().failureBucket();
@@ -37,7 +31,9 @@ record DiscardedBatch(String shardId, List<Event> events, String condition, int 
     Instant now = Instant.ofEpochMilli(context.nowMillis());
     String range = events.getFirst().sequenceNumber + events.getLast().sequenceNumber;
     String id = UUID.nameUUIDFromBytes((shardId + range).getBytes(UTF_8)).toString();
-    String key = String.join("/", "aws/lambda", trigger.uuid(), shardId, PATH.format(now));
+    String time = now.truncatedTo(ChronoUnit.SECONDS).toString().replace("Z", "").replace(':', '.');
+    String day = time.substring(0, time.indexOf('T')).replace('-', '/');
+    String key = String.join("/", "aws/lambda", trigger.uuid(), shardId, day, time);
     bucket.put(key + "-" + id, json(id, now, context.functionArn(trigger), trigger.streamArn()));
   }
 

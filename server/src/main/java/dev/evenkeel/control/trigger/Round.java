@@ -52,7 +52,7 @@ final class Round {
     return events.stream()
         .collect(
             Collectors.groupingBy(
-                event -> Math.floorMod(event.keyHash * 0x9E3779B1 >>> Short.SIZE, lanesMax),
+                event -> Math.floorMod((event.keyHash * 0x9E3779B1) >>> Short.SIZE, lanesMax),
                 TreeMap::new,
                 Collectors.toList()))
         .values();

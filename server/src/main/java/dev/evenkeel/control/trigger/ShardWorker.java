@@ -13,9 +13,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -44,15 +43,15 @@ final class ShardWorker implements Runnable {
   private final String shardId;
   private final BooleanSupplier isOwned;
   private final Signal records;
-  private final CompletableFuture<Void> stopped = new CompletableFuture<>();
 
-  /// Completed when the worker stops, to end the pauses of its lanes.
-  private final Set<CompletableFuture<Void>> pauses = ConcurrentHashMap.newKeySet();
+  /// Each ends the pause of one lane.
+  private final List<Runnable> pauses = new CopyOnWriteArrayList<>();
 
   private final AtomicReference<ShardState.Outcomes> outcomes =
       new AtomicReference<>(ShardState.Outcomes.NONE);
   private final AtomicBoolean isSaving = new AtomicBoolean();
 
+  private volatile boolean isStopped;
   private volatile @Nullable ClaimedShard claimed;
   private volatile Round round = new Round(new Position.Finished());
 
@@ -87,13 +86,13 @@ final class ShardWorker implements Runnable {
 
   /// Lets the calls in progress end, and starts no others. Does not block.
   void stop() {
-    stopped.complete(null);
+    isStopped = true;
     records.raise();
-    pauses.forEach(pause -> pause.complete(null));
+    pauses.forEach(Runnable::run);
   }
 
   boolean isStopped() {
-    return stopped.isDone();
+    return isStopped;
   }
 
   /// Stops the worker if this process no longer owns the shard.
@@ -107,13 +106,14 @@ final class ShardWorker implements Runnable {
   /// Waits for the given time, or until the worker stops.
   void pause(Duration time) {
     CompletableFuture<Void> over = new CompletableFuture<>();
-    pauses.add(over);
-    Tasks.Timer timer = context.tasks().after(time, () -> over.complete(null));
+    Runnable end = () -> over.complete(null);
+    pauses.add(end);
+    Tasks.Timer timer = context.tasks().after(time, end);
     if (!isStopped()) {
       over.join();
     }
     timer.cancel();
-    pauses.remove(over);
+    pauses.remove(end);
   }
 
   void report(UnaryOperator<ShardState.Outcomes> change) {
@@ -193,8 +193,10 @@ final class ShardWorker implements Runnable {
           && context.monotonicMillis() < deadline) {
         context.telemetry().probes().hit("trigger.claim-awaited");
         pause(CLAIM_POLL);
-      } else if (ClaimedShard.take(runner.checkpoints, shardId, seen, own)
-          instanceof ClaimedShard shard) {
+        continue;
+      }
+      @Nullable ClaimedShard shard = ClaimedShard.take(runner.checkpoints, shardId, seen, own);
+      if (shard != null) {
         return shard;
       }
     }

@@ -205,7 +205,8 @@ public final class Triggers implements AutoCloseable {
       if (!current.contains(runner.trigger)) {
         runner.stop();
       }
-      if (runner.takeFailure() instanceof Exception failure) {
+      @Nullable Exception failure = runner.takeFailure();
+      if (failure != null) {
         delivery.deferred("trigger " + runner.trigger.uuid() + " cannot continue", failure);
       }
     }

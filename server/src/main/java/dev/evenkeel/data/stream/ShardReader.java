@@ -60,7 +60,8 @@ public final class ShardReader<R> {
         case EXPIRED_ITERATOR -> {}
         case TRIMMED_DATA_ACCESS ->
             skipTo(new Position.Oldest(wallMillis.getAsLong()), "were trimmed");
-        case RESOURCE_NOT_FOUND -> skipTo(new Position.Finished(), "may have expired with the shard");
+        case RESOURCE_NOT_FOUND ->
+            skipTo(new Position.Finished(), "may have expired with the shard");
         default -> throw e;
       }
       iterator = null;

@@ -73,9 +73,10 @@ public final class StreamConsumer<R> {
           shard.isClosed() || parents.contains(shard.id())
               ? null
               : source.iterator(shard.id(), null);
+      @Nullable Position exact = iterator == null ? null : source.position(iterator);
       if (iterator == null) {
         checkpoints.putIfAbsent(shard.id(), new Position.Finished());
-      } else if (source.position(iterator) instanceof Position exact) {
+      } else if (exact != null) {
         checkpoints.putIfAbsent(shard.id(), exact);
       } else if (checkpoints.get(shard.id()) == null) {
         checkpoints.putIfAbsent(shard.id(), new Position.Oldest(now));

@@ -3,7 +3,7 @@ package dev.evenkeel.simulation.trigger;
 import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static dev.evenkeel.simulation.trigger.TriggeredTable.ERROR;
 import static dev.evenkeel.simulation.trigger.TriggeredTable.OK;
-import static dev.evenkeel.simulation.trigger.TriggeredTable.values;
+import static dev.evenkeel.simulation.trigger.TriggeredTable.letters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.platform.environment.FunctionTransport;
@@ -59,7 +59,7 @@ class DeliveryTest {
   @Test
   void aFailingBatchBlocksItsShardUntilItsRetriesAreUsedUp() throws IOException {
     table.putAll("abcd");
-    table.handler = call -> values(call).contains("b") ? ERROR : OK;
+    table.handler = call -> letters(call).contains("b") ? ERROR : OK;
     String uuid =
         table.map("audit", "TRIM_HORIZON", ",'BatchSize':2,'MaximumRetryAttempts':2" + TO_BUCKET);
 
@@ -76,7 +76,7 @@ class DeliveryTest {
   @Test
   void bisectionIsolatesTheFailingRecordWithoutUsingRetries() throws IOException {
     table.putAll("abcdef");
-    table.handler = call -> values(call).contains("b") ? ERROR : OK;
+    table.handler = call -> letters(call).contains("b") ? ERROR : OK;
     table.map(
         "audit",
         "TRIM_HORIZON",
@@ -123,7 +123,6 @@ class DeliveryTest {
   @Test
   void aPartialResponseRepeatsEverythingFromTheLowestFailure() {
     table.putAll("abcd");
-    String failures = "{'batchItemFailures':[{'itemIdentifier':'%s'},{'itemIdentifier':'%s'}]}";
     List<String> invalid =
         List.of(
             "{'batchItemFailures':[{'itemIdentifier':''}]}",
@@ -136,9 +135,10 @@ class DeliveryTest {
           int number = table.received.size() - 2;
           String body =
               number < 0
-                  ? failures.formatted(
-                      call.records().get(3).sequenceNumber(),
-                      call.records().get(2).sequenceNumber())
+                  ? "{'batchItemFailures':[{'itemIdentifier':'%s'},{'itemIdentifier':'%s'}]}"
+                      .formatted(
+                          call.records().get(3).sequenceNumber(),
+                          call.records().get(2).sequenceNumber())
                   : number < invalid.size() ? invalid.get(number) : "{'batchItemFailures':null}";
           return new FunctionTransport.Returned(body.replace('\'', '"'));
         };

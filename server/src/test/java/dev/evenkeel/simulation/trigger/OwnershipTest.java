@@ -129,7 +129,7 @@ class OwnershipTest {
         .define(
             "audit",
             call -> {
-              received.add(TriggeredTable.values(call));
+              received.add(TriggeredTable.letters(call));
               return OK;
             });
     new RegionCopy(table.region).startIn(clone);

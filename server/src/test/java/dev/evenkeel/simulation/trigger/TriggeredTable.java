@@ -92,10 +92,10 @@ final class TriggeredTable {
 
   /// Returns the values of each call, joined.
   List<String> batches() {
-    return received.stream().map(TriggeredTable::values).toList();
+    return received.stream().map(TriggeredTable::letters).toList();
   }
 
-  static String values(SimulatedFunctions.Call call) {
+  static String letters(SimulatedFunctions.Call call) {
     return call.records().stream().map(it -> it.attribute("v")).collect(Collectors.joining());
   }
 

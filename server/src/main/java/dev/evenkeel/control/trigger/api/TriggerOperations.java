@@ -17,6 +17,7 @@ import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -111,7 +112,7 @@ public final class TriggerOperations {
     return changeTags(trigger, tags -> request.get(KEYS, List.of()).forEach(tags::remove));
   }
 
-  private Response changeTags(Trigger trigger, Consumer<SortedMap<String, String>> change) {
+  private Response changeTags(Trigger trigger, Consumer<Map<String, String>> change) {
     mappings.change(
         trigger.uuid(),
         current -> {
