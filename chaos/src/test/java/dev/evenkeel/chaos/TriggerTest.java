@@ -73,7 +73,7 @@ class TriggerTest {
 
       Await.untilEqual(LIMIT, "the last change of each item", acknowledged, this::received);
       Await.until(LIMIT, "no lag", () -> cluster.attempt("trigger").output().contains(" 0.0 s "));
-      assertThat(cluster.run("trigger")).contains("the function reported a record as failed (at");
+      assertThat(cluster.run("trigger")).contains("last failed at", "reported a record as failed");
       assertThat(Files.readString(directory.resolve("runner.log"))).doesNotContain("ParseError");
       cluster.scrub();
     }

@@ -223,9 +223,12 @@ class LambdaApiTest {
     put("first");
     AccessClient.await("the first call", () -> !RECEIVED.isEmpty());
     put("second");
-    AccessClient.await("the recovery", () -> listed().contains(error + " (at "));
+    AccessClient.await("the recovery", () -> listed().contains(" last failed at "));
 
-    assertThat(listed()).containsPattern(" s +" + discarded + " ").doesNotContain("private");
+    assertThat(listed())
+        .contains(error)
+        .containsPattern(" s +" + discarded + "\n")
+        .doesNotContain("private");
     AccessClient.await("all calls", () -> RECEIVED.size() == 3 - discarded);
     assertThat(RECEIVED.peek())
         .startsWith(function.equals("hook") ? "/hook Basic bWU6c2VjcmV0 " : INVOKE + " null ");

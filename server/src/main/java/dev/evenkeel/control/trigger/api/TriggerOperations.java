@@ -152,7 +152,7 @@ public final class TriggerOperations {
             status.symptom(now).map(it -> it.summary() + ": " + it.cause()).orElse(null));
     if (!status.error().isEmpty()) {
       out.string("lastError", status.error());
-      out.string("lastErrorTime", Instant.ofEpochMilli(status.errorMillis()).toString());
+      out.string("lastErrorTime", Instant.ofEpochSecond(status.errorMillis() / 1_000).toString());
     }
   }
 }

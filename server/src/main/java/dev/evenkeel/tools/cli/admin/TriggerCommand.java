@@ -72,11 +72,21 @@ public final class TriggerCommand extends ClientCommand {
           state.equals("Enabled")
               ? String.format(Locale.ROOT, "%.1f s", fields.number("lagMillis") / 1e3)
               : "-",
-          Long.toString(fields.number("discarded")),
-          optional("lastError").isEmpty()
-              ? "-"
-              : optional("lastError")
-                  + (isFailing ? "" : " (at " + optional("lastErrorTime") + ")"));
+          Long.toString(fields.number("discarded")));
+    }
+
+    /// Returns the lines that are too long for the table.
+    List<String> notes() {
+      String id = uuid.substring(0, ID_CHARS);
+      List<String> notes = new ArrayList<>();
+      if (!optional("lastError").isEmpty()) {
+        String when = isFailing ? " is failing" : " last failed at " + optional("lastErrorTime");
+        notes.add(id + when + ": " + optional("lastError"));
+      }
+      if (!optional("problem").isEmpty()) {
+        notes.add(id + ": " + optional("problem"));
+      }
+      return notes;
     }
 
     boolean needsAttention() {
@@ -106,15 +116,12 @@ public final class TriggerCommand extends ClientCommand {
               : "functions: " + String.join(", ", functions));
     } else {
       TextTable rows = new TextTable();
-      rows.add(List.of("ID", "TABLE", "FUNCTION", "STATE", "LAG", "DISCARDED", "LAST ERROR"));
+      rows.add(List.of("ID", "TABLE", "FUNCTION", "STATE", "LAG", "DISCARDED"));
       for (Listed trigger : triggers) {
         rows.add(trigger.row());
       }
       rows.lines().forEach(this::print);
-      triggers.stream()
-          .map(trigger -> trigger.optional("problem"))
-          .filter(problem -> !problem.isEmpty())
-          .forEach(this::print);
+      triggers.forEach(trigger -> trigger.notes().forEach(this::print));
     }
     return triggers.stream().anyMatch(Listed::needsAttention) ? ExitCodes.FAILURE : ExitCodes.OK;
   }
