@@ -37,6 +37,7 @@ public final class BenchSuite {
           "tables",
           "partitions",
           "scrub",
+          "migrate",
           "global",
           "triggers",
           "transfers",
@@ -82,6 +83,7 @@ public final class BenchSuite {
     parts.put("tables", _ -> ManyTables.measure(plan));
     parts.put("partitions", _ -> ManyPartitions.measure(plan));
     parts.put("scrub", _ -> ScrubCost.measure(plan));
+    parts.put("migrate", _ -> Migrations.measure(plan));
     parts.put("global", _ -> GlobalTables.measure(plan));
     parts.put("triggers", _ -> TriggerRates.measure(plan));
     parts.put("transfers", _ -> Transfers.measure(plan));

@@ -156,12 +156,20 @@ final class ChildProcess implements AutoCloseable {
 
   /// Returns the resident memory, including file-backed pages.
   long residentBytes() throws IOException {
+    return statusBytes("VmRSS");
+  }
+
+  long peakResidentBytes() throws IOException {
+    return statusBytes("VmHWM");
+  }
+
+  private long statusBytes(String field) throws IOException {
     for (String line : Files.readAllLines(proc("status"), UTF_8)) {
-      if (line.startsWith("VmRSS:")) {
+      if (line.startsWith(field + ":")) {
         return Long.parseLong(line.replaceAll("\\D", "")) * 1_024;
       }
     }
-    throw new IOException("no VmRSS in " + proc("status"));
+    throw new IOException("no " + field + " in " + proc("status"));
   }
 
   /// Returns the process's JVM options, except those that are specific to its class path.

@@ -162,6 +162,7 @@ final class Blueprint {
     // The client works with any DynamoDB endpoint and knows nothing about the server.
     allow("tools.client", "platform.pem", "data.text");
     allow("tools.transfer", "tools.client");
+    allow("tools.migrate", "tools.transfer", "data.stream", "platform.runtime");
     allow("tools.canary", "tools.client", "data.monitoring");
     allow("tools.push", "tools.client", "data.monitoring");
     allow("tools.cluster", "tools.client");
@@ -174,6 +175,7 @@ final class Blueprint {
     allow("tools.bench", "tools.cli.shell");
     allow("tools.cli.rollout", "tools.cli.shell", "tools.rollout", "platform.runtime");
     allow("tools.cli.gameday", "tools.cli.shell", "tools.gameday", "data.monitoring");
+    allow("tools.cli.migrate", "tools.cli.shell", "tools.migrate");
     allow("tools.cli.replica", "tools.cli.shell");
     allow("tools.cli.support", "tools.cli.shell");
     allow("tools.cli.item", "tools.cli.shell");
@@ -186,6 +188,7 @@ final class Blueprint {
         "tools.cli.rollout",
         "tools.cli.gameday",
         "tools.cli.item",
+        "tools.cli.migrate",
         "tools.cli.replica",
         "tools.cli.support",
         "tools.bench");
@@ -215,6 +218,7 @@ final class Blueprint {
             "frontend.policy",
             "tools.bench",
             "tools.client",
+            "tools.migrate",
             "tools.push",
             "tools.transfer"));
     LIBRARIES.put("software.amazon.event.ruler", Set.of("control.trigger"));

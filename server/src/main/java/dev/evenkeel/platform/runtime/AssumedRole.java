@@ -105,7 +105,7 @@ record AssumedRole(AwsCredentialsProvider source, SdkAutoCloseable client, Strin
   }
 
   /// Omits the exception's message, which may quote the token.
-  private static String reason(Throwable failure) {
+  static String reason(Throwable failure) {
     if (failure instanceof AwsServiceException response && response.awsErrorDetails() != null) {
       return "STS returned "
           + Objects.requireNonNullElse(

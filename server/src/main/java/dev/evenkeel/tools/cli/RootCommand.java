@@ -45,6 +45,7 @@ import dev.evenkeel.tools.cli.item.QueryCommand;
 import dev.evenkeel.tools.cli.item.ScanCommand;
 import dev.evenkeel.tools.cli.item.SqlCommand;
 import dev.evenkeel.tools.cli.item.TablesCommand;
+import dev.evenkeel.tools.cli.migrate.MigrateCommand;
 import dev.evenkeel.tools.cli.replica.IsolateCommand;
 import dev.evenkeel.tools.cli.replica.LinkCommand;
 import dev.evenkeel.tools.cli.replica.PeersCommand;
@@ -155,6 +156,7 @@ public final class RootCommand implements Runnable {
     commands.add("sql", () -> new SqlCommand(context));
     commands.add("import", () -> new ImportCommand(context));
     commands.add("export", () -> new ExportCommand(context));
+    commands.add("migrate", () -> MigrateCommand.line(context));
     commands.add("dump", () -> new DumpCommand(launcher, context));
     commands.add("import-errors", () -> new ImportErrorsCommand(context));
     commands.add("trigger", () -> TriggerCommand.line(context));

@@ -71,13 +71,13 @@ public final class DynamoClient {
   ///   prefixed with the service name and a dot
   public Map<String, AttributeValue> call(String operation, Map<String, AttributeValue> request)
       throws ClientException, InterruptedException {
-    return call(operation, JsonText.bytes(AttributeValue.M.of(request)), true);
+    return call(operation, JsonText.bytes(AttributeValue.M.of(request)));
   }
 
   /// Calls a non-idempotent operation. It is retried only if it certainly had no effect.
   public Map<String, AttributeValue> callOnce(String operation, Map<String, AttributeValue> request)
       throws ClientException, InterruptedException {
-    return call(operation, JsonText.bytes(AttributeValue.M.of(request)), false);
+    return members(send(operation, JsonText.bytes(AttributeValue.M.of(request)), false));
   }
 
   /// Calls an idempotent operation with an already serialized request.
@@ -85,10 +85,16 @@ public final class DynamoClient {
   /// @param body the request as JSON
   public Map<String, AttributeValue> call(String operation, byte[] body)
       throws ClientException, InterruptedException {
-    return call(operation, body, true);
+    return members(callRaw(operation, body));
   }
 
-  private Map<String, AttributeValue> call(String operation, byte[] body, boolean isIdempotent)
+  /// Calls an idempotent operation, and returns the response as JSON.
+  public byte[] callRaw(String operation, byte[] body)
+      throws ClientException, InterruptedException {
+    return send(operation, body, true);
+  }
+
+  private byte[] send(String operation, byte[] body, boolean isIdempotent)
       throws ClientException, InterruptedException {
     long deadline = System.nanoTime() + retryTimeout.toNanos();
     for (int retries = 0; ; retries++) {
@@ -105,8 +111,7 @@ public final class DynamoClient {
     }
   }
 
-  private Map<String, AttributeValue> exchange(String operation, byte[] body)
-      throws ClientException, TransientFailure {
+  private byte[] exchange(String operation, byte[] body) throws ClientException, TransientFailure {
     int status;
     byte[] response;
     try {
@@ -125,7 +130,7 @@ public final class DynamoClient {
     }
     if (status == OK) {
       hasResponded = true;
-      return members(response);
+      return response;
     }
     throw toFailure(operation, status, response);
   }

@@ -25,12 +25,7 @@ public record Profile(@Nullable Credentials credentials, @Nullable String region
       throws IOException {
     String name = requested != null ? requested : variables.getOrDefault("AWS_PROFILE", "default");
     Map<String, String> properties = new LinkedHashMap<>();
-    String home = variables.getOrDefault("HOME", variables.getOrDefault("USERPROFILE", ""));
-    boolean isConfigured =
-        read(file(variables, "AWS_CONFIG_FILE", home, "config"), name, properties);
-    boolean isKnown =
-        read(file(variables, "AWS_SHARED_CREDENTIALS_FILE", home, "credentials"), name, properties)
-            || isConfigured;
+    boolean isKnown = readFiles(variables, name, properties);
     if (requested != null && !isKnown) {
       throw new IOException("profile '" + requested + "' not found in ~/.aws");
     }
@@ -52,6 +47,26 @@ public record Profile(@Nullable Credentials credentials, @Nullable String region
     }
     return new Profile(
         fromVariables != null ? fromVariables : fromFiles, first(region, properties.get("region")));
+  }
+
+  /// Returns a profile's settings from both files, or an empty map if it does not exist.
+  public static Map<String, String> settings(Map<String, String> variables, String name)
+      throws IOException {
+    Map<String, String> properties = new LinkedHashMap<>();
+    readFiles(variables, name, properties);
+    return properties;
+  }
+
+  /// @return whether either file contains the profile
+  private static boolean readFiles(
+      Map<String, String> variables, String name, Map<String, String> properties)
+      throws IOException {
+    String home = variables.getOrDefault("HOME", variables.getOrDefault("USERPROFILE", ""));
+    boolean isConfigured =
+        read(file(variables, "AWS_CONFIG_FILE", home, "config"), name, properties);
+    return read(
+            file(variables, "AWS_SHARED_CREDENTIALS_FILE", home, "credentials"), name, properties)
+        || isConfigured;
   }
 
   private static @Nullable String first(@Nullable String one, @Nullable String other) {

@@ -2,6 +2,8 @@ package dev.evenkeel.tools.client;
 
 import java.net.URI;
 import java.time.InstantSource;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// The endpoint to call and the credentials to use.
@@ -17,6 +19,11 @@ public record Target(
     @Nullable Credentials credentials,
     Trust trust,
     InstantSource time) {
+  private static final Pattern AWS_HOST =
+      Pattern.compile(
+          "(?:\\w+\\.ddb|(?:vpce-[\\w-]+\\.)?dynamodb(?:-fips)?)\\.([a-z0-9-]+)"
+              + "\\.(?:vpce\\.)?(?:amazonaws|api\\.aws).*");
+
   /// Creates a target that uses the system clock.
   public Target(URI endpoint, String region, @Nullable Credentials credentials, Trust trust) {
     this(endpoint, region, credentials, trust, InstantSource.system());
@@ -36,6 +43,12 @@ public record Target(
     } catch (IllegalArgumentException _) {
       return null;
     }
+  }
+
+  /// Returns the region in the URL of DynamoDB in AWS, or null for any other URL.
+  public static @Nullable String awsRegion(URI endpoint) {
+    Matcher host = AWS_HOST.matcher(String.valueOf(endpoint.getHost()));
+    return host.matches() ? host.group(1) : null;
   }
 
   /// Returns the value of the `Host` header, which includes the port unless it is the scheme's

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param request the CreateTable request
 /// @param expiry the `TimeToLiveSpecification`, or null
-record TableDefinition(Map<String, AttributeValue> request, @Nullable AttributeValue expiry) {
+public record TableDefinition(
+    Map<String, AttributeValue> request, @Nullable AttributeValue expiry) {
   static final String EXPIRY = "TimeToLiveSpecification";
 
   private static final String THROUGHPUT = "ProvisionedThroughput";
@@ -40,7 +41,8 @@ record TableDefinition(Map<String, AttributeValue> request, @Nullable AttributeV
     return Responses.text(request.get("TableName"));
   }
 
-  private static Map<String, AttributeValue> toRequest(Map<String, AttributeValue> table) {
+  /// Returns a modifiable CreateTable request for a `TableDescription`.
+  public static Map<String, AttributeValue> toRequest(Map<String, AttributeValue> table) {
     boolean isProvisioned =
         Responses.number(Responses.members(table.get(THROUGHPUT)).get("ReadCapacityUnits")) > 0
             && !summary(table, "BillingMode").equals("PAY_PER_REQUEST");

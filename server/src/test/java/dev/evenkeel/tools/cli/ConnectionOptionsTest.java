@@ -30,7 +30,7 @@ import picocli.CommandLine;
 class ConnectionOptionsTest {
   private static final FakeLauncher LAUNCHER = new FakeLauncher(Path.of("unused"));
 
-  /// The commands that contact no cluster, with their subcommands.
+  /// The commands that contact no cluster, or two, with their subcommands.
   private static final Set<String> OFFLINE =
       Set.of(
           "start",
@@ -39,6 +39,7 @@ class ConnectionOptionsTest {
           "restore region",
           "recover",
           "dump",
+          "migrate",
           "rehearse",
           "rollout status",
           "rollout pause",

@@ -9,8 +9,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -22,10 +20,6 @@ public final class ServerOptions {
   /// In order of precedence. An empty variable counts as unset.
   private static final List<String> ENDPOINT_VARIABLES =
       List.of("AWS_ENDPOINT_URL_DYNAMODB", "AWS_ENDPOINT_URL", "EVENKEEL_ENDPOINT");
-
-  private static final Pattern AWS_HOST =
-      Pattern.compile(
-          "(?:\\w+\\.ddb|dynamodb(?:-fips)?)\\.([a-z0-9-]+)\\.(?:amazonaws|api\\.aws).*");
 
   @Option(
       names = {"--endpoint", "--endpoint-url"},
@@ -107,10 +101,10 @@ public final class ServerOptions {
   }
 
   private String region(URI uri, @Nullable String configured) {
-    Matcher host = AWS_HOST.matcher(uri.getHost());
     if (region != null) {
       return region;
     }
-    return host.matches() ? host.group(1) : configured == null ? "local" : configured;
+    String inUrl = Target.awsRegion(uri);
+    return inUrl != null ? inUrl : configured == null ? "local" : configured;
   }
 }

@@ -1,0 +1,197 @@
+package dev.evenkeel.tools.migrate;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Map;
+
+/// Ends a migration once the application has stopped writing to the source.
+///
+/// @param settle how long a write with an unknown outcome may take to reach the target
+/// @param timeout how long to wait for the stream to become quiet
+/// @param repairs whether to overwrite differing items of the target with the source's
+/// @param reverses whether to continue by following the target's stream in the opposite direction
+public record Cutover(
+    Migration migration, Duration settle, Duration timeout, boolean repairs, boolean reverses) {
+  private static final int VERIFICATIONS_MAX = 3;
+
+  /// A follower holds the cutover's lock for an instant when it checks that lock.
+  private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(1);
+
+  /// Returns when the target is ready, or after the cutover of the opposite direction.
+  public void run(Path stateDirectory) throws IOException, InterruptedException {
+    if (!Files.isDirectory(stateDirectory)) {
+      throw new MigrationException(
+          "no migration found in " + stateDirectory + "; pass its directory with --state");
+    }
+    try (StateDirectory directory = new StateDirectory(stateDirectory)) {
+      MigrationState state = takeOver(directory);
+      if (state.phase == MigrationState.Phase.RUNNING) {
+        drainAndVerify(directory, state);
+        state.phase = MigrationState.Phase.VERIFIED;
+        directory.write(state);
+      }
+      if (state.phase == MigrationState.Phase.COMPLETE && reverses) {
+        throw new MigrationException(
+            "the cutover is already complete, so it is too late to start the reverse direction");
+      }
+      if (reverses) {
+        reverse(directory, state);
+        return;
+      }
+      if (state.phase == MigrationState.Phase.VERIFIED) {
+        // An interrupted cutover may have begun to reverse the direction.
+        if (migration.source().mark().equals(directory.id())) {
+          migration.source().unmark();
+        }
+        prepareTarget(state);
+        state.phase = MigrationState.Phase.COMPLETE;
+        directory.write(state);
+      }
+      directory.spool(0);
+      reportReady();
+    }
+  }
+
+  private MigrationState takeOver(StateDirectory directory)
+      throws IOException, InterruptedException {
+    if (!migration.load(directory).isCopied()) {
+      throw new MigrationException(
+          "the copy is not complete; wait until 'evenkeel migrate' is following the stream");
+    }
+    if (!directory.tryLock(StateDirectory.Lock.CUTOVER, LOCK_TIMEOUT)) {
+      throw new MigrationException("another cutover is running in " + directory);
+    }
+    acquire(directory, StateDirectory.Lock.WRITER);
+    return migration.load(directory);
+  }
+
+  private void acquire(StateDirectory directory, StateDirectory.Lock lock)
+      throws IOException, InterruptedException {
+    if (!directory.tryLock(lock, timeout)) {
+      throw new MigrationException(
+          "the process that runs the migration in " + directory + " does not respond; stop it");
+    }
+  }
+
+  private void drainAndVerify(StateDirectory directory, MigrationState state)
+      throws IOException, InterruptedException {
+    StreamSpooler spooler = new StreamSpooler(migration.source().endpoint(), state);
+    long verifiedWrites;
+    try (Pipeline pipeline = Pipeline.start(migration, directory, state, spooler)) {
+      verifiedWrites = verifyWhileQuiet(pipeline, spooler);
+      pipeline.requireSameTables();
+    }
+    if (spooler.writes() != verifiedWrites) {
+      throw stillWritten();
+    }
+  }
+
+  /// Repeats the verification until neither table was written to during it. Returns the value of
+  /// [StreamSpooler#writes] for which the tables are equal.
+  private long verifyWhileQuiet(Pipeline pipeline, StreamSpooler spooler)
+      throws IOException, InterruptedException {
+    long writes = drain(pipeline, spooler);
+    for (int round = 1; ; round++) {
+      long unknownWriteMillis = pipeline.unknownWriteMillis();
+      long differences = new Verification(migration, repairs).run(pipeline::poll);
+      long before = writes;
+      writes = drain(pipeline, spooler);
+      boolean wasQuiet = writes == before && pipeline.unknownWriteMillis() == unknownWriteMillis;
+      if (wasQuiet && differences == 0) {
+        return writes;
+      }
+      if (wasQuiet && (!repairs || round == VERIFICATIONS_MAX)) {
+        throw new MigrationException(
+            String.format(
+                Locale.ROOT,
+                "the tables differ in %s; check that nothing else writes to the target, and pass --repair to copy these items again",
+                Migration.count(differences, "key")));
+      }
+      if (round == VERIFICATIONS_MAX) {
+        throw stillWritten();
+      }
+      migration.reporter().print("items were written during the verification; repeating it");
+    }
+  }
+
+  /// Waits until all writes appear to have reached the target, and returns their number.
+  private long drain(Pipeline pipeline, StreamSpooler spooler)
+      throws IOException, InterruptedException {
+    spooler.resetQuiet();
+    long deadline = System.nanoTime() + timeout.toNanos();
+    while (true) {
+      pipeline.poll();
+      long writes = spooler.writes();
+      long unsettledMillis =
+          pipeline.unknownWriteMillis() + settle.toMillis() - System.currentTimeMillis();
+      if (!spooler.isQuiet() || !pipeline.isIdle()) {
+        if (System.nanoTime() - deadline > 0) {
+          throw stillWritten();
+        }
+        migration.reporter().progress("waiting for writes to stop; " + pipeline.progress());
+      } else if (unsettledMillis > 0) {
+        deadline = System.nanoTime() + timeout.toNanos();
+        migration
+            .reporter()
+            .progress(
+                String.format(
+                    Locale.ROOT,
+                    "waiting %d s for writes with an unknown outcome",
+                    Math.ceilDiv(unsettledMillis, 1_000)));
+      } else {
+        return writes;
+      }
+    }
+  }
+
+  private MigrationException stillWritten() {
+    return new MigrationException(
+        "changes are still arriving from "
+            + migration.source()
+            + "; stop its writers, wait until the lag is 0, and run the cutover again");
+  }
+
+  /// Gives the target the stream and the TTL setting of the source.
+  private void prepareTarget(MigrationState state) throws IOException, InterruptedException {
+    if (!state.binding.streamView().isEmpty()) {
+      migration.target().enableStream(state.binding.streamView());
+    }
+    String ttlAttribute = migration.source().ttlAttribute();
+    if (!ttlAttribute.isEmpty()) {
+      migration.target().enableTtl(ttlAttribute);
+    }
+    migration.target().unmark();
+  }
+
+  private void reverse(StateDirectory directory, MigrationState forward)
+      throws IOException, InterruptedException {
+    RemoteTable source = migration.target();
+    RemoteTable target = migration.source();
+    target.tag(Map.of(RemoteTable.MARK, directory.id()));
+    prepareTarget(forward);
+    MigrationState.Binding binding =
+        new MigrationState.Binding(
+            forward.binding.targetId(),
+            forward.binding.sourceId(),
+            source.enableStream(Migration.STREAM_VIEW),
+            forward.binding.streamView());
+    MigrationState state = new MigrationState(binding, 0);
+    StreamSpooler spooler = new StreamSpooler(source.endpoint(), state);
+    spooler.begin();
+    directory.write(state);
+    reportReady();
+    migration.reporter().print("copying its changes back to " + target);
+    acquire(directory, StateDirectory.Lock.FOLLOWER);
+    directory.unlock(StateDirectory.Lock.CUTOVER);
+    Migration back = new Migration(source, target, migration.readUnits(), migration.reporter());
+    back.follow(directory, state, spooler);
+    back.followUntilCutover(directory);
+  }
+
+  private void reportReady() {
+    migration.reporter().print("ready: point your application at " + migration.target());
+  }
+}

@@ -1,0 +1,127 @@
+package dev.evenkeel.tools.migrate;
+
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.platform.runtime.CredentialSource;
+import dev.evenkeel.platform.task.Backoff;
+import dev.evenkeel.tools.client.ClientException;
+import dev.evenkeel.tools.client.Credentials;
+import dev.evenkeel.tools.client.DynamoClient;
+import dev.evenkeel.tools.client.JsonText;
+import dev.evenkeel.tools.client.Responses;
+import dev.evenkeel.tools.client.Target;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
+
+/// One server, with its credentials. Thread-safe.
+///
+/// Once the server has responded, transient failures are retried indefinitely, because an outage
+/// must not end a migration that runs unattended for days.
+public final class Endpoint {
+  static final String STREAMS = "DynamoDBStreams_20120810.";
+  static final String WRITE = "BatchWriteItem";
+
+  private static final Backoff BACKOFF = Backoff.ofMillis(25, 5_000);
+  private static final String NO_CREDENTIALS = "NoCredentials";
+  private static final int TOO_MANY_REQUESTS = 429;
+  private static final int SERVER_ERROR = 500;
+  private static final int RETRIES_BEFORE_WARNING = 7;
+  private static final long WARNING_INTERVAL_MILLIS = 30_000;
+
+  private final Target target;
+  private final CredentialSource credentials;
+  private final Reporter reporter;
+  private volatile boolean hasResponded;
+  private volatile long warnedMillis;
+  private volatile long unknownWriteMillis;
+
+  /// @param target its credentials are ignored
+  public Endpoint(Target target, CredentialSource credentials, Reporter reporter) {
+    this.target = target;
+    this.credentials = credentials;
+    this.reporter = reporter;
+  }
+
+  /// Returns the URL of the Streams API, which has its own host name in AWS.
+  static URI streamsUrl(URI url) {
+    String region = Target.awsRegion(url);
+    if (region == null) {
+      return url;
+    }
+    String host = url.getHost();
+    String service = host.startsWith("dynamodb-fips.") ? "dynamodb-fips." : "dynamodb.";
+    String domain = host.substring(host.indexOf(region + ".")).replace(".vpce.", ".");
+    boolean isDualStack = domain.contains(".api.");
+    return URI.create("https://streams" + (isDualStack ? "-" : ".") + service + domain);
+  }
+
+  /// Returns when the last write with an unknown outcome ended, in epoch milliseconds, or 0.
+  long unknownWriteMillis() {
+    return unknownWriteMillis;
+  }
+
+  Map<String, AttributeValue> call(String operation, AttributeValue request)
+      throws MigrationException, InterruptedException {
+    return Responses.members(send(operation, JsonText.bytes(request)).parse());
+  }
+
+  RawJson send(String operation, byte[] request) throws MigrationException, InterruptedException {
+    URI url = operation.startsWith(STREAMS) ? streamsUrl(target.endpoint()) : target.endpoint();
+    for (int retries = 0; ; retries++) {
+      try {
+        Target signed = new Target(url, target.region(), currentCredentials(), target.trust());
+        byte[] response = new DynamoClient(signed, Duration.ZERO).callRaw(operation, request);
+        hasResponded = true;
+        return new RawJson(response);
+      } catch (ClientException e) {
+        if (operation.equals(WRITE) && e.wasSent() && e.isServerFailure()) {
+          unknownWriteMillis = System.currentTimeMillis();
+        }
+        String context = operation.replace(STREAMS, "") + " failed at " + url;
+        if (!prepareRetry(e)) {
+          throw new MigrationException(context, e);
+        }
+        pause(retries, context + ": " + e.reason());
+      }
+    }
+  }
+
+  private @Nullable Credentials currentCredentials() throws ClientException {
+    try {
+      CredentialSource.Key key = credentials.resolve();
+      return key == null ? null : new Credentials(key.id(), key.secret(), key.sessionToken());
+    } catch (IOException e) {
+      throw new ClientException(NO_CREDENTIALS, String.valueOf(e.getMessage()));
+    }
+  }
+
+  /// Returns whether the failure may be transient.
+  private boolean prepareRetry(ClientException failure) {
+    if (failure.code().equals("ExpiredTokenException") || failure.code().equals(NO_CREDENTIALS)) {
+      return hasResponded && credentials.reload();
+    }
+    boolean isRejected = failure.status() > 0 && failure.status() < SERVER_ERROR;
+    return failure.isThrottled()
+        || failure.status() == TOO_MANY_REQUESTS
+        || (hasResponded && !isRejected);
+  }
+
+  /// Waits before a retry, and reports a problem that persists.
+  void pause(int retries, String problem) throws InterruptedException {
+    long now = System.currentTimeMillis();
+    if (retries >= RETRIES_BEFORE_WARNING && now - warnedMillis > WARNING_INTERVAL_MILLIS) {
+      warnedMillis = now;
+      reporter.print("warning: " + problem + "; retrying");
+    }
+    long millis = BACKOFF.delay(retries).toMillis();
+    Thread.sleep(ThreadLocalRandom.current().nextLong(millis / 2, millis + 1));
+  }
+
+  @Override
+  public String toString() {
+    return target.endpoint().toString();
+  }
+}

@@ -1,0 +1,217 @@
+package dev.evenkeel.tools.migrate;
+
+import static dev.evenkeel.tools.client.JsonText.object;
+
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.platform.task.Backoff;
+import dev.evenkeel.tools.client.JsonText;
+import dev.evenkeel.tools.client.Responses;
+import dev.evenkeel.tools.client.TableShape;
+import dev.evenkeel.tools.transfer.TableDefinition;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// The control-plane operations on the source or the target. Each change waits until it is
+/// effective, and is safe to repeat.
+public record RemoteTable(Endpoint endpoint, String name) {
+  /// The key of the tag that marks the target of an unfinished migration.
+  static final String MARK = "evenkeel:migration";
+
+  private static final int MARK_POLLS_MAX = 7;
+  private static final Backoff POLLING = Backoff.ofMillis(10, 2_000);
+
+  /// A `TableDescription`.
+  record Description(Map<String, AttributeValue> members) {
+    TableShape shape() {
+      return TableShape.of(members);
+    }
+
+    String id() {
+      return shape().id();
+    }
+
+    String arn() {
+      return Responses.text(members.get("TableArn"));
+    }
+
+    /// Returns an empty string unless a stream is enabled.
+    String streamArn() {
+      return streamView().isEmpty() ? "" : Responses.text(members.get("LatestStreamArn"));
+    }
+
+    /// Returns an empty string unless a stream is enabled.
+    String streamView() {
+      Map<String, AttributeValue> stream = Responses.members(members.get("StreamSpecification"));
+      return Responses.isTrue(stream.get("StreamEnabled"))
+          ? Responses.text(stream.get("StreamViewType"))
+          : "";
+    }
+
+    /// Returns 0 for an on-demand table.
+    long provisionedReadUnits() {
+      return Responses.number(
+          Responses.members(members.get("ProvisionedThroughput")).get("ReadCapacityUnits"));
+    }
+  }
+
+  private interface Condition {
+    boolean holds() throws IOException, InterruptedException;
+  }
+
+  Description describe() throws IOException, InterruptedException {
+    return new Description(
+        Responses.members(endpoint.call("DescribeTable", object("TableName", name)).get("Table")));
+  }
+
+  boolean exists() throws IOException, InterruptedException {
+    try {
+      describe();
+      return true;
+    } catch (MigrationException e) {
+      if (e.isNotFound()) {
+        return false;
+      }
+      throw e;
+    }
+  }
+
+  /// Fails if the name now belongs to another table. Requests address a table only by its name.
+  Description require(String id) throws IOException, InterruptedException {
+    Description table = describe();
+    if (!table.id().equals(id)) {
+      throw new MigrationException(
+          this + " was deleted and created again; start a new migration with an empty target");
+    }
+    return table;
+  }
+
+  /// Creates a table with the keys, indexes and capacity of another, but without a stream.
+  void createLike(Description other) throws IOException, InterruptedException {
+    Map<String, AttributeValue> request = TableDefinition.toRequest(other.members());
+    request.put("TableName", new AttributeValue.S(name));
+    request.remove("StreamSpecification");
+    change("CreateTable", AttributeValue.M.of(request), this::exists);
+  }
+
+  void awaitActive() throws IOException, InterruptedException {
+    await(() -> !describe().shape().status().equals("CREATING"));
+  }
+
+  boolean hasItems() throws IOException, InterruptedException {
+    Map<String, AttributeValue> page =
+        endpoint.call("Scan", object("TableName", name, "Limit", 1, "ConsistentRead", true));
+    return !Responses.elements(page.get("Items")).isEmpty() || page.containsKey("LastEvaluatedKey");
+  }
+
+  /// Enables a stream unless the table has one, and returns its ARN.
+  String enableStream(String view) throws IOException, InterruptedException {
+    AttributeValue stream = object("StreamEnabled", true, "StreamViewType", view);
+    change(
+        "UpdateTable",
+        object("TableName", name, "StreamSpecification", stream),
+        () -> !describe().streamArn().isEmpty());
+    String arn = describe().streamArn();
+    await(new HttpStream(endpoint, arn)::isEnabled);
+    return arn;
+  }
+
+  /// Returns an empty string unless TTL is enabled.
+  String ttlAttribute() throws IOException, InterruptedException {
+    Map<String, AttributeValue> ttl =
+        Responses.members(
+            endpoint
+                .call("DescribeTimeToLive", object("TableName", name))
+                .get("TimeToLiveDescription"));
+    return Responses.text(ttl.get("TimeToLiveStatus")).startsWith("ENABL")
+        ? Responses.text(ttl.get("AttributeName"))
+        : "";
+  }
+
+  void enableTtl(String attribute) throws IOException, InterruptedException {
+    AttributeValue ttl = object("Enabled", true, "AttributeName", attribute);
+    change(
+        "UpdateTimeToLive",
+        object("TableName", name, "TimeToLiveSpecification", ttl),
+        () -> ttlAttribute().equals(attribute));
+  }
+
+  Map<String, String> tags() throws IOException, InterruptedException {
+    Map<String, String> tags = new HashMap<>();
+    String arn = describe().arn();
+    AttributeValue request = object("ResourceArn", arn);
+    while (true) {
+      Map<String, AttributeValue> page = endpoint.call("ListTagsOfResource", request);
+      for (Map<String, AttributeValue> tag : Responses.objects(page.get("Tags"))) {
+        tags.put(Responses.text(tag.get("Key")), Responses.text(tag.get("Value")));
+      }
+      if (!(page.get("NextToken") instanceof AttributeValue.S token)) {
+        return tags;
+      }
+      request = object("ResourceArn", arn, "NextToken", token);
+    }
+  }
+
+  void tag(Map<String, String> tags) throws IOException, InterruptedException {
+    List<AttributeValue.M> list =
+        tags.entrySet().stream()
+            .map(tag -> object("Key", tag.getKey(), "Value", tag.getValue()))
+            .toList();
+    change(
+        "TagResource",
+        object("ResourceArn", describe().arn(), "Tags", list),
+        () -> tags().keySet().containsAll(tags.keySet()));
+  }
+
+  /// Returns the ID of the migration that writes to this table, or an empty string.
+  String mark() throws IOException, InterruptedException {
+    return tags().getOrDefault(MARK, "");
+  }
+
+  /// Checks several times before it returns false, because AWS's tags are eventually consistent.
+  boolean hasMark(String id) throws IOException, InterruptedException {
+    for (int polls = 0; !mark().equals(id); polls++) {
+      if (polls == MARK_POLLS_MAX) {
+        return false;
+      }
+      Thread.sleep(POLLING.delay(polls));
+    }
+    return true;
+  }
+
+  void unmark() throws IOException, InterruptedException {
+    change(
+        "UntagResource",
+        object("ResourceArn", describe().arn(), "TagKeys", List.of(MARK)),
+        () -> mark().isEmpty());
+  }
+
+  private void change(String operation, AttributeValue request, Condition isEffective)
+      throws IOException, InterruptedException {
+    if (isEffective.holds()) {
+      return;
+    }
+    try {
+      // The responses of the tag operations are empty, which is not valid JSON.
+      endpoint.send(operation, JsonText.bytes(request));
+    } catch (MigrationException e) {
+      // A server rejects the retry of a request whose response was lost.
+      if (!isEffective.holds()) {
+        throw e;
+      }
+    }
+    await(isEffective);
+  }
+
+  private static void await(Condition condition) throws IOException, InterruptedException {
+    for (int polls = 0; !condition.holds(); polls++) {
+      Thread.sleep(POLLING.delay(polls));
+    }
+  }
+
+  @Override
+  public String toString() {
+    return "table '" + name + "' at " + endpoint;
+  }
+}

@@ -1,0 +1,146 @@
+package dev.evenkeel.tools.migrate;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.evenkeel.data.text.SyntaxException;
+import dev.evenkeel.platform.runtime.DurableDirectories;
+import dev.evenkeel.tools.client.JsonText;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// The files of a migration, and the locks that coordinate its processes. Not thread-safe.
+final class StateDirectory implements AutoCloseable {
+  private static final long SPOOL_FILE_BYTES = 16 << 20;
+
+  /// Each lock is one byte of the lock file, so it ends with its process.
+  enum Lock {
+    /// Held by the one process that follows the stream, even while it pauses for a cutover.
+    FOLLOWER(0),
+    /// Held during a cutover. The follower then releases [#WRITER].
+    CUTOVER(1),
+    /// Held by the one process that may change the files and write to the target.
+    WRITER(2);
+
+    private final int position;
+
+    Lock(int position) {
+      this.position = position;
+    }
+  }
+
+  private final Path directory;
+  private final FileChannel lockFile;
+  private final Map<Lock, FileLock> held = new EnumMap<>(Lock.class);
+
+  StateDirectory(Path path) throws IOException {
+    directory = path.toAbsolutePath();
+    boolean isNew = !Files.exists(directory);
+    DurableDirectories.create(directory);
+    if (isNew && directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+      // The spool contains items.
+      Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
+    }
+    lockFile =
+        FileChannel.open(
+            directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+  }
+
+  /// Returns whether this instance now holds the lock.
+  boolean tryLock(Lock lock) throws IOException {
+    try {
+      FileLock acquired = held.containsKey(lock) ? null : lockFile.tryLock(lock.position, 1, false);
+      if (acquired != null) {
+        held.put(lock, acquired);
+      }
+    } catch (OverlappingFileLockException _) {
+      // Another instance in this process holds the lock.
+    }
+    return held.containsKey(lock);
+  }
+
+  /// Like [#tryLock(Lock)], but retries until a timeout.
+  boolean tryLock(Lock lock, Duration timeout) throws IOException, InterruptedException {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    while (!tryLock(lock) && System.nanoTime() - deadline < 0) {
+      Thread.sleep(Migration.POLL_INTERVAL);
+    }
+    return held.containsKey(lock);
+  }
+
+  void unlock(Lock lock) throws IOException {
+    FileLock released = held.remove(lock);
+    if (released != null) {
+      released.release();
+    }
+  }
+
+  boolean isCutoverRunning() throws IOException {
+    boolean isFree = tryLock(Lock.CUTOVER);
+    unlock(Lock.CUTOVER);
+    return !isFree;
+  }
+
+  /// Returns the migration's ID, which is created at the first call.
+  String id() throws IOException {
+    if (!Files.exists(directory.resolve("id"))) {
+      replace("id", UUID.randomUUID().toString().getBytes(UTF_8));
+    }
+    return Files.readString(directory.resolve("id"));
+  }
+
+  /// Returns null if the migration has not begun.
+  @Nullable MigrationState read() throws IOException {
+    Path file = directory.resolve("state.json");
+    try {
+      return MigrationState.fromJson(JsonText.parse(Files.readAllBytes(file)));
+    } catch (NoSuchFileException _) {
+      return null;
+    } catch (SyntaxException | IllegalArgumentException e) {
+      throw new MigrationException("cannot read " + file + ": " + e.getMessage());
+    }
+  }
+
+  void write(MigrationState state) throws IOException {
+    replace("state.json", JsonText.bytes(state.toJson()));
+  }
+
+  /// Opens the spool, and discards everything from `end` on.
+  Spool spool(long end) throws IOException {
+    return new Spool(directory.resolve("spool"), end, SPOOL_FILE_BYTES);
+  }
+
+  private void replace(String name, byte[] content) throws IOException {
+    Path temporary = directory.resolve(name + ".new");
+    Files.write(
+        temporary,
+        content,
+        StandardOpenOption.CREATE,
+        StandardOpenOption.TRUNCATE_EXISTING,
+        StandardOpenOption.SYNC);
+    Files.move(temporary, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+    DurableDirectories.sync(directory);
+  }
+
+  @Override
+  public void close() throws IOException {
+    lockFile.close();
+  }
+
+  @Override
+  public String toString() {
+    return directory.toString();
+  }
+}
