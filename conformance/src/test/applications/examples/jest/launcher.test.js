@@ -24,5 +24,5 @@ test('a fault applies until it is cleared', async () => {
 });
 
 test('an invalid fault is rejected', async () => {
-  await expect(connect().fault('latency')).rejects.toThrow(/status 400.*millis/i);
+  await expect(connect().fault('latency')).rejects.toThrow(/rejected fault-add: The fault latency needs a delay/);
 });

@@ -41,5 +41,5 @@ def test_fault_applies_until_it_is_cleared(evenkeel):
 
 
 def test_invalid_fault_is_rejected(evenkeel):
-    with pytest.raises(EvenkeelError, match="(?i)status 400.*millis"):
+    with pytest.raises(EvenkeelError, match="rejected fault-add: The fault latency needs a delay"):
         evenkeel.fault("latency")
