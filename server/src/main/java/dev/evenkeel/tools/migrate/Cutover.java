@@ -28,30 +28,18 @@ public record Cutover(
     }
     try (StateDirectory directory = new StateDirectory(stateDirectory)) {
       MigrationState state = takeOver(directory);
-      if (state.phase == MigrationState.Phase.RUNNING) {
-        drainAndVerify(directory, state);
-        state.phase = MigrationState.Phase.VERIFIED;
-        directory.write(state);
-      }
-      if (state.phase == MigrationState.Phase.COMPLETE && reverses) {
-        throw new MigrationException(
-            "the cutover is already complete, so it is too late to start the reverse direction");
-      }
+      drainAndVerify(directory, state);
+      state.phase = MigrationState.Phase.SWITCHING;
+      directory.write(state);
       if (reverses) {
         reverse(directory, state);
-        return;
-      }
-      if (state.phase == MigrationState.Phase.VERIFIED) {
-        // An interrupted cutover may have begun to reverse the direction.
-        if (migration.source().mark().equals(directory.id())) {
-          migration.source().unmark();
-        }
+      } else {
         prepareTarget(state);
         state.phase = MigrationState.Phase.COMPLETE;
         directory.write(state);
+        reportReady();
+        directory.spool(0);
       }
-      directory.spool(0);
-      reportReady();
     }
   }
 
@@ -65,7 +53,7 @@ public record Cutover(
       throw new MigrationException("another cutover is running in " + directory);
     }
     acquire(directory, StateDirectory.Lock.WRITER);
-    return migration.load(directory);
+    return migration.resume(directory);
   }
 
   private void acquire(StateDirectory directory, StateDirectory.Lock lock)

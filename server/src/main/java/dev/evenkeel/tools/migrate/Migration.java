@@ -28,10 +28,8 @@ public record Migration(RemoteTable source, RemoteTable target, long readUnits, 
       }
       if (directory.read() == null && directory.tryLock(StateDirectory.Lock.WRITER)) {
         begin(directory, segments);
-      } else if (load(directory).phase == MigrationState.Phase.COMPLETE) {
-        throw new MigrationException(
-            "the migration in " + directory + " is complete, so it cannot be resumed");
       } else {
+        requireUnfinished(directory, load(directory));
         reporter.print("resuming the migration in " + directory);
       }
       followUntilCutover(directory);
@@ -149,6 +147,29 @@ public record Migration(RemoteTable source, RemoteTable target, long readUnits, 
     return state;
   }
 
+  /// Loads the state for a process that holds [StateDirectory.Lock#WRITER]. A cutover that failed
+  /// after its verification is undone, because the application may have returned to the source.
+  MigrationState resume(StateDirectory directory) throws IOException, InterruptedException {
+    MigrationState state = load(directory);
+    if (state.phase == MigrationState.Phase.SWITCHING) {
+      if (source.mark().equals(directory.id())) {
+        source.unmark();
+      }
+      target.tag(Map.of(RemoteTable.MARK, directory.id()));
+      state.phase = MigrationState.Phase.RUNNING;
+    }
+    requireUnfinished(directory, state);
+    return state;
+  }
+
+  private static void requireUnfinished(StateDirectory directory, MigrationState state)
+      throws MigrationException {
+    if (state.phase == MigrationState.Phase.COMPLETE) {
+      throw new MigrationException(
+          "the migration in " + directory + " was already cut over, so it cannot be resumed");
+    }
+  }
+
   /// Follows the stream whenever no cutover is running, until one has succeeded.
   void followUntilCutover(StateDirectory directory) throws IOException, InterruptedException {
     String targetId = target.describe().id();
@@ -163,11 +184,7 @@ public record Migration(RemoteTable source, RemoteTable target, long readUnits, 
         return;
       }
       if (mayWrite) {
-        MigrationState state = load(directory);
-        if (state.phase == MigrationState.Phase.VERIFIED) {
-          throw new MigrationException(
-              "a cutover was interrupted; run 'evenkeel migrate cutover' again");
-        }
+        MigrationState state = resume(directory);
         follow(directory, state, new StreamSpooler(source.endpoint(), state));
       } else {
         reporter.progress("paused for a cutover");

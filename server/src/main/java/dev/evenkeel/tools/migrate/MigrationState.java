@@ -26,8 +26,8 @@ final class MigrationState implements Checkpoints {
 
   enum Phase {
     RUNNING,
-    /// The tables were equal, so no more changes may be applied. The target is not ready yet.
-    VERIFIED,
+    /// A cutover is changing the tables' tags; see [Migration#resume].
+    SWITCHING,
     COMPLETE
   }
 

@@ -37,7 +37,8 @@ class MigrateCommandTest extends MigrationFixture {
         .contains("team")
         .doesNotContain("migration");
     assertThat(state.resolve("spool")).isEmptyDirectory();
-    migrate().assertExit(1, "is complete, so it cannot be resumed");
+    migrate().assertExit(1, "was already cut over");
+    cutover().assertExit(1, "was already cut over");
   }
 
   private static Map<String, AttributeValue> arn(SampleTable table) {

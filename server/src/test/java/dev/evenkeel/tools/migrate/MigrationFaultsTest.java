@@ -40,8 +40,7 @@ class MigrationFaultsTest extends MigrationFixture {
     for (int number = 60; number < 100; number++) {
       source.delete(number);
     }
-    source.fill(0, 1, 777);
-    first.await(() -> spooledChanges() == 101);
+    first.await(() -> spooledChanges() == 100);
     cutover().assertExit(1, "the copy is not complete");
     first.close();
 
@@ -153,6 +152,23 @@ class MigrationFaultsTest extends MigrationFixture {
     });
     cutover.assertExit(1, "changes are still arriving");
     source.fill(1, 2, 1);
+    awaitEqual(migration);
+  }
+
+  @Test
+  void aCutoverThatFailsAfterItsVerificationIsUndone() throws Exception {
+    source.create("");
+    proxyTarget().interceptor =
+        (operation, _) -> {
+          if (operation.equals("GetShardIterator")) {
+            throw new ClientException("AccessDeniedException", "not authorized", 400, false);
+          }
+        };
+    Invocation migration = follow();
+    Invocation cutover = cutover("--reverse");
+    cutover.assertExit(1, "not authorized");
+    assertThat(cutover.err()).contains("the tables are equal").doesNotContain("ready");
+    source.fill(0, 1, 1);
     awaitEqual(migration);
   }
 
