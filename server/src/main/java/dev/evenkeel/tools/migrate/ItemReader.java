@@ -18,13 +18,15 @@ import java.util.stream.Gatherers;
 
 /// Reads a table with strong consistency, within a budget of read capacity units. Thread-safe.
 final class ItemReader {
+  /// The most keys that [#get] accepts.
+  static final int KEYS_MAX = 100;
+
   /// The position of a segment that has been read to its end.
   static final AttributeValue END = new AttributeValue.S("end");
 
   /// The position of a segment before its first page.
   static final AttributeValue START = new AttributeValue.S("start");
 
-  private static final int KEYS_MAX = 100;
   private static final int UNIT_BYTES = 4_096;
   private static final int PAGE_GROWTH_MAX = 4;
   private static final int PAGE_ITEMS_MAX = 10_000;
@@ -80,13 +82,11 @@ final class ItemReader {
     }
   }
 
-  static List<List<AttributeValue.M>> batches(List<AttributeValue.M> keys) {
-    return keys.stream().gather(Gatherers.windowFixed(KEYS_MAX)).toList();
+  static List<List<AttributeValue.M>> batches(List<AttributeValue.M> keys, int size) {
+    return keys.stream().gather(Gatherers.windowFixed(size)).toList();
   }
 
   /// Returns the items that exist, by key.
-  ///
-  /// @param keys one of the lists that [#batches] returns
   Map<AttributeValue.M, RawJson> get(List<AttributeValue.M> keys)
       throws IOException, InterruptedException {
     Map<AttributeValue.M, RawJson> found = new HashMap<>();

@@ -217,7 +217,7 @@ final class Pipeline implements AutoCloseable {
       }
     });
     writer.write(writes);
-    for (List<AttributeValue.M> keys : ItemReader.batches(toFetch)) {
+    for (List<AttributeValue.M> keys : ItemReader.batches(toFetch, ItemReader.KEYS_MAX)) {
       Map<AttributeValue.M, RawJson> items = reader.get(keys);
       migration.source().require(state.binding.sourceId());
       writer.write(keys.stream().map(key -> ItemWriter.Write.of(key, items.get(key))).toList());

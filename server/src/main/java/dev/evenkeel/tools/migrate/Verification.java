@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class Verification {
   private static final int BUCKETS = 1 << 18;
   private static final int SEGMENTS = 4;
+  private static final int KEYS_AT_ONCE = 25;
 
   /// TTL does not delete an item that expired more than five years ago.
   private static final long EXPIRY_SECONDS_MAX = Duration.ofDays(5 * 365).toSeconds();
@@ -48,7 +49,7 @@ final class Verification {
   private final AtomicLong sourceItems = new AtomicLong();
   private final AtomicLong differences = new AtomicLong();
 
-  /// Bounds memory, because a batch of keys can return 40 MB from each table.
+  /// Bounds memory, because a batch of keys can return 10 MB from each table.
   private final ReentrantLock comparing = new ReentrantLock();
 
   private interface PageVisitor {
@@ -139,7 +140,7 @@ final class Verification {
         suspects.add(key);
       }
     }
-    for (List<AttributeValue.M> keys : ItemReader.batches(suspects)) {
+    for (List<AttributeValue.M> keys : ItemReader.batches(suspects, KEYS_AT_ONCE)) {
       comparing.lockInterruptibly();
       try {
         compareKeys(keys, table.equals(source));
