@@ -40,6 +40,8 @@ public final class BenchSuite {
           "migrate",
           "global",
           "triggers",
+          "vectors",
+          "vectors-peer",
           "transfers",
           "counting");
 
@@ -86,6 +88,8 @@ public final class BenchSuite {
     parts.put("migrate", _ -> Migrations.measure(plan));
     parts.put("global", _ -> GlobalTables.measure(plan));
     parts.put("triggers", _ -> TriggerRates.measure(plan));
+    parts.put("vectors", _ -> VectorSearches.measure(plan, false));
+    parts.put("vectors-peer", _ -> VectorSearches.measure(plan, true));
     parts.put("transfers", _ -> Transfers.measure(plan));
     parts.put("counting", _ -> CountingCost.measure());
     parts.put("against", _ -> CommitComparison.measure(plan, commit));

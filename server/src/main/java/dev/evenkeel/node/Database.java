@@ -27,6 +27,7 @@ import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.replication.storagenode.StorageOptions;
+import dev.evenkeel.replication.vector.VectorMemory;
 import dev.evenkeel.service.expiry.TableSweep;
 import dev.evenkeel.service.globaltable.GlobalTables;
 import dev.evenkeel.service.index.Propagator;
@@ -89,6 +90,7 @@ public final class Database implements AutoCloseable {
       Iam.Options iam,
       GlobalWiring.Options global,
       TriggerOptions triggers,
+      VectorMemory.Limits vectors,
       boolean hasTestControls) {}
 
   Database(

@@ -39,6 +39,7 @@ import dev.evenkeel.platform.telemetry.Logs;
 import dev.evenkeel.platform.telemetry.Repeats;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.StorageNode;
+import dev.evenkeel.replication.vector.VectorMemory;
 import dev.evenkeel.service.globaltable.GlobalTables;
 import dev.evenkeel.service.globaltable.send.SendOptions;
 import dev.evenkeel.service.scrub.ScrubOptions;
@@ -432,6 +433,7 @@ final class Node implements Launcher.Running {
         iam,
         globalOptions(agreedTime(opened)),
         triggers,
+        VectorMemory.Limits.of(Runtime.getRuntime().maxMemory()),
         resettable != null);
   }
 

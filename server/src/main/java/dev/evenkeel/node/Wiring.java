@@ -78,6 +78,7 @@ import dev.evenkeel.replication.storagenode.HotKeyCollector;
 import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.replication.storagenode.StreamRetention;
+import dev.evenkeel.replication.vector.VectorMemory;
 import dev.evenkeel.service.backup.RestoreJobs;
 import dev.evenkeel.service.expiry.ExpiryBackfiller;
 import dev.evenkeel.service.expiry.ExpirySweeper;
@@ -158,7 +159,9 @@ final class Wiring {
             environment,
             options.telemetry(),
             new ClientTraffic(environment.clock(), nodes, catalogue)::isBusy);
-    nodes.forEach(node -> node.jobs().scheduleWith(scheduler));
+    VectorMemory vectors =
+        new VectorMemory(environment, options.telemetry(), scheduler, options.vectors());
+    nodes.forEach(node -> node.shareWith(scheduler, vectors));
     nodes.forEach(node -> node.setAllowedFeatures(startupState.version()::allows));
     this.refresher = new CatalogueRefresher(environment, catalogue);
     this.scrubs = new ScrubStore(system, catalogue);

@@ -56,6 +56,7 @@ final class Blueprint {
     // The protocol is pure: it has no clock, thread, disk or socket.
     allowOnly("engine.paxos");
     allowOnly("engine.storage");
+    allowOnly("engine.vector", "data.model");
     allowOnly("engine.wal", "platform.environment", "platform.telemetry");
     allow("engine.rpc");
 
@@ -75,7 +76,13 @@ final class Blueprint {
         "data.expression",
         "data.codec",
         "data.model");
-    allow("replication.replica", "replication.partition", "cluster.admission", "engine.wal");
+    allow("replication.vector", "replication.partition", "engine.vector");
+    allow(
+        "replication.replica",
+        "replication.vector",
+        "replication.partition",
+        "cluster.admission",
+        "engine.wal");
     allow("replication.storagenode", "replication.replica", "cluster.memds");
 
     allow("service.transaction", "cluster.router");
@@ -222,6 +229,7 @@ final class Blueprint {
             "tools.push",
             "tools.transfer"));
     LIBRARIES.put("software.amazon.event.ruler", Set.of("control.trigger"));
+    LIBRARIES.put("org.apache.lucene", Set.of("engine.vector"));
     LIBRARIES.put("picocli", Set.of("tools.cli", "tools.bench"));
     LIBRARIES.put("io.micrometer", Set.of("platform.telemetry", "frontend.http", "node"));
     LIBRARIES.put("io.prometheus", Set.of("platform.telemetry"));

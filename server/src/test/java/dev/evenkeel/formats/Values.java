@@ -85,6 +85,7 @@ final class Values {
       case null -> "null";
       case String text -> '"' + text.replace("\n", "\\n") + '"';
       case byte[] bytes -> "0x" + HexFormat.of().formatHex(bytes);
+      case float[] floats -> Arrays.toString(floats);
       case ByteBuffer buffer -> describe(FrameSamples.bytes(buffer));
       case long[] numbers -> Arrays.toString(numbers);
       case AttributeValue.Bytes bytes -> describe(bytes.array());

@@ -84,6 +84,11 @@ public final class ReplicaView {
     }
   }
 
+  /// Checks items that may be out of date.
+  public void checkWritten(Map<String, String> items) {
+    items.forEach(this::put);
+  }
+
   /// Checks a strongly consistent scan.
   public void checkScan(Map<String, String> items, Period request) {
     dataset.keys(items).forEach(key -> checkRead(key, items.get(key), request));

@@ -28,6 +28,7 @@ import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.NodeFile;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.replication.storagenode.StorageOptions;
+import dev.evenkeel.replication.vector.VectorMemory;
 import dev.evenkeel.service.archive.ArchiveOptions;
 import dev.evenkeel.service.archive.ScratchStore;
 import dev.evenkeel.service.globaltable.GlobalTables;
@@ -61,6 +62,7 @@ public final class DatabaseBuilder {
       new ScrubOptions(Duration.ofDays(1), Long.MAX_VALUE, ScrubOptions.POLL_INTERVAL);
   private ArchiveWiring.@Nullable Options archive;
   private TriggerOptions triggers = TriggerOptions.NONE;
+  private VectorMemory.Limits vectors = VectorMemory.Limits.of(1L << 30);
   private MonitoringOptions monitoring = monitoring(Duration.ZERO, null);
 
   private GlobalWiring.Options global =
@@ -159,6 +161,11 @@ public final class DatabaseBuilder {
     return this;
   }
 
+  public DatabaseBuilder withVectors(VectorMemory.Limits limits) {
+    vectors = limits;
+    return this;
+  }
+
   public DatabaseBuilder withTriggers(TriggerOptions options) {
     triggers = options;
     return this;
@@ -196,6 +203,7 @@ public final class DatabaseBuilder {
         iam(),
         global,
         triggers,
+        vectors,
         false);
   }
 

@@ -292,6 +292,7 @@ public final class ZonedNode {
                       region.partitionBytesMax())
                   .withCapacity(region.capacity())
                   .withScrub(region.scrub())
+                  .withVectors(region.vectorLimits())
                   .withKeys(region.keys())
                   .withMonitoring(region.monitoring())
                   .withAffiliation(affiliation)

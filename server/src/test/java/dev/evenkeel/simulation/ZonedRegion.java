@@ -21,6 +21,7 @@ import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.storagenode.ArchiveBacklog;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.replication.storagenode.StorageOptions;
+import dev.evenkeel.replication.vector.VectorMemory;
 import dev.evenkeel.service.archive.ArchiveOptions;
 import dev.evenkeel.service.scrub.ScrubOptions;
 import java.nio.ByteBuffer;
@@ -134,6 +135,10 @@ public final class ZonedRegion implements FaultTarget {
   private StorageOptions storage = STORAGE;
   private int partitions = 1;
   private ScrubOptions scrub = SCRUB;
+
+  /// Even the few items of most tests are cached.
+  private VectorMemory.Limits vectorLimits = new VectorMemory.Limits(1L << 30, 2);
+
   private AccessKeys keys = DatabaseBuilder.initialKeys();
   private MonitoringOptions monitoring = DatabaseBuilder.monitoring(Duration.ZERO, null);
   private final List<OpenListener> openListeners = new ArrayList<>();
@@ -415,6 +420,14 @@ public final class ZonedRegion implements FaultTarget {
   /// Takes effect when a node next starts.
   public void scrubOptions(ScrubOptions options) {
     scrub = options;
+  }
+
+  VectorMemory.Limits vectorLimits() {
+    return vectorLimits;
+  }
+
+  public void vectorLimits(VectorMemory.Limits limits) {
+    vectorLimits = limits;
   }
 
   CapacityMode capacity() {

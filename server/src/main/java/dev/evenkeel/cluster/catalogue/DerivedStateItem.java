@@ -9,6 +9,9 @@ import static dev.evenkeel.cluster.catalogue.TableItem.history;
 import static dev.evenkeel.cluster.catalogue.TableItem.strings;
 
 import dev.evenkeel.data.codec.GlobalTableCodec;
+import dev.evenkeel.data.codec.SchemaCodec;
+import dev.evenkeel.data.codec.WireReader;
+import dev.evenkeel.data.codec.WireWriter;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.AttributeValue.B;
 import dev.evenkeel.data.model.AttributeValue.N;
@@ -23,6 +26,8 @@ import dev.evenkeel.data.model.ResourceMetadata;
 import dev.evenkeel.data.model.StreamSettings;
 import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.data.model.TableStreams;
+import dev.evenkeel.data.model.VectorSpec;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,10 +38,10 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Attributes: `generation`, `configured`, `indexes` [{`name`, `id`, `partitions`?, `splits`?,
 /// `partition` [name…], `sort` [name…], `projection`, `attributes` [name…], `status`,
-/// `backfilling`, `capacity` {…}, `pending` {…}?, `history` [4 numbers]}…], `stream` [label,
-/// view]?, `ended streams` [[label, view, when]…], `expiry` [attribute, status]?, `global` (see
-/// [GlobalTableCodec])?, `stream metadata` [{`name`, `tags` {…}, `policy` […]?}…]?. An entry
-/// without this map has no derived state.
+/// `backfilling`, `capacity` {…}, `pending` {…}?, `history` [4 numbers], `vector` (see
+/// [SchemaCodec])?}…], `stream` [label, view]?, `ended streams` [[label, view, when]…], `expiry`
+/// [attribute, status]?, `global` (see [GlobalTableCodec])?, `stream metadata` [{`name`, `tags`
+/// {…}, `policy` […]?}…]?. An entry without this map has no derived state.
 final class DerivedStateItem {
   private DerivedStateItem() {}
 
@@ -133,6 +138,10 @@ final class DerivedStateItem {
     stored.put("capacity", capacity(index.capacity()));
     stored.put("pending", index.pending(), TableItem::capacity);
     stored.put("history", history(index.history()));
+    stored.put(
+        "vector",
+        definition.vector(),
+        it -> B.of(SchemaCodec.write(it, new WireWriter(0)).finish()));
     return stored.toValue();
   }
 
@@ -148,7 +157,8 @@ final class DerivedStateItem {
                 table),
             LocalIndex.Projection.valueOf(stored.text("projection")),
             stored.list("attributes", ItemFields::asText),
-            PartitioningItem.decode(stored.number("id"), stored, pages));
+            PartitioningItem.decode(stored.number("id"), stored, pages),
+            stored.optional("vector", DerivedStateItem::vector));
     return new TableIndex(
         definition,
         TableIndex.Status.valueOf(stored.text("status")),
@@ -156,6 +166,14 @@ final class DerivedStateItem {
         capacity(stored.value("capacity")),
         stored.optional("pending", TableItem::capacity),
         history(stored.value("history")));
+  }
+
+  private static VectorSpec vector(AttributeValue stored) {
+    try {
+      return SchemaCodec.vector(new WireReader(ItemFields.asBytes(stored).array()));
+    } catch (IOException e) {
+      throw new IllegalStateException("cannot decode a vector index", e);
+    }
   }
 
   private static AttributeValue names(List<KeyAttribute> attributes) {

@@ -12,6 +12,7 @@ public record NotLeader(long hint, List<Partition> children)
     implements WriteOutcome,
         ReadOutcome,
         PageOutcome,
+        SearchOutcome,
         ChangesOutcome,
         VersionsOutcome,
         MultiReadOutcome,

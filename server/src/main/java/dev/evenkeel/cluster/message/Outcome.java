@@ -5,6 +5,7 @@ public sealed interface Outcome
     permits WriteOutcome,
         ReadOutcome,
         PageOutcome,
+        SearchOutcome,
         ChangesOutcome,
         VersionsOutcome,
         MultiReadOutcome,

@@ -38,6 +38,8 @@ public final class OutcomeCodec {
   private static final int PAGE = 0x21;
   private static final int CHANGES = 0x22;
   private static final int VERSIONS = 0x23;
+  private static final int FOUND = 0x24;
+  private static final int NOT_LOADED = 0x25;
   private static final int READ_FAILED = 0x31;
   private static final int NOT_LEADER = 0x32;
   private static final int READ_REJECTED = 0x33;
@@ -88,6 +90,14 @@ public final class OutcomeCodec {
       case WriteOutcome.Unknown(var reason) -> start(UNKNOWN, 0).text(reason).finish();
       case ReadOutcome.Item(var item) -> start(ITEM, bytes(item)).optionalItem(item).finish();
       case PageOutcome.Read(var page) -> page(page);
+      case SearchOutcome.Found(var matches, long compared) -> {
+        WireWriter out = start(FOUND, 0);
+        out.list(
+            matches,
+            match -> out.int64(Double.doubleToLongBits(match.similarity())).item(match.entry()));
+        yield out.int64(compared).finish();
+      }
+      case SearchOutcome.NotLoaded _ -> start(NOT_LOADED, 0).finish();
       case ChangesOutcome.Read(var page) -> changes(page);
       case VersionsOutcome.Read(var page) -> page.write(start(VERSIONS, 0)).finish();
       case WriteOutcome.Synchronized(var state, long mark) ->
@@ -144,6 +154,13 @@ public final class OutcomeCodec {
       case BATCH -> batch(in);
       case ITEM -> new ReadOutcome.Item(in.optionalItem());
       case PAGE -> new PageOutcome.Read(page(in));
+      case FOUND ->
+          new SearchOutcome.Found(
+              in.list(
+                  Limits.SEARCH_RESULTS_MAX,
+                  () -> new SearchOutcome.Match(Double.longBitsToDouble(in.int64()), in.item())),
+              in.int64());
+      case NOT_LOADED -> new SearchOutcome.NotLoaded();
       case CHANGES -> new ChangesOutcome.Read(changes(in));
       case VERSIONS -> new VersionsOutcome.Read(VersionPage.read(in));
       case SYNCHRONIZED ->

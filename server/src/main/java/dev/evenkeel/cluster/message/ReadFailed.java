@@ -4,6 +4,7 @@ package dev.evenkeel.cluster.message;
 public record ReadFailed(String reason)
     implements ReadOutcome,
         PageOutcome,
+        SearchOutcome,
         ChangesOutcome,
         VersionsOutcome,
         MultiReadOutcome,

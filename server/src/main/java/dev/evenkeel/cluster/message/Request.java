@@ -193,6 +193,17 @@ public sealed interface Request {
   /// Reads a page of items.
   record ReadPage(long group, PageRead page, boolean consistent) implements Request {}
 
+  /// Searches a partition of a vector index. The response is a [SearchOutcome].
+  ///
+  /// @param mayScan whether the replica may read a large range from its store; otherwise it
+  ///   responds with `NotLoaded`
+  record SearchVectors(long group, VectorSearch search, boolean mayScan) implements Request {
+    @Override
+    public boolean consistent() {
+      return false;
+    }
+  }
+
   /// Requests the partition's size and schema state. The response is a [DescriptionOutcome].
   record Describe(long group, boolean consistent) implements Request {}
 

@@ -46,6 +46,7 @@ public final class RequestCodec {
   private static final int SYNCHRONIZE = 0x1d;
   private static final int READ_VERSIONS = 0x1e;
   private static final int CLOSE_TIME = 0x30;
+  private static final int SEARCH_VECTORS = 0x31;
 
   private static final int PUT = 0x01;
   private static final int DELETE = 0x02;
@@ -142,6 +143,10 @@ public final class RequestCodec {
           out.int8(FIND_SPLIT_KEY).int64(group).bool(byLoad);
       case Request.Read(long group, byte[] key, boolean consistent) ->
           out.int8(READ).int64(group).bool(consistent).bytes(key);
+      case Request.SearchVectors(long group, var search, boolean mayScan) -> {
+        search.write(out.int8(SEARCH_VECTORS).int64(group));
+        out.bool(mayScan);
+      }
       case Request.ReadPage(long group, PageRead page, boolean consistent) -> {
         out.int8(READ_PAGE).int64(group).bool(consistent);
         write(page, out);
@@ -206,6 +211,7 @@ public final class RequestCodec {
               new Request.ReadVersions(
                   group, in.int64(), new Bytes(in.bytes()), new Bytes(in.bytes()), in.varint());
           case READ -> read(group, in);
+          case SEARCH_VECTORS -> new Request.SearchVectors(group, VectorSearch.read(in), in.bool());
           case READ_PAGE -> readPage(group, in);
           default -> throw in.malformed("unknown request " + kind);
         };
@@ -262,14 +268,14 @@ public final class RequestCodec {
     };
   }
 
-  private static void write(@Nullable Condition condition, WireWriter out) {
+  static void write(@Nullable Condition condition, WireWriter out) {
     out.bool(condition != null);
     if (condition != null) {
       ExpressionEncoder.write(condition, out);
     }
   }
 
-  private static @Nullable Condition condition(WireReader in) throws IOException {
+  static @Nullable Condition condition(WireReader in) throws IOException {
     return in.bool() ? ExpressionDecoder.condition(in) : null;
   }
 

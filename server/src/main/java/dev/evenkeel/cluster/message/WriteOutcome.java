@@ -1,7 +1,9 @@
 package dev.evenkeel.cluster.message;
 
 import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.codec.IndexCharges;
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Capacity;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +22,7 @@ public sealed interface WriteOutcome extends Outcome
   ///
   /// @param before the old item, or null
   /// @param after the new item, or null
-  /// @param indexHalves half write units for each local or global index that was written, by name
+  /// @param indexHalves the charges for the indexes that were written; see [IndexCharges]
   /// @param collectionBytes the size of the item collection afterwards; −1 without local indexes
   record Applied(
       @Nullable BinaryItem before,
@@ -34,7 +36,7 @@ public sealed interface WriteOutcome extends Outcome
   ///
   /// @param bytesBefore the size of the old item, or 0 if there was none
   /// @param bytesAfter the size of the new item, or 0 if there is none
-  /// @param indexHalves half write units by local or global index name
+  /// @param indexHalves see [IndexCharges]
   /// @param collectionBytes the size of the item collection afterwards; −1 without local indexes
   record Effect(
       long bytesBefore, long bytesAfter, Map<String, Long> indexHalves, long collectionBytes) {
@@ -44,6 +46,17 @@ public sealed interface WriteOutcome extends Outcome
           BinaryItem.sizeOf(applied.after),
           applied.indexHalves,
           applied.collectionBytes);
+    }
+
+    /// Returns the half write units for the item itself.
+    public long itemHalves() {
+      return Capacity.writeHalves(bytesBefore, bytesAfter)
+          + indexHalves.getOrDefault(IndexCharges.ITEM, 0L);
+    }
+
+    /// Returns the half write units by index name.
+    public Map<String, Long> entryHalves() {
+      return IndexCharges.halves(indexHalves);
     }
 
     /// Returns the bytes that the write counts towards a transaction's size limit.

@@ -3,6 +3,7 @@ package dev.evenkeel.cluster.router;
 import dev.evenkeel.cluster.message.Outcome;
 import dev.evenkeel.cluster.message.ReadFailed;
 import dev.evenkeel.cluster.message.ReadRejected;
+import dev.evenkeel.cluster.message.SearchOutcome;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.Tasks;
 import java.time.Duration;
@@ -51,7 +52,11 @@ final class HedgedReads {
     public void accept(O outcome) {
       boolean isLast = outstanding.getAndUpdate(count -> count <= 1 ? -1 : count - 1) == 1;
       boolean isFirst = isLast;
-      if (!isLast && !(outcome instanceof ReadFailed || outcome instanceof ReadRejected)) {
+      boolean isFailure =
+          outcome instanceof ReadFailed
+              || outcome instanceof ReadRejected
+              || outcome instanceof SearchOutcome.NotLoaded;
+      if (!isLast && !isFailure) {
         isFirst = outstanding.getAndSet(-1) > 0;
       }
       if (isFirst) {

@@ -50,6 +50,7 @@ public final class RequestRouter {
   private final ReplicaLocator replicas;
   private final RouteLookups lookups;
   private final HedgedReads hedgedReads;
+  private final VectorRouter vectors;
 
   public RequestRouter(Environment environment, ReplicaLocator replicas) {
     this(environment, new Telemetry(), replicas);
@@ -60,6 +61,11 @@ public final class RequestRouter {
     this.replicas = replicas;
     this.lookups = new RouteLookups(environment.tasks(), telemetry, replicas);
     this.hedgedReads = new HedgedReads(environment);
+    this.vectors = new VectorRouter(environment, replicas, lookups);
+  }
+
+  public VectorRouter vectors() {
+    return vectors;
   }
 
   /// @param done called exactly once, on any thread

@@ -49,6 +49,7 @@ final class RetryingCall<O extends Outcome> {
 
   private int backoffs;
   private int hops;
+  private int first;
   private int tried;
 
   /// The node that the request was last sent to.
@@ -81,10 +82,17 @@ final class RetryingCall<O extends Outcome> {
             kind,
             deadline,
             timer.hedge(NodeIdentity.node(lastNode)));
-    second.tried = 1;
+    second.tried = first + 1;
     second.twin = this;
     twin = second;
     return second;
+  }
+
+  /// Skips the nearest candidates. Call before [#start].
+  RetryingCall<O> startingAt(int candidate) {
+    first = candidate;
+    tried = candidate;
+    return this;
   }
 
   void start(Consumer<O> whenDone) {

@@ -124,8 +124,13 @@ public record TestOperations(
       case CONFLICT ->
           operation.equals("TransactGetItems")
               || (DataOperations.isWrite(operation) && !operation.equals("BatchWriteItem"));
-      case STALE_READ -> isStatement || isPage || operation.endsWith("GetItem");
-      case INDEX_LAG -> isPage || operation.equals("ExecuteStatement");
+      case STALE_READ ->
+          isStatement
+              || isPage
+              || operation.endsWith("GetItem")
+              || operation.equals("SearchVectors");
+      case INDEX_LAG ->
+          isPage || operation.equals("ExecuteStatement") || operation.equals("SearchVectors");
       case SLOW_CREATE -> operation.equals("CreateTable");
       case NO_EXPIRY -> false;
     };

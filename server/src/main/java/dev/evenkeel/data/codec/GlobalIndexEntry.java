@@ -7,14 +7,13 @@ import dev.evenkeel.data.model.GlobalIndex;
 import dev.evenkeel.data.model.KeySchema.KeyAttribute;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.model.LocalIndex;
+import dev.evenkeel.data.model.VectorSpec;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// An entry in a global secondary index.
+/// An entry in a global secondary index or a vector index.
 ///
 /// @param key the entry's stored key in the index partition
 /// @param item the projected attributes
@@ -22,7 +21,8 @@ public record GlobalIndexEntry(Bytes key, BinaryItem item) {
   /// Returns the index entry for an item.
   ///
   /// @param item null if the item does not exist
-  /// @return null if the item is not indexed because an index key attribute is missing or invalid
+  /// @return null if the item is not indexed because a key attribute or its vector is missing or
+  ///   invalid
   public static @Nullable GlobalIndexEntry of(GlobalIndex index, @Nullable BinaryItem item) {
     if (item == null) {
       return null;
@@ -41,11 +41,22 @@ public record GlobalIndexEntry(Bytes key, BinaryItem item) {
       rest.add(value);
     }
     byte[] key = StoredKeys.globalIndexEntry(index.id(), partition, rest);
-    return new GlobalIndexEntry(new Bytes(key), projected(index, item));
+    @Nullable VectorSpec spec = index.vector();
+    if (spec == null) {
+      return new GlobalIndexEntry(new Bytes(key), projected(index, item));
+    }
+    float @Nullable [] vector = Vectors.ofItem(item, spec.attribute());
+    return vector == null || vector.length != spec.dimensions()
+        ? null
+        : new GlobalIndexEntry(
+            new Bytes(key),
+            projected(index, item)
+                .with(Map.of(spec.attribute(), AttributeValue.B.of(Vectors.pack(vector)))));
   }
 
   /// Adds the write cost of an item change to `halves`, in half write units per index name.
-  /// Inserting, deleting or updating an entry is one write. Changing its key is two.
+  /// Inserting, deleting or updating an entry is one write. Changing its key is two. See also
+  /// [IndexCharges].
   public static void charge(
       List<GlobalIndex> indexes,
       @Nullable BinaryItem before,
@@ -58,7 +69,23 @@ public record GlobalIndexEntry(Bytes key, BinaryItem item) {
       if (cost > 0) {
         halves.put(index.name(), cost);
       }
+      if (cost > 0 && index.vector() != null) {
+        halves.put(
+            IndexCharges.VECTOR + index.name(),
+            Math.max(Limits.WRITE_UNIT_BYTES, (long) Math.max(size(oldEntry), size(newEntry))));
+      }
     }
+    if (indexes.stream().anyMatch(index -> index.vector() != null)) {
+      halves.put(
+          IndexCharges.ITEM,
+          Capacity.writeHalves(
+                  Vectors.packedSize(before, indexes), Vectors.packedSize(after, indexes))
+              - Capacity.writeHalves(BinaryItem.sizeOf(before), BinaryItem.sizeOf(after)));
+    }
+  }
+
+  private static int size(@Nullable GlobalIndexEntry entry) {
+    return entry == null ? 0 : entry.item.size();
   }
 
   private static long cost(
@@ -89,12 +116,8 @@ public record GlobalIndexEntry(Bytes key, BinaryItem item) {
   }
 
   private static BinaryItem projected(GlobalIndex index, BinaryItem item) {
-    if (index.projection() == LocalIndex.Projection.ALL) {
-      return item;
-    }
-    Set<String> kept = new HashSet<>(index.nonKeyAttributes());
-    index.keys().table().attributes().forEach(attribute -> kept.add(attribute.name()));
-    index.keys().own().forEach(attribute -> kept.add(attribute.name()));
-    return item.only(kept);
+    return index.projection() == LocalIndex.Projection.ALL
+        ? item
+        : item.only(index.projectedNames());
   }
 }

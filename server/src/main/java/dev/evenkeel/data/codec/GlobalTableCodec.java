@@ -125,7 +125,7 @@ public final class GlobalTableCodec {
 
   private static SharedSettings.Overrides overrides(WireReader in) throws IOException {
     Map<String, SharedSettings.Reads> reads = new TreeMap<>();
-    for (int left = in.count(1 + Limits.GLOBAL_INDEXES_MAX); left > 0; left--) {
+    for (int left = in.count(1 + Limits.PARTITIONED_INDEXES_MAX); left > 0; left--) {
       reads.put(in.text(), new SharedSettings.Reads(in.int64(), in.int64()));
     }
     return new SharedSettings.Overrides(reads, in.bool() ? in.oneOf(CLASSES) : null);
@@ -149,7 +149,7 @@ public final class GlobalTableCodec {
         SchemaCodec.keys(in),
         SchemaCodec.localIndexes(in),
         in.list(
-            Limits.GLOBAL_INDEXES_MAX,
+            Limits.PARTITIONED_INDEXES_MAX,
             () -> new SharedSettings.Index(SchemaCodec.globalIndex(in), capacity(in))),
         capacity(in),
         in.oneOf(SchemaCodec.VIEWS),

@@ -7,8 +7,10 @@ import dev.evenkeel.data.model.KeySchema.KeyAttribute;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.model.LocalIndex;
 import dev.evenkeel.data.model.TableSchema;
+import dev.evenkeel.data.model.VectorSpec;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Validates the attributes of an item that are index keys. A put is validated before it is sent.
 /// Only the replica knows the result of an update and the current set of global indexes.
@@ -35,7 +37,8 @@ public final class IndexKeys {
     this.origin = origin;
   }
 
-  /// Checks that each index key attribute has the declared type and is neither empty nor too long.
+  /// Checks that each index key attribute has the declared type and is neither empty nor too long,
+  /// and that each indexed vector fits its index.
   ///
   /// @throws ApiException a ValidationException with AWS's message
   public static void check(
@@ -58,6 +61,35 @@ public final class IndexKeys {
       if (sort > Limits.SORT_KEY_BYTES_MAX) {
         throw longSort();
       }
+      if (index.vector() != null) {
+        keys.checkVector(index.name(), index.vector());
+      }
+    }
+  }
+
+  private void checkVector(String index, VectorSpec spec) {
+    for (KeyAttribute filter : spec.filters()) {
+      AttributeValue value = item.get(filter.name());
+      if (value != null && value.type() != filter.type()) {
+        throw mismatch(filter, value);
+      }
+    }
+    if (!item.has(spec.attribute())) {
+      return;
+    }
+    float @Nullable [] vector = Vectors.ofItem(item, spec.attribute());
+    if (vector == null || vector.length != spec.dimensions()) {
+      throw ApiException.validation(
+          "One or more parameter values were invalid. Invalid "
+              + (vector == null ? "type" : "size")
+              + " for parameter "
+              + spec.attribute()
+              + ", Expected: "
+              + (vector == null
+                  ? "32-bit floating point number list"
+                  : spec.dimensions() + ", Actual: " + vector.length)
+              + " IndexName: "
+              + index);
     }
   }
 
@@ -112,7 +144,7 @@ public final class IndexKeys {
             .map(LocalIndex::name);
     Stream<String> global =
         globalIndexes.stream()
-            .filter(index -> index.keys().own().contains(key))
+            .filter(index -> index.keys().own().contains(key) || index.definitions().contains(key))
             .map(GlobalIndex::name);
     String first = Stream.concat(local, global).sorted().findFirst().orElseThrow();
     return ApiException.validation(

@@ -1,6 +1,7 @@
 package dev.evenkeel.data.codec;
 
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.DistanceFunction;
 import dev.evenkeel.data.model.GlobalDefinition;
 import dev.evenkeel.data.model.GlobalIndex;
 import dev.evenkeel.data.model.KeySchema;
@@ -12,6 +13,7 @@ import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Replication;
 import dev.evenkeel.data.model.StreamSettings;
 import dev.evenkeel.data.model.TableSchema;
+import dev.evenkeel.data.model.VectorSpec;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +41,10 @@ public final class SchemaCodec {
           StreamSettings.View.NEW_IMAGE,
           StreamSettings.View.OLD_IMAGE,
           StreamSettings.View.NEW_AND_OLD_IMAGES);
+
+  /// Encoded by list index, so only append new values.
+  public static final List<DistanceFunction> FUNCTIONS =
+      List.of(DistanceFunction.COSINE, DistanceFunction.DOT_PRODUCT, DistanceFunction.EUCLIDEAN);
 
   private static final int PARTITION_VERSION = 0x01;
 
@@ -129,10 +135,34 @@ public final class SchemaCodec {
 
   static void write(GlobalIndex index, WireWriter out) {
     out.text(index.name()).int64(index.id());
-    attributes(index.keys().partition(), out);
-    attributes(index.keys().sort(), out);
+    @Nullable VectorSpec vector = index.vector();
+    if (vector == null) {
+      attributes(index.keys().partition(), out);
+      attributes(index.keys().sort(), out);
+    } else {
+      // An empty partition key marks a vector index.
+      write(vector, out.varint(0));
+    }
     write(index.keys().table(), out);
     projection(index.projection(), index.nonKeyAttributes(), out);
+  }
+
+  public static WireWriter write(VectorSpec vector, WireWriter out) {
+    out.text(vector.attribute()).varint(vector.dimensions()).oneOf(FUNCTIONS, vector.function());
+    return out.list(vector.schema(), each -> write(each.attribute(), out.bool(each.isHash())));
+  }
+
+  public static VectorSpec vector(WireReader in) throws IOException {
+    return new VectorSpec(
+        in.text(),
+        in.varint(),
+        in.oneOf(FUNCTIONS),
+        in.list(
+            1 + Limits.INLINE_FILTERS_MAX,
+            () -> {
+              boolean isHash = in.bool();
+              return new VectorSpec.Element(attribute(in), isHash);
+            }));
   }
 
   private static Replication replication(WireReader in) throws IOException {
@@ -171,7 +201,7 @@ public final class SchemaCodec {
     }
     long generation = in.int64();
     List<GlobalIndex> indexes = new ArrayList<>();
-    for (int left = in.count(Limits.GLOBAL_INDEXES_MAX); left > 0; left--) {
+    for (int left = in.count(Limits.PARTITIONED_INDEXES_MAX); left > 0; left--) {
       GlobalIndex index = globalIndex(in);
       indexes.add(isDivided ? index.with(shared(index.id(), partitions(in))) : index);
     }
@@ -198,12 +228,12 @@ public final class SchemaCodec {
     String name = in.text();
     long id = in.int64();
     List<KeyAttribute> partition = attributes(in);
-    List<KeyAttribute> sort = attributes(in);
-    if (partition.isEmpty()) {
-      throw in.malformed("a global index without a partition key");
-    }
-    GlobalIndex.Keys keys = new GlobalIndex.Keys(partition, sort, keys(in));
-    return new GlobalIndex(name, id, keys, in.oneOf(PROJECTIONS), names(in));
+    @Nullable VectorSpec vector = partition.isEmpty() ? vector(in) : null;
+    GlobalIndex.Keys keys =
+        vector == null
+            ? new GlobalIndex.Keys(partition, attributes(in), keys(in))
+            : vector.keys(keys(in));
+    return new GlobalIndex(name, id, keys, in.oneOf(PROJECTIONS), names(in)).withVector(vector);
   }
 
   private static int partitions(WireReader in) throws IOException {

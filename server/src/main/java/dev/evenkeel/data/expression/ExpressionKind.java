@@ -2,12 +2,13 @@ package dev.evenkeel.data.expression;
 
 import dev.evenkeel.data.model.ApiException;
 
-/// The five kinds of expression, named after their request parameters, plus PartiQL statements,
-/// which compile to the same trees.
+/// The kinds of expression, named after their request parameters, plus PartiQL statements, which
+/// compile to the same trees.
 public enum ExpressionKind {
   CONDITION("ConditionExpression"),
   FILTER("FilterExpression"),
   KEY_CONDITION("KeyConditionExpression"),
+  SEARCH_CONDITION("SearchConditionExpression"),
   UPDATE("UpdateExpression"),
   PROJECTION("ProjectionExpression"),
   STATEMENT("Statement");
@@ -26,7 +27,8 @@ public enum ExpressionKind {
   /// Whether the word is a keyword in this kind's grammar, ignoring case.
   boolean isKeyword(String word) {
     return switch (this) {
-      case CONDITION, FILTER, KEY_CONDITION -> isAny(word, "AND", "OR", "NOT", "BETWEEN", "IN");
+      case CONDITION, FILTER, KEY_CONDITION, SEARCH_CONDITION ->
+          isAny(word, "AND", "OR", "NOT", "BETWEEN", "IN");
       case UPDATE -> isAny(word, "SET", "REMOVE", "ADD", "DELETE");
       case PROJECTION, STATEMENT -> false;
     };

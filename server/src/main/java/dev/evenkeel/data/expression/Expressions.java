@@ -85,6 +85,11 @@ public final class Expressions {
         KeyConditionReader.read(test(ExpressionKind.KEY_CONDITION, text, scope)));
   }
 
+  /// Parses a SearchConditionExpression. See also [SearchCondition].
+  public Condition searchCondition(String text, ExpressionScope scope) {
+    return test(ExpressionKind.SEARCH_CONDITION, text, scope);
+  }
+
   /// Parses an UpdateExpression.
   public Update update(String text, ExpressionScope scope) {
     if (syntax(ExpressionKind.UPDATE, text) instanceof Syntax.Actions(List<UpdateAction> actions)) {
@@ -118,7 +123,7 @@ public final class Expressions {
 
   private static Syntax parse(Text text) {
     return switch (text.kind) {
-      case CONDITION, FILTER, KEY_CONDITION ->
+      case CONDITION, FILTER, KEY_CONDITION, SEARCH_CONDITION ->
           new Syntax.Test(ConditionParser.parse(text.kind, text.text));
       case UPDATE -> new Syntax.Actions(UpdateParser.parse(text.text));
       case PROJECTION -> new Syntax.Paths(ProjectionParser.parse(text.text));

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param generation incremented by each change that affects the partitions
 /// @param configured the latest generation that the partitions are known to have
-/// @param globalIndexes the global indexes in creation order
+/// @param globalIndexes the global secondary indexes and vector indexes, in creation order
 /// @param streams the enabled stream and any disabled streams that are still readable
 /// @param expiry the TTL settings, or null
 /// @param global null unless the table is or has been a replica of a global table
@@ -45,6 +45,15 @@ public record DerivedState(
     boolean isSame = Objects.equals(replication(global), replication(next));
     return new DerivedState(
         isSame ? generation : generation + 1, configured, globalIndexes, streams, expiry, next);
+  }
+
+  /// Returns the indexes that the API calls global secondary indexes.
+  public List<TableIndex> secondaryIndexes() {
+    return globalIndexes.stream().filter(index -> !index.isVector()).toList();
+  }
+
+  public List<TableIndex> vectorIndexes() {
+    return globalIndexes.stream().filter(TableIndex::isVector).toList();
   }
 
   /// Returns the indexes that are kept up to date with the table.

@@ -37,7 +37,8 @@ public enum Feature {
   SESSION_TAGS(4, "session tags"),
   LANES(4, "several connections between two nodes"),
   APPLIED_BOUNDS(4, "capacity outside the bounds of a scalable target"),
-  TRIGGERS(4, "triggers");
+  TRIGGERS(4, "triggers"),
+  VECTOR_INDEXES(4, "vector indexes");
 
   /// The version of a cluster that has never been finalized, and the oldest that this release
   /// supports.

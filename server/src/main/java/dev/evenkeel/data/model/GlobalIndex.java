@@ -2,10 +2,13 @@ package dev.evenkeel.data.model;
 
 import dev.evenkeel.data.model.KeySchema.KeyAttribute;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// A global secondary index, which stores entries for a table's items under different keys in its
-/// own partitions.
+/// own partitions. A vector index is stored in the same way.
 ///
 /// @param name unique within the table
 /// @param id identifies the index's partitions and data; allocated from the same sequence as table
@@ -15,29 +18,31 @@ import java.util.List;
 /// @param nonKeyAttributes the projected attribute names for `INCLUDE`; otherwise empty
 /// @param partitioning maps keys to partitions. The copy held by the table's partitions may be
 ///   stale; the catalogue is authoritative.
+/// @param vector null unless this is a vector index
 public record GlobalIndex(
     String name,
     long id,
     Keys keys,
     LocalIndex.Projection projection,
     List<String> nonKeyAttributes,
-    Partitioning partitioning) {
+    Partitioning partitioning,
+    @Nullable VectorSpec vector) {
   public GlobalIndex {
     nonKeyAttributes = List.copyOf(nonKeyAttributes);
   }
 
-  /// Creates an index with a single partition.
+  /// Creates a global secondary index with a single partition.
   public GlobalIndex(
       String name,
       long id,
       Keys keys,
       LocalIndex.Projection projection,
       List<String> nonKeyAttributes) {
-    this(name, id, keys, projection, nonKeyAttributes, new Partitioning(id, 1));
+    this(name, id, keys, projection, nonKeyAttributes, new Partitioning(id, 1), null);
   }
 
   public GlobalIndex named(String other) {
-    return new GlobalIndex(other, id, keys, projection, nonKeyAttributes, partitioning);
+    return new GlobalIndex(other, id, keys, projection, nonKeyAttributes, partitioning, vector);
   }
 
   /// Returns a copy with the given ID and partition count.
@@ -47,7 +52,27 @@ public record GlobalIndex(
 
   /// Returns a copy with a different partitioning, from which it also takes its ID.
   public GlobalIndex with(Partitioning next) {
-    return new GlobalIndex(name, next.table(), keys, projection, nonKeyAttributes, next);
+    return new GlobalIndex(name, next.table(), keys, projection, nonKeyAttributes, next, vector);
+  }
+
+  /// Returns a copy that is a vector index if `spec` is not null.
+  public GlobalIndex withVector(@Nullable VectorSpec spec) {
+    return new GlobalIndex(name, id, keys, projection, nonKeyAttributes, partitioning, spec);
+  }
+
+  /// Returns the attributes that the index needs in the table's attribute definitions.
+  public List<KeyAttribute> definitions() {
+    return vector == null
+        ? keys.own()
+        : vector.schema().stream().map(VectorSpec.Element::attribute).toList();
+  }
+
+  /// Returns the names of the attributes that the index projects, unless it projects all.
+  public Set<String> projectedNames() {
+    Set<String> names = new HashSet<>(nonKeyAttributes);
+    keys.table().attributes().forEach(attribute -> names.add(attribute.name()));
+    definitions().forEach(attribute -> names.add(attribute.name()));
+    return names;
   }
 
   /// @param partition the 1–4 partition key attributes

@@ -59,6 +59,15 @@ public final class Limits {
   public static final int LOCAL_INDEXES_MAX = 5;
   public static final int GLOBAL_INDEXES_MAX = 20;
 
+  public static final int VECTOR_INDEXES_MAX = 5;
+
+  /// The indexes of one table that have their own partitions.
+  public static final int PARTITIONED_INDEXES_MAX = GLOBAL_INDEXES_MAX + VECTOR_INDEXES_MAX;
+
+  public static final int VECTOR_DIMENSIONS_MAX = 4_096;
+  public static final int INLINE_FILTERS_MAX = 18;
+  public static final int SEARCH_RESULTS_MAX = 100;
+
   /// Maximum number of attributes in a global index's partition key, and likewise in its sort key.
   public static final int GLOBAL_INDEX_KEY_ATTRIBUTES_MAX = 4;
 

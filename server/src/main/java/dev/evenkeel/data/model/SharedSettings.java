@@ -143,11 +143,15 @@ public record SharedSettings(
     return indexes.stream().filter(each -> each.name().equals(name)).findFirst().orElse(null);
   }
 
+  public boolean hasVectorIndex() {
+    return indexes.stream().anyMatch(index -> index.definition.vector() != null);
+  }
+
   /// Returns the attributes of all keys.
   public List<KeySchema.KeyAttribute> definitions() {
     Set<KeySchema.KeyAttribute> all = new LinkedHashSet<>(keys.attributes());
     localIndexes.forEach(index -> all.addAll(index.keys().attributes()));
-    indexes.forEach(index -> all.addAll(index.definition.keys().own()));
+    indexes.forEach(index -> all.addAll(index.definition.definitions()));
     return List.copyOf(all);
   }
 }

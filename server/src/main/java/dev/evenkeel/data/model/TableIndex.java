@@ -3,7 +3,7 @@ package dev.evenkeel.data.model;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// A global secondary index's catalogue entry.
+/// The catalogue entry of a global secondary index or a vector index.
 ///
 /// ```
 ///          partition created              backfilled         deletion requested
@@ -41,6 +41,10 @@ public record TableIndex(
 
   public String name() {
     return definition.name();
+  }
+
+  public boolean isVector() {
+    return definition.vector() != null;
   }
 
   /// Returns the ID of the index's partition and data.

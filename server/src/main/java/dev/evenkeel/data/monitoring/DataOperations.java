@@ -17,7 +17,14 @@ public final class DataOperations {
           "ExecuteTransaction");
 
   private static final Set<String> READS =
-      Set.of("GetItem", "Query", "Scan", "BatchGetItem", "TransactGetItems", "GetRecords");
+      Set.of(
+          "GetItem",
+          "Query",
+          "Scan",
+          "SearchVectors",
+          "BatchGetItem",
+          "TransactGetItems",
+          "GetRecords");
 
   private DataOperations() {}
 

@@ -12,6 +12,7 @@ record Pitfalls(Statement statement) {
   private static final List<String> UNKEYED_READS =
       List.of(
           "dynamodb:Scan",
+          "dynamodb:SearchVectors",
           "dynamodb:PartiQLSelect",
           "dynamodb:GetRecords",
           "dynamodb:RestoreTableFromBackup",

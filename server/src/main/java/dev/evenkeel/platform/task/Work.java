@@ -26,6 +26,9 @@ public enum Work {
   IMPORT(32 << 10),
   INDEX_BACKFILL(16 << 10),
 
+  /// Loading vectors and building their graph. The amount is in dimensions compared.
+  VECTOR_INDEX(4 << 20),
+
   /// Comparing a global table with another region, to fill or verify it.
   GLOBAL_TABLE(128 << 10),
 

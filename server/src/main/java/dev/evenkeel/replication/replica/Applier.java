@@ -18,6 +18,7 @@ import dev.evenkeel.replication.partition.Proposal;
 import dev.evenkeel.replication.partition.RecentChanges;
 import dev.evenkeel.replication.partition.SpeculativeState;
 import dev.evenkeel.replication.partition.SplitRecord;
+import dev.evenkeel.replication.vector.ReplicaVectors;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -49,6 +50,7 @@ final class Applier implements ChosenEntry.Observer {
   private static final long ENTRY_OVERHEAD_BYTES = 2 << 10;
 
   private final ItemStore store;
+  private final ReplicaVectors vectors;
   private final long group;
   private final byte[] stateKey;
   private final byte[] schemaKey;
@@ -94,6 +96,9 @@ final class Applier implements ChosenEntry.Observer {
   /// The commands in the current batch that affect in-memory state.
   private final List<TrackedCommand> tracked = new ArrayList<>(0);
 
+  /// All commands in the current batch that have an effect.
+  private final List<Command> commands = new ArrayList<>(0);
+
   /// A command that updates in-memory state once it is in the store.
   private record TrackedCommand(long slot, Command command) {}
 
@@ -117,11 +122,13 @@ final class Applier implements ChosenEntry.Observer {
 
   Applier(
       ItemStore store,
+      ReplicaVectors vectors,
       SpeculativeState speculative,
       ReplicaState state,
       SplitListener splitListener,
       LongConsumer digestListener) {
     this.store = store;
+    this.vectors = vectors;
     this.group = state.partition().group();
     this.stateKey = StoredKeys.replicaState(group);
     this.schemaKey = StoredKeys.partitionSchema(group);
@@ -322,6 +329,7 @@ final class Applier implements ChosenEntry.Observer {
   /// deleted data back to the store.
   void end(String reason) {
     closedReason = reason;
+    vectors.drop(group);
     abandon(reason);
   }
 
@@ -420,6 +428,7 @@ final class Applier implements ChosenEntry.Observer {
     ReplicaState next = state;
     voided.clear();
     tracked.clear();
+    commands.clear();
     children.clear();
     try (Batch batch = store.batch()) {
       for (Entry entry : entries) {
@@ -433,11 +442,14 @@ final class Applier implements ChosenEntry.Observer {
     }
     tracked.forEach(this::track);
     tracked.clear();
+    vectors.onApplied(group, commands);
+    commands.clear();
     if (!children.isEmpty()) {
       splitRecord =
           new SplitRecord(
               entries.getLast().slot(), children.stream().map(ReplicaState::partition).toList());
       recorded = true;
+      vectors.onSplit(group, splitRecord.children());
       splitListener.onSplit(List.copyOf(children));
     }
     // Publish the state last, so that a thread that sees the slot as applied also sees its schema.
@@ -464,6 +476,7 @@ final class Applier implements ChosenEntry.Observer {
   @Override
   public void onApplied(long slot, Command command) {
     hasChangedItems = hasChangedItems || command.changesItems();
+    commands.add(command);
     if (isTracked(command)) {
       tracked.add(new TrackedCommand(slot, command));
     }

@@ -15,6 +15,7 @@ import dev.evenkeel.cluster.message.ReadFailed;
 import dev.evenkeel.cluster.message.ReadOutcome;
 import dev.evenkeel.cluster.message.ReadRejected;
 import dev.evenkeel.cluster.message.Request;
+import dev.evenkeel.cluster.message.SearchOutcome;
 import dev.evenkeel.cluster.message.StreamSpan;
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.codec.PartitionKeys;
@@ -37,6 +38,7 @@ import dev.evenkeel.replication.partition.LoadSample;
 import dev.evenkeel.replication.partition.PageReader;
 import dev.evenkeel.replication.partition.SplitKeyFinder;
 import dev.evenkeel.replication.partition.StreamBounds;
+import dev.evenkeel.replication.vector.SearchRun;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -53,6 +55,7 @@ import org.jspecify.annotations.Nullable;
 final class Reads {
   private final StorageReplica replica;
   private final ItemStore store;
+  private final ReplicaContext node;
   private final Tasks tasks;
   private final Executor firstSlices;
   private final Executor laterSlices;
@@ -63,6 +66,7 @@ final class Reads {
 
   Reads(StorageReplica replica, ReplicaContext node) {
     this.replica = replica;
+    this.node = node;
     this.store = node.store();
     this.self = node.self();
     this.skippedTombstones = node.skippedTombstones();
@@ -258,6 +262,49 @@ final class Reads {
     }
     reader.close();
     call.done.accept(outcome);
+  }
+
+  /// Searches a vector index on the [PagePools].
+  void search(
+      Request.SearchVectors request, long deadline, CallTimer timer, Consumer<SearchOutcome> done) {
+    onArrival(timer);
+    if (cannotServe(false, null)
+        || !PartitionKeys.isIn(replica.partition(), request.search().range())) {
+      done.accept(notLeader());
+    } else if (limiter.mayRead()) {
+      recordUsage(0, false);
+      SearchRun run = node.vectors().search(replica.group(), request.search(), request.mayScan());
+      submit(run, deadline, timer, done);
+    } else {
+      done.accept(new ReadRejected(ApiException.busyPartition()));
+    }
+  }
+
+  private void submit(SearchRun run, long deadline, CallTimer timer, Consumer<SearchOutcome> done) {
+    timer.submit(
+        slice -> node.pages().searches().execute(replica.partition().table(), slice),
+        () -> searchSlice(run, deadline, timer, done));
+  }
+
+  private void searchSlice(
+      SearchRun run, long deadline, CallTimer timer, Consumer<SearchOutcome> done) {
+    @Nullable SearchOutcome outcome;
+    try {
+      boolean isLate = node.environment().clock().monotonicNanos() - deadline >= 0;
+      outcome = isLate ? new ReadFailed("the search did not finish in time") : run.runSlice();
+    } catch (IOException e) {
+      outcome = redirects(e) ? notLeader() : new ReadFailed(String.valueOf(e.getMessage()));
+    } catch (ApiException e) {
+      outcome = new ReadRejected(e);
+    }
+    if (outcome == null) {
+      timer.lap(Stage.STORAGE);
+      submit(run, deadline, timer, done);
+      return;
+    }
+    run.close();
+    // The slices read the store at different times, so its entries must have stayed in place.
+    done.accept(replica.state().hasItems() && !replica.hasFailed() ? outcome : notLeader());
   }
 
   private PageOutcome failedPage(IOException failure) {

@@ -15,6 +15,7 @@ import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.telemetry.Counter;
 import dev.evenkeel.platform.telemetry.Probes;
+import dev.evenkeel.replication.vector.ReplicaVectors;
 import java.io.IOException;
 import java.util.List;
 
@@ -33,6 +34,7 @@ public record ReplicaContext(
     Probes probes,
     Counter skippedTombstones,
     ReplicaJobs jobs,
+    ReplicaVectors vectors,
     boolean isArchived,
     NodeLimits limits,
     DiskReserve reserve,

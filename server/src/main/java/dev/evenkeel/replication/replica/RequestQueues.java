@@ -34,6 +34,7 @@ final class RequestQueues {
           reads.item(key, consistent, timer, done::accept);
       case Request.ReadPage(_, var page, var consistent) ->
           reads.page(page, consistent, timer, done::accept);
+      case Request.SearchVectors search -> reads.search(search, deadline, timer, done::accept);
       case Request.Describe(_, var consistent) ->
           blocking(timer, done, () -> reads.description(consistent));
       case Request.FindSplitKey(_, var byLoad) ->

@@ -398,6 +398,7 @@ final class SnapshotInstaller {
             state.membership().base(),
             participant.configurationSlot(),
             participant.configuration());
+    node.vectors().drop(replica.group());
     replica.applier().load();
     replica.applier().replace(serving.restored(), null);
     replica.progress().onRebuilt();

@@ -110,7 +110,8 @@ public final class StorageReplica implements LocalReplica, LogListener {
     this.lineage = new Lineage(this, node);
     this.lag = new Lag(this, node);
     this.scrub = new ScrubAccess(this, node);
-    this.applier = new Applier(store, speculative, state, lineage::onSplit, scrub::onDigest);
+    this.applier =
+        new Applier(store, node.vectors(), speculative, state, lineage::onSplit, scrub::onDigest);
     this.applier.load();
     this.log = node.log().group(group, this);
     this.records = new AcceptorLog(log, environment, serial);

@@ -1,7 +1,6 @@
 package dev.evenkeel.replication.replica;
 
 import dev.evenkeel.cluster.message.WriteOutcome;
-import dev.evenkeel.data.model.Capacity;
 import dev.evenkeel.data.model.GlobalIndex;
 import java.util.List;
 
@@ -20,23 +19,19 @@ record WriteUnits(List<GlobalIndex> globalIndexes) {
               .sum();
       case WriteOutcome.Transacted(_, var effects) ->
           // In a transaction the item is charged twice and its index entries once.
-          effects.stream().mapToLong(effect -> ofItem(effect) + halves(effect)).sum();
+          effects.stream().mapToLong(effect -> effect.itemHalves() + halves(effect)).sum();
       default -> 0;
     };
   }
 
   private long halves(WriteOutcome.Effect effect) {
-    long halves = ofItem(effect);
-    for (long ofIndex : effect.indexHalves().values()) {
+    long halves = effect.itemHalves();
+    for (long ofIndex : effect.entryHalves().values()) {
       halves += ofIndex;
     }
     for (GlobalIndex index : globalIndexes) {
       halves -= effect.indexHalves().getOrDefault(index.name(), 0L);
     }
     return halves;
-  }
-
-  private static long ofItem(WriteOutcome.Effect effect) {
-    return Capacity.writeHalves(effect.bytesBefore(), effect.bytesAfter());
   }
 }

@@ -16,6 +16,7 @@ import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.engine.wal.Log;
 import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.task.BackgroundScheduler;
 import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.replica.ClockOffsets;
@@ -25,6 +26,8 @@ import dev.evenkeel.replication.replica.PagePools;
 import dev.evenkeel.replication.replica.ReplicaContext;
 import dev.evenkeel.replication.replica.ReplicaJobs;
 import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.vector.ReplicaVectors;
+import dev.evenkeel.replication.vector.VectorMemory;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
@@ -125,6 +128,7 @@ public final class StorageNode implements AutoCloseable {
             setup.telemetry.counter(
                 "store.tombstones.skipped", "Deleted entries that queries and scans stepped over."),
             new ReplicaJobs(setup.environment, setup.storage.copiedPerSecond()),
+            new ReplicaVectors(setup.store),
             setup.storage.backlog().isEnabled(),
             new NodeLimits(setup.environment.clock()::monotonicNanos, this::pressure),
             new DiskReserve(
@@ -346,6 +350,12 @@ public final class StorageNode implements AutoCloseable {
 
   private double pressure() {
     return conditions.isAnyStalled() ? 1 : NodeLoad.of(context);
+  }
+
+  /// Connects the node to what all nodes of its process share.
+  public void shareWith(BackgroundScheduler scheduler, VectorMemory vectors) {
+    jobs().scheduleWith(scheduler);
+    context.vectors().keepIn(vectors);
   }
 
   public ReplicaJobs jobs() {
@@ -574,6 +584,7 @@ public final class StorageNode implements AutoCloseable {
     limits().enableLike(previous.limits());
     preloading.takeOverFrom(previous.preloading);
     jobs().takeOverFrom(previous.jobs());
+    context.vectors().takeOverFrom(previous.context.vectors());
     allowedFeatures = previous.allowedFeatures;
     replicas.all().stream().filter(StorageReplica::serves).forEach(this::notifyChangeListeners);
   }

@@ -69,6 +69,9 @@ public final class Definitions {
             region
                 .client()
                 .call(peer, new PeerMessage.Probe(table.name(), others), PeerMessage.Done.class));
+    if (!table.derivedState().vectorIndexes().isEmpty()) {
+      requireVectorIndexes(name, peer.regionId());
+    }
     if (global != null) {
       propose(table, global, global.definition().plus(name, peer.regionId(), overrides));
       return;
@@ -135,7 +138,22 @@ public final class Definitions {
     if (!global.isSettled()) {
       throw inUse(table);
     }
+    if (next.settings().hasVectorIndex() && !global.definition().settings().hasVectorIndex()) {
+      global.peers().forEach(peer -> requireVectorIndexes(peer.region(), peer.regionId()));
+    }
     submit(table, global, next);
+  }
+
+  /// A peer's history is known only once both regions have the cluster version of vector indexes.
+  private void requireVectorIndexes(String name, String regionId) {
+    if (region.client().histories().of(regionId).read().isEmpty()) {
+      throw ApiException.validation(
+          "Cluster version "
+              + Feature.VECTOR_INDEXES.version()
+              + " is required in region "
+              + name
+              + " for vector indexes: upgrade it, then run 'evenkeel upgrade finalize' there");
+    }
   }
 
   /// Starts the refill of this fenced replica. It does not wait for the previous change, which

@@ -43,6 +43,7 @@ import dev.evenkeel.tools.cli.item.ImportCommand;
 import dev.evenkeel.tools.cli.item.PutCommand;
 import dev.evenkeel.tools.cli.item.QueryCommand;
 import dev.evenkeel.tools.cli.item.ScanCommand;
+import dev.evenkeel.tools.cli.item.SearchCommand;
 import dev.evenkeel.tools.cli.item.SqlCommand;
 import dev.evenkeel.tools.cli.item.TablesCommand;
 import dev.evenkeel.tools.cli.migrate.MigrateCommand;
@@ -93,8 +94,8 @@ public final class RootCommand implements Runnable {
   /// others replace `@FILE` with the arguments in that file.
   private static final Set<String> WITH_LITERAL_ARGUMENTS =
       Set.of(
-          "create", "put", "get", "delete", "query", "scan", "sql", "import", "export", "split",
-          "alarms", "policy");
+          "create", "put", "get", "delete", "query", "scan", "search", "sql", "import", "export",
+          "split", "alarms", "policy");
 
   @Spec private @Nullable CommandSpec spec;
 
@@ -153,6 +154,7 @@ public final class RootCommand implements Runnable {
     commands.add("delete", () -> new DeleteCommand(context));
     commands.add("query", () -> new QueryCommand(context));
     commands.add("scan", () -> new ScanCommand(context));
+    commands.add("search", () -> new SearchCommand(context));
     commands.add("sql", () -> new SqlCommand(context));
     commands.add("import", () -> new ImportCommand(context));
     commands.add("export", () -> new ExportCommand(context));

@@ -8,7 +8,7 @@
 ///                                 ├▶ BenchCommand
 ///                                 └▶ ClientCommand ─▶ DynamoClient ─▶ any DynamoDB endpoint
 ///                                     ├ PutCommand, GetCommand, DeleteCommand, SqlCommand
-///                                     ├ SearchCommand: QueryCommand, ScanCommand
+///                                     ├ PageCommand: QueryCommand, ScanCommand
 ///                                     ├ TablesCommand, CreateCommand, DropCommand
 ///                                     ├ AdminCommand: PartitionsCommand, SplitCommand
 ///                                     ├ HotCommand, NodesCommand, JobsCommand

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 /// @param status the table status, such as `ACTIVE`
 /// @param keys the names of the key attributes, partition key first
 /// @param types the types of all key attributes of the table and its indexes
-/// @param indexes the key attribute names of each index, by index name
+/// @param indexes the key attribute names of each index, by index name. A vector index has the
+///   attribute that partitions it.
 /// @param items the item count last reported by the service
 /// @param bytes the table size last reported by the service
 public record TableShape(
@@ -65,6 +66,15 @@ public record TableShape(
       for (AttributeValue index : Responses.elements(table.get(kind))) {
         indexes.put(text(index, "IndexName"), keys(Responses.members(index)));
       }
+    }
+    for (Map<String, AttributeValue> index : Responses.objects(table.get("VectorIndexes"))) {
+      String hash =
+          Responses.elements(index.get("SearchSchema")).stream()
+              .filter(element -> text(element, "SearchSchemaElementType").equals("HASH"))
+              .map(element -> text(element, "AttributeName"))
+              .findAny()
+              .orElse(keys(table).getFirst());
+      indexes.put(Responses.text(index.get("IndexName")), List.of(hash));
     }
     AttributeValue whole = AttributeValue.M.of(table);
     return new TableShape(

@@ -59,7 +59,8 @@ public record TableDefinition(
     if (!summary(table, "TableClass").isEmpty()) {
       request.put("TableClass", new S(summary(table, "TableClass")));
     }
-    for (String kind : List.of("LocalSecondaryIndexes", "GlobalSecondaryIndexes")) {
+    for (String kind :
+        List.of("LocalSecondaryIndexes", "GlobalSecondaryIndexes", "VectorIndexes")) {
       List<AttributeValue> indexes =
           Responses.objects(table.get(kind)).stream()
               .map(index -> index(index, isProvisioned))
@@ -72,7 +73,16 @@ public record TableDefinition(
   }
 
   private static AttributeValue index(Map<String, AttributeValue> index, boolean isProvisioned) {
-    Map<String, AttributeValue> request = only(index, "IndexName", "KeySchema", "Projection");
+    Map<String, AttributeValue> request =
+        only(
+            index,
+            "IndexName",
+            "KeySchema",
+            "Projection",
+            "VectorAttribute",
+            "SearchSchema",
+            "Dimensions",
+            "DistanceFunction");
     request.putAll(capacity(index, isProvisioned));
     return M.of(request);
   }

@@ -17,6 +17,7 @@ import { Tags } from './table/tags.js';
 import { Throughput } from './table/throughput.js';
 import { Traffic } from './table/traffic.js';
 import { Triggers } from './table/triggers.js';
+import { Vectors } from './table/vectors.js';
 
 /**
  * @typedef {object} TabProps
@@ -32,11 +33,14 @@ import { Triggers } from './table/triggers.js';
 const AGAIN_MILLIS = 1000;
 
 /** @type {Record<string, (props: TabProps) => any>} */
-const TABS = { Items, Traffic, Partitions, Capacity: Throughput, Stream, Triggers, Backups, Replicas, Tags, Settings };
+const TABS = {
+  Items, Vectors, Traffic, Partitions, Capacity: Throughput, Stream, Triggers, Backups, Replicas, Tags, Settings,
+};
 
 /** @param {any} description */
 const isSettled = (description) => description.TableStatus === 'ACTIVE'
-  && (description.GlobalSecondaryIndexes ?? []).every((/** @type {any} */ each) => each.IndexStatus === 'ACTIVE');
+  && [...description.GlobalSecondaryIndexes ?? [], ...description.VectorIndexes ?? []]
+    .every((/** @type {any} */ each) => each.IndexStatus === 'ACTIVE');
 
 /** @param {{ name: string, tab: string } & Pick<TabProps, 'query' | 'status' | 'onTables'>} props */
 export function TableView({ name, tab, ...rest }) {
@@ -63,7 +67,8 @@ export function TableView({ name, tab, ...rest }) {
     return html`<h1>${name}</h1>${table.busy && html`<p class="muted loading">Loading…</p>`}${problem}`;
   }
   const description = withKnownSizes(schema.description, rest.status);
-  const shown = Object.keys(TABS).find((label) => label.toLowerCase() === tab) ?? 'Items';
+  const labels = Object.keys(TABS).filter((label) => label !== 'Vectors' || description.VectorIndexes);
+  const shown = labels.find((label) => label.toLowerCase() === tab) ?? 'Items';
   return html`
     <div class="title">
       <h1>${name}</h1>
@@ -71,7 +76,7 @@ export function TableView({ name, tab, ...rest }) {
         : `${count(description.ItemCount, 'item')} · ${size(description.TableSizeBytes)}`}${
         isSettled(description) ? '' : ` · ${description.TableStatus.toLowerCase()}`}</p>
     </div>
-    <nav class="tabs" aria-label="Table views">${Object.keys(TABS).map((label) =>
+    <nav class="tabs" aria-label="Table views">${labels.map((label) =>
       html`<a key=${label} href=${linkTo(['table', name, label.toLowerCase()])}
         aria-current=${label === shown ? 'page' : undefined}>${label}</a>`)}</nav>
     ${problem}

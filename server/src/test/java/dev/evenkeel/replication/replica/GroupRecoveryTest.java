@@ -20,6 +20,7 @@ import dev.evenkeel.engine.storage.MemoryItemStore;
 import dev.evenkeel.replication.partition.PartitionStats;
 import dev.evenkeel.replication.partition.SpeculativeState;
 import dev.evenkeel.replication.partition.SplitEntry;
+import dev.evenkeel.replication.vector.ReplicaVectors;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -130,6 +131,7 @@ class GroupRecoveryTest {
     Applier applier =
         new Applier(
             store,
+            new ReplicaVectors(store),
             new SpeculativeState(store),
             ReplicaState.first(PARENT, MEMBERS),
             _ -> {},

@@ -69,7 +69,10 @@ public final class AllFeaturesScenario {
         all.sleep(2 * SECOND);
       }
       cluster.triggers.ensure();
+      CheckedVectors.ensure(cluster.calls, Cluster.ORDERS);
     }
+    CheckedVectors.ensure(first.calls, Site.TABLE);
+    all.clusters.forEach(cluster -> cluster.global().awaitSettled());
   }
 
   private void take(Plan.Step step) {

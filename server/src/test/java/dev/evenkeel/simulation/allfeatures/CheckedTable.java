@@ -142,6 +142,7 @@ final class CheckedTable {
       case 5 -> send("DeleteItem", delete(key));
       case 6, 7 -> transact(put(key, YEAR_SECONDS), prefix + (number + 1) % KEYS);
       case 8 -> changeLastingItem();
+      case 9 -> search(key);
       default -> read(key);
     }
   }
@@ -156,8 +157,8 @@ final class CheckedTable {
     write.expireAt(expires * 1_000_000);
     return new Change(
         write,
-        "{'TableName':'%s','Item':{%s,'v':{'S':'%s'},'ttl':{'N':'%d'}}}"
-            .formatted(name, key(key), value, expires));
+        "{'TableName':'%s','Item':{%s,'v':{'S':'%s'},'ttl':{'N':'%d'},%s}}"
+            .formatted(name, key(key), value, expires, CheckedVectors.attribute(value)));
   }
 
   private Change delete(String key) {
@@ -225,6 +226,22 @@ final class CheckedTable {
         });
   }
 
+  /// The index may lag, but each result must be something that a client wrote, with its own score.
+  private void search(String near) {
+    calls.send(
+        calls.anyProcess(),
+        "SearchVectors",
+        CheckedVectors.request(name, near, KEYS),
+        response -> {
+          if (response.isOk()) {
+            Map<String, String> items = CheckedVectors.items(response);
+            view.checkWritten(items);
+            CheckedVectors.check(response, near, KEYS, items);
+          }
+          next();
+        });
+  }
+
   /// Waits for a write, which shows that the table is in use again.
   void awaitTransaction() {
     int before = transactions;
@@ -236,14 +253,22 @@ final class CheckedTable {
     view.checkScan(cluster.items(name), all.since(start));
   }
 
-  /// Checks the indexes and the stream. All clients must be paused.
-  void checkDerivedData() {
+  void awaitSettled() {
     calls.until(
         "DescribeTable",
         Calls.named(name),
         table -> table.isOk() && !table.body().contains("ING\""));
+  }
+
+  /// Checks the indexes and the stream. All clients must be paused.
+  void checkDerivedData() {
+    awaitSettled();
     for (String index :
         new TreeSet<>(Calls.members(calls.ok("DescribeTable", Calls.named(name)), "IndexName"))) {
+      if (index.equals(CheckedVectors.INDEX)) {
+        checkVectorIndex();
+        continue;
+      }
       String scan = "{'TableName':'%s','IndexName':'%s'}".formatted(name, index);
       all.eventually(() ->
           Guarantee.DERIVED.require(
@@ -265,6 +290,19 @@ final class CheckedTable {
       }
     }
     view.checkStream(puts, retained(since));
+  }
+
+  /// Repeats the search, so that several replicas serve it.
+  private void checkVectorIndex() {
+    for (int count : List.of(1, KEYS, 100, 100, 100)) {
+      String near = "query" + count;
+      all.eventually(() ->
+          CheckedVectors.check(
+              calls.ok("SearchVectors", CheckedVectors.request(name, near, count)),
+              near,
+              count,
+              cluster.items(name)));
+    }
   }
 
   /// Whether a value was written after this client had started.

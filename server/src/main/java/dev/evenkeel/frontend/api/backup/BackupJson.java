@@ -86,11 +86,12 @@ final class BackupJson {
       }
       out.endArray();
     }
-    if (!table.derivedState().globalIndexes().isEmpty()) {
+    if (!table.derivedState().secondaryIndexes().isEmpty()) {
       out.array("GlobalSecondaryIndexes");
-      table.derivedState().globalIndexes().forEach(index -> globalIndex(index, out));
+      table.derivedState().secondaryIndexes().forEach(index -> globalIndex(index, out));
       out.endArray();
     }
+    TableJson.vectorIndexes(table, _ -> {}, out);
     StreamSettings stream = table.derivedState().streams().current();
     if (stream != null) {
       out.object("StreamDescription")

@@ -22,8 +22,7 @@ import dev.evenkeel.frontend.api.schema.InitialPartitions;
 import dev.evenkeel.frontend.api.schema.LocalIndexRules;
 import dev.evenkeel.frontend.api.schema.RestoredIndexes;
 import dev.evenkeel.frontend.api.schema.TableShapes;
-import dev.evenkeel.frontend.api.schema.UnsupportedParameters;
-import dev.evenkeel.frontend.api.schema.UnsupportedShapes;
+import dev.evenkeel.frontend.api.schema.VectorIndexRules;
 import dev.evenkeel.frontend.api.table.ResourceIds;
 import dev.evenkeel.frontend.api.table.TableJson;
 import dev.evenkeel.frontend.api.table.TableResolver;
@@ -34,6 +33,7 @@ import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
 import dev.evenkeel.platform.environment.Environment;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -78,7 +78,7 @@ public final class RestoredTables {
       provisioned = input.optional("ProvisionedThroughputOverride", TableShapes.Throughput.SHAPE);
       onDemand = input.optional("OnDemandThroughputOverride", TableShapes.OnDemand.SHAPE);
       encryption = input.optional("SSESpecificationOverride", TableShapes.Encryption.SHAPE);
-      vectorIndexes = input.optional("VectorIndexOverride", UnsupportedShapes.VECTOR_INDEXES);
+      vectorIndexes = input.optional("VectorIndexOverride", VectorIndexRules.LIST);
     }
   }
 
@@ -97,15 +97,17 @@ public final class RestoredTables {
   /// @throws ApiException if the name is taken, or the request specifies an index that the source
   ///   did not have
   public Table of(Members request, Shapes shapes, Table source, RestoreState restoration) {
-    UnsupportedParameters.rejectIndexes(request, shapes.vectorIndexes);
     TableCapacity capacity =
         capacity(request, shapes, source.settings().capacity().withDefaultWarm());
     RestoredIndexes indexes = new RestoredIndexes(source, capacity);
     List<LocalIndex> local = indexes.local(request.get(shapes.localIndexes));
     @Nullable List<Members> requested = request.get(shapes.globalIndexes);
     List<TableIndex> global =
-        indexes.global(
-            requested == null ? null : requested.stream().map(GLOBAL_INDEX::read).toList());
+        new ArrayList<>(
+            indexes.global(
+                requested == null ? null : requested.stream().map(GLOBAL_INDEX::read).toList()));
+    global.addAll(indexes.vector(request.get(shapes.vectorIndexes)));
+    VectorIndexRules.check(source.definitions(), local, global, capacity);
     boolean keyed =
         request.has(shapes.encryption)
             ? EncryptionRules.requestsKmsKey(request, shapes.encryption, tables.arns())

@@ -4,7 +4,6 @@ import dev.evenkeel.cluster.admission.NodeLimits;
 import dev.evenkeel.cluster.admission.RouterBuckets;
 import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.Capacity;
 import dev.evenkeel.data.model.ProvisionedUnits;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableIndex;
@@ -122,11 +121,7 @@ public final class TableAdmission {
         buckets.hasAny(resource.meter(), resource.rate(), resource.ceiling(), now());
       }
     }
-    settleWrite(
-        table,
-        0,
-        Capacity.writeHalves(effect.bytesBefore(), effect.bytesAfter()),
-        effect.indexHalves());
+    settleWrite(table, 0, effect.itemHalves(), effect.entryHalves());
   }
 
   /// Takes tokens for a read.

@@ -2,6 +2,8 @@ package dev.evenkeel.frontend.api.item;
 
 import dev.evenkeel.cluster.message.Page;
 import dev.evenkeel.cluster.message.PageRead;
+import dev.evenkeel.cluster.message.SearchOutcome;
+import dev.evenkeel.cluster.message.VectorSearch;
 import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue;
@@ -9,6 +11,7 @@ import dev.evenkeel.data.model.Capacity;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.frontend.api.capacity.TableAdmission;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// A page read that has passed admission control. It is read once, either from memory or with a
@@ -40,14 +43,41 @@ public record AdmittedPage(
   ///
   /// @throws ApiException if the read fails or a partition throttles it
   public Page read(PageRead read, BooleanSupplier abandoned) {
+    Page page =
+        call(() ->
+            past != null
+                ? past.page(read)
+                : router.page(range.partitioning(), read, consistent, abandoned));
+    settle(page);
+    return page;
+  }
+
+  /// Searches a vector index instead, which counts as the smallest read. Blocks.
+  SearchOutcome.Found search(VectorSearch search) {
+    SearchOutcome.Found found =
+        call(() ->
+            past != null
+                ? search(past, search)
+                : router.vectors().search(range.partitioning(), search));
+    settle(Page.NONE);
+    return found;
+  }
+
+  private static SearchOutcome.Found search(Interference.PastState past, VectorSearch search) {
+    Page all =
+        past.page(
+            new PageRead(search.range(), false, Integer.MAX_VALUE, Long.MAX_VALUE, null, null));
+    return SearchOutcome.Found.of(
+        all.items().stream().filter(search::passes).map(search::match).toList(),
+        search.count(),
+        all.evaluated());
+  }
+
+  private <T> T call(Supplier<T> read) {
     try {
-      Page page =
-          past != null
-              ? past.page(read)
-              : router.page(range.partitioning(), read, consistent, abandoned);
-      settle(page);
+      T result = read.get();
       recordRequest(false);
-      return page;
+      return result;
     } catch (ApiException error) {
       settle(null);
       recordRequest(error.isBusyPartition());

@@ -203,11 +203,7 @@ public final class AdmittedRouter {
   }
 
   private void settle(Table table, long taken, WriteOutcome.Effect effect) {
-    admission.settleWrite(
-        table,
-        taken,
-        Capacity.writeHalves(effect.bytesBefore(), effect.bytesAfter()),
-        effect.indexHalves());
+    admission.settleWrite(table, taken, effect.itemHalves(), effect.entryHalves());
   }
 
   private WriteOutcome toClientOutcome(Table table, ItemWrite write, WriteOutcome outcome) {

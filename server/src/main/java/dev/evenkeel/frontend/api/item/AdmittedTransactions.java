@@ -83,8 +83,8 @@ public final class AdmittedTransactions {
     for (int i = 0; i < actions.size(); i++) {
       if (result instanceof WriteResult.Committed(var effects)) {
         WriteOutcome.Effect effect = effects.get(i);
-        long halves = Capacity.writeHalves(effect.bytesBefore(), effect.bytesAfter());
-        settleWrite(tables.get(i), taken.get(i), Capacity.HALVES * halves, effect.indexHalves());
+        long halves = effect.itemHalves();
+        settleWrite(tables.get(i), taken.get(i), Capacity.HALVES * halves, effect.entryHalves());
       } else {
         settleWrite(tables.get(i), taken.get(i), taken.get(i), Map.of());
       }

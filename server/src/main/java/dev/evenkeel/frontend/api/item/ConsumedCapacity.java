@@ -1,5 +1,6 @@
 package dev.evenkeel.frontend.api.item;
 
+import dev.evenkeel.data.codec.IndexCharges;
 import dev.evenkeel.data.model.Capacity;
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.frontend.api.wire.JsonOut;
@@ -16,6 +17,7 @@ public final class ConsumedCapacity {
   private @Nullable String kind;
   private final Map<String, Long> localIndexHalves = new TreeMap<>();
   private final Map<String, Long> globalIndexHalves = new TreeMap<>();
+  private final Map<String, Long> vectorIndexBytes = new TreeMap<>();
 
   /// @param table the table name or ARN as given in the request
   public ConsumedCapacity(String table) {
@@ -45,15 +47,21 @@ public final class ConsumedCapacity {
     return this;
   }
 
-  /// Adds the capacity that a write consumed on the table's local and global indexes.
-  ConsumedCapacity indexes(TableSchema schema, Map<String, Long> halves) {
-    halves.forEach((index, more) -> {
-      if (schema.localIndexes().stream().anyMatch(local -> local.name().equals(index))) {
-        localIndex(index, more);
-      } else {
-        globalIndex(index, more);
-      }
-    });
+  /// Adds the capacity that a write consumed on the table's indexes.
+  ///
+  /// @param charges see [IndexCharges]
+  ConsumedCapacity indexes(TableSchema schema, Map<String, Long> charges) {
+    Map<String, Long> vectors = IndexCharges.vectorBytes(charges);
+    IndexCharges.halves(charges)
+        .forEach((index, more) -> {
+          if (vectors.containsKey(index)) {
+            vectorIndexBytes.merge(index, vectors.get(index), Long::sum);
+          } else if (schema.localIndexes().stream().anyMatch(local -> local.name().equals(index))) {
+            localIndex(index, more);
+          } else {
+            globalIndex(index, more);
+          }
+        });
     return this;
   }
 
@@ -85,6 +93,8 @@ public final class ConsumedCapacity {
   public ConsumedCapacity add(ConsumedCapacity more) {
     more.localIndexHalves.forEach(this::localIndex);
     more.globalIndexHalves.forEach(this::globalIndex);
+    more.vectorIndexBytes.forEach(
+        (index, bytes) -> vectorIndexBytes.merge(index, bytes, Long::sum));
     return table(more.tableHalves);
   }
 
@@ -104,6 +114,12 @@ public final class ConsumedCapacity {
       units(out.object("Table"), tableHalves).end();
       indexes("LocalSecondaryIndexes", localIndexHalves, out);
       indexes("GlobalSecondaryIndexes", globalIndexHalves, out);
+      if (!vectorIndexBytes.isEmpty()) {
+        out.object("VectorIndexes");
+        vectorIndexBytes.forEach((index, bytes) ->
+            out.object(index).decimal("VectorWriteRequestBytes", (double) bytes).end());
+        out.end();
+      }
     }
   }
 

@@ -18,6 +18,7 @@ public final class ItemOperations {
         new DeleteItem(service),
         new Query(service, tasks),
         new Scan(service, tasks),
+        new SearchVectors(service, tasks),
         Operation.onVirtualThread(new BatchGetItem(service), tasks),
         Operation.onVirtualThread(new BatchWriteItem(service), tasks),
         Operation.onVirtualThread(new TransactGetItems(service, coordinator), tasks),

@@ -104,10 +104,15 @@ public final class ItemService {
   ///
   /// @throws ApiException a ValidationException if the index is backfilling or the read is
   ///   consistent
-  public @Nullable GlobalIndex globalIndex(Table table, @Nullable String name, boolean consistent) {
+  /// @param onVector the message of the ValidationException for a vector index
+  public @Nullable GlobalIndex globalIndex(
+      Table table, @Nullable String name, boolean consistent, String onVector) {
     TableIndex index = name == null ? null : table.derivedState().index(name);
     if (index == null || index.status() == TableIndex.Status.DELETING) {
       return null;
+    }
+    if (index.isVector()) {
+      throw ApiException.validation(onVector);
     }
     if (consistent) {
       throw ApiException.validation(

@@ -33,6 +33,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Source: [Query](https://docs.aws.amazon.com/amazondynamodb/latest/APIReference/API_Query.html)
 public final class Query implements Operation {
+  private static final String ON_VECTOR_INDEX = "Query operation not supported on this index type.";
+
   private static final Structure.Builder INPUT = Structure.of("QueryInput");
   private static final Member<String> TABLE_NAME =
       INPUT.required("TableName", Shape.itemsTableName());
@@ -124,7 +126,8 @@ public final class Query implements Operation {
   }
 
   private SearchRange source(Table table, Members in) {
-    @Nullable GlobalIndex global = service.globalIndex(table, in.get(INDEX_NAME), false);
+    @Nullable GlobalIndex global =
+        service.globalIndex(table, in.get(INDEX_NAME), false, ON_VECTOR_INDEX);
     return global == null
         ? new QueryRange(table.schema(), service.index(table.schema(), in.get(INDEX_NAME)))
         : new GlobalRange(global);
@@ -148,7 +151,8 @@ public final class Query implements Operation {
     String tableName = in.need(TABLE_NAME);
     Table table = service.tableEntry(tableName);
     GlobalIndex global =
-        service.globalIndex(table, in.get(INDEX_NAME), in.get(CONSISTENT_READ, false));
+        service.globalIndex(
+            table, in.get(INDEX_NAME), in.get(CONSISTENT_READ, false), ON_VECTOR_INDEX);
     Target target =
         global == null
             ? target(table.schema(), in, parameters)

@@ -118,7 +118,11 @@ final class Scan implements Operation {
     Table table = service.tableEntry(tableName);
     parameters.requireScalars(table.schema());
     GlobalIndex global =
-        service.globalIndex(table, in.get(INDEX_NAME), in.get(CONSISTENT_READ, false));
+        service.globalIndex(
+            table,
+            in.get(INDEX_NAME),
+            in.get(CONSISTENT_READ, false),
+            "Scan operation not supported on this index type");
     SearchRange scan =
         global == null
             ? new QueryRange(table.schema(), service.index(table.schema(), in.get(INDEX_NAME)))

@@ -24,7 +24,7 @@ public final class TransactionCapacity {
     SequencedMap<String, ConsumedCapacity> consumed = new LinkedHashMap<>();
     for (int i = 0; i < effects.size(); i++) {
       WriteOutcome.Effect effect = effects.get(i);
-      long halves = Capacity.writeHalves(effect.bytesBefore(), effect.bytesAfter());
+      long halves = effect.itemHalves();
       consumed
           .computeIfAbsent(
               tables.get(i), name -> new ConsumedCapacity(name).of("WriteCapacityUnits"))

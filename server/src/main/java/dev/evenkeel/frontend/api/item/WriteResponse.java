@@ -5,7 +5,6 @@ import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.expression.Update;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue;
-import dev.evenkeel.data.model.Capacity;
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.wire.JsonOut;
@@ -133,7 +132,7 @@ public record WriteResponse(
   public static ConsumedCapacity consumed(
       String tableName, TableSchema table, WriteOutcome.Effect effect) {
     return new ConsumedCapacity(tableName)
-        .table(Capacity.writeHalves(effect.bytesBefore(), effect.bytesAfter()))
+        .table(effect.itemHalves())
         .indexes(table, effect.indexHalves());
   }
 }

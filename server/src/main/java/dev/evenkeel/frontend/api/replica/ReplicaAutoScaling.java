@@ -205,7 +205,7 @@ public final class ReplicaAutoScaling implements Operation.Blocking {
   private static void write(Table table, List<ScalingSetting> settings, JsonOut out) {
     write("ReplicaProvisioned", "", settings, out);
     out.array("GlobalSecondaryIndexes");
-    for (TableIndex index : table.derivedState().globalIndexes()) {
+    for (TableIndex index : table.derivedState().secondaryIndexes()) {
       write(
           "Provisioned",
           index.name(),

@@ -202,7 +202,7 @@ public record GlobalIndexRules(KeyRules keys, KeySchema table, TableCapacity.Bil
   /// Returns the names of the indexes' own key attributes.
   static List<String> used(List<TableIndex> indexes) {
     return indexes.stream()
-        .flatMap(index -> index.definition().keys().own().stream())
+        .flatMap(index -> index.definition().definitions().stream())
         .map(KeyAttribute::name)
         .toList();
   }

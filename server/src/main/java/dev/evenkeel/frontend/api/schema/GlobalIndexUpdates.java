@@ -137,12 +137,18 @@ public final class GlobalIndexUpdates {
   ///
   /// @throws ApiException a LimitExceededException if one is
   public void checkOneAtATime(Table table) {
+    if (createsOrDeletes()) {
+      checkOneAtATime(table, deleted);
+    }
+  }
+
+  static void checkOneAtATime(Table table, List<String> deleted) {
     for (TableIndex index : table.derivedState().globalIndexes()) {
       boolean changes =
           index.status() == TableIndex.Status.CREATING
               || index.status() == TableIndex.Status.DELETING;
       boolean cancelsBackfill = index.backfilling() && deleted.contains(index.name());
-      if (createsOrDeletes() && changes && !cancelsBackfill) {
+      if (changes && !cancelsBackfill) {
         throw oneAtATime();
       }
     }
@@ -168,7 +174,9 @@ public final class GlobalIndexUpdates {
   private TableIndex changed(TableIndex index, GlobalIndexRules rules, TableCapacity table) {
     GlobalIndexShape.@Nullable IndexSpec given = updated.get(index.name());
     boolean switched = index.capacity().mode() != table.mode();
-    return index.status() != TableIndex.Status.DELETING && (given != null || switched)
+    return index.status() != TableIndex.Status.DELETING
+            && !index.isVector()
+            && (given != null || switched)
         ? index.pending(rules.changed(index, given))
         : index;
   }
@@ -179,10 +187,8 @@ public final class GlobalIndexUpdates {
       TableCapacity capacity,
       Allocation allocation) {
     DerivedState derivation = table.derivedState();
-    if (derivation.index(given.name()) != null || isLocal(table, given.name())) {
-      throw ApiException.validation("Attempting to create an index which already exists");
-    }
-    if (derivation.globalIndexes().size() >= Limits.GLOBAL_INDEXES_MAX) {
+    checkNew(table, given.name());
+    if (derivation.secondaryIndexes().size() >= Limits.GLOBAL_INDEXES_MAX) {
       throw ApiException.of(
           ApiException.Kind.LIMIT_EXCEEDED,
           "Subscriber limit exceeded: Number of global secondary indexes exceeds per-table limit of"
@@ -258,25 +264,35 @@ public final class GlobalIndexUpdates {
     return "Schema:" + elements;
   }
 
+  static void checkNew(Table table, String index) {
+    if (table.derivedState().index(index) != null || isLocal(table, index)) {
+      throw ApiException.validation("Attempting to create an index which already exists");
+    }
+  }
+
   private static boolean isLocal(Table table, String index) {
     return table.schema().localIndexes().stream().anyMatch(each -> each.name().equals(index));
   }
 
   /// @param action the action that requires the index, for the error message
   private static void requireIndex(Table table, String index, String action) {
-    if (isLocal(table, index)) {
+    TableIndex known = table.derivedState().index(index);
+    if (isLocal(table, index) || (known != null && known.isVector())) {
       throw ApiException.validation(
           "Cannot " + action + " an index that is not a GlobalSecondaryIndex: " + index);
     }
-    TableIndex known = table.derivedState().index(index);
     if (known == null || known.status() == TableIndex.Status.DELETING) {
-      throw ApiException.of(
-          ApiException.Kind.RESOURCE_NOT_FOUND,
-          "Requested resource not found: Index " + index + " for table " + table.name());
+      throw notFound(table, index);
     }
   }
 
-  private static ApiException oneAtATime() {
+  static ApiException notFound(Table table, String index) {
+    return ApiException.of(
+        ApiException.Kind.RESOURCE_NOT_FOUND,
+        "Requested resource not found: Index " + index + " for table " + table.name());
+  }
+
+  static ApiException oneAtATime() {
     return ApiException.of(
         ApiException.Kind.LIMIT_EXCEEDED,
         "Subscriber limit exceeded: Only 1 online index can be created or deleted simultaneously"

@@ -13,6 +13,7 @@ import dev.evenkeel.frontend.api.wire.Members;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -56,7 +57,7 @@ public final class RestoredIndexes {
 
   /// @param requested the requested indexes, or null for all of the source's
   public List<TableIndex> global(@Nullable List<GlobalIndexShape.IndexSpec> requested) {
-    List<TableIndex> remaining = new ArrayList<>(source.derivedState().globalIndexes());
+    List<TableIndex> remaining = new ArrayList<>(source.derivedState().secondaryIndexes());
     remaining.removeIf(index -> index.status() == TableIndex.Status.DELETING);
     List<TableIndex> kept = new ArrayList<>();
     if (requested == null) {
@@ -87,6 +88,34 @@ public final class RestoredIndexes {
                   : inherited(found)));
     }
     return kept;
+  }
+
+  /// @param requested the requested vector indexes, or null for all of the source's
+  public List<TableIndex> vector(@Nullable List<Members> requested) {
+    List<TableIndex> remaining = new ArrayList<>(source.derivedState().vectorIndexes());
+    remaining.removeIf(index -> index.status() == TableIndex.Status.DELETING);
+    if (requested == null) {
+      return remaining;
+    }
+    VectorIndexRules rules =
+        new VectorIndexRules(KeyRules.of(source.definitions()), source.schema().keys());
+    List<TableIndex> kept = new ArrayList<>();
+    for (Members each : requested) {
+      TableIndex given = rules.index(VectorIndexRules.INDEX, each);
+      take(
+          remaining,
+          given.name(),
+          TableIndex::name,
+          index -> matches(given.definition(), index.definition()));
+      kept.add(given);
+    }
+    return kept;
+  }
+
+  private static boolean matches(GlobalIndex given, GlobalIndex index) {
+    return Objects.equals(given.vector(), index.vector())
+        && given.projection() == index.projection()
+        && given.projectedNames().equals(index.projectedNames());
   }
 
   /// Returns the index's capacity, or the table's if the billing mode has changed. An index always

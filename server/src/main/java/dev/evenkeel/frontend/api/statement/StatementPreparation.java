@@ -112,7 +112,9 @@ final class StatementPreparation {
 
   private PreparedStatement select(Table entry, BoundStatement.Select select, boolean consistent) {
     TableSchema table = entry.schema();
-    GlobalIndex global = service.globalIndex(entry, select.index(), false);
+    GlobalIndex global =
+        service.globalIndex(
+            entry, select.index(), false, "SELECT is not supported on this index type");
     if (global != null) {
       if (consistent) {
         throw ApiException.validation(

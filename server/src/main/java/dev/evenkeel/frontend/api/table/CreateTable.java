@@ -3,6 +3,7 @@ package dev.evenkeel.frontend.api.table;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.DerivedState;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.InternalTable;
 import dev.evenkeel.data.model.KeySchema;
 import dev.evenkeel.data.model.LocalIndex;
@@ -29,13 +30,14 @@ import dev.evenkeel.frontend.api.schema.TableShapes;
 import dev.evenkeel.frontend.api.schema.TableShapes.Definition;
 import dev.evenkeel.frontend.api.schema.TableShapes.KeyElement;
 import dev.evenkeel.frontend.api.schema.UnsupportedParameters;
-import dev.evenkeel.frontend.api.schema.UnsupportedShapes;
+import dev.evenkeel.frontend.api.schema.VectorIndexRules;
 import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
 import dev.evenkeel.frontend.api.wire.ValidationMessages;
 import dev.evenkeel.platform.environment.Environment;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -78,7 +80,7 @@ final class CreateTable implements Operation.Blocking {
   private static final Member<String> GLOBAL_MODE =
       INPUT.optional("GlobalTableSettingsReplicationMode", TableShapes.REPLICATION_MODE);
   private static final Member<List<Members>> VECTOR_INDEXES =
-      INPUT.optional("VectorIndexes", UnsupportedShapes.VECTOR_INDEXES);
+      INPUT.optional("VectorIndexes", VectorIndexRules.LIST);
   private static final Structure SHAPE = INPUT.build();
 
   private final Environment environment;
@@ -149,6 +151,9 @@ final class CreateTable implements Operation.Blocking {
   Table newTable(Members request, int partitionsMin) {
     rejectUnsupportedFeatures(request);
     TableSpec spec = parse(request);
+    if (request.has(VECTOR_INDEXES)) {
+      policies.version().require(Feature.VECTOR_INDEXES);
+    }
     SortedMap<String, String> tags = TagRules.tags(request.get(TAGS, List.of()));
     long nowMillis = environment.clock().wallMillis();
     @Nullable String policy = request.get(POLICY);
@@ -179,7 +184,6 @@ final class CreateTable implements Operation.Blocking {
   }
 
   private static void rejectUnsupportedFeatures(Members request) {
-    UnsupportedParameters.rejectIndexes(request, VECTOR_INDEXES);
     UnsupportedParameters.reject(request, GLOBAL_SOURCE);
     UnsupportedParameters.reject(request, GLOBAL_MODE);
   }
@@ -203,10 +207,13 @@ final class CreateTable implements Operation.Blocking {
         new LocalIndexRules(rules, keys).ofNewTable(request.get(LOCAL_INDEXES));
     @Nullable List<Members> requested = request.get(GLOBAL_INDEXES);
     List<TableIndex> global =
-        new GlobalIndexRules(rules, keys, capacity.mode())
-            .ofNewTable(
-                requested == null ? null : requested.stream().map(GLOBAL_INDEX::read).toList(),
-                indexes);
+        new ArrayList<>(
+            new GlobalIndexRules(rules, keys, capacity.mode())
+                .ofNewTable(
+                    requested == null ? null : requested.stream().map(GLOBAL_INDEX::read).toList(),
+                    indexes));
+    global.addAll(new VectorIndexRules(rules, keys).ofNewTable(request.get(VECTOR_INDEXES)));
+    VectorIndexRules.check(rules.definitions(), indexes, global, capacity);
     ProjectionRules.checkProjected(indexes, global);
     rules.checkAllUsed(keys, indexes, global);
     return new TableSpec(

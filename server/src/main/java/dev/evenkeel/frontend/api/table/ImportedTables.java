@@ -6,7 +6,7 @@ import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.frontend.api.schema.GlobalIndexShape;
 import dev.evenkeel.frontend.api.schema.TableShapes;
-import dev.evenkeel.frontend.api.schema.UnsupportedShapes;
+import dev.evenkeel.frontend.api.schema.VectorIndexRules;
 import dev.evenkeel.frontend.api.wire.JsonTree;
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Shape;
@@ -36,7 +36,7 @@ public final class ImportedTables {
     input.optional(
         "GlobalSecondaryIndexes",
         Shape.list(new GlobalIndexShape("GlobalSecondaryIndex", true).structure));
-    input.optional("VectorIndexes", UnsupportedShapes.VECTOR_INDEXES);
+    input.optional("VectorIndexes", VectorIndexRules.LIST);
     return input.build();
   }
 

@@ -32,9 +32,11 @@ final class ReplicaJson {
   private static void overrides(
       SharedSettings.Overrides overrides, SharedSettings shared, JsonOut out) {
     reads(overrides.reads().get(SharedSettings.Overrides.TABLE), shared, out);
-    if (!shared.indexes().isEmpty()) {
+    List<SharedSettings.Index> indexes =
+        shared.indexes().stream().filter(index -> index.definition().vector() == null).toList();
+    if (!indexes.isEmpty()) {
       out.array("GlobalSecondaryIndexes");
-      for (SharedSettings.Index index : shared.indexes()) {
+      for (SharedSettings.Index index : indexes) {
         reads(
             overrides.reads().get(index.name()),
             shared,

@@ -12,6 +12,7 @@ import dev.evenkeel.data.model.TableCapacity.OnDemandMaximum;
 import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.data.model.TableSettings;
 import dev.evenkeel.data.model.TableStreams;
+import dev.evenkeel.data.model.VectorSpec;
 import dev.evenkeel.frontend.api.Arns;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.wire.JsonOut;
@@ -19,6 +20,8 @@ import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.service.stream.TableStream;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
 
 /// Writes table descriptions as JSON.
 public final class TableJson {
@@ -60,6 +63,7 @@ public final class TableJson {
     identity(table, out);
     localIndexes(table, out);
     globalIndexes(table, out);
+    vectorIndexes(table, index -> size(table, index, status(table, index, out)), out);
     stream(table.derivedState().streams(), table.arn(), out);
     if (table.global() != null) {
       ReplicaJson.write(table.global(), out);
@@ -211,11 +215,11 @@ public final class TableJson {
   }
 
   private void globalIndexes(Table table, JsonOut out) {
-    if (table.derivedState().globalIndexes().isEmpty()) {
+    if (table.derivedState().secondaryIndexes().isEmpty()) {
       return;
     }
     out.array("GlobalSecondaryIndexes");
-    for (TableIndex index : table.derivedState().globalIndexes()) {
+    for (TableIndex index : table.derivedState().secondaryIndexes()) {
       globalIndex(table, index, out);
     }
     out.endArray();
@@ -223,23 +227,62 @@ public final class TableJson {
 
   private void globalIndex(Table table, TableIndex index, JsonOut out) {
     GlobalIndex definition = index.definition();
-    TableStatistics.Size size = statistics.entries(index);
     out.object().string("IndexName", index.name());
     out.array("KeySchema");
     definition.keys().partition().forEach(attribute -> key(attribute, "HASH", out));
     definition.keys().sort().forEach(attribute -> key(attribute, "RANGE", out));
     out.endArray();
     projection(definition.projection(), definition.nonKeyAttributes(), out);
-    out.string("IndexStatus", index.status().name());
-    if (index.status() == TableIndex.Status.CREATING && table.status() != Table.Status.CREATING) {
-      out.bool("Backfilling", index.backfilling());
-    }
+    status(table, index, out);
     provisioned(index.capacity(), index.history(), out);
     maximum(index.capacity().maximum(), out);
     boolean settled = index.status() == TableIndex.Status.ACTIVE;
     warm(index.capacity(), settled ? "ACTIVE" : index.status().name(), out);
+    size(table, index, out);
+    out.end();
+  }
+
+  private static JsonOut status(Table table, TableIndex index, JsonOut out) {
+    out.string("IndexStatus", index.status().name());
+    if (index.status() == TableIndex.Status.CREATING && table.status() != Table.Status.CREATING) {
+      out.bool("Backfilling", index.backfilling());
+    }
+    return out;
+  }
+
+  private void size(Table table, TableIndex index, JsonOut out) {
+    TableStatistics.Size size = statistics.entries(index);
     out.number("IndexSizeBytes", size.bytes()).number("ItemCount", size.items());
-    out.string("IndexArn", table.indexArn(index.name())).end();
+    out.string("IndexArn", table.indexArn(index.name()));
+  }
+
+  /// Writes the definitions of a table's vector indexes, if it has any.
+  ///
+  /// @param more writes further members of each index
+  public static void vectorIndexes(Table table, Consumer<TableIndex> more, JsonOut out) {
+    if (table.derivedState().vectorIndexes().isEmpty()) {
+      return;
+    }
+    out.array("VectorIndexes");
+    for (TableIndex index : table.derivedState().vectorIndexes()) {
+      VectorSpec spec = Objects.requireNonNull(index.definition().vector());
+      out.object().string("IndexName", index.name());
+      out.object("VectorAttribute").string("AttributeName", spec.attribute()).end();
+      out.number("Dimensions", spec.dimensions())
+          .string("DistanceFunction", spec.function().name());
+      if (!spec.schema().isEmpty()) {
+        out.array("SearchSchema");
+        for (VectorSpec.Element element : spec.schema()) {
+          out.object().string("AttributeName", element.attribute().name());
+          out.string("SearchSchemaElementType", element.isHash() ? "HASH" : "INLINE_FILTER").end();
+        }
+        out.endArray();
+      }
+      projection(index.definition().projection(), index.definition().nonKeyAttributes(), out);
+      more.accept(index);
+      out.end();
+    }
+    out.endArray();
   }
 
   public static void keys(KeySchema keys, JsonOut out) {

@@ -36,7 +36,7 @@ public final class TableOperations {
         List.of(
             new CreateTable(service, policies),
             new DescribeTable(tables, json, waiter),
-            new UpdateTable(service, replicas, enforces),
+            new UpdateTable(service, replicas, policies.version(), enforces),
             new DeleteTable(tables, json, waiter, replicas),
             new ListTables(tables.catalogue()),
             new TagResource(metadata),

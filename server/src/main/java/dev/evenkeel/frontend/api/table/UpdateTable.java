@@ -1,6 +1,8 @@
 package dev.evenkeel.frontend.api.table;
 
+import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableCapacity;
 import dev.evenkeel.data.model.TableIndex;
@@ -19,6 +21,8 @@ import dev.evenkeel.frontend.api.schema.StreamRules;
 import dev.evenkeel.frontend.api.schema.TableShapes;
 import dev.evenkeel.frontend.api.schema.UnsupportedParameters;
 import dev.evenkeel.frontend.api.schema.UnsupportedShapes;
+import dev.evenkeel.frontend.api.schema.VectorIndexRules;
+import dev.evenkeel.frontend.api.schema.VectorIndexUpdate;
 import dev.evenkeel.frontend.api.table.RequestedChanges.Part;
 import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Members;
@@ -65,7 +69,7 @@ final class UpdateTable implements Operation.Blocking {
   private static final Member<String> GLOBAL_MODE =
       INPUT.optional("GlobalTableSettingsReplicationMode", TableShapes.REPLICATION_MODE);
   private static final Member<List<Members>> VECTOR_INDEX_UPDATES =
-      INPUT.optional("VectorIndexUpdates", UnsupportedShapes.VECTOR_INDEX_UPDATES);
+      INPUT.optional("VectorIndexUpdates", VectorIndexUpdate.LIST);
   private static final Member<Boolean> DISASSOCIATION_PROTECTION =
       INPUT.optional("DisassociationProtectionEnabled", Shape.bool());
   private static final Structure SHAPE = INPUT.build();
@@ -76,9 +80,15 @@ final class UpdateTable implements Operation.Blocking {
   private final TableWaiter waiter;
   private final InitialPartitions partitions;
   private final ReplicaChanges replicas;
+  private final ClusterVersion version;
   private final boolean limitsDecreases;
 
-  UpdateTable(TableService service, ReplicaChanges replicas, boolean limitsDecreases) {
+  UpdateTable(
+      TableService service,
+      ReplicaChanges replicas,
+      ClusterVersion version,
+      boolean limitsDecreases) {
+    this.version = version;
     this.replicas = replicas;
     this.clock = service.environment().clock();
     this.tables = service.tables();
@@ -126,7 +136,11 @@ final class UpdateTable implements Operation.Blocking {
     GlobalIndexUpdates indexes =
         new GlobalIndexUpdates(
             request.get(GLOBAL_INDEX_UPDATES, List.of()), request.get(DEFINITIONS));
-    RequestedChanges parts = parts(request, capacity, indexes);
+    VectorIndexUpdate vector =
+        new VectorIndexUpdate(
+            request.get(VECTOR_INDEX_UPDATES, List.of()), request.get(DEFINITIONS));
+    RequestedChanges parts =
+        parts(request, capacity, indexes).with(Part.INDEX_SET, !vector.isEmpty());
     checkAnythingGiven(request, parts);
     capacity.checkChange();
     StreamRules stream = StreamRules.ofUpdate(request, STREAM);
@@ -147,12 +161,17 @@ final class UpdateTable implements Operation.Blocking {
     capacity.checkQuota(tables.arns().region());
     long nowMillis = clock.wallMillis();
     int count = partitions.count(indexes.requestedForNewIndex());
-    long newIndex = indexes.creates() ? tables.catalogue().newTableId(count) : 0;
+    if (vector.creates()) {
+      version.require(Feature.VECTOR_INDEXES);
+    }
+    long newIndex =
+        indexes.creates() || vector.creates() ? tables.catalogue().newTableId(count) : 0;
     Table updated =
         replicas.change(
             request.need(TABLE_NAME),
             table -> {
               indexes.checkOneAtATime(table);
+              vector.checkOneAtATime(table, indexes);
               TableStates.checkChangeable(table);
               stream.checkKept(table);
               Table next =
@@ -161,13 +180,16 @@ final class UpdateTable implements Operation.Blocking {
                       .withDerivedState(before -> stream.updated(before, table.name(), nowMillis));
               TableCapacity pending = next.settings().pending();
               TableCapacity newCapacity = pending == null ? next.settings().capacity() : pending;
+              GlobalIndexUpdates.Allocation allocation =
+                  new GlobalIndexUpdates.Allocation(newIndex, count);
               next =
-                  indexes.applied(
-                      next, newCapacity, new GlobalIndexUpdates.Allocation(newIndex, count));
+                  VectorIndexRules.checked(
+                      vector.applied(indexes.applied(next, newCapacity, allocation), allocation));
               if (limitsDecreases) {
                 DecreaseQuota.check(next, nowMillis);
               }
-              boolean hasPendingWork = pending != null || stream.given() || !indexes.isEmpty();
+              boolean hasPendingWork =
+                  pending != null || stream.given() || !indexes.isEmpty() || !vector.isEmpty();
               return hasPendingWork ? next.with(Table.Status.UPDATING) : next;
             });
     waiter.await(updated, now -> isInProgress(now, newIndex));
@@ -219,9 +241,6 @@ final class UpdateTable implements Operation.Blocking {
   }
 
   private static void rejectUnsupportedFeatures(Members request) {
-    if (request.has(VECTOR_INDEX_UPDATES) && !request.need(VECTOR_INDEX_UPDATES).isEmpty()) {
-      UnsupportedParameters.reject(request, VECTOR_INDEX_UPDATES);
-    }
     if ("STRONG".equals(request.get(CONSISTENCY))) {
       throw strongConsistency(request);
     }

@@ -4,6 +4,7 @@ import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.expression.ExpressionScope;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.Numbers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -72,6 +73,21 @@ public final class ItemJsonReader {
   /// Reads one attribute value. The parser must be at its first token.
   public static AttributeValue readValue(JsonParser parser) {
     return single(parser, new ValidatingItemWriter());
+  }
+
+  /// Reads one element of a vector, at a fraction of the cost of [#readValue]. Returns NaN for any
+  /// value that is not a number.
+  public static float readFloat(JsonParser parser) {
+    float number = Float.NaN;
+    int types = 0;
+    for (String type = nextType(parser); type != null; type = nextType(parser), types++) {
+      if (type.equals("N")) {
+        number = Numbers.parse(text(parser, "java.lang.String")).floatValue();
+      } else {
+        parser.skipChildren();
+      }
+    }
+    return types == 1 ? number : Float.NaN;
   }
 
   /// Reads one parameter of a PartiQL statement.

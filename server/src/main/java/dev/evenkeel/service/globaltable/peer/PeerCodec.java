@@ -48,7 +48,7 @@ public final class PeerCodec {
   /// The most bytes that the items of one request may take once they are decompressed.
   private static final int ITEM_BYTES_MAX = 12 << 20;
 
-  private static final int SETTINGS_MAX = 2 * (1 + Limits.GLOBAL_INDEXES_MAX);
+  private static final int SETTINGS_MAX = 2 * (1 + Limits.PARTITIONED_INDEXES_MAX);
 
   /// A message with the ID of the region that it is meant for.
   public record Request(String regionId, PeerMessage message) {}

@@ -53,7 +53,7 @@ public final class PutCommand extends ClientCommand {
   @Override
   protected int run(DynamoClient client)
       throws ClientException, SyntaxException, CommandException, InterruptedException {
-    if (!(JsonText.parse(item.equals("-") ? input() : item) instanceof AttributeValue.M json)) {
+    if (!(JsonText.parse(argument(item, context())) instanceof AttributeValue.M json)) {
       throw CommandException.usage("the item must be a JSON object, such as {\"city\":\"Porto\"}");
     }
     AttributeValue.M typed = DynamoJson.ofItem(PlainJson.item(json));
@@ -61,9 +61,13 @@ public final class PutCommand extends ClientCommand {
     return ExitCodes.OK;
   }
 
-  private String input() throws CommandException {
+  /// Returns an argument, or standard input in place of `-`.
+  static String argument(String given, CommandContext context) throws CommandException {
+    if (!given.equals("-")) {
+      return given;
+    }
     try {
-      DecodedText input = DecodedText.of(context().in().readAllBytes());
+      DecodedText input = DecodedText.of(context.in().readAllBytes());
       if (input.isGuess()) {
         throw CommandException.usage("standard input is not valid UTF-8");
       }

@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
       "",
       "Sort key operators: = < <= > >= between begins_with. Filters also support <>, in, not, or, contains, exists, missing and DynamoDB's functions. Enclose names that contain spaces or symbols in `backticks`.",
     })
-public final class QueryCommand extends SearchCommand {
+public final class QueryCommand extends PageCommand {
   @Parameters(index = "1", paramLabel = "CONDITION", description = "Key condition.")
   private String condition = "";
 

@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
       "",
       "To copy a whole table, 'evenkeel export' is faster.",
     })
-public final class ScanCommand extends SearchCommand {
+public final class ScanCommand extends PageCommand {
   public ScanCommand(CommandContext context) {
     super(context);
   }

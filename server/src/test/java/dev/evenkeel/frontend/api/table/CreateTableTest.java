@@ -295,7 +295,6 @@ final class CreateTableTest {
       delimiter = '|',
       textBlock =
           """
-          "VectorIndexes":[{"IndexName":"vec","VectorAttribute":{"AttributeName":"v"},"Projection":{"ProjectionType":"ALL"},"Dimensions":3,"DistanceFunction":"COSINE"}] | VectorIndexes
           "SSESpecification":{"KMSMasterKeyId":"alias/mine"} | KMSMasterKeyId in SSESpecification
           "GlobalTableSourceArn":"arn:x" | GlobalTableSourceArn
           "GlobalTableSettingsReplicationMode":"ENABLED" | GlobalTableSettingsReplicationMode

@@ -107,7 +107,6 @@ final class UpdateTableTest {
           "ReplicaUpdates":[{"Create":{"RegionName":"x"}}] | Region x is not paired
           "MultiRegionConsistency":"STRONG" | MultiRegionConsistency STRONG (multi-Region strong consistency) is not supported by this version of Evenkeel
           "GlobalTableWitnessUpdates":[{"Create":{"RegionName":"x"}}] | GlobalTableWitnessUpdates is not supported by this version of Evenkeel
-          "VectorIndexUpdates":[{"Delete":{"IndexName":"abc"}}] | VectorIndexUpdates is not supported by this version of Evenkeel
           "DisassociationProtectionEnabled":true | DisassociationProtectionEnabled applies only to a replica of a global table
           "StreamSpecification":{"StreamEnabled":true} | One or more parameter values were invalid: If stream is being enabled then UpdateViewType is required
           "StreamSpecification":{"StreamEnabled":false,"StreamViewType":"KEYS_ONLY"} | One or more parameter values were invalid: If stream is being disabled, then UpdateViewType must not be specified
