@@ -1,6 +1,7 @@
 // Appends the key and the counter of each change to a file. Every 50th record fails.
 
 import { appendFileSync } from 'node:fs';
+import process from 'node:process';
 import { BatchProcessor, EventType, processPartialResponse } from '@aws-lambda-powertools/batch';
 import { parse } from '@aws-lambda-powertools/parser';
 import { DynamoDBStreamSchema } from '@aws-lambda-powertools/parser/schemas/dynamodb';
