@@ -101,7 +101,14 @@ public record Cutover(
       if (round == VERIFICATIONS_MAX) {
         throw stillWritten();
       }
-      migration.reporter().print("items were written during the verification; repeating it");
+      migration
+          .reporter()
+          .print(
+              repairs && differences > 0
+                  ? "repaired "
+                      + Migration.count(differences, "key")
+                      + " in the target; verifying again"
+                  : "items were written during the verification; repeating it");
     }
   }
 

@@ -87,7 +87,7 @@ final class ItemWriter {
         throw new MigrationException(
             String.format(
                 Locale.ROOT,
-                "cannot write the item %s: %s",
+                "cannot write the item %s: %s; correct it in the source, and run the command again",
                 JsonText.text(AttributeValue.M.of(key)),
                 e.getMessage()));
       }

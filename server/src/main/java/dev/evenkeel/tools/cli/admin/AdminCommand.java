@@ -24,7 +24,7 @@ abstract class AdminCommand extends ClientCommand {
   @Option(
       names = "--index",
       paramLabel = "NAME",
-      description = "Use this global secondary index instead of the table.")
+      description = "Use this global secondary or vector index instead of the table.")
   private @Nullable String index;
 
   AdminCommand(CommandContext context) {

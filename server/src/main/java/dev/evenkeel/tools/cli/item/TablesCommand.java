@@ -11,7 +11,9 @@ import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.client.TableShape;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -64,7 +66,7 @@ public final class TablesCommand extends ClientCommand {
       if (json) {
         print(JsonText.text(description));
       } else if (table != null) {
-        describe(shape).lines().forEach(this::print);
+        describe(shape, description).lines().forEach(this::print);
       } else {
         list.add(
             List.of(
@@ -85,16 +87,27 @@ public final class TablesCommand extends ClientCommand {
     return ExitCodes.OK;
   }
 
-  private static TextTable describe(TableShape shape) {
+  private static TextTable describe(TableShape shape, AttributeValue description) {
     TextTable lines = new TextTable();
     lines.add(List.of("table", shape.name()));
     lines.add(List.of("status", shape.status()));
     lines.add(List.of("key", formatKey(shape, shape.keys())));
     lines.add(List.of("items", Long.toString(shape.items())));
     lines.add(List.of("size", ByteSizes.format(shape.bytes())));
-    shape
-        .indexes()
-        .forEach((name, keys) -> lines.add(List.of("index", name, formatKey(shape, keys))));
+    Map<String, String> indexes = new LinkedHashMap<>();
+    shape.indexes().forEach((name, keys) -> indexes.put(name, formatKey(shape, keys)));
+    for (Map<String, AttributeValue> index :
+        Responses.objects(Responses.members(description).get("VectorIndexes"))) {
+      indexes.put(
+          Responses.text(index.get("IndexName")),
+          String.format(
+              Locale.ROOT,
+              "vector %s, %d dimensions, %s",
+              Responses.text(Responses.members(index.get("VectorAttribute")).get("AttributeName")),
+              Responses.number(index.get("Dimensions")),
+              Responses.text(index.get("DistanceFunction"))));
+    }
+    indexes.forEach((name, text) -> lines.add(List.of("index", name, text)));
     return lines;
   }
 
