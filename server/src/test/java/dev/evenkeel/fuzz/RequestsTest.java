@@ -25,6 +25,7 @@ class RequestsTest {
           "RestoreTableToPointInTime",
           "ExportTableToPointInTime",
           "ImportTable",
+          "SearchVectors",
           "DescribeExport",
           "DescribeGlobalTable",
           "DescribeGlobalTableSettings",

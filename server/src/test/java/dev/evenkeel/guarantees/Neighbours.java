@@ -1,10 +1,7 @@
 package dev.evenkeel.guarantees;
 
-import dev.evenkeel.data.model.AttributeValue;
-import dev.evenkeel.tools.client.Responses;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -89,18 +86,5 @@ public final class Neighbours {
       hits += previous <= nearest.getLast() + tolerance ? 1 : 0;
     }
     return results.isEmpty() ? 1 : (double) hits / results.size();
-  }
-
-  /// Returns the scores of a SearchVectors response by the string attribute `p`.
-  public static List<Map.Entry<String, Double>> results(Map<String, AttributeValue> response) {
-    return Responses.objects(response.get("SearchResults")).stream()
-        .map(result ->
-            Map.entry(
-                Responses.text(
-                    Responses.members(Responses.members(result.get("Item")).get("p")).get("S")),
-                ((AttributeValue.N) Objects.requireNonNull(result.get("Score")))
-                    .value()
-                    .doubleValue()))
-        .toList();
   }
 }

@@ -100,7 +100,7 @@ class VectorApiTest {
           'TopK':2 | 'TopK':101 | is out of valid range. The value must be between 1 and 100 inclusive
           [{'N':'0'}, | [ | Input search vector dimension 2 does not match vector index dimension 3
           [{'N':'0'} | [{'S':'0'} | Search vector contains invalid values
-          [{'N':'0'} | [{'N':'0','L':[{'N':'1'}]} | Search vector contains invalid values
+          [{'N':'0'} | [{'N':'0','L':[{'N':'1'}]} | must contain exactly one of
           [{'N':'0'} | [{'N':'1f'} | cannot be converted
           [{'N':'0'} | [{'N':'1e39'} | Search vector contains invalid values
           ,'SearchConditionExpression':'shop = :s','ExpressionAttributeValues':{':s':{'S':'a'}} | "" | must be provided when SearchSchema has a HASH key
@@ -308,5 +308,7 @@ class VectorApiTest {
             "{\"score\":0,\"item\":{\"p\":\"five\"}}\n{\"score\":45,\"item\":{\"p\":\"far\"}}\n");
     assertThat(node.run(root, "search", "things", "[0,3,4]").text())
         .contains("--where must be provided");
+    assertThat(node.run(root, "tables", "things").text())
+        .contains("vector e, 3 dimensions, EUCLIDEAN");
   }
 }

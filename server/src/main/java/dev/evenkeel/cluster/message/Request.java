@@ -195,8 +195,8 @@ public sealed interface Request {
 
   /// Searches a partition of a vector index. The response is a [SearchOutcome].
   ///
-  /// @param mayScan whether the replica may read a large range from its store; otherwise it
-  ///   responds with `NotLoaded`
+  /// @param mayScan whether the replica may search a large range without a current graph; otherwise
+  ///   it responds with `NotLoaded`
   record SearchVectors(long group, VectorSearch search, boolean mayScan) implements Request {
     @Override
     public boolean consistent() {

@@ -35,7 +35,6 @@ public sealed interface SearchOutcome extends Outcome
     }
   }
 
-  /// The replica would have to read every vector from its store. Another one may have them in
-  /// memory.
+  /// The replica would have to compare many vectors. Another one may have its graph ready.
   record NotLoaded() implements SearchOutcome {}
 }

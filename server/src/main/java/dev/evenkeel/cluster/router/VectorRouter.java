@@ -20,10 +20,10 @@ import java.util.concurrent.CompletableFuture;
 /// Sends a vector search to every partition of its range at once, and merges their results.
 /// Thread-safe.
 ///
-/// A replica that does not have the vectors in memory starts to load them and declines, so the
-/// search goes to the replicas in other processes. It reads the store only if all of them decline.
-/// The first searches of an index therefore prepare all its replicas for a failover, and a node
-/// that has restarted slows no search down.
+/// A replica whose graph is missing or behind works on it and declines, so the search goes to the
+/// replicas in other processes. It scans only if all of them decline. The first searches of an
+/// index therefore prepare all its replicas for a failover, and a node that has restarted slows no
+/// search down.
 public final class VectorRouter {
   private final Environment environment;
   private final ReplicaLocator replicas;

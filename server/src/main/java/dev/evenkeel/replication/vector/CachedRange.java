@@ -32,6 +32,12 @@ final class CachedRange {
   /// How long a range that did not fit waits before it tries again.
   private static final Duration RETRY_INTERVAL = Duration.ofMinutes(10);
 
+  /// As memory fills up, sets that are being replaced go first, then those that are loading, and
+  /// those that serve searches last.
+  private static final double REPLACING_FRACTION = 0.85;
+
+  private static final double LOADING_FRACTION = 0.95;
+
   private static final int CHUNK_BYTES = 256 << 10;
   private static final int CHANGES_PER_STEP = 256;
 
@@ -229,8 +235,9 @@ final class CachedRange {
       }
     }
     Sets now = current();
-    if (now.isOpen && !memory.makeRoom(now.next != null)) {
-      boolean isReplacing = now.serving != null && now.next != null;
+    boolean isReplacing = now.serving != null && now.next != null;
+    double fraction = isReplacing ? REPLACING_FRACTION : now.next != null ? LOADING_FRACTION : 1;
+    if (now.isOpen && !memory.makeRoom(fraction)) {
       if (!isReplacing) {
         retryAt = now() + RETRY_INTERVAL.toNanos();
         memory.onRefused();

@@ -45,7 +45,7 @@ public final class ReplicaVectors {
 
   /// Prepares a search of a replica.
   ///
-  /// @param mayScan whether to read a large range from the store if it is not in memory
+  /// @param mayScan whether to search a large range without a current graph
   public SearchRun search(long group, VectorSearch search, boolean mayScan) {
     @Nullable NavigableMap<Bytes, CachedRange> ranges = groups.get(group);
     @Nullable CachedRange cached =

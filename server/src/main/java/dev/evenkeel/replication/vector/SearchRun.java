@@ -85,7 +85,8 @@ public final class SearchRun implements AutoCloseable {
     /// Returns the most entries that the first slice may read from the store.
     int firstSliceEntries();
 
-    /// Called if the range is not in memory and needs more than one slice.
+    /// Called if the search would compare many vectors, because the range is not in memory or its
+    /// graph is behind.
     boolean mayScanLargeRange();
 
     void onFinished(Source source);
@@ -152,8 +153,10 @@ public final class SearchRun implements AutoCloseable {
     if (!set.applyChanges(SLICE_CHANGES) && set.applied() < submitted) {
       return later(() -> catchUp(set, submitted));
     }
-    @Nullable View view = set.viewUnlessReleased();
-    return view == null ? startStore() : new InMemory(set, view).start();
+    View view = set.view();
+    return view.unlinked() > VectorSet.UNLINKED_MAX && !host.mayScanLargeRange()
+        ? new SearchOutcome.NotLoaded()
+        : new InMemory(set, view).start();
   }
 
   /// The sources that use a set.

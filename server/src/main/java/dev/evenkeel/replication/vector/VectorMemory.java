@@ -29,9 +29,6 @@ public final class VectorMemory {
   /// About one core. Jobs get at least a quarter of it, because searches cost more until they end.
   private static final double WORK_PER_SECOND = 1_000.0 * Work.VECTOR_INDEX.slice();
 
-  /// A set that is being built leaves room for the serving ones to grow.
-  private static final double BUILD_FRACTION = 0.9;
-
   private final Environment environment;
   private final Pace pace;
   private final Limits limits;
@@ -131,8 +128,10 @@ public final class VectorMemory {
   }
 
   /// Evicts idle ranges while too much memory is in use, and returns whether that was enough.
-  boolean makeRoom(boolean isBuilding) {
-    while (bytes.get() > (isBuilding ? BUILD_FRACTION : 1) * limits.bytesMax) {
+  ///
+  /// @param fraction the part of the limit that may be in use
+  boolean makeRoom(double fraction) {
+    while (bytes.get() > fraction * limits.bytesMax) {
       @Nullable CachedRange oldest = leastRecentlyUsed();
       if (oldest == null || !oldest.isIdle()) {
         return false;

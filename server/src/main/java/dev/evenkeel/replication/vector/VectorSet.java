@@ -40,6 +40,8 @@ final class VectorSet {
   private final Queue<Change> changes = new ConcurrentLinkedQueue<>();
   private final AtomicLong submitted = new AtomicLong();
   private final AtomicLong applied = new AtomicLong();
+  private final AtomicLong accountedBytes = new AtomicLong();
+  private final AtomicLong accountedUnlinked = new AtomicLong();
 
   /// The children of a split share their parent's set.
   private final AtomicInteger owners = new AtomicInteger(1);
@@ -119,12 +121,9 @@ final class VectorSet {
 
   /// Queues a change that is already in the store. Never blocks.
   void submit(Change change) {
-    memory.add(change.bytes(), 0);
+    account(change.bytes(), 0);
     submitted.incrementAndGet();
     changes.add(change);
-    if (owners.get() == 0) {
-      clearLater();
-    }
   }
 
   long submitted() {
@@ -150,7 +149,7 @@ final class VectorSet {
             changedWhileLoading.add(next.key);
           }
           put(next.key, next.entry);
-          memory.add(-changes.remove().bytes(), 0);
+          account(-changes.remove().bytes(), 0);
           applied.incrementAndGet();
         }
       });
@@ -172,9 +171,6 @@ final class VectorSet {
   }
 
   private void put(Bytes key, @Nullable BinaryItem entry) {
-    if (owners.get() == 0) {
-      return;
-    }
     @Nullable Node old = live.get(key);
     if (entry == null) {
       live.remove(key);
@@ -238,7 +234,7 @@ final class VectorSet {
       long bytesBefore = bytes;
       long unlinkedBefore = unlinked();
       change.run();
-      memory.add(bytes - bytesBefore, unlinked() - unlinkedBefore);
+      account(bytes - bytesBefore, unlinked() - unlinkedBefore);
     } finally {
       lock.writeLock().unlock();
     }
@@ -251,12 +247,6 @@ final class VectorSet {
     } finally {
       lock.readLock().unlock();
     }
-  }
-
-  /// Returns null if the set has been released, and may therefore lack changes.
-  @Nullable View viewUnlessReleased() {
-    View view = view();
-    return owners.get() == 0 ? null : view;
   }
 
   /// See [VectorGraph#search]. Returns null also if there is no graph.
@@ -275,23 +265,19 @@ final class VectorSet {
     return owners.getAndUpdate(count -> count == 0 ? 0 : count + 1) > 0;
   }
 
-  /// Removes an owner. Never blocks. Searches that have a [View] can finish.
+  /// Removes an owner. Never blocks. Searches that have begun can finish.
   void release() {
-    if (owners.decrementAndGet() == 0) {
-      clearLater();
+    owners.decrementAndGet();
+    account(0, 0);
+  }
+
+  /// A set without owners stops counting at once, because its replacement may need the room.
+  private void account(long moreBytes, long moreUnlinked) {
+    accountedBytes.addAndGet(moreBytes);
+    accountedUnlinked.addAndGet(moreUnlinked);
+    memory.add(moreBytes, moreUnlinked);
+    if (owners.get() == 0) {
+      memory.add(-accountedBytes.getAndSet(0), -accountedUnlinked.getAndSet(0));
     }
-  }
-
-  private void clearLater() {
-    memory.environment().tasks().fork("vector-release", this::clear);
-  }
-
-  private void clear() {
-    applyChanges(Integer.MAX_VALUE);
-    change(() -> {
-      bytes = 0;
-      size = 0;
-      graph = null;
-    });
   }
 }

@@ -5,6 +5,7 @@ import dev.evenkeel.guarantees.Guarantee;
 import dev.evenkeel.guarantees.Neighbours;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.control.Calls;
+import dev.evenkeel.simulation.vector.SearchResults;
 import dev.evenkeel.tools.client.Responses;
 import java.util.Map;
 import java.util.TreeMap;
@@ -58,7 +59,7 @@ final class CheckedVectors {
     Neighbours all = new Neighbours("EUCLIDEAN");
     items.forEach((key, value) -> all.vectors().put(key, vector(value)));
     Guarantee.DERIVED.require(
-        all.check(vector(near), count, _ -> true, Neighbours.results(response.json())) == 1,
+        all.check(vector(near), count, _ -> true, SearchResults.of(response.json())) == 1,
         "a search misses a near item:",
         response);
   }

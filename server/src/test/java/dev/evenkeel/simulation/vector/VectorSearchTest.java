@@ -131,6 +131,22 @@ class VectorSearchTest {
   }
 
   @Test
+  @Tag("slow")
+  void aRangeThatDidNotFitIsLoadedLater() {
+    VectorTable table = new VectorTable("EUCLIDEAN", "", new VectorMemory.Limits(3 << 20, 512));
+    table.put(0, 6_000);
+    warm(table);
+    expect(table, "store");
+
+    table.delete(1_000, 6_000);
+    for (int minute = 0; minute < 11; minute++) {
+      table.calls.sleep(59 * Calls.SECOND);
+    }
+    warm(table);
+    expect(table, "codes");
+  }
+
+  @Test
   void eachHashValueIsSearchedAlone() {
     VectorTable table =
         new VectorTable(

@@ -124,7 +124,7 @@ final class VectorTable {
               query,
               10,
               key -> filter.test(Integer.parseInt(key)),
-              Neighbours.results(response.json()));
+              SearchResults.of(response.json()));
     }
     return sum / 10;
   }

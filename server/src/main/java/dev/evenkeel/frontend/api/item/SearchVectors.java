@@ -133,8 +133,8 @@ final class SearchVectors implements Operation {
               + count
               + "' is out of valid range. The value must be between 1 and 100 inclusive");
     }
-    float[] vector = vector(in.need(VECTOR));
     Parsed parsed = parse(in);
+    float[] vector = vector(in.need(VECTOR));
     Table table = service.tableEntry(in.need(TABLE_NAME));
     GlobalIndex index = index(table, in);
     VectorSpec spec = spec(index);

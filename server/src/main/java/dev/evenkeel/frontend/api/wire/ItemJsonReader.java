@@ -78,16 +78,20 @@ public final class ItemJsonReader {
   /// Reads one element of a vector, at a fraction of the cost of [#readValue]. Returns NaN for any
   /// value that is not a number.
   public static float readFloat(JsonParser parser) {
-    float number = Float.NaN;
-    int types = 0;
-    for (String type = nextType(parser); type != null; type = nextType(parser), types++) {
-      if (type.equals("N")) {
-        number = Numbers.parse(text(parser, "java.lang.String")).floatValue();
-      } else {
-        parser.skipChildren();
-      }
+    @Nullable String type = isNull(parser) ? null : nextType(parser);
+    if (type == null) {
+      throw ApiException.complete(NO_TYPE);
     }
-    return types == 1 ? number : Float.NaN;
+    float number = Float.NaN;
+    if (type.equals("N")) {
+      number = Numbers.parse(text(parser, "java.lang.String")).floatValue();
+    } else {
+      parser.skipChildren();
+    }
+    if (nextType(parser) != null) {
+      throw ApiException.complete(TWO_TYPES);
+    }
+    return number;
   }
 
   /// Reads one parameter of a PartiQL statement.

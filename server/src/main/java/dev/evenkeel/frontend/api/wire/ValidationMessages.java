@@ -29,7 +29,12 @@ public final class ValidationMessages {
     this.isItemOperation =
         switch (operation) {
           case "GetItem", "PutItem", "UpdateItem", "DeleteItem", "Query", "Scan" -> true;
-          case "BatchGetItem", "BatchWriteItem", "TransactGetItems", "TransactWriteItems" -> true;
+          case "SearchVectors",
+              "BatchGetItem",
+              "BatchWriteItem",
+              "TransactGetItems",
+              "TransactWriteItems" ->
+              true;
           case "ExecuteStatement", "BatchExecuteStatement", "ExecuteTransaction" -> true;
           default -> false;
         };

@@ -73,7 +73,8 @@ public final class ModelCases {
           "TransactItems|ClientRequestToken|RequestItems(\\.[^.]+\\.member(\\.Keys)?)?");
 
   private static final Pattern ITEM_OPERATION =
-      Pattern.compile("(Get|Put|Update|Delete|Batch.*)Item|Transact.*|Query|Scan|.*Execute.*");
+      Pattern.compile(
+          "(Get|Put|Update|Delete|Batch.*)Item|Transact.*|Query|Scan|SearchVectors|.*Execute.*");
 
   /// The shape of expression value placeholders. They must start with a colon, which the model does
   /// not declare.
