@@ -89,32 +89,37 @@ class EveryOperationDeniedTest {
       'Url':'https://peer','Token':'token','Region':'other','Regions':['other'],'TableArn':'$T','S3Bucket':'bucket',
       'S3BucketSource':{'S3Bucket':'bucket'},'InputFormat':'CSV','TableCreationParameters':{'TableName':'things',
         'AttributeDefinitions':[{'AttributeName':'p','AttributeType':'S'}],'KeySchema':[{'AttributeName':'p','KeyType':'HASH'}]},
-      'KeyId':'alias/aws/dynamodb','Alarm':'DiskFull','Level':'info','Seconds':1,'Id':'id','Kind':'error','Observations':[]
+      'KeyId':'alias/aws/dynamodb','Alarm':'DiskFull','Level':'info','Seconds':1,'Id':'id','Kind':'error','Observations':[],
+      'FunctionName':'audit','EventSourceArn':'$T/stream/2026-01-01T00:00:00.000','StartingPosition':'LATEST',
+      'UUID':'00000000-0000-0000-0000-000000000000',
+      'Resource':'arn:aws:lambda:local:000000000000:event-source-mapping:00000000-0000-0000-0000-000000000000'
       """
           .replace("$T", TABLE + "things");
 
   private static final Map<String, String> SPECIAL =
-      Map.of(
-          "DynamoDB_20120810.BatchGetItem",
-          "'RequestItems':{'things':{'Keys':[{'p':{'S':'a'}}]}}",
-          "DynamoDB_20120810.BatchWriteItem",
-          "'RequestItems':{'things':[{'DeleteRequest':{'Key':{'p':{'S':'a'}}}}]}",
-          "DynamoDB_20120810.TransactGetItems",
-          "'TransactItems':[{'Get':{'TableName':'things','Key':{'p':{'S':'a'}}}}]",
-          "DynamoDB_20120810.TransactWriteItems",
-          "'TransactItems':[{'Delete':{'TableName':'things','Key':{'p':{'S':'a'}}}}]",
-          "DynamoDB_20120810.TagResource",
-          REQUEST + ",'Tags':[{'Key':'k','Value':'v'}]",
-          "AnyScaleFrontendService.TagResource",
-          REQUEST + ",'Tags':{'k':'v'}",
-          "EvenkeelAdmin_1.MovePartition",
-          REQUEST + ",'From':1",
-          "EvenkeelAdmin_1.RepairPartition",
-          REQUEST + ",'From':'archive'",
-          "EvenkeelAdmin_1.RepairReplicas",
-          REQUEST + ",'From':'other'",
-          "EvenkeelAdmin_1.DescribeAvailability",
-          "");
+      Map.ofEntries(
+          Map.entry(
+              "DynamoDB_20120810.BatchGetItem",
+              "'RequestItems':{'things':{'Keys':[{'p':{'S':'a'}}]}}"),
+          Map.entry(
+              "DynamoDB_20120810.BatchWriteItem",
+              "'RequestItems':{'things':[{'DeleteRequest':{'Key':{'p':{'S':'a'}}}}]}"),
+          Map.entry(
+              "DynamoDB_20120810.TransactGetItems",
+              "'TransactItems':[{'Get':{'TableName':'things','Key':{'p':{'S':'a'}}}}]"),
+          Map.entry(
+              "DynamoDB_20120810.TransactWriteItems",
+              "'TransactItems':[{'Delete':{'TableName':'things','Key':{'p':{'S':'a'}}}}]"),
+          Map.entry("DynamoDB_20120810.TagResource", REQUEST + ",'Tags':[{'Key':'k','Value':'v'}]"),
+          Map.entry("AnyScaleFrontendService.TagResource", REQUEST + ",'Tags':{'k':'v'}"),
+          Map.entry("EvenkeelAdmin_1.MovePartition", REQUEST + ",'From':1"),
+          Map.entry("EvenkeelAdmin_1.RepairPartition", REQUEST + ",'From':'archive'"),
+          Map.entry("EvenkeelAdmin_1.RepairReplicas", REQUEST + ",'From':'other'"),
+          Map.entry("EvenkeelAdmin_1.DescribeAvailability", ""),
+          Map.entry(
+              "DynamoDB_20120810.SearchVectors",
+              REQUEST + ",'IndexName':'near','TopK':1,'SearchVector':[{'N':'1'}]"),
+          Map.entry("AWSLambda_20150331.TagResource", REQUEST + ",'Tags':{'k':'v'}"));
 
   private static final String[] PARAMETERS = {
     "UserName",
@@ -201,7 +206,10 @@ class EveryOperationDeniedTest {
       AccessClient.Result result = caller.call(target, "{" + body + "}");
       if (!result.code().equals("AccessDeniedException")) {
         responses.put(
-            target.replaceFirst("^AnyScale.*\\.", "scaling:").replaceFirst(".*\\.", ""),
+            target
+                .replaceFirst("^AnyScale.*\\.", "scaling:")
+                .replaceFirst("^AWSLambda.*\\.", "lambda:")
+                .replaceFirst(".*\\.", ""),
             result.body());
       }
     }

@@ -63,6 +63,7 @@ class RouterAloneTest {
       BatchGetItem {"RequestItems":{"tab":{"Keys":[{"p":{"S":"a"}},{"p":{"S":"d"}}]}}}
       TransactGetItems {"TransactItems":[{"Get":{"TableName":"tab","Key":{"p":{"S":"a"}}}},{"Get":{"TableName":"tab","Key":{"p":{"S":"f"}}}}]}
       Query {"TableName":"tab","IndexName":"byG","KeyConditionExpression":"g = :g","ExpressionAttributeValues":{":g":{"S":"b"}}}
+      SearchVectors {"TableName":"tab","IndexName":"near","TopK":1,"SearchVector":[{"N":"1"}]}
       ExecuteStatement {"Statement":"SELECT * FROM tab WHERE p = 'a'"}
       BatchExecuteStatement {"Statements":[{"Statement":"SELECT * FROM tab WHERE p = 'a'"}]}
       ExecuteTransaction {"TransactStatements":[{"Statement":"INSERT INTO tab VALUE {'p':'h'}"}]}
@@ -105,6 +106,8 @@ class RouterAloneTest {
        "KeySchema":[{"AttributeName":"p","KeyType":"HASH"}],
        "GlobalSecondaryIndexes":[{"IndexName":"byG","Projection":{"ProjectionType":"ALL"},
                                   "KeySchema":[{"AttributeName":"g","KeyType":"HASH"}]}],
+       "VectorIndexes":[{"IndexName":"near","Projection":{"ProjectionType":"ALL"},"Dimensions":1,
+                         "VectorAttribute":{"AttributeName":"e"},"DistanceFunction":"COSINE"}],
        "StreamSpecification":{"StreamEnabled":true,"StreamViewType":"NEW_IMAGE"}}\
       """;
 

@@ -53,13 +53,22 @@ class ConnectionOptionsTest {
   /// The arguments of the commands for which `100` in each required place is not enough.
   private static final Map<String, String> ARGUMENTS =
       Map.of(
-          "put", "places {}",
-          "drop", "places --yes",
-          "policy check", "GetItem --user ops",
-          "import", "places -",
-          "rollout", "--from 1 --to 2 --restart true --dry-run",
-          "gameday", "crash --fault-command true",
-          "alarms silence", "NodeDown --for 1h");
+          "search",
+          "things [1]",
+          "put",
+          "places {}",
+          "drop",
+          "places --yes",
+          "policy check",
+          "GetItem --user ops",
+          "import",
+          "places -",
+          "rollout",
+          "--from 1 --to 2 --restart true --dry-run",
+          "gameday",
+          "crash --fault-command true",
+          "alarms silence",
+          "NodeDown --for 1h");
 
   @TempDir private Path directory;
   private final Map<String, String> variables = new HashMap<>();
