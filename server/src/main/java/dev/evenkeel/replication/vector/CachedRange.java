@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// Its job builds a [VectorSet] and keeps the graph up to date. A set that is mostly dead, or that
 /// was inherited in a split, serves searches until its replacement is as good.
 final class CachedRange {
-  /// How long a range that did not fit waits before it tries again.
+  /// How long a range that did not fit waits before it retries.
   private static final Duration RETRY_INTERVAL = Duration.ofMinutes(10);
 
   /// As memory fills up, sets that are being replaced go first, then those that are loading, and
