@@ -132,6 +132,7 @@ class VectorSearchTest {
 
   @Test
   @Tag("slow")
+  @Tag("long")
   void aRangeThatDidNotFitIsLoadedLater() {
     VectorTable table = new VectorTable("EUCLIDEAN", "", new VectorMemory.Limits(3 << 20, 512));
     table.put(0, 6_000);
