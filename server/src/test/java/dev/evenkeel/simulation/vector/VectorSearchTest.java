@@ -73,6 +73,8 @@ class VectorSearchTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"COSINE", "DOT_PRODUCT", "EUCLIDEAN"})
+  @Tag("slow")
+  @Tag("long")
   void theGraphFollowsChanges(String function) {
     VectorTable table = filled(function, 4_500);
     expect(table, "graph");
@@ -117,6 +119,8 @@ class VectorSearchTest {
   }
 
   @Test
+  @Tag("slow")
+  @Tag("long")
   void deadNodesAreReclaimedWithinTheMemoryLimit() {
     VectorTable table = new VectorTable("EUCLIDEAN", "", new VectorMemory.Limits(3 << 20, 512));
     table.put(0, 1_000);

@@ -19,7 +19,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("extended")
+@Tag("slow")
+@Tag("long")
 class MigrationFaultsTest extends MigrationFixture {
   private static final int NO_ROLLOVER = Integer.MAX_VALUE;
 
