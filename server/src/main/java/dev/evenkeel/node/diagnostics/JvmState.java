@@ -1,20 +1,20 @@
 package dev.evenkeel.node.diagnostics;
 
-import com.sun.management.HotSpotDiagnosticMXBean;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.frontend.api.wire.JsonOut;
-import dev.evenkeel.platform.runtime.DirectoryTrees;
+import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.telemetry.RecentLogs;
 import dev.evenkeel.platform.telemetry.Release;
-import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.RuntimeMXBean;
 import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -74,16 +74,23 @@ final class JvmState {
     return text.toString();
   }
 
-  /// Dumps platform and virtual threads, which the JDK can write only to a file.
-  static String allThreads() throws IOException {
-    Path directory = Files.createTempDirectory("evenkeel-threads").toAbsolutePath();
-    try {
-      Path file = directory.resolve("threads.txt");
-      ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
-          .dumpThreads(file.toString(), HotSpotDiagnosticMXBean.ThreadDumpFormat.TEXT_PLAIN);
-      return Files.readString(file);
-    } finally {
-      DirectoryTrees.delete(directory);
+  /// Dumps the platform threads, and the virtual threads that run tasks and requests.
+  ///
+  /// Does not use `HotSpotDiagnosticMXBean.dumpThreads`, which can crash the JVM while a virtual
+  /// thread parks or resumes (JDK-8364343).
+  static String allThreads() {
+    Map<Thread, StackTraceElement[]> stacks = new HashMap<>(Thread.getAllStackTraces());
+    RealEnvironment.forkedThreads().forEach(thread -> stacks.put(thread, thread.getStackTrace()));
+    StringBuilder text = new StringBuilder();
+    for (Thread thread :
+        stacks.keySet().stream().sorted(Comparator.comparingLong(Thread::threadId)).toList()) {
+      text.append('#').append(thread.threadId()).append(" \"").append(thread.getName());
+      text.append(thread.isVirtual() ? "\" virtual " : "\" ").append(thread.getState());
+      for (StackTraceElement frame : Objects.requireNonNull(stacks.get(thread))) {
+        text.append("\n    at ").append(frame);
+      }
+      text.append("\n\n");
     }
+    return text.toString();
   }
 }

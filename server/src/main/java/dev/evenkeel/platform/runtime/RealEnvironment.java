@@ -89,6 +89,11 @@ public final class RealEnvironment implements Environment, AutoCloseable {
         new MemoryDisk(capacityBytes, () -> 0), errors, NettyNetwork.open(network, errors));
   }
 
+  /// Returns the virtual threads of all open environments, which the JDK does not list.
+  public static List<Thread> forkedThreads() {
+    return SystemTasks.allForked();
+  }
+
   @Override
   public Clock clock() {
     return CLOCK;

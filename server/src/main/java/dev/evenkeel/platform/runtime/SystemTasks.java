@@ -29,6 +29,8 @@ final class SystemTasks implements Tasks, AutoCloseable {
 
   private static final Duration IDLE_THREAD_TIMEOUT = Duration.ofSeconds(30);
 
+  private static final Set<SystemTasks> OPEN = ConcurrentHashMap.newKeySet();
+
   private final FatalErrors fatal;
   private final ThreadPoolExecutor serialRuns;
   private final ThreadPoolExecutor longSteps;
@@ -49,6 +51,12 @@ final class SystemTasks implements Tasks, AutoCloseable {
     timers.setRemoveOnCancelPolicy(true);
     timers.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     timers.setRejectedExecutionHandler((task, pool) -> {});
+    OPEN.add(this);
+  }
+
+  /// Returns the running threads that any open instance has forked.
+  static List<Thread> allForked() {
+    return OPEN.stream().flatMap(tasks -> tasks.forked.stream()).toList();
   }
 
   @Override
@@ -129,6 +137,8 @@ final class SystemTasks implements Tasks, AutoCloseable {
       awaitTermination(System.nanoTime() + CLOSE_TIMEOUT.toNanos());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    } finally {
+      OPEN.remove(this);
     }
   }
 
