@@ -62,7 +62,9 @@ public record GlobalIndexEntry(Bytes key, BinaryItem item) {
       @Nullable BinaryItem before,
       @Nullable BinaryItem after,
       Map<String, Long> halves) {
+    boolean hasVectors = false;
     for (GlobalIndex index : indexes) {
+      hasVectors |= index.vector() != null;
       GlobalIndexEntry oldEntry = of(index, before);
       GlobalIndexEntry newEntry = of(index, after);
       long cost = cost(oldEntry, newEntry);
@@ -75,7 +77,7 @@ public record GlobalIndexEntry(Bytes key, BinaryItem item) {
             Math.max(Limits.WRITE_UNIT_BYTES, (long) Math.max(size(oldEntry), size(newEntry))));
       }
     }
-    if (indexes.stream().anyMatch(index -> index.vector() != null)) {
+    if (hasVectors) {
       halves.put(
           IndexCharges.ITEM,
           Capacity.writeHalves(

@@ -3,7 +3,10 @@ package dev.evenkeel.frontend.api.wire;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.evenkeel.data.codec.ItemReader;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +27,14 @@ final class AttributeHead {
   private static final AtomicReferenceArray<@Nullable AttributeHead> CACHE =
       new AtomicReferenceArray<>(CACHE_SIZE);
 
+  private static final VarHandle WORDS =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+
   private final byte[] stored;
+
+  /// The first eight stored bytes, padded with zeros. Most heads are no longer.
+  private final long firstWord;
+
   private final byte[] written;
   private final ValueHead value;
 
@@ -32,6 +42,7 @@ final class AttributeHead {
     byte[] quoted = JsonStringEncoder.getInstance().quoteAsUTF8(name);
     byte[] suffix = ("\":" + value.json()).getBytes(US_ASCII);
     this.stored = stored;
+    this.firstWord = (long) WORDS.get(Arrays.copyOf(stored, Long.BYTES), 0);
     this.value = value;
     this.written =
         ByteBuffer.allocate(2 + quoted.length + suffix.length)
@@ -71,12 +82,16 @@ final class AttributeHead {
     int from = in.position();
     int length = stored.length;
     // The remaining input may be shorter than this head.
-    if (length > bytes.length - from
-        || !Arrays.equals(stored, 0, length, bytes, from, from + length)) {
-      return false;
+    int left = bytes.length - from;
+    boolean matches =
+        (length <= Long.BYTES && left >= Long.BYTES)
+            ? Long.numberOfTrailingZeros((long) WORDS.get(bytes, from) ^ firstWord)
+                >= Byte.SIZE * length
+            : length <= left && Arrays.equals(stored, 0, length, bytes, from, from + length);
+    if (matches) {
+      in.skipBytes(length);
     }
-    in.skipBytes(length);
-    return true;
+    return matches;
   }
 
   /// Returns the JSON form, including the leading comma. Do not modify the array.
