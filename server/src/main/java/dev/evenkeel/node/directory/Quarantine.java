@@ -23,6 +23,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -52,8 +53,6 @@ public final class Quarantine implements NodeRepair {
   /// Starts the reason in the marker if the files are intact, so that scrub has nothing to report.
   private static final String INTACT = "not damaged: ";
 
-  private static final String QUARANTINE_PREFIX = "damaged-";
-
   /// The files to move, in order. The identity file goes last, because while it exists the node
   /// detects that the others are missing.
   static final List<String> CONTENTS =
@@ -65,6 +64,7 @@ public final class Quarantine implements NodeRepair {
   private static final int SALVAGES_MAX = 5;
 
   private final Path directory;
+  private final KeptFiles kept;
   private final boolean hasPeers;
   private final ReentrantLock marking = new ReentrantLock();
 
@@ -82,6 +82,7 @@ public final class Quarantine implements NodeRepair {
   /// @param nodes the number of nodes in the region
   public Quarantine(Path directory, int nodes) {
     this.directory = directory;
+    this.kept = new KeptFiles(directory);
     this.hasPeers = nodes >= NODES_MIN;
   }
 
@@ -118,6 +119,11 @@ public final class Quarantine implements NodeRepair {
   @Override
   public @Nullable String takeRepair() {
     return repaired.getAndSet(null);
+  }
+
+  @Override
+  public void deleteOldEvidence(BooleanSupplier isHealthy) throws IOException {
+    kept.deleteOld(isHealthy);
   }
 
   public Path path() {
@@ -366,32 +372,21 @@ public final class Quarantine implements NodeRepair {
   /// Whether this directory was ever quarantined. Such a node has belonged to a region and must not
   /// bootstrap a new one.
   private boolean wasQuarantined() throws IOException {
-    return count() > 0;
+    return kept.lastQuarantine() > 0;
   }
 
   /// Returns the quarantine directory to use, which is the latest one if an earlier attempt was
   /// interrupted.
   private Path quarantineDirectory() throws IOException {
-    int count = count();
-    Path newest = directory.resolve(QUARANTINE_PREFIX + count);
+    int last = kept.lastQuarantine();
+    Path newest = kept.quarantine(last);
     // A finished one has no identity file either, if that file was the one that was lost.
     boolean isUnfinished =
-        count > 0
+        last > 0
             && !Files.exists(newest.resolve(NodeFile.NAME))
             && CONTENTS.stream()
                 .noneMatch(name ->
                     Files.exists(newest.resolve(name)) && Files.exists(directory.resolve(name)));
-    return isUnfinished ? newest : directory.resolve(QUARANTINE_PREFIX + (count + 1));
-  }
-
-  /// Returns the number of existing quarantine directories.
-  private int count() throws IOException {
-    if (!Files.exists(directory)) {
-      return 0;
-    }
-    try (Stream<Path> files = Files.list(directory)) {
-      return (int)
-          files.filter(each -> each.getFileName().toString().startsWith(QUARANTINE_PREFIX)).count();
-    }
+    return isUnfinished ? newest : kept.quarantine(last + 1);
   }
 }

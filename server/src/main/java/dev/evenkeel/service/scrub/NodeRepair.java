@@ -1,6 +1,7 @@
 package dev.evenkeel.service.scrub;
 
 import java.io.IOException;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// The damage to one local node's files, and the means to repair it. Thread-safe.
@@ -19,4 +20,9 @@ public interface NodeRepair {
 
   /// Returns a description of a completed repair once, and otherwise null.
   @Nullable String takeRepair();
+
+  /// Deletes all but the latest files that repairs have kept.
+  ///
+  /// @param isHealthy asked before a quarantined copy is deleted, which a recovery could need
+  void deleteOldEvidence(BooleanSupplier isHealthy) throws IOException;
 }

@@ -3,18 +3,23 @@ package dev.evenkeel.service.scrub;
 import dev.evenkeel.cluster.message.HealthVerdict;
 import dev.evenkeel.cluster.message.ScrubMessage;
 import dev.evenkeel.platform.task.BackgroundScheduler;
+import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.platform.task.Pace;
 import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.platform.task.Work;
 import dev.evenkeel.platform.telemetry.Counter;
 import dev.evenkeel.service.archive.Progress;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /// Starts the scrub tasks of a process that stores replicas.
 public final class Scrub {
+  private static final Duration CLEANUP_INTERVAL = Duration.ofMinutes(1);
+
   private Scrub() {}
 
   /// @param repairs one for each local node, or none if the nodes have no files
@@ -37,6 +42,16 @@ public final class Scrub {
     }
     if (!repairs.isEmpty()) {
       runner.start(damage.task());
+      BooleanSupplier isHealthy = () -> verdicts.get().state() == HealthVerdict.State.HEALTHY;
+      runner.start(
+          BackgroundTask.every(
+              "evidence-cleaner",
+              CLEANUP_INTERVAL,
+              () -> {
+                for (NodeRepair repair : repairs) {
+                  repair.deleteOldEvidence(isHealthy);
+                }
+              }));
     }
     runner.start(new ScrubCoordinator(context, server.client(), false).task());
     if (!context.options().interval().isZero()) {

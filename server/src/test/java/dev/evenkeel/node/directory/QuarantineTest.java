@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -63,6 +64,32 @@ class QuarantineTest {
     assertThat(quarantine().isMarked()).isTrue();
     quarantine().quarantineIfMarked();
     assertQuarantined("damaged-1", "first");
+  }
+
+  @Test
+  void keepsOnlyTheLatestCopyOnceTheClusterIsHealthy() throws IOException {
+    for (int damages = 1; damages <= 11; damages++) {
+      Files.writeString(home.resolve("node"), "copy " + damages);
+      quarantine().markDamaged(damage);
+      quarantine().quarantineIfMarked();
+      quarantine().deleteOldEvidence(() -> false);
+      assertThat(home.resolve("damaged-" + Math.max(1, damages - 1))).exists();
+      quarantine().deleteOldEvidence(() -> true);
+    }
+    assertThat(home.toFile().list()).containsExactlyInAnyOrder("lock", "damaged-11");
+    assertThat(home.resolve("damaged-11/node")).hasContent("copy 11");
+  }
+
+  @Test
+  void keepsOnlyTheLatestEvidence() throws IOException {
+    Path evidence = Files.createDirectory(home.resolve("evidence"));
+    for (int age = 0; age < 20; age++) {
+      Files.setLastModifiedTime(
+          Files.createFile(evidence.resolve(age + ".sst")),
+          FileTime.fromMillis((100 - age) * 1_000L));
+    }
+    quarantine().deleteOldEvidence(() -> false);
+    assertThat(evidence.toFile().list()).hasSize(16).contains("0.sst", "15.sst");
   }
 
   @Test
