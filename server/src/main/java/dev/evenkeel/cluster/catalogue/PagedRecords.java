@@ -33,10 +33,12 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A page is written before the item that refers to it, and holds only elements that were already
 /// stored. One conditional write of the item therefore still changes the whole value, concurrent
-/// writers agree on each page, and a crash at worst leaves unused pages behind. An item of an
-/// earlier cluster version gets its pages with its first write after finalization.
+/// writers agree on each page, and a crash at worst leaves unused pages for [UnusedPages]. An item
+/// of an earlier cluster version gets its pages with its first write after finalization.
 final class PagedRecords<T> {
   static final int PAGE_ELEMENTS = 16;
+
+  static final String PAGE_PREFIX = "page/";
 
   private static final String PAGES = "pages";
   private static final Codec<Long> LAST_ID = Codec.number("last");
@@ -146,6 +148,13 @@ final class PagedRecords<T> {
         after.put(prefix.name(), chain);
       }
     }
+    after.forEach((name, chain) -> {
+      // To UnusedPages, a writer that has stalled for a day looks like one that has crashed.
+      if (!before.containsKey(name) && items.get(pageKey(chain.id, 0)) == null) {
+        throw ApiException.internal(
+            "the catalogue changed while it was written: a page is missing");
+      }
+    });
     @Nullable Stored<T> stored =
         record(key, after, !before.isEmpty() || !after.isEmpty()).replace(seen, next);
     if (stored == null) {
@@ -217,7 +226,19 @@ final class PagedRecords<T> {
   }
 
   private static String pageKey(long id, int ordinal) {
-    return "page/" + id + "/" + ordinal;
+    return PAGE_PREFIX + id + "/" + ordinal;
+  }
+
+  /// Returns the ID of the chain that a page belongs to.
+  static long chainOf(String pageKey) {
+    return Long.parseLong(pageKey.substring(PAGE_PREFIX.length(), pageKey.lastIndexOf('/')));
+  }
+
+  /// Returns the IDs of the chains that any system item refers to.
+  static List<Long> chainsUsedBy(BinaryItem item) {
+    return item.get(PAGES) == null
+        ? List.of()
+        : chains(ItemFields.of(item)).values().stream().map(Chain::id).toList();
   }
 
   private static AttributeValue encode(Map.Entry<String, Chain> chain) {

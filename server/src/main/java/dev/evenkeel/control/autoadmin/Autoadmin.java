@@ -7,6 +7,7 @@ import dev.evenkeel.cluster.catalogue.JobStore;
 import dev.evenkeel.cluster.catalogue.ScalingStore;
 import dev.evenkeel.cluster.catalogue.SystemTable;
 import dev.evenkeel.cluster.catalogue.Tombstones;
+import dev.evenkeel.cluster.catalogue.UnusedPages;
 import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.control.autoadmin.balance.Rebalancer;
 import dev.evenkeel.control.autoadmin.scaling.ScalingLoop;
@@ -178,6 +179,7 @@ public final class Autoadmin {
             regionTime, catalogue, deleted, partitions, this::isBeingBackedUp, setup.staysCreating)
         .start(setup.environment, runner);
     runner.start(new DeletedTableCleaner(regionTime, deleted, partitions).task());
+    runner.start(new UnusedPages(setup.items, clock::monotonicNanos).task());
     runner.start(new LedgerBootstrap(region, partitions).task());
     runner.start(new OrphanReplicaCleaner(nodes, catalogue, setup.tombstones).task());
     splits.start(setup.environment, runner);

@@ -1,9 +1,11 @@
 package dev.evenkeel.control.status;
 
+import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.engine.storage.StoreGauges;
 import dev.evenkeel.platform.telemetry.Metric;
+import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import java.util.List;
@@ -11,6 +13,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Exports the state of the ordered stores and disks of this process's storage nodes.
 ///
@@ -19,6 +22,8 @@ record StoreMetrics(SortedMap<Integer, StoreGauges> stores) {
   static List<Metric> collect(LocalNodes nodes, Zones zones) {
     SortedMap<Integer, StoreGauges> stores = new TreeMap<>();
     Metric free = new Metric("evenkeel_disk_free_bytes", "Free disk space.", Metric.Type.GAUGE);
+    Metric catalogue =
+        new Metric("evenkeel_catalogue_bytes", "Size of the catalogue.", Metric.Type.GAUGE);
     for (StorageNode node : nodes) {
       // A router has no zone of replicas, and stores nothing.
       if (!zones.of(node.self()).isEmpty()) {
@@ -30,9 +35,13 @@ record StoreMetrics(SortedMap<Integer, StoreGauges> stores) {
             bytes == Long.MAX_VALUE ? Double.NaN : (double) bytes,
             "node",
             Integer.toString(number));
+        @Nullable StorageReplica system = node.replica(SystemPartition.ID);
+        if (system != null) {
+          catalogue.add((double) system.state().items().bytes(), "node", Integer.toString(number));
+        }
       }
     }
-    return Stream.concat(Stream.of(free), new StoreMetrics(stores).all()).toList();
+    return Stream.concat(Stream.of(free, catalogue), new StoreMetrics(stores).all()).toList();
   }
 
   private Stream<Metric> all() {

@@ -14,6 +14,7 @@ import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Split;
 import dev.evenkeel.data.model.Table;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
@@ -28,6 +29,8 @@ class LargeRecordsTest {
   private final InMemorySystemTable items = new InMemorySystemTable();
   private final Catalogue catalogue = Catalogue.open(items);
   private final BackupStore backups = new BackupStore(items);
+  private long nanos;
+  private final UnusedPages cleaner = new UnusedPages(items, () -> nanos);
   private long nextGroup = 100;
 
   LargeRecordsTest() {
@@ -144,6 +147,48 @@ class LargeRecordsTest {
     Catalogue restarted = Catalogue.open(items);
     assertThat(restarted.named("abc").schema()).isEqualTo(table.schema());
     assertThat(split(restarted, 20)).isEqualTo(Catalogue.open(items).named("abc"));
+  }
+
+  private void cleanUpAfter(Duration time) {
+    nanos += time.toNanos();
+    cleaner.runOnce();
+  }
+
+  @Test
+  void pagesThatACrashLeftAreDeletedAfterADay() {
+    split(catalogue, 40);
+    finalizeUpgrade();
+    crashAfter(2);
+    assertThatThrownBy(() -> split(catalogue, 1)).isInstanceOf(ApiException.class);
+    List<String> orphans = pages();
+    Table table = split(Catalogue.open(items), 1);
+    Backup backup = backUp(table, table.schema().partitioning().all());
+    List<String> used = pages().stream().filter(key -> !orphans.contains(key)).toList();
+
+    cleanUpAfter(Duration.ZERO);
+    cleanUpAfter(Duration.ofHours(23));
+    assertThat(pages()).containsAll(orphans);
+    cleanUpAfter(Duration.ofHours(2));
+
+    assertThat(pages()).isEqualTo(used).doesNotContainAnyElementsOf(orphans);
+    assertThat(Catalogue.open(items).named("abc")).isEqualTo(table);
+    assertThat(new BackupStore(items).find("id")).isEqualTo(backup);
+  }
+
+  @Test
+  void aWriterWhosePagesWereDeletedDuringAStallFails() {
+    Table table = split(catalogue, 40);
+    finalizeUpgrade();
+    // Stalls between its two pages.
+    items.interfere(() ->
+        items.interfere(() ->
+            items.interfere(() -> {
+              cleanUpAfter(Duration.ZERO);
+              cleanUpAfter(Duration.ofHours(25));
+            })));
+
+    assertThatThrownBy(() -> split(catalogue, 1)).hasMessageContaining("a page is missing");
+    assertThat(Catalogue.open(items).named("abc")).isEqualTo(table);
   }
 
   private void crashAfter(int writes) {
