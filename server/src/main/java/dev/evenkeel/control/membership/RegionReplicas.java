@@ -30,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -43,9 +42,6 @@ public final class RegionReplicas implements ReplicaLocator, TableStatistics {
   private final LocalNodes nodes;
 
   private final Zones zones;
-
-  /// The last known local leader of each group. Revalidated on each use.
-  private final Map<Long, StorageReplica> leaders = new ConcurrentHashMap<>();
 
   /// Creates a locator that ignores zones.
   ///
@@ -62,18 +58,7 @@ public final class RegionReplicas implements ReplicaLocator, TableStatistics {
 
   @Override
   public @Nullable StorageReplica localLeader(long group) {
-    StorageReplica known = leaders.get(group);
-    if (known != null && known.serves()) {
-      return known;
-    }
-    for (StorageNode node : nodes) {
-      StorageReplica replica = node.replica(group);
-      if (replica != null && replica.serves()) {
-        leaders.put(group, replica);
-        return replica;
-      }
-    }
-    return null;
+    return nodes.leader(group);
   }
 
   @Override

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Trims change records that are no longer needed, for the partitions led by this process. All
@@ -43,6 +44,9 @@ public final class ChangeRetention {
     ///   that time
     @Nullable ChangePosition consumedUpTo(StorageReplica partition, PartitionSchema schema)
         throws IOException;
+
+    /// Releases what this consumer remembers about groups that have left the process.
+    default void forget(Predicate<Long> isGone) {}
   }
 
   /// @param localNodes the storage nodes of this process
@@ -63,6 +67,9 @@ public final class ChangeRetention {
   }
 
   private void poll() {
+    Predicate<Long> isGone = group -> !localNodes.hosts(group);
+    trimmed.keySet().removeIf(isGone);
+    consumers.forEach(consumer -> consumer.forget(isGone));
     for (StorageNode node : localNodes) {
       for (StorageReplica replica : node.needingMaintenance()) {
         if (!task.isStopped() && replica.schema().generation() > 0 && replica.serves()) {

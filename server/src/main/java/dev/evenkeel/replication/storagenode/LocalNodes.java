@@ -87,6 +87,16 @@ public final class LocalNodes implements Iterable<StorageNode>, AutoCloseable {
   }
 
   /// Makes every node durable and closes it. One node's failure does not keep the others open.
+  /// Whether any of the nodes has a replica of the group.
+  public boolean hosts(long group) {
+    for (StorageNode node : this) {
+      if (node.replica(group) != null) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   @Override
   public void close() throws IOException {
     nodes.forEach(StorageNode::leave);

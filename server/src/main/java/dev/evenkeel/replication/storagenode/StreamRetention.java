@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Retains the change records that a stream can still return: those within the retention period, if
@@ -44,6 +45,11 @@ public final class StreamRetention implements ChangeRetention.ChangeConsumer {
     this.clock = clock;
     this.retention = retention;
     this.recordsMax = recordsMax;
+  }
+
+  @Override
+  public void forget(Predicate<Long> isGone) {
+    progress.keySet().removeIf(isGone);
   }
 
   @Override

@@ -341,6 +341,6 @@ final class ArchiveSession {
   }
 
   private boolean isGone(long group) {
-    return context.localNodes().stream().allMatch(node -> node.replica(group) == null);
+    return !context.localNodes().hosts(group);
   }
 }

@@ -72,7 +72,7 @@ public final class ExpiryBackfiller {
   }
 
   private void runOnce() throws InterruptedException {
-    backfilled.removeIf(group -> nodes.stream().allMatch(node -> node.replica(group) == null));
+    backfilled.removeIf(group -> !nodes.hosts(group));
     for (Table table : expiring.tables()) {
       Expiry expiry = table.derivedState().expiry();
       if (expiry != null && expiry.status() == Expiry.Status.ENABLING) {
