@@ -126,7 +126,7 @@ public record Cutover(
         if (System.nanoTime() - deadline > 0) {
           throw stillWritten();
         }
-        migration.reporter().progress("waiting for writes to stop; " + pipeline.progress());
+        migration.reporter().progress("checking that writes have stopped; " + pipeline.progress());
       } else if (unsettledMillis > 0) {
         deadline = System.nanoTime() + timeout.toNanos();
         migration
