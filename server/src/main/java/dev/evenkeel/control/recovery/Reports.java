@@ -108,7 +108,8 @@ public final class Reports {
         }
         sources.put(node, loaded);
       }
-    } catch (EOFException | ZipException e) {
+    } catch (EOFException | ZipException | RuntimeException e) {
+      // The decoders of a replica's records throw unchecked exceptions.
       throw new IOException("it is damaged, or not a report", e);
     }
   }
