@@ -45,7 +45,7 @@ VARIANTS ?= portable linux-arm64
 SKIPPED := ./scripts/missing-clients | sed 's/^/not installed, so tests that need it are skipped: /'
 
 .DEFAULT_GOAL := help
-.PHONY: help build test test-extended test-long release-check format check check-scripts check-launchers simulate simulate-campaigns simulate-scenarios model mutants fuzz chaos upgrade-test conformance clients bench scale growth package dist dist-test deploy-test clean
+.PHONY: help build test test-extended test-long release-check format check check-scripts check-launchers simulate simulate-campaigns simulate-scenarios model mutants fuzz fuzz-parsers chaos soak upgrade-test conformance clients bench scale growth package dist dist-test deploy-test clean
 
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -130,6 +130,11 @@ fuzz: ## fuzz the API and the import readers for SECONDS=n each (SEED=n sets the
 	JAZZER_FUZZ=1 $(MAVEN) test -pl fuzz -am -Dtest=CoverageTest -Dtests.excluded=none -DforkCount=1 \
 	  -Dsurefire.failIfNoSpecifiedTests=false
 
+# Jazzer fuzzes one test per JVM.
+fuzz-parsers: ## run Jazzer on each parser for SECONDS=600, with one JVM per core
+	JAZZER_FUZZ=1 $(MAVEN) test -pl fuzz -am -Dtest='*Fuzzer' -Dtests.excluded=none -DreuseForks=false \
+	  -Djazzer.max_duration=$(or $(SECONDS),600)s -Dsurefire.failIfNoSpecifiedTests=false
+
 # Most chaos tests spend much of their time waiting, so two run at once. Those that limit latencies run alone.
 chaos: ## test real processes under load with kills, network partitions, pauses and power failures; PARTITIONS=n per table; CORES=n per server; JOBS=n tests at once; LONG=1 runs until 100,000 operations are acknowledged
 	@command -v gcc >/dev/null || echo 'not installed, so power failure tests are skipped: gcc'
@@ -138,6 +143,10 @@ chaos: ## test real processes under load with kills, network partitions, pauses 
 	  $(CHAOS) -Dtests.included='chaos & !timed' -DforkCount=$(or $(JOBS),$(if $(LONG),1,2)) || status=1; \
 	  $(CHAOS) -Dtests.included='chaos & timed' || status=1; \
 	  cd chaos/target/surefire-reports && grep '^chaos:' *-output.txt; exit $$status
+
+soak: ## run two secure regions with every feature and fault for MINUTES=120, and check the guarantees and that nothing grows; needs gcc
+	$(MAVEN) test -pl chaos -am -Dsurefire.failIfNoSpecifiedTests=false -Dtests.excluded=none -Dtest=SoakTest \
+	  -Dsoak.minutes=$(or $(MINUTES),120) $(if $(SEED),-Dsoak.seed=$(SEED))
 
 upgrade-test: ## upgrade a cluster from the previous release under load, roll it back, upgrade it again and finalize; SHORT=1 only upgrades and finalizes
 	@rm -f $(UPGRADED)

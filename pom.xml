@@ -70,7 +70,7 @@
     <maven.test.skip>false</maven.test.skip>
 
     <!-- Tests that Surefire skips by default (comma-separated tags). -->
-    <tests.excluded>slow,chaos,upgrade,clients,fuzz,packages</tests.excluded>
+    <tests.excluded>slow,chaos,soak,upgrade,clients,fuzz,packages</tests.excluded>
     <tests.included/>
     <!-- One test JVM per core. -->
     <forkCount>1C</forkCount>

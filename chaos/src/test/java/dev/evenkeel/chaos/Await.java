@@ -5,13 +5,13 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 
 /// Waits for events in other processes by polling.
-final class Await {
+public final class Await {
   private static final long PAUSE_NANOS = 10_000_000;
   private static final long PAUSE_NANOS_MAX = 250_000_000;
 
   private Await() {}
 
-  static void until(Duration limit, String description, Callable<Boolean> condition)
+  public static void until(Duration limit, String description, Callable<Boolean> condition)
       throws Exception {
     long start = System.nanoTime();
     while (!condition.call()) {
@@ -25,8 +25,8 @@ final class Await {
   }
 
   /// Like [#until], but a failure shows the value that was found instead.
-  static void untilEqual(Duration limit, String description, Object expected, Callable<?> actual)
-      throws Exception {
+  public static void untilEqual(
+      Duration limit, String description, Object expected, Callable<?> actual) throws Exception {
     try {
       until(limit, description, () -> expected.equals(actual.call()));
     } catch (AssertionError late) {
@@ -35,7 +35,7 @@ final class Await {
     }
   }
 
-  static void sleep(Duration time) {
+  public static void sleep(Duration time) {
     long end = System.nanoTime() + time.toNanos();
     while (System.nanoTime() < end) {
       LockSupport.parkNanos(end - System.nanoTime());

@@ -1,13 +1,9 @@
 package dev.evenkeel.chaos;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import javax.tools.ToolProvider;
 
 /// A build of the current sources with one injected bug.
 ///
@@ -81,25 +77,8 @@ record BadBuild(String name, String file, String original, String replacement) {
 
   /// Compiles the changed file into a directory.
   Executable compile(Path directory) throws IOException {
-    Path classes = Files.createDirectories(directory.resolve(name));
-    String source = Files.readString(Path.of("../server/src/main/java/dev/evenkeel", file));
-    assertThat(source).containsOnlyOnce(original);
-    Path changed =
-        Files.writeString(
-            classes.resolve(Path.of(file).getFileName()), source.replace(original, replacement));
-    int status =
-        ToolProvider.getSystemJavaCompiler()
-            .run(
-                null,
-                null,
-                null,
-                "-proc:none",
-                "-cp",
-                ServerProcess.classPath(),
-                "-d",
-                classes.toString(),
-                changed.toString());
-    assertThat(status).as("the exit status of the compiler").isZero();
+    Path classes = directory.resolve(name);
+    new ChangedSources().replace(file, original, replacement).compile(classes);
     Executable current = Executable.CURRENT.shortLived();
     return new Executable(
         name,

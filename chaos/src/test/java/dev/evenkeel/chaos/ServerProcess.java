@@ -16,14 +16,14 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /// A server running in a separate process.
-final class ServerProcess implements AutoCloseable {
+public final class ServerProcess implements AutoCloseable {
   private static final Duration START_LIMIT = Duration.ofMinutes(3);
   private static final Duration KILL_LIMIT = Duration.ofSeconds(30);
 
   /// The documented maximum time from SIGTERM to the exit.
   static final Duration STOP_LIMIT = Duration.ofSeconds(20);
 
-  static final String MAIN = "dev.evenkeel.node.Main";
+  public static final String MAIN = "dev.evenkeel.node.Main";
 
   /// The number of partitions of each table and of the transaction ledger.
   static final int PARTITIONS = Integer.getInteger("chaos.partitions", 3);
@@ -150,12 +150,12 @@ final class ServerProcess implements AutoCloseable {
 
   /// Returns the real class path. Surefire hides it behind a single jar and exposes it in a
   /// property.
-  static String classPath() {
+  public static String classPath() {
     return System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
   }
 
   /// Returns a port that is currently unused.
-  static int freePort() throws IOException {
+  public static int freePort() throws IOException {
     return ReservedPort.next();
   }
 

@@ -82,7 +82,7 @@ public final class GameDay {
       result = runFaults();
       return result;
     } finally {
-      if (!site.isDisposable()) {
+      if (site.hasOtherTables()) {
         cleanUp(tables, result != null && result.verdict() == Verdict.FAILED);
       }
     }
@@ -258,7 +258,7 @@ public final class GameDay {
     checks.add(
         isAvailable
             ? new ScrubCheck(cluster, timing, scenario.timeout())
-                .run(site.isDisposable() ? List.of() : traffic.tables())
+                .run(site.hasOtherTables() ? traffic.tables() : List.of())
             : new Check("Scrub", Verdict.INCOMPLETE, "no scrub was run"));
     checks.add(
         isAvailable

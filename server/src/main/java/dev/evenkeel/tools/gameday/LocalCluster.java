@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +55,13 @@ public final class LocalCluster implements Site, AutoCloseable {
     this.timeout = scenario.timeout();
   }
 
+  /// How each node runs, by its number.
+  ///
+  /// @param scheme `https` if the settings include a certificate
+  /// @param settings all but the node's number, addresses and directory
+  public record Options(
+      String scheme, IntFunction<List<String>> executable, IntFunction<List<String>> settings) {}
+
   /// Starts the nodes without waiting for them.
   ///
   /// @param executable the command that runs Evenkeel
@@ -62,6 +70,12 @@ public final class LocalCluster implements Site, AutoCloseable {
     Files.createDirectory(directory.resolve("archive-objects"));
     Files.createFile(directory.resolve("archive-lost"));
     pointArchiveAt("archive-objects");
+    List<String> archive = List.of("--archive", "file:" + directory.resolve("archive"));
+    start(count, library, new Options("http", _ -> executable, _ -> archive));
+  }
+
+  /// Like the other `start`, but the caller provides the archive and injects its faults.
+  public void start(int count, @Nullable Path library, Options options) throws IOException {
     List<Integer> ports =
         ThreadLocalRandom.current()
             .ints(PORT_MIN, PORT_MAX)
@@ -73,19 +87,15 @@ public final class LocalCluster implements Site, AutoCloseable {
     peerPorts = ports.subList(0, count);
     for (int node = 1; node <= count; node++) {
       String port = ports.get(count + node - 1).toString();
-      List<String> settings =
-          List.of(
-              "--node",
-              Integer.toString(node),
-              "--port",
-              port,
-              "--archive",
-              "file:" + directory.resolve("archive"));
-      Member member = new Member(node, zone(node), HOST, "http://" + HOST + ":" + port);
+      List<String> settings = new ArrayList<>(options.settings.apply(node));
+      settings.addAll(List.of("--node", Integer.toString(node), "--port", port));
+      Member member =
+          new Member(node, zone(node), HOST, options.scheme + "://" + HOST + ":" + port);
       nodes.add(
           new LocalNode(
               member,
-              new LocalNode.Launch(executable, settings, nodeList(proxied(node, peerPorts))),
+              new LocalNode.Launch(
+                  options.executable.apply(node), settings, nodeList(proxied(node, peerPorts))),
               directory.resolve("node-" + node),
               library));
       nodes.getLast().start();
@@ -128,6 +138,10 @@ public final class LocalCluster implements Site, AutoCloseable {
     return result;
   }
 
+  public LocalNode node(int number) {
+    return nodes.get(number - 1);
+  }
+
   @Override
   public String description() {
     return "a local cluster of " + nodes.size() + " nodes";
@@ -150,8 +164,7 @@ public final class LocalCluster implements Site, AutoCloseable {
 
   @Override
   public Undo inject(Fault fault, Duration hold) throws IOException, InterruptedException {
-    List<LocalNode> victims =
-        fault.nodes().stream().map(each -> nodes.get(each.node() - 1)).toList();
+    List<LocalNode> victims = fault.nodes().stream().map(each -> node(each.node())).toList();
     return switch (fault.kind()) {
       case POWER_OFF, LOSE_ZONE -> stop(victims, true);
       case CRASH -> stop(victims, false);

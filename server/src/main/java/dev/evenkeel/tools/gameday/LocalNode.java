@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// One process of a [LocalCluster].
-final class LocalNode {
+public final class LocalNode {
   private final Member member;
   private final Launch launch;
   private final Path directory;
@@ -58,6 +58,15 @@ final class LocalNode {
     return builder;
   }
 
+  public Path data() {
+    return data;
+  }
+
+  /// Returns the file with the output of all the node's runs.
+  public Path log() {
+    return log;
+  }
+
   Member member() {
     return member;
   }
@@ -67,11 +76,11 @@ final class LocalNode {
     return disk;
   }
 
-  long pid() {
+  public long pid() {
     return Objects.requireNonNull(process).pid();
   }
 
-  void start() throws IOException {
+  public void start() throws IOException {
     ProcessBuilder builder = command(launch.nodeList, "start", "--exit-with-parent");
     if (disk != null) {
       builder.environment().putAll(disk.environment());
@@ -79,7 +88,7 @@ final class LocalNode {
     process = builder.start();
   }
 
-  void deleteData() throws IOException {
+  public void deleteData() throws IOException {
     DirectoryTrees.delete(data);
   }
 
@@ -113,7 +122,7 @@ final class LocalNode {
   }
 
   /// Sends SIGKILL, and returns a future that completes when the process has exited.
-  CompletableFuture<?> kill() {
+  public CompletableFuture<?> kill() {
     @Nullable Process running = process;
     process = null;
     return running == null ? CompletableFuture.completedFuture(null) : kill(running);

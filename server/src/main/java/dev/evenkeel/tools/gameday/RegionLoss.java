@@ -246,9 +246,4 @@ public final class RegionLoss {
       throws ClientException, InterruptedException {
     return region.call(operation, JsonText.object(members).values());
   }
-
-  /// Returns the HTML report.
-  public static String report(Result result) {
-    return HtmlReport.page(result, new Html().add("<h2>Checks</h2>%s", HtmlReport.checks(result)));
-  }
 }

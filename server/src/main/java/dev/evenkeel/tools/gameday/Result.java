@@ -43,7 +43,7 @@ public record Result(
   ///
   /// @param ended when the cluster had recovered, or the game day gave up
   /// @param stall the longest time without a successful write to one partition key
-  record Event(
+  public record Event(
       Fault fault,
       Duration from,
       Duration undone,
@@ -59,6 +59,11 @@ public record Result(
             .max(Comparator.naturalOrder())
             .orElse(Verdict.INCOMPLETE);
     return worst == Verdict.PASSED && !stopReason.isEmpty() ? Verdict.INCOMPLETE : worst;
+  }
+
+  /// Returns an HTML report of the verdict and the checks.
+  public String reportOfChecks() {
+    return HtmlReport.page(this, new Html().add("<h2>Checks</h2>%s", HtmlReport.checks(this)));
   }
 
   /// Explains the verdict in one line.

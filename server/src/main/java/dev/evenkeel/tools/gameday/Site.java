@@ -33,6 +33,11 @@ public interface Site {
   /// Whether the cluster exists only for the game day, so that outages and alarms harm nobody.
   boolean isDisposable();
 
+  /// Whether the game day must scrub and delete only its own tables.
+  default boolean hasOtherTables() {
+    return !isDisposable();
+  }
+
   /// Injects any fault except an overload.
   ///
   /// @param hold how long the fault will last

@@ -16,7 +16,6 @@ import dev.evenkeel.tools.client.Transport;
 import dev.evenkeel.tools.cluster.Timing;
 import dev.evenkeel.tools.gameday.Fault;
 import dev.evenkeel.tools.gameday.GameDay;
-import dev.evenkeel.tools.gameday.RegionLoss;
 import dev.evenkeel.tools.gameday.Result;
 import dev.evenkeel.tools.gameday.Scenario;
 import dev.evenkeel.tools.gameday.Site;
@@ -156,7 +155,7 @@ public final class GameDayCommand extends ClientCommand {
           FaultList.LOSE_REGION + " runs only on disposable local regions");
     }
     Result result = local.loseRegion(scenario, this::log);
-    return finish(result, RegionLoss.report(result));
+    return finish(result, result.reportOfChecks());
   }
 
   private static Transport transport(Target like) {

@@ -1,0 +1,195 @@
+package dev.evenkeel.chaos.soak;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.guarantees.Guarantee;
+import dev.evenkeel.tools.client.ClientException;
+import dev.evenkeel.tools.client.DynamoClient;
+import dev.evenkeel.tools.client.JsonText;
+import dev.evenkeel.tools.client.Target;
+import dev.evenkeel.tools.client.Transport;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// Sends requests to the nodes of a region. JSON uses `'` for `"`. Thread-safe.
+final class Calls {
+  /// How long a job, a recovery or a convergence may take.
+  static final Duration LIMIT = Duration.ofMinutes(4);
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
+  private static final Duration RETRY_DELAY = Duration.ofMillis(400);
+
+  private final List<Target> nodes;
+  private final LongAdder sent;
+
+  /// A check that throws an [AssertionError] while its condition does not hold.
+  interface Check {
+    void run() throws Exception;
+  }
+
+  /// @param sent counts the requests
+  Calls(List<Target> nodes, LongAdder sent) {
+    this.nodes = nodes;
+    this.sent = sent;
+  }
+
+  static void eventually(Check check) throws Exception {
+    long start = System.nanoTime();
+    while (true) {
+      try {
+        check.run();
+        return;
+      } catch (AssertionError e) {
+        if (System.nanoTime() - start > LIMIT.toNanos()) {
+          throw e;
+        }
+      }
+      Thread.sleep(RETRY_DELAY);
+    }
+  }
+
+  Target anyNode() {
+    return nodes.get(ThreadLocalRandom.current().nextInt(nodes.size()));
+  }
+
+  /// Sends a request to the node with the URL, as the tools do.
+  Map<String, AttributeValue> call(
+      Transport.Endpoint endpoint, String operation, AttributeValue.M request)
+      throws ClientException, InterruptedException {
+    Target node =
+        nodes.stream()
+            .filter(each -> each.endpoint().toString().equals(endpoint.url()))
+            .findFirst()
+            .orElseThrow();
+    return send(node, operation, JsonText.bytes(request));
+  }
+
+  private Map<String, AttributeValue> send(Target node, String operation, byte[] body)
+      throws ClientException, InterruptedException {
+    sent.increment();
+    return new DynamoClient(node, Duration.ZERO, TIMEOUT).call(operation, body);
+  }
+
+  /// Sends a request once, to any node.
+  ///
+  /// @param members those of the body
+  Reply once(String operation, String members) throws ClientException, InterruptedException {
+    byte[] body = ("{" + members + "}").replace('\'', '"').getBytes(UTF_8);
+    return new Reply(AttributeValue.M.of(send(anyNode(), operation, body)));
+  }
+
+  /// Repeats a request until it is accepted or rejected.
+  ///
+  /// @param allowed the errors for which an absent reply is returned
+  Reply ok(String operation, String members, String... allowed) throws Exception {
+    long start = System.nanoTime();
+    while (true) {
+      try {
+        return once(operation, members);
+      } catch (ClientException e) {
+        if (List.of(allowed).contains(e.code())) {
+          return new Reply(null);
+        }
+        if (!(e.isServerFailure() || e.isThrottled())
+            || System.nanoTime() - start > LIMIT.toNanos()) {
+          throw new AssertionError(
+              "%s {%s}: %s: %s".formatted(operation, members, e.code(), e.reason()), e);
+        }
+      }
+      Thread.sleep(RETRY_DELAY);
+    }
+  }
+
+  static String named(String table) {
+    return "'TableName':'%s'".formatted(table);
+  }
+
+  /// Returns an absent reply if the table does not exist.
+  Reply describe(String table) throws Exception {
+    return ok("DescribeTable", named(table), "ResourceNotFoundException").at("Table");
+  }
+
+  /// Waits until nothing about the table is changing, and returns whether it exists.
+  boolean awaitSettled(String table) throws Exception {
+    eventually(() -> {
+      Reply description = describe(table);
+      Guarantee.JOBS_END.require(!description.toString().contains("ING\""), description);
+    });
+    return describe(table).isPresent();
+  }
+
+  /// Sends a change of the table until the condition holds for its description.
+  void update(String table, String members, Predicate<String> isDone) throws Exception {
+    eventually(() -> {
+      awaitSettled(table);
+      if (!isDone.test(describe(table).toString())) {
+        ok("UpdateTable", named(table) + "," + members);
+        throw Guarantee.JOBS_END.violation("no effect of", members);
+      }
+    });
+  }
+
+  void delete(String table) throws Exception {
+    eventually(() -> {
+      ok("DeleteTable", named(table), "ResourceNotFoundException", "ResourceInUseException");
+      Guarantee.JOBS_END.require(!describe(table).isPresent(), table, "is not deleted");
+    });
+  }
+
+  /// Returns the value of each item by key, from a strongly consistent scan.
+  Map<String, String> items(String table) throws Exception {
+    return scan(named(table) + ",'ConsistentRead':true");
+  }
+
+  Map<String, String> scan(String members) throws Exception {
+    Map<String, String> items = new TreeMap<>();
+    Reply last = new Reply(null);
+    do {
+      Reply page = ok("Scan", members + (last.isPresent() ? ",'ExclusiveStartKey':" + last : ""));
+      items.putAll(Items.values(page.list("Items")));
+      last = page.at("LastEvaluatedKey");
+    } while (last.isPresent());
+    return items;
+  }
+
+  /// Returns the records of a table's stream, with each shard after its parent.
+  List<Reply> streamRecords(String table) throws Exception {
+    String stream = "'StreamArn':'%s'".formatted(describe(table).text("LatestStreamArn"));
+    Map<String, String> parents = new LinkedHashMap<>();
+    for (Reply shard :
+        ok("DynamoDBStreams_20120810.DescribeStream", stream).list("StreamDescription", "Shards")) {
+      parents.put(shard.text("ShardId"), shard.text("ParentShardId"));
+    }
+    Set<String> shards = new LinkedHashSet<>();
+    for (String shard : parents.keySet()) {
+      shards.addAll(
+          Stream.iterate(shard, parents::containsKey, child -> parents.getOrDefault(child, ""))
+              .toList()
+              .reversed());
+    }
+    List<Reply> records = new ArrayList<>();
+    for (String shard : shards) {
+      String start = stream + ",'ShardId':'%s','ShardIteratorType':'TRIM_HORIZON'".formatted(shard);
+      String iterator =
+          ok("DynamoDBStreams_20120810.GetShardIterator", start).text("ShardIterator");
+      while (!iterator.isEmpty()) {
+        Reply page =
+            ok("DynamoDBStreams_20120810.GetRecords", "'ShardIterator':'%s'".formatted(iterator));
+        records.addAll(page.list("Records"));
+        iterator = page.list("Records").isEmpty() ? "" : page.text("NextShardIterator");
+      }
+    }
+    return records;
+  }
+}

@@ -1,0 +1,122 @@
+package dev.evenkeel.chaos.soak;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.guarantees.Guarantee;
+import dev.evenkeel.node.AccessClient;
+import dev.evenkeel.tools.client.DynamoClient;
+import dev.evenkeel.tools.cluster.Member;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/// Tables, replicas, indexes and users that come and go under reused names.
+record Churn(Region region, Region peer) {
+  private static final String TABLE = "temporary";
+
+  /// Fills a table, splits it, replicates it to the peer, and deletes it in both regions.
+  void table() throws Exception {
+    Calls calls = region.calls();
+    History history = new History();
+    CheckedTable table = new CheckedTable(region, TABLE, history).create(true);
+    table.load("item-", 200);
+    calls.ok(
+        DynamoClient.ADMIN + "SplitPartition",
+        table.named(),
+        "ValidationException",
+        "ResourceInUseException");
+    String replica = "'ReplicaUpdates':[{'%s':{'RegionName':'" + peer + "'}}]";
+    String listed = "\"RegionName\":\"" + peer;
+    calls.update(TABLE, replica.formatted("Create"), text -> text.contains(listed));
+    Guarantee.CONVERGENT.require(peer.calls().awaitSettled(TABLE), "an active replica is missing");
+    Guarantee.CONVERGENT.require(
+        peer.calls().items(TABLE).equals(table.items()), "a new replica in", peer, "is incomplete");
+    table.checkItems();
+    calls.update(TABLE, replica.formatted("Delete"), text -> !text.contains(listed));
+    Guarantee.DELETED.require(
+        !peer.calls().awaitSettled(TABLE), "a removed replica stays in", peer);
+    table.checkIndexes();
+    table.checkStream();
+    calls.delete(TABLE);
+  }
+
+  /// Adds a global secondary index to a table in use, and removes it.
+  void index(CheckedTable table) throws Exception {
+    Calls calls = region.calls();
+    calls.update(
+        table.name,
+        Items.definitions("s")
+            + """
+            ,'GlobalSecondaryIndexUpdates':[{'Create':{'IndexName':'extra',
+             'Projection':{'ProjectionType':'ALL'},'KeySchema':[{'AttributeName':'s','KeyType':'HASH'}]}}]
+            """,
+        text -> text.contains("\"extra\""));
+    Map<String, String> entries = calls.scan(table.named() + ",'IndexName':'extra'");
+    table.history.run(() -> table.view.checkWritten(entries));
+    Guarantee.DERIVED.require(
+        entries.keySet().stream().filter(key -> key.startsWith(Soak.PERMANENT)).count()
+            == Soak.PERMANENT_ITEMS,
+        "a new index of",
+        table.view,
+        "is incomplete");
+    calls.update(
+        table.name,
+        "'GlobalSecondaryIndexUpdates':[{'Delete':{'IndexName':'extra'}}]",
+        text -> !text.contains("\"extra\""));
+  }
+
+  /// Creates a user who may read one table, and checks that the key stops working with its
+  /// deletion.
+  void user(CheckedTable table) throws Exception {
+    iam("CreateUser");
+    iam(
+        "PutUserPolicy",
+        "PolicyName",
+        "read",
+        "PolicyDocument",
+        AccessClient.policy(AccessClient.allow("dynamodb:GetItem", "*")));
+    AccessClient user = region.access().as(iam("CreateAccessKey"));
+    String request = "{%s,'Key':{%s}}".formatted(table.named(), Items.key("any"));
+    expect(user, "GetItem", request, "OK");
+    expect(user, "DeleteItem", request, "AccessDeniedException");
+    for (String key : iam("ListAccessKeys").all("AccessKeyId")) {
+      iam("DeleteAccessKey", "AccessKeyId", key);
+    }
+    iam("DeleteUserPolicy", "PolicyName", "read");
+    iam("DeleteUser");
+    expect(user, "GetItem", request, "UnrecognizedClientException");
+  }
+
+  private void expect(AccessClient user, String operation, String request, String code)
+      throws Exception {
+    for (Member node : region.members()) {
+      Calls.eventually(() ->
+          assertThat(send(() -> user.at(URI.create(node.url())).call(operation, request)).code())
+              .as("%s on %s", operation, node)
+              .isEqualTo(code));
+    }
+  }
+
+  /// Repeats a request about the user until it has a definite response.
+  private AccessClient.Result iam(String action, String... more) throws Exception {
+    String[] members =
+        Stream.concat(Stream.of("UserName", "visitor"), Stream.of(more)).toArray(String[]::new);
+    List<AccessClient.Result> results = new ArrayList<>();
+    Calls.eventually(() -> {
+      results.add(send(() -> region.access().iam(action, members)));
+      assertThat(results.getLast().code()).isIn("OK", "EntityAlreadyExists", "NoSuchEntity");
+    });
+    return results.getLast();
+  }
+
+  private static AccessClient.Result send(Supplier<AccessClient.Result> request) {
+    try {
+      return request.get();
+    } catch (RuntimeException e) {
+      throw new AssertionError("no response", e);
+    }
+  }
+}

@@ -1,0 +1,161 @@
+package dev.evenkeel.chaos.soak;
+
+import dev.evenkeel.guarantees.Guarantee;
+import dev.evenkeel.guarantees.Period;
+import dev.evenkeel.guarantees.RegionClock;
+import dev.evenkeel.platform.runtime.DirectoryTrees;
+import dev.evenkeel.tools.client.DynamoClient;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+
+/// Makes copies of a table while it is in use, and checks them. Each method returns why its job has
+/// failed, if it has.
+record Copies(CheckedTable table, Path buckets) {
+  /// The name is reused on purpose.
+  private static final String COPY = "copy";
+
+  private Calls calls() {
+    return table.region.calls();
+  }
+
+  Optional<String> backUp() throws Exception {
+    long sent = History.now();
+    Reply created = calls().ok("CreateBackup", table.named() + ",'BackupName':'reused'");
+    Period request = History.since(sent);
+    String arn = "'BackupArn':'%s'".formatted(created.text("BackupDetails", "BackupArn"));
+    Reply backup = awaitJob("DescribeBackup", arn, "\"CREATING\"");
+    Optional<String> failure = unless(backup.toString().contains("\"AVAILABLE\""), backup);
+    if (failure.isEmpty()) {
+      restore("RestoreTableFromBackup", arn);
+      Guarantee.HONEST.require(calls().awaitSettled(COPY), "cannot restore", backup);
+      Map<String, String> items = take();
+      table.history.run(() -> table.view.checkCopy(items, request));
+    }
+    // A repeated request may have created another backup.
+    for (Reply each : calls().ok("ListBackups", table.named()).list("BackupSummaries")) {
+      String other = "'BackupArn':'%s'".formatted(each.text("BackupArn"));
+      Calls.eventually(() -> calls().ok("DeleteBackup", other, "BackupNotFoundException"));
+    }
+    return failure;
+  }
+
+  private void restore(String operation, String members) throws Exception {
+    calls()
+        .ok(
+            operation,
+            members + ",'TargetTableName':'%s'".formatted(COPY),
+            "TableAlreadyExistsException",
+            "TableInUseException");
+  }
+
+  Optional<String> restoreLatest() throws Exception {
+    long sent = History.now();
+    restore("RestoreTableToPointInTime", source() + ",'UseLatestRestorableTime':true");
+    return checkRestored(new Period(sent, History.now() + RegionClock.TOLERANCE));
+  }
+
+  /// Restores a time in the part of the shortened window that outlasts the request.
+  Optional<String> restoreEarlier() throws Exception {
+    Reply window =
+        calls()
+            .ok("DescribeContinuousBackups", table.named())
+            .at("ContinuousBackupsDescription", "PointInTimeRecoveryDescription");
+    long latest = window.micros("LatestRestorableDateTime") / 1_000_000;
+    long earliest =
+        Math.max(
+            window.micros("EarliestRestorableDateTime") / 1_000_000 + 1,
+            Instant.now().minus(ShortPeriods.DAY.minusMinutes(2)).getEpochSecond());
+    if (earliest >= latest) {
+      return restoreLatest();
+    }
+    long seconds = ThreadLocalRandom.current().nextLong(earliest, latest);
+    restore("RestoreTableToPointInTime", source() + ",'RestoreDateTime':" + seconds);
+    return checkRestored(History.CLOCK.when(seconds * 1_000_000, History.now()));
+  }
+
+  private String source() {
+    return "'SourceTableName':'%s'".formatted(table.name);
+  }
+
+  private Optional<String> checkRestored(Period period) throws Exception {
+    if (!calls().awaitSettled(COPY)) {
+      return Optional.of(calls().ok(DynamoClient.ADMIN + "ListJobs", "").toString());
+    }
+    Map<String, String> items = take();
+    table.history.run(() -> {
+      table.view.checkCopy(items, period);
+      table.view.checkTransactions(items, period);
+    });
+    return Optional.empty();
+  }
+
+  Optional<String> exportAndImport() throws Exception {
+    String prefix = Items.unique("export");
+    String bucket = table.region.exports();
+    long sent = History.now();
+    Reply started =
+        calls()
+            .ok(
+                "ExportTableToPointInTime",
+                "'TableArn':'%s','S3Bucket':'%s','S3Prefix':'%s','ClientToken':'%3$s'"
+                    .formatted(calls().describe(table.name).text("TableArn"), bucket, prefix));
+    Period request = new Period(sent, History.now() + RegionClock.TOLERANCE);
+    try {
+      Reply export = awaitTransfer("Export", started.text("ExportDescription", "ExportArn"));
+      if (!export.toString().contains("\"COMPLETED\"")) {
+        return Optional.of(export.toString());
+      }
+      String manifest = export.text("ExportDescription", "ExportManifest");
+      started =
+          calls()
+              .ok(
+                  "ImportTable",
+                  """
+                  'ClientToken':'%s','InputFormat':'DYNAMODB_JSON','InputCompressionType':'GZIP',
+                  'S3BucketSource':{'S3Bucket':'%s','S3KeyPrefix':'%s'},
+                  'TableCreationParameters':{'TableName':'%s','BillingMode':'PAY_PER_REQUEST',%s,%s}
+                  """
+                      .formatted(
+                          prefix,
+                          bucket,
+                          manifest.replace("manifest-summary.json", "data/"),
+                          COPY,
+                          Items.KEY_SCHEMA,
+                          Items.definitions("p", "s")));
+      Reply imported = awaitTransfer("Import", started.text("ImportTableDescription", "ImportArn"));
+      if (!imported.toString().contains("\"COMPLETED\"")) {
+        calls().delete(COPY);
+        return Optional.of(imported.toString());
+      }
+      return checkRestored(request);
+    } finally {
+      DirectoryTrees.delete(buckets.resolve(bucket).resolve(prefix));
+    }
+  }
+
+  private Reply awaitTransfer(String kind, String arn) throws Exception {
+    return awaitJob("Describe" + kind, "'%sArn':'%s'".formatted(kind, arn), "IN_PROGRESS");
+  }
+
+  private Reply awaitJob(String operation, String members, String running) throws Exception {
+    Calls.eventually(() -> {
+      Reply job = calls().ok(operation, members);
+      Guarantee.JOBS_END.require(!job.toString().contains(running), job);
+    });
+    return calls().ok(operation, members);
+  }
+
+  private static Optional<String> unless(boolean isSuccess, Reply evidence) {
+    return isSuccess ? Optional.empty() : Optional.of(evidence.toString());
+  }
+
+  /// Returns the items of the copy, and deletes it.
+  private Map<String, String> take() throws Exception {
+    Map<String, String> items = calls().items(COPY);
+    calls().delete(COPY);
+    return items;
+  }
+}

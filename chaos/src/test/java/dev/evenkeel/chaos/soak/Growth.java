@@ -1,0 +1,216 @@
+package dev.evenkeel.chaos.soak;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.guarantees.Period;
+import dev.evenkeel.tools.cluster.Member;
+import dev.evenkeel.tools.gameday.Result;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SequencedMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Samples what could grow, and compares the last quarter of a run with the second.
+final class Growth {
+  private static final double GROWTH_MAX = 1.1;
+
+  /// A shorter run has not reached its steady state in the second quarter.
+  private static final Duration LENGTH_MIN = Duration.ofHours(1);
+
+  private static final Pattern CLASS_ROW = Pattern.compile("(\\d+) +\\d+ +dev\\.evenkeel\\.(\\S+)");
+
+  private static final String CPU = "CPU time per request in the west, µs";
+
+  private final Path directory;
+  private final Region east;
+  private final Region west;
+  private final SequencedMap<String, List<Sample>> series = new LinkedHashMap<>();
+
+  /// The number of instances of each of Evenkeel's classes, by node and class.
+  private final Map<String, List<Sample>> instances = new TreeMap<>();
+
+  private String step = "";
+  private long cpuMicros;
+  private long requests;
+
+  /// @param time on the clients' clock
+  /// @param step the step that has just ended
+  /// @param weight its share in a mean
+  record Sample(long time, String step, double value, long weight) {}
+
+  Growth(Path directory, Region east, Region west) {
+    this.directory = directory;
+    this.east = east;
+    this.west = west;
+  }
+
+  /// Takes a sample of everything. All nodes must be running.
+  void sampleAfter(String ended) throws Exception {
+    step = ended;
+    long cpu = 0;
+    for (int node : Faults.LONG_RUNNING) {
+      cpu += sampleProcess(west.nodes.node(node).pid(), " of node " + node + " in the west");
+    }
+    long served = west.requests.sum() - requests;
+    add(CPU, (double) (cpu - cpuMicros) / served, served);
+    cpuMicros = cpu;
+    requests += served;
+    for (Region region : List.of(east, west)) {
+      long bytes = 0;
+      for (Member member : region.members()) {
+        bytes += files(region.nodes.node(member.node()).data()).getSum();
+      }
+      add("Disk in the " + region + ", MB", bytes / 1e6, 1);
+      LongSummaryStatistics archive = files(directory.resolve("buckets/" + region + "-archive"));
+      add("Archive objects in the " + region, (double) archive.getCount(), 1);
+      add("Archive in the " + region + ", MB", archive.getSum() / 1e6, 1);
+      String metrics = region.access().http("GET", "/metrics", "").body();
+      add(
+          "Catalogue in the " + region + ", KB",
+          find("evenkeel_catalogue_bytes\\{\\S* (\\S+)", metrics) / 1e3,
+          1);
+    }
+  }
+
+  /// Returns the CPU time that the process has used, in µs.
+  private long sampleProcess(long pid, String of) throws Exception {
+    Path process = Path.of("/proc", Long.toString(pid));
+    String status = Files.readString(process.resolve("status"));
+    add("Resident memory" + of + ", MB", find("VmRSS:\\s+(\\d+)", status) / 1e3, 1);
+    add("Threads" + of, find("Threads:\\s+(\\d+)", status), 1);
+    try (Stream<Path> descriptors = Files.list(process.resolve("fd"))) {
+      add("File descriptors" + of, (double) descriptors.count(), 1);
+    }
+    // The histogram follows a full collection. The files show which classes have grown.
+    Path histogram =
+        Files.createDirectories(directory.resolve("heaps"))
+            .resolve(pid + "-" + History.now() / 1_000_000 + ".txt");
+    new ProcessBuilder(
+            Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
+            Long.toString(pid),
+            "GC.class_histogram")
+        .redirectOutput(histogram.toFile())
+        .start()
+        .waitFor();
+    add(
+        "Heap" + of + ", MB",
+        find("Total\\s+\\d+\\s+(\\d+)", Files.readString(histogram)) / 1e6,
+        1);
+    for (MatchResult row : CLASS_ROW.matcher(Files.readString(histogram)).results().toList()) {
+      instances
+          .computeIfAbsent(row.group(2) + of, _ -> new ArrayList<>())
+          .add(new Sample(History.now(), step, Long.parseLong(row.group(1)), 1));
+    }
+    return TimeUnit.MICROSECONDS.convert(
+        ProcessHandle.of(pid).orElseThrow().info().totalCpuDuration().orElseThrow());
+  }
+
+  private static double find(String pattern, String text) {
+    Matcher found = Pattern.compile(pattern).matcher(text);
+    assertThat(found.find()).as("%s in %s", pattern, text).isTrue();
+    return Double.parseDouble(found.group(1));
+  }
+
+  /// Returns the sizes of the files in a tree that is changing.
+  private static LongSummaryStatistics files(Path tree) {
+    LongSummaryStatistics sizes = new LongSummaryStatistics();
+    for (File file : Objects.requireNonNullElse(tree.toFile().listFiles(), new File[0])) {
+      if (file.isDirectory()) {
+        sizes.combine(files(file.toPath()));
+      } else {
+        sizes.accept(file.length());
+      }
+    }
+    return sizes;
+  }
+
+  private void add(String name, double value, long weight) throws IOException {
+    Sample sample = new Sample(History.now(), step, value, weight);
+    series.computeIfAbsent(name, _ -> new ArrayList<>()).add(sample);
+    Files.writeString(
+        directory.resolve("growth.tsv"),
+        String.format(Locale.ROOT, "%d\t%s\t%.1f%n", sample.time / 1_000_000, name, value),
+        StandardOpenOption.CREATE,
+        StandardOpenOption.APPEND);
+  }
+
+  List<Result.Check> checks(Period run) {
+    List<Result.Check> checks = new ArrayList<>();
+    series.forEach((name, samples) -> checks.add(check(name, samples, run)));
+    List<String> growing =
+        instances.entrySet().stream()
+            .filter(each -> keepsGrowing(each.getValue(), run))
+            .map(Map.Entry::getKey)
+            .toList();
+    checks.add(
+        new Result.Check(
+            "Objects on the heap",
+            verdict(!growing.isEmpty(), run),
+            growing.size() + " classes have ever more instances\n" + String.join("\n", growing)));
+    return checks;
+  }
+
+  /// Finds leaks that are too small to show in the size of the heap.
+  static boolean keepsGrowing(List<Sample> samples, Period run) {
+    double before = in(1, samples, run).mapToDouble(Sample::value).max().orElse(0);
+    return in(3, samples, run).mapToDouble(Sample::value).min().orElse(0) > 1.25 * before + 50;
+  }
+
+  static Result.Check check(String name, List<Sample> samples, Period run) {
+    double[] means = IntStream.range(0, 4).mapToDouble(i -> mean(in(i, samples, run))).toArray();
+    double ratio = means[3] / means[1];
+    return new Result.Check(
+        name,
+        verdict(Double.isNaN(ratio) || ratio > GROWTH_MAX, run),
+        String.format(
+            Locale.ROOT,
+            "the last quarter has %.2f times the mean of the second (by quarter: %.0f, %.0f, %.0f, %.0f)",
+            ratio,
+            means[0],
+            means[1],
+            means[2],
+            means[3]));
+  }
+
+  private static Result.Verdict verdict(boolean hasGrown, Period run) {
+    return run.to() - run.from() < TimeUnit.MICROSECONDS.convert(LENGTH_MIN)
+        ? Result.Verdict.INCOMPLETE
+        : hasGrown ? Result.Verdict.FAILED : Result.Verdict.PASSED;
+  }
+
+  private static Stream<Sample> in(int quarter, List<Sample> samples, Period run) {
+    long length = run.to() - run.from() + 1;
+    return samples.stream().filter(each -> 4 * (each.time - run.from()) / length == quarter);
+  }
+
+  /// Each step counts once, however often it occurs in the quarter.
+  private static double mean(Stream<Sample> samples) {
+    double sum = 0;
+    double weight = 0;
+    for (List<Sample> ofStep : samples.collect(Collectors.groupingBy(Sample::step)).values()) {
+      for (Sample each : ofStep) {
+        sum += each.value * (double) each.weight / ofStep.size();
+        weight += (double) each.weight / ofStep.size();
+      }
+    }
+    return sum / weight;
+  }
+}

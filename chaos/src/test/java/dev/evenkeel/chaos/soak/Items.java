@@ -1,0 +1,77 @@
+package dev.evenkeel.chaos.soak;
+
+import dev.evenkeel.guarantees.Guarantee;
+import dev.evenkeel.guarantees.Neighbours;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The items of all tables. The sort key `s` identifies an item, and its value `v` is unique. The
+/// vector `e` and the payload `b` follow from the value.
+final class Items {
+  static final String KEY_SCHEMA =
+      "'KeySchema':[{'AttributeName':'p','KeyType':'HASH'},{'AttributeName':'s','KeyType':'RANGE'}]";
+
+  private static final AtomicLong NAMES = new AtomicLong();
+
+  private Items() {}
+
+  static String unique(String prefix) {
+    return prefix + "-" + NAMES.incrementAndGet();
+  }
+
+  static String definitions(String... attributes) {
+    return Stream.of(attributes)
+        .map("{'AttributeName':'%s','AttributeType':'S'}"::formatted)
+        .collect(Collectors.joining(",", "'AttributeDefinitions':[", "]"));
+  }
+
+  /// Returns the members of a primary key. The part before a `/` is the partition key.
+  static String key(String key) {
+    return "'p':{'S':'%s'},'s':{'S':'%s'}".formatted(key.replaceFirst("/.*", ""), key);
+  }
+
+  /// @param expires in seconds since the epoch, or 0 for never
+  static String item(String key, String value, int bytes, long expires) {
+    return "{%s,'v':{'S':'%s'},'e':{'L':%s},'b':{'B':'%s'}%s}"
+        .formatted(
+            key(key),
+            value,
+            Neighbours.json(vector(value)),
+            payload(value, bytes),
+            expires == 0 ? "" : ",'ttl':{'N':'%d'}".formatted(expires));
+  }
+
+  static float[] vector(String value) {
+    Random random = new Random(value.hashCode());
+    return new float[] {random.nextInt(999), random.nextInt(999), random.nextInt(999) / 8f};
+  }
+
+  private static String payload(String value, int length) {
+    byte[] bytes = new byte[length];
+    new SplittableRandom(value.hashCode()).nextBytes(bytes);
+    return Base64.getEncoder().encodeToString(bytes);
+  }
+
+  /// Returns the values by key, after checking that each item is whole.
+  static Map<String, String> values(List<Reply> items) {
+    Map<String, String> values = new TreeMap<>();
+    for (Reply item : items) {
+      String value = item.text("v", "S");
+      String payload = item.text("b", "B");
+      Guarantee.AUTHENTIC.require(
+          !payload.isEmpty()
+              && payload.equals(payload(value, Base64.getDecoder().decode(payload).length)),
+          "a wrong payload with",
+          value);
+      values.put(item.text("s", "S"), value);
+    }
+    return values;
+  }
+}
