@@ -151,6 +151,19 @@ public final class SnapshotChunks {
     }
   }
 
+  /// Returns the value of a key, or null if the pairs do not include it.
+  public static byte @Nullable [] find(byte[] pairs, byte[] key) {
+    ByteBuffer in = ByteBuffer.wrap(pairs);
+    while (in.hasRemaining()) {
+      boolean isMatch = Arrays.equals(part(in), key);
+      byte[] value = part(in);
+      if (isMatch) {
+        return value;
+      }
+    }
+    return null;
+  }
+
   static int checksum(byte[] bytes) {
     CRC32C crc = new CRC32C();
     crc.update(bytes);

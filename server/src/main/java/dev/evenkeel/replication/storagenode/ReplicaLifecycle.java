@@ -5,6 +5,7 @@ import dev.evenkeel.cluster.message.PlacementMessage.Declined;
 import dev.evenkeel.cluster.message.PlacementMessage.Result;
 import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.codec.StoredKeys;
+import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.engine.paxos.Ballot;
 import dev.evenkeel.engine.paxos.Configuration;
 import dev.evenkeel.engine.paxos.Recovered;
@@ -91,14 +92,15 @@ final class ReplicaLifecycle {
         return new Declined("a former replica of the group is being removed");
       }
       // Order matters: a split's children are registered before their parent is marked as split.
-      boolean overlapsParent =
-          splitChildOpener.isPending(request.group())
-              || replicas.isOwnedByAnother(request.partition());
+      boolean overlapsParent = awaitsSplit(request.partition());
       if (replicas.has(request.group())) {
         return Result.CONFIRMED;
       }
       if (overlapsParent) {
         return new Declined("the parent partition has not been split on this node yet");
+      }
+      if (replicas.hasDescendant(request.partition())) {
+        return new Declined("the partition has been split");
       }
       create(request);
       return Result.CONFIRMED;
@@ -107,6 +109,11 @@ final class ReplicaLifecycle {
     } finally {
       lock.unlock();
     }
+  }
+
+  /// Whether a split on this node is still to open the partition's replica.
+  private boolean awaitsSplit(Partition partition) {
+    return replicas.hasUnsplitAncestor(partition) || splitChildOpener.isPending(partition.group());
   }
 
   private void create(PlacementMessage.Open request) throws IOException {
@@ -187,7 +194,11 @@ final class ReplicaLifecycle {
   void installCopyChunk(long group, byte[] pairs, boolean isLast) throws IOException {
     lock.lock();
     try {
-      if (closed || has(group)) {
+      byte @Nullable [] copied = SnapshotChunks.find(pairs, StoredKeys.replicaState(group));
+      // The source offers the copy again.
+      boolean isEarly =
+          copied != null && awaitsSplit(ReplicaState.decode(group, copied).partition());
+      if (closed || isEarly || has(group)) {
         return;
       }
       try (Batch batch = context.store().batch()) {

@@ -62,9 +62,9 @@ final class ReplicaRegistry {
     byKey.clear();
   }
 
-  /// Whether a replica of another group owns items of the partition. That can only be an ancestor
-  /// whose split has not been applied on this node yet.
-  boolean isOwnedByAnother(Partition partition) {
+  /// Whether an ancestor of the partition has a replica here that has not applied its split yet.
+  /// That replica will open its children itself.
+  boolean hasUnsplitAncestor(Partition partition) {
     // The ranges of unsplit replicas are disjoint, except while a parent's children are being
     // registered. The first child then starts at the same key as the parent.
     @Nullable Bytes nearest = null;
@@ -81,15 +81,13 @@ final class ReplicaRegistry {
         nearest = other.from();
       }
     }
-    for (StorageReplica replica : byKey.tailMap(partition, false).values()) {
-      if (!PartitionKeys.overlap(replica.partition(), partition)) {
-        break;
-      }
-      if (!replica.state().isSplit()) {
-        return true;
-      }
-    }
     return false;
+  }
+
+  /// Whether a descendant of the partition has a replica here, which may be a copy of a split one.
+  boolean hasDescendant(Partition partition) {
+    @Nullable Partition next = byKey.higherKey(partition);
+    return next != null && PartitionKeys.overlap(next, partition);
   }
 
   Collection<StorageReplica> all() {
