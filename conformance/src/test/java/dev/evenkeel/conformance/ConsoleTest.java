@@ -45,7 +45,18 @@ class ConsoleTest {
 
   @Test
   void passesBrowserTests() throws IOException, InterruptedException {
-    String output = run("test");
+    assertPasses("test:others");
+  }
+
+  @Test
+  @Tag("slow")
+  @Tag("long")
+  void passesBrowserTestsOnACluster() throws IOException, InterruptedException {
+    assertPasses("test:cluster");
+  }
+
+  private void assertPasses(String script) throws IOException, InterruptedException {
+    String output = run(script);
     assertThat(output).contains("# fail 0");
     assumeTrue(
         output.contains("# skipped 0"),
