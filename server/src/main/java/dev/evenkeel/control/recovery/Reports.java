@@ -108,8 +108,7 @@ public final class Reports {
         }
         sources.put(node, loaded);
       }
-    } catch (EOFException | ZipException | RuntimeException e) {
-      // The decoders of a replica's records throw unchecked exceptions.
+    } catch (EOFException | ZipException e) {
       throw new IOException("it is damaged, or not a report", e);
     }
   }

@@ -160,7 +160,16 @@ final class Source {
     if (summary == null) {
       return false;
     }
-    WireReader in = new WireReader(summary);
+    try {
+      decode(new WireReader(summary));
+    } catch (RuntimeException e) {
+      // The decoder of a replica's state throws unchecked exceptions.
+      throw new IOException("it is damaged, or not a report", e);
+    }
+    return true;
+  }
+
+  private void decode(WireReader in) throws IOException {
     name = in.text();
     cluster = in.text();
     problem = in.text();
@@ -179,7 +188,6 @@ final class Source {
     for (int left = in.count(); left > 0; left--) {
       commits.put(TransactionCodec.transaction(in), in.int64());
     }
-    return true;
   }
 
   @Nullable Vote vote(long group, long slot) throws IOException {

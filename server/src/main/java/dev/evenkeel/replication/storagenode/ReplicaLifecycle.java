@@ -194,10 +194,11 @@ final class ReplicaLifecycle {
   void installCopyChunk(long group, byte[] pairs, boolean isLast) throws IOException {
     lock.lock();
     try {
-      byte @Nullable [] copied = SnapshotChunks.find(pairs, StoredKeys.replicaState(group));
+      byte @Nullable [] copied =
+          isLast ? SnapshotChunks.find(pairs, StoredKeys.replicaState(group)) : null;
+      @Nullable ReplicaState state = copied == null ? null : ReplicaState.decode(group, copied);
       // The source offers the copy again.
-      boolean isEarly =
-          copied != null && awaitsSplit(ReplicaState.decode(group, copied).partition());
+      boolean isEarly = state != null && awaitsSplit(state.partition());
       if (closed || isEarly || has(group)) {
         return;
       }
@@ -205,7 +206,6 @@ final class ReplicaLifecycle {
         SnapshotChunks.unpack(pairs, batch);
         context.store().write(batch);
       }
-      ReplicaState state = isLast ? stateOf(group) : null;
       if (state != null) {
         StorageReplica replica =
             new StorageReplica(context, state, state.recovered(Recovered.Stage.ENDED));
