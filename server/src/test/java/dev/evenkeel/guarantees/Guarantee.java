@@ -27,8 +27,11 @@ public enum Guarantee {
   public static final class Violation extends AssertionError {
     private static final long serialVersionUID = 1;
 
-    private Violation(String message) {
+    public final Guarantee guarantee;
+
+    private Violation(Guarantee guarantee, String message) {
       super(message);
+      this.guarantee = guarantee;
     }
   }
 
@@ -43,6 +46,7 @@ public enum Guarantee {
 
   public Violation violation(Object... evidence) {
     return new Violation(
+        this,
         "broken guarantee "
             + this
             + ": "

@@ -1,5 +1,8 @@
 package dev.evenkeel.chaos.soak;
 
+import java.util.concurrent.Callable;
+import dev.evenkeel.tools.client.Responses;
+import dev.evenkeel.simulation.control.Shards;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.data.model.AttributeValue;
@@ -30,10 +33,14 @@ final class Calls {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
   private static final Duration RETRY_DELAY = Duration.ofMillis(400);
 
+  private static final String[] REPEATED_UPDATE = {
+    "ResourceInUseException", "ResourceNotFoundException", "ValidationException", "LimitExceededException"
+  };
+
   private final List<Target> nodes;
   private final LongAdder sent;
 
-  /// A check that throws an [AssertionError] while its condition does not hold.
+  /// A step or a check.
   interface Check {
     void run() throws Exception;
   }
@@ -44,19 +51,31 @@ final class Calls {
     this.sent = sent;
   }
 
-  static void eventually(Check check) throws Exception {
+  /// Repeats a check while it reports that one of the guarantees does not hold yet. Any other failure ends it.
+  static void eventually(Set<Guarantee> pending, Check check) throws Exception {
     long start = System.nanoTime();
     while (true) {
       try {
         check.run();
         return;
-      } catch (AssertionError e) {
-        if (System.nanoTime() - start > LIMIT.toNanos()) {
+      } catch (Guarantee.Violation e) {
+        if (!pending.contains(e.guarantee) || System.nanoTime() - start > LIMIT.toNanos()) {
           throw e;
         }
       }
       Thread.sleep(RETRY_DELAY);
     }
+  }
+
+  /// Repeats an attempt until its result is accepted, and returns that result.
+  static <T> T until(Callable<T> attempt, Predicate<T> isAccepted) throws Exception {
+    long start = System.nanoTime();
+    T result;
+    while (!isAccepted.test(result = attempt.call())) {
+      Guarantee.JOBS_END.require(System.nanoTime() - start < LIMIT.toNanos(), result);
+      Thread.sleep(RETRY_DELAY);
+    }
+    return result;
   }
 
   Target anyNode() {
@@ -120,31 +139,32 @@ final class Calls {
     return ok("DescribeTable", named(table), "ResourceNotFoundException").at("Table");
   }
 
-  /// Waits until nothing about the table is changing, and returns whether it exists.
-  boolean awaitSettled(String table) throws Exception {
-    eventually(() -> {
-      Reply description = describe(table);
-      Guarantee.JOBS_END.require(!description.toString().contains("ING\""), description);
-    });
-    return describe(table).isPresent();
+  /// Waits until nothing about the table is changing, and describes it.
+  Reply awaitSettled(String table) throws Exception {
+    return until(() -> describe(table), each -> !each.toString().contains("ING\""));
   }
 
   /// Sends a change of the table until the condition holds for its description.
   void update(String table, String members, Predicate<String> isDone) throws Exception {
-    eventually(() -> {
-      awaitSettled(table);
-      if (!isDone.test(describe(table).toString())) {
-        ok("UpdateTable", named(table) + "," + members);
-        throw Guarantee.JOBS_END.violation("no effect of", members);
-      }
-    });
+    until(
+        () -> {
+          String description = awaitSettled(table).toString();
+          if (!isDone.test(description)) {
+            // An attempt without a response may have taken effect.
+            ok("UpdateTable", named(table) + "," + members, REPEATED_UPDATE);
+          }
+          return description;
+        },
+        isDone);
   }
 
   void delete(String table) throws Exception {
-    eventually(() -> {
-      ok("DeleteTable", named(table), "ResourceNotFoundException", "ResourceInUseException");
-      Guarantee.JOBS_END.require(!describe(table).isPresent(), table, "is not deleted");
-    });
+    until(
+        () -> {
+          ok("DeleteTable", named(table), "ResourceNotFoundException", "ResourceInUseException");
+          return describe(table);
+        },
+        description -> !description.isPresent());
   }
 
   /// Returns the value of each item by key, from a strongly consistent scan.
@@ -166,20 +186,9 @@ final class Calls {
   /// Returns the records of a table's stream, with each shard after its parent.
   List<Reply> streamRecords(String table) throws Exception {
     String stream = "'StreamArn':'%s'".formatted(describe(table).text("LatestStreamArn"));
-    Map<String, String> parents = new LinkedHashMap<>();
-    for (Reply shard :
-        ok("DynamoDBStreams_20120810.DescribeStream", stream).list("StreamDescription", "Shards")) {
-      parents.put(shard.text("ShardId"), shard.text("ParentShardId"));
-    }
-    Set<String> shards = new LinkedHashSet<>();
-    for (String shard : parents.keySet()) {
-      shards.addAll(
-          Stream.iterate(shard, parents::containsKey, child -> parents.getOrDefault(child, ""))
-              .toList()
-              .reversed());
-    }
+    Reply description = ok("DynamoDBStreams_20120810.DescribeStream", stream);
     List<Reply> records = new ArrayList<>();
-    for (String shard : shards) {
+    for (String shard : Shards.inOrder(Responses.members(description.json()))) {
       String start = stream + ",'ShardId':'%s','ShardIteratorType':'TRIM_HORIZON'".formatted(shard);
       String iterator =
           ok("DynamoDBStreams_20120810.GetShardIterator", start).text("ShardIterator");

@@ -1,5 +1,6 @@
 package dev.evenkeel.chaos.soak;
 
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.guarantees.Deliveries;
@@ -149,8 +150,7 @@ final class CheckedTable {
           batch.stream()
               .map(each -> "{'PutRequest':{%s}}".formatted(each.members))
               .collect(Collectors.joining(",", "'RequestItems':{'" + name + "':[", "]}"));
-      Calls.eventually(() ->
-          assertThat(calls.ok("BatchWriteItem", request).list("UnprocessedItems", name)).isEmpty());
+      Calls.until(() -> calls.ok("BatchWriteItem", request).list("UnprocessedItems", name), List::isEmpty);
       history.run(() -> batch.forEach(each -> each.write.acknowledge(History.now())));
     }
   }
@@ -253,12 +253,13 @@ final class CheckedTable {
   /// Waits until all replicas are equal and have no expired items. The clients must be paused.
   static void checkConverged(List<CheckedTable> replicas) throws Exception {
     History history = replicas.getFirst().history;
-    Calls.eventually(() -> {
+    Calls.eventually(Set.of(Guarantee.CONVERGENT, Guarantee.DERIVED), () -> {
       long start = History.now();
       Map<ReplicaView, Map<String, String>> scans = new LinkedHashMap<>();
       for (CheckedTable replica : replicas) {
         scans.put(replica.view, replica.items());
       }
+      Guarantee.CONVERGENT.require(Set.copyOf(scans.values()).size() == 1, "the replicas differ:", scans);
       history.run(() -> history.dataset.checkConverged(scans, History.since(start)));
     });
   }
@@ -267,14 +268,15 @@ final class CheckedTable {
   void checkIndexes() throws Exception {
     calls.awaitSettled(name);
     for (String index : List.of("local", "byValue")) {
-      Calls.eventually(() ->
+      Calls.eventually(Set.of(Guarantee.DERIVED), () ->
           Guarantee.DERIVED.require(
               calls.scan(named() + ",'IndexName':'%s'".formatted(index)).equals(items()),
               index,
               "differs from",
               view));
     }
-    Calls.eventually(() -> {
+    // An index that lags may still have a deleted item.
+    Calls.eventually(Set.of(Guarantee.DERIVED, Guarantee.DELETED), () -> {
       Neighbours all = new Neighbours("EUCLIDEAN");
       items().forEach((key, value) -> all.vectors().put(key, Items.vector(value)));
       Reply found = calls.ok("SearchVectors", named() + "," + searchFor(name));

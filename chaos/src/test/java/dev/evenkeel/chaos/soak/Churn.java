@@ -1,5 +1,7 @@
 package dev.evenkeel.chaos.soak;
 
+import java.util.Optional;
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.guarantees.Guarantee;
@@ -31,13 +33,13 @@ record Churn(Region region, Region peer) {
     String replica = "'ReplicaUpdates':[{'%s':{'RegionName':'" + peer + "'}}]";
     String listed = "\"RegionName\":\"" + peer;
     calls.update(TABLE, replica.formatted("Create"), text -> text.contains(listed));
-    Guarantee.CONVERGENT.require(peer.calls().awaitSettled(TABLE), "an active replica is missing");
+    Guarantee.CONVERGENT.require(peer.calls().awaitSettled(TABLE).isPresent(), "an active replica is missing");
     Guarantee.CONVERGENT.require(
         peer.calls().items(TABLE).equals(table.items()), "a new replica in", peer, "is incomplete");
     table.checkItems();
     calls.update(TABLE, replica.formatted("Delete"), text -> !text.contains(listed));
     Guarantee.DELETED.require(
-        !peer.calls().awaitSettled(TABLE), "a removed replica stays in", peer);
+        !peer.calls().awaitSettled(TABLE).isPresent(), "a removed replica stays in", peer);
     table.checkIndexes();
     table.checkStream();
     calls.delete(TABLE);
@@ -93,10 +95,7 @@ record Churn(Region region, Region peer) {
   private void expect(AccessClient user, String operation, String request, String code)
       throws Exception {
     for (Member node : region.members()) {
-      Calls.eventually(() ->
-          assertThat(send(() -> user.at(URI.create(node.url())).call(operation, request)).code())
-              .as("%s on %s", operation, node)
-              .isEqualTo(code));
+      await(() -> user.at(URI.create(node.url())).call(operation, request), Set.of(code));
     }
   }
 
@@ -104,19 +103,22 @@ record Churn(Region region, Region peer) {
   private AccessClient.Result iam(String action, String... more) throws Exception {
     String[] members =
         Stream.concat(Stream.of("UserName", "visitor"), Stream.of(more)).toArray(String[]::new);
-    List<AccessClient.Result> results = new ArrayList<>();
-    Calls.eventually(() -> {
-      results.add(send(() -> region.access().iam(action, members)));
-      assertThat(results.getLast().code()).isIn("OK", "EntityAlreadyExists", "NoSuchEntity");
-    });
-    return results.getLast();
+    return await(
+        () -> region.access().iam(action, members), Set.of("OK", "EntityAlreadyExists", "NoSuchEntity"));
   }
 
-  private static AccessClient.Result send(Supplier<AccessClient.Result> request) {
+  private static AccessClient.Result await(Supplier<AccessClient.Result> request, Set<String> codes)
+      throws Exception {
+    return Calls.until(() -> send(request), sent -> sent.filter(each -> codes.contains(each.code())).isPresent())
+        .orElseThrow();
+  }
+
+  /// Returns nothing if there is no response.
+  private static Optional<AccessClient.Result> send(Supplier<AccessClient.Result> request) {
     try {
-      return request.get();
+      return Optional.of(request.get());
     } catch (RuntimeException e) {
-      throw new AssertionError("no response", e);
+      return Optional.empty();
     }
   }
 }

@@ -30,14 +30,15 @@ record Copies(CheckedTable table, Path buckets) {
     Optional<String> failure = unless(backup.toString().contains("\"AVAILABLE\""), backup);
     if (failure.isEmpty()) {
       restore("RestoreTableFromBackup", arn);
-      Guarantee.HONEST.require(calls().awaitSettled(COPY), "cannot restore", backup);
+      Guarantee.HONEST.require(calls().awaitSettled(COPY).isPresent(), "cannot restore", backup);
       Map<String, String> items = take();
       table.history.run(() -> table.view.checkCopy(items, request));
     }
     // A repeated request may have created another backup.
     for (Reply each : calls().ok("ListBackups", table.named()).list("BackupSummaries")) {
       String other = "'BackupArn':'%s'".formatted(each.text("BackupArn"));
-      Calls.eventually(() -> calls().ok("DeleteBackup", other, "BackupNotFoundException"));
+      awaitJob("DescribeBackup", other, "\"CREATING\"");
+      calls().ok("DeleteBackup", other, "BackupNotFoundException");
     }
     return failure;
   }
@@ -81,7 +82,7 @@ record Copies(CheckedTable table, Path buckets) {
   }
 
   private Optional<String> checkRestored(Period period) throws Exception {
-    if (!calls().awaitSettled(COPY)) {
+    if (!calls().awaitSettled(COPY).isPresent()) {
       return Optional.of(calls().ok(DynamoClient.ADMIN + "ListJobs", "").toString());
     }
     Map<String, String> items = take();
@@ -141,11 +142,7 @@ record Copies(CheckedTable table, Path buckets) {
   }
 
   private Reply awaitJob(String operation, String members, String running) throws Exception {
-    Calls.eventually(() -> {
-      Reply job = calls().ok(operation, members);
-      Guarantee.JOBS_END.require(!job.toString().contains(running), job);
-    });
-    return calls().ok(operation, members);
+    return Calls.until(() -> calls().ok(operation, members), job -> !job.toString().contains(running));
   }
 
   private static Optional<String> unless(boolean isSuccess, Reply evidence) {

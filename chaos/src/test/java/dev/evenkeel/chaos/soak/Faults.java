@@ -110,7 +110,7 @@ final class Faults implements AutoCloseable {
 
   private void restart() throws Exception {
     for (Member member : east.members()) {
-      Calls.eventually(() -> east.run("safe-to-stop", Integer.toString(member.node())));
+      east.awaitSuccess("safe-to-stop", Integer.toString(member.node()));
       east.stop(member.node());
       east.nodes.node(member.node()).start();
       east.awaitHealthy();

@@ -110,11 +110,9 @@ final class Growth {
         .redirectOutput(histogram.toFile())
         .start()
         .waitFor();
-    add(
-        "Heap" + of + ", MB",
-        find("Total\\s+\\d+\\s+(\\d+)", Files.readString(histogram)) / 1e6,
-        1);
-    for (MatchResult row : CLASS_ROW.matcher(Files.readString(histogram)).results().toList()) {
+    String classes = Files.readString(histogram);
+    add("Heap" + of + ", MB", find("Total\\s+\\d+\\s+(\\d+)", classes) / 1e6, 1);
+    for (MatchResult row : CLASS_ROW.matcher(classes).results().toList()) {
       instances
           .computeIfAbsent(row.group(2) + of, _ -> new ArrayList<>())
           .add(new Sample(History.now(), step, Long.parseLong(row.group(1)), 1));

@@ -145,25 +145,36 @@ final class Region implements Site, AutoCloseable {
 
   void awaitHealthy() throws Exception {
     ClusterClient client = client();
-    Calls.eventually(() -> {
-      unexpectedExit()
-          .ifPresent(exit -> {
-            throw new IllegalStateException(name + ": " + exit);
-          });
-      for (Member member : members()) {
-        assertThat(client.reasonNotServing(member)).isEmpty();
+    Calls.until(() -> reasonNotHealthy(client), Optional::isEmpty);
+  }
+
+  private Optional<String> reasonNotHealthy(ClusterClient client) throws InterruptedException {
+    assertThat(unexpectedExit()).as(name).isEmpty();
+    for (Member member : members()) {
+      Optional<String> reason = client.reasonNotServing(member);
+      if (reason.isPresent()) {
+        return reason;
       }
-      assertThat(client.reasonNotHealthy()).as(name).isEmpty();
-    });
+    }
+    return client.reasonNotHealthy();
   }
 
   /// Runs a command of the CLI against any node, and returns its output. It must succeed.
   String run(String... arguments) throws IOException, InterruptedException {
+    return succeed(clientCommand(arguments));
+  }
+
+  /// Repeats a command of the CLI until it succeeds.
+  void awaitSuccess(String... arguments) throws Exception {
+    Calls.until(() -> execute(clientCommand(arguments)), each -> each.status() == 0);
+  }
+
+  private ProcessBuilder clientCommand(String... arguments) {
     List<String> variables = new ArrayList<>(variables(KEY.accessKey(), KEY.secretKey()));
     variables.add("AWS_REGION=" + name);
     variables.add("AWS_CA_BUNDLE=" + authority());
     variables.add("EVENKEEL_ENDPOINT=" + calls.anyNode().endpoint());
-    return succeed(command(variables, arguments));
+    return command(variables, arguments);
   }
 
   private ProcessBuilder command(List<String> variables, String... arguments) {
@@ -173,11 +184,18 @@ final class Region implements Site, AutoCloseable {
         .redirectErrorStream(true);
   }
 
-  private static String succeed(ProcessBuilder command) throws IOException, InterruptedException {
+  private record Exit(int status, String output) {}
+
+  private static Exit execute(ProcessBuilder command) throws IOException, InterruptedException {
     Process process = command.start();
     String output = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
-    assertThat(process.waitFor()).as("%s", output).isZero();
-    return output;
+    return new Exit(process.waitFor(), output);
+  }
+
+  private static String succeed(ProcessBuilder command) throws IOException, InterruptedException {
+    Exit exit = execute(command);
+    assertThat(exit.status).as("%s", exit.output).isZero();
+    return exit.output;
   }
 
   /// Starts a single process that restores the region from its archive.

@@ -323,9 +323,7 @@ final class Soak implements AutoCloseable {
       Target target = new Target(URI.create("http://127.0.0.1:" + port), "local", null);
       Calls restored = new Calls(List.of(target), new LongAdder());
       for (CheckedTable table : tables.stream().filter(each -> each.region == east).toList()) {
-        Calls.eventually(() ->
-            Guarantee.HONEST.require(
-                restored.awaitSettled(table.name), table.view, "is not restored"));
+        Calls.until(() -> restored.awaitSettled(table.name), Reply::isPresent);
         Map<String, String> items = restored.items(table.name);
         table.history.run(
             () -> table.view.checkRestored(items, stop, History.CLOCK, History.now()));

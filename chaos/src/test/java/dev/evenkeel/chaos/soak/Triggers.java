@@ -1,5 +1,7 @@
 package dev.evenkeel.chaos.soak;
 
+import dev.evenkeel.guarantees.Guarantee;
+import java.util.Set;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.evenkeel.data.text.SyntaxException;
@@ -59,7 +61,7 @@ final class Triggers implements AutoCloseable {
   /// Waits until the function has every put since the start. The clients must be paused.
   void check() throws Exception {
     for (CheckedTable table : tables.values()) {
-      Calls.eventually(() ->
+      Calls.eventually(Set.of(Guarantee.TRIGGERED), () ->
           table.history.run(() -> table.deliveries.check(table.view, History.since(table.since))));
     }
   }

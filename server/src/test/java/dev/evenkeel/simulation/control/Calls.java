@@ -178,7 +178,7 @@ public final class Calls {
     // The catalogue records a split and its new shards only shortly after the split happens.
     until("ListJobs", "{}", jobs -> jobs.isOk() && !jobs.body().contains("\"split\""));
     sleep(2 * SECOND);
-    for (String shard : shards(arn)) {
+    for (String shard : Shards.inOrder(ok("DescribeStream", "{'StreamArn':'%s'}".formatted(arn)).json())) {
       String request =
           "{'StreamArn':'%s','ShardId':'%s','ShardIteratorType':'TRIM_HORIZON'}"
               .formatted(arn, shard);
@@ -190,24 +190,6 @@ public final class Calls {
       }
     }
     return found;
-  }
-
-  private Set<String> shards(String arn) {
-    ClientResponse stream = ok("DescribeStream", "{'StreamArn':'%s'}".formatted(arn));
-    Map<String, String> parents = new LinkedHashMap<>();
-    for (var shard :
-        Responses.objects(
-            Responses.members(stream.json().get("StreamDescription")).get("Shards"))) {
-      parents.put(Responses.text(shard.get("ShardId")), Responses.text(shard.get("ParentShardId")));
-    }
-    Set<String> ordered = new LinkedHashSet<>();
-    for (String shard : parents.keySet()) {
-      ordered.addAll(
-          Stream.iterate(shard, parents::containsKey, child -> parents.getOrDefault(child, ""))
-              .toList()
-              .reversed());
-    }
-    return ordered;
   }
 
   /// Backs up a table, and checks the keys of a restored copy. Deletes the backup and the copy.
