@@ -2,6 +2,7 @@ package dev.evenkeel.cluster.message;
 
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.codec.ItemDelta;
+import dev.evenkeel.data.codec.SizedBytes;
 import dev.evenkeel.data.model.ItemVersion;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -120,8 +121,8 @@ public record ChangeRecord(
     }
     int flags = in.get();
     long commitMicros = in.getLong();
-    byte[] old = (flags & BEFORE) == 0 ? null : part(in);
-    BinaryItem after = (flags & AFTER) == 0 ? null : BinaryItem.wrap(part(in));
+    byte[] old = (flags & BEFORE) == 0 ? null : SizedBytes.read(in);
+    BinaryItem after = (flags & AFTER) == 0 ? null : BinaryItem.wrap(SizedBytes.read(in));
     BinaryItem before =
         old == null
             ? null
@@ -166,11 +167,5 @@ public record ChangeRecord(
     if (item != null) {
       out.putInt(item.length).put(item);
     }
-  }
-
-  private static byte[] part(ByteBuffer in) {
-    byte[] bytes = new byte[in.getInt()];
-    in.get(bytes);
-    return bytes;
   }
 }

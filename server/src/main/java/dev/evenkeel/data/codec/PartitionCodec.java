@@ -29,8 +29,6 @@ public final class PartitionCodec {
   }
 
   private static Bytes bytes(ByteBuffer in) {
-    byte[] bytes = new byte[in.getInt()];
-    in.get(bytes);
-    return new Bytes(bytes);
+    return new Bytes(SizedBytes.read(in));
   }
 }

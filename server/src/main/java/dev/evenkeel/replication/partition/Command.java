@@ -2,6 +2,7 @@ package dev.evenkeel.replication.partition;
 
 import dev.evenkeel.cluster.message.ChangeRecord;
 import dev.evenkeel.data.codec.ItemDelta;
+import dev.evenkeel.data.codec.SizedBytes;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.engine.storage.Batch;
 import java.nio.ByteBuffer;
@@ -194,11 +195,11 @@ public record Command(
       byte kind = in.get();
       mutations.add(
           switch (kind) {
-            case PUT -> new Mutation.Put(part(in), part(in));
-            case DELETE -> new Mutation.Delete(part(in));
-            case DELETE_RANGE -> new Mutation.DeleteRange(part(in), part(in));
+            case PUT -> new Mutation.Put(SizedBytes.read(in), SizedBytes.read(in));
+            case DELETE -> new Mutation.Delete(SizedBytes.read(in));
+            case DELETE_RANGE -> new Mutation.DeleteRange(SizedBytes.read(in), SizedBytes.read(in));
             case RECORD_CHANGE -> recordChange(in);
-            case STAMP -> new Mutation.Stamp(part(in), part(in));
+            case STAMP -> new Mutation.Stamp(SizedBytes.read(in), SizedBytes.read(in));
             case DIGEST -> new Mutation.Digest(in.getLong());
             default -> throw new IllegalStateException("unknown mutation " + kind);
           });
@@ -211,7 +212,7 @@ public record Command(
     int flags = in.get();
     return new Mutation.RecordChange(
         change,
-        in.get() == 0 ? null : part(in),
+        in.get() == 0 ? null : SizedBytes.read(in),
         ChangeRecord.isByService(flags),
         ChangeRecord.Outgoing.read(flags, in));
   }
@@ -234,11 +235,5 @@ public record Command(
 
   private static ByteBuffer part(ByteBuffer out, byte[] bytes) {
     return out.putInt(bytes.length).put(bytes);
-  }
-
-  private static byte[] part(ByteBuffer in) {
-    byte[] bytes = new byte[in.getInt()];
-    in.get(bytes);
-    return bytes;
   }
 }

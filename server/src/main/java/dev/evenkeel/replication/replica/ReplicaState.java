@@ -2,6 +2,7 @@ package dev.evenkeel.replication.replica;
 
 import dev.evenkeel.cluster.message.Total;
 import dev.evenkeel.data.codec.PartitionCodec;
+import dev.evenkeel.data.codec.SizedBytes;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.engine.paxos.AcceptorRecord;
 import dev.evenkeel.engine.paxos.Ballot;
@@ -390,15 +391,9 @@ public final class ReplicaState {
     Ballot promised = new Ballot(in.getLong(), in.getLong());
     long base = in.getLong();
     Order order = new Order(in.getLong(), in.getLong());
-    Membership membership = Membership.decode(base, part(in));
+    Membership membership = Membership.decode(base, SizedBytes.read(in));
     return new ReplicaState(
-        partition, phase, applied, totals, promised, membership, part(in), order);
-  }
-
-  private static byte[] part(ByteBuffer in) {
-    byte[] part = new byte[in.getInt()];
-    in.get(part);
-    return part;
+        partition, phase, applied, totals, promised, membership, SizedBytes.read(in), order);
   }
 
   @Override

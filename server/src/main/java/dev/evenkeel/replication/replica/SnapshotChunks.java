@@ -3,6 +3,7 @@ package dev.evenkeel.replication.replica;
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.ReplicaMessage;
 import dev.evenkeel.data.codec.PartitionKeys;
+import dev.evenkeel.data.codec.SizedBytes;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.engine.rpc.CallOutcome;
 import dev.evenkeel.engine.storage.Batch;
@@ -147,7 +148,7 @@ public final class SnapshotChunks {
   public static void unpack(byte[] pairs, Batch batch) {
     ByteBuffer in = ByteBuffer.wrap(pairs);
     while (in.hasRemaining()) {
-      batch.put(part(in), part(in));
+      batch.put(SizedBytes.read(in), SizedBytes.read(in));
     }
   }
 
@@ -155,8 +156,8 @@ public final class SnapshotChunks {
   public static byte @Nullable [] find(byte[] pairs, byte[] key) {
     ByteBuffer in = ByteBuffer.wrap(pairs);
     while (in.hasRemaining()) {
-      boolean isMatch = Arrays.equals(part(in), key);
-      byte[] value = part(in);
+      boolean isMatch = Arrays.equals(SizedBytes.read(in), key);
+      byte[] value = SizedBytes.read(in);
       if (isMatch) {
         return value;
       }
@@ -173,11 +174,5 @@ public final class SnapshotChunks {
   private static void put(byte[] part, ByteArrayOutputStream out) {
     out.writeBytes(ByteBuffer.allocate(Integer.BYTES).putInt(part.length).array());
     out.writeBytes(part);
-  }
-
-  private static byte[] part(ByteBuffer in) {
-    byte[] part = new byte[in.getInt()];
-    in.get(part);
-    return part;
   }
 }

@@ -75,11 +75,19 @@ public final class JsonTree {
         yield elements;
       }
       case VALUE_STRING -> parser.getString();
-      case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> parser.getDecimalValue();
+      case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> number(parser);
       case VALUE_TRUE -> true;
       case VALUE_FALSE -> false;
       case null, default -> null;
     };
+  }
+
+  private static BigDecimal number(JsonParser parser) {
+    try {
+      return parser.getDecimalValue();
+    } catch (NumberFormatException e) {
+      throw new StreamReadException(parser, "a number is out of range", e);
+    }
   }
 
   private static void write(@Nullable Object value, JsonGenerator out) {
