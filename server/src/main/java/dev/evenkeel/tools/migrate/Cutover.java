@@ -26,21 +26,51 @@ public record Cutover(
       throw new MigrationException(
           "no migration found in " + stateDirectory + "; pass its directory with --state");
     }
+    if (reverses && hasReversed(stateDirectory)) {
+      back()
+          .reporter()
+          .print("the cutover is already complete; copying changes back to " + migration.source());
+      back().run(stateDirectory, 0);
+      return;
+    }
     try (StateDirectory directory = new StateDirectory(stateDirectory)) {
       MigrationState state = takeOver(directory);
+      if (!migration.source().describe().replicaArns().isEmpty()) {
+        migration
+            .reporter()
+            .print(
+                "warning: "
+                    + migration.source()
+                    + " is a global table; writes that it has not yet received from other regions will be missing");
+      }
       drainAndVerify(directory, state);
       state.phase = MigrationState.Phase.SWITCHING;
       directory.write(state);
       if (reverses) {
         reverse(directory, state);
       } else {
-        prepareTarget(state);
+        prepareTarget(directory, state);
         state.phase = MigrationState.Phase.COMPLETE;
         directory.write(state);
         reportReady();
         directory.spool(0);
       }
     }
+  }
+
+  /// Whether the same command has already begun the opposite direction, which has nothing to scan.
+  private boolean hasReversed(Path stateDirectory) throws IOException, InterruptedException {
+    try (StateDirectory directory = new StateDirectory(stateDirectory)) {
+      MigrationState saved = directory.read();
+      return saved != null
+          && saved.segments.isEmpty()
+          && saved.binding.sourceId().equals(migration.target().describe().id());
+    }
+  }
+
+  private Migration back() {
+    return new Migration(
+        migration.target(), migration.source(), migration.readUnits(), migration.reporter());
   }
 
   private MigrationState takeOver(StateDirectory directory)
@@ -150,7 +180,8 @@ public record Cutover(
   }
 
   /// Gives the target the stream and the TTL setting of the source.
-  private void prepareTarget(MigrationState state) throws IOException, InterruptedException {
+  private void prepareTarget(StateDirectory directory, MigrationState state)
+      throws IOException, InterruptedException {
     if (!state.binding.streamView().isEmpty()) {
       migration.target().enableStream(state.binding.streamView());
     }
@@ -159,6 +190,10 @@ public record Cutover(
       migration.target().enableTtl(ttlAttribute);
     }
     migration.target().unmark();
+    if (directory.tryLock(StateDirectory.Lock.FOLLOWER)) {
+      // No process has paused, but one may run with a copy of the directory.
+      Thread.sleep(Pipeline.LEASE.multipliedBy(2));
+    }
   }
 
   private void reverse(StateDirectory directory, MigrationState forward)
@@ -166,7 +201,7 @@ public record Cutover(
     RemoteTable source = migration.target();
     RemoteTable target = migration.source();
     target.tag(Map.of(RemoteTable.MARK, directory.id()));
-    prepareTarget(forward);
+    prepareTarget(directory, forward);
     MigrationState.Binding binding =
         new MigrationState.Binding(
             forward.binding.targetId(),
@@ -181,9 +216,8 @@ public record Cutover(
     migration.reporter().print("copying its changes back to " + target);
     acquire(directory, StateDirectory.Lock.FOLLOWER);
     directory.unlock(StateDirectory.Lock.CUTOVER);
-    Migration back = new Migration(source, target, migration.readUnits(), migration.reporter());
-    back.follow(directory, state, spooler);
-    back.followUntilCutover(directory);
+    back().follow(directory, state, spooler);
+    back().followUntilCutover(directory);
   }
 
   private void reportReady() {

@@ -79,7 +79,12 @@ public record Migration(RemoteTable source, RemoteTable target, long readUnits, 
   private void requireUnusedTarget(RemoteTable.Description from, String id)
       throws IOException, InterruptedException {
     target.awaitActive();
-    requireCompatible(from, target.describe());
+    RemoteTable.Description to = target.describe();
+    requireCompatible(from, to);
+    if (from.replicaArns().contains(to.arn()) && to.replicaArns().contains(from.arn())) {
+      throw new MigrationException(
+          "the source and the target are replicas of one global table, so old values would return to the source");
+    }
     String mark = target.mark();
     if (!mark.isEmpty() && !mark.equals(id)) {
       throw inOtherMigration(target);

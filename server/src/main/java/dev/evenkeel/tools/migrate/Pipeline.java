@@ -11,10 +11,15 @@ import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
 
 /// Copies the items and applies the stream's changes on background threads, from [#start] until
 /// [#close]. The caller must hold [StateDirectory.Lock#WRITER], and call [#poll] regularly.
 final class Pipeline implements AutoCloseable {
+  /// A write starts only this soon after a check of the target's tag. A check before every write
+  /// would exceed AWS's limit for reading tags.
+  static final Duration LEASE = Duration.ofSeconds(1);
+
   private static final long SAVE_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
   private static final Duration WATCH_INTERVAL = Duration.ofSeconds(2);
   private static final Duration IDLE_PAUSE = Duration.ofMillis(10);
@@ -37,6 +42,11 @@ final class Pipeline implements AutoCloseable {
   private final Semaphore applying = new Semaphore(1, true);
 
   private final AtomicLong appliedChanges = new AtomicLong();
+  private final ReentrantLock leasing = new ReentrantLock();
+
+  /// When the last successful check of the tag began. Guarded by [#leasing].
+  private long leasedNanos = System.nanoTime() - LEASE.toNanos();
+
   private boolean isCopying;
   private long savedNanos = System.nanoTime();
 
@@ -147,6 +157,11 @@ final class Pipeline implements AutoCloseable {
               "the stream of %s was disabled, so changes are missing; start a new migration with an empty target",
               migration.source()));
     }
+    requireMark();
+    return source;
+  }
+
+  private void requireMark() throws IOException, InterruptedException {
     if (!migration.target().hasMark(directory.id())) {
       throw new MigrationException(
           String.format(
@@ -156,7 +171,25 @@ final class Pipeline implements AutoCloseable {
               RemoteTable.MARK,
               directory.id()));
     }
-    return source;
+  }
+
+  /// Writes to the target unless it has been replaced or cut over.
+  private void write(List<ItemWriter.Write> writes) throws IOException, InterruptedException {
+    if (writes.isEmpty()) {
+      return;
+    }
+    migration.target().require(state.binding.targetId());
+    leasing.lockInterruptibly();
+    try {
+      long now = System.nanoTime();
+      if (now - leasedNanos >= LEASE.toNanos()) {
+        requireMark();
+        leasedNanos = now;
+      }
+    } finally {
+      leasing.unlock();
+    }
+    writer.write(writes);
   }
 
   private void copyAndApply() throws IOException, InterruptedException {
@@ -181,7 +214,7 @@ final class Pipeline implements AutoCloseable {
       int segment = i;
       ItemReader.PageHandler copyPage =
           (items, next) -> {
-            writer.write(items.stream().map(ItemWriter.Write::put).toList());
+            write(items.stream().map(ItemWriter.Write::put).toList());
             state.copiedItems.addAndGet(items.size());
             state.segments.set(segment, next);
           };
@@ -216,11 +249,11 @@ final class Pipeline implements AutoCloseable {
         case FETCH -> toFetch.add(key);
       }
     });
-    writer.write(writes);
+    write(writes);
     for (List<AttributeValue.M> keys : ItemReader.batches(toFetch, ItemReader.KEYS_MAX)) {
       Map<AttributeValue.M, RawJson> items = reader.get(keys);
       migration.source().require(state.binding.sourceId());
-      writer.write(keys.stream().map(key -> ItemWriter.Write.of(key, items.get(key))).toList());
+      write(keys.stream().map(key -> ItemWriter.Write.of(key, items.get(key))).toList());
     }
     appliedChanges.addAndGet(count);
     state.applied = offset;

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
 
 /// The control-plane operations on the source or the target. Each change waits until it is
 /// effective, and is safe to repeat.
@@ -34,6 +35,16 @@ public record RemoteTable(Endpoint endpoint, String name) {
 
     String arn() {
       return Responses.text(members.get("TableArn"));
+    }
+
+    /// Returns the ARNs of the table's replicas in other regions.
+    List<String> replicaArns() {
+      return Responses.objects(members.get("Replicas")).stream()
+          .map(each -> Responses.text(each.get("RegionName")))
+          .map(region ->
+              arn().replaceFirst("(?<=:dynamodb:)[^:]*", Matcher.quoteReplacement(region)))
+          .filter(each -> !each.equals(arn()))
+          .toList();
     }
 
     /// Returns an empty string unless a stream is enabled.

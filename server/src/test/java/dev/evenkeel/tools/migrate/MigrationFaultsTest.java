@@ -2,22 +2,33 @@ package dev.evenkeel.tools.migrate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.config.Settings;
+import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.node.NodeLauncher;
 import dev.evenkeel.tools.client.ClientException;
+import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.Responses;
+import dev.evenkeel.tools.client.Target;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
 @Tag("long")
@@ -94,6 +105,63 @@ class MigrationFaultsTest extends MigrationFixture {
     migration.assertExit(1, "evenkeel: ");
     assertThat(migration.err()).containsAnyOf("created again", "not found", "was disabled");
     assertThat(target.items()).hasSize(3);
+  }
+
+  @Test
+  void writesNothingToARecreatedTarget() throws Exception {
+    source.create("").fill(0, 3, 1);
+    Invocation migration = follow();
+    recreate(target);
+    source.fill(0, 3, 2);
+    migration.assertExit(1, "evenkeel: ");
+    assertThat(target.items()).isEmpty();
+  }
+
+  @Test
+  void writesNothingAfterACutoverWithACopyOfItsState() throws Exception {
+    source.create("").fill(0, 3, 1);
+    AwsLikeProxy proxy = proxySource(NO_ROLLOVER);
+    Invocation migration = follow();
+    Path original = state;
+    state = Files.createDirectory(original.resolveSibling("copy"));
+    for (String file : List.of("id", "state.json")) {
+      Files.copy(original.resolve(file), state.resolve(file));
+    }
+    // The regular check of both tables now never ends.
+    CountDownLatch stalled = new CountDownLatch(1);
+    proxy.interceptor =
+        (operation, _) -> {
+          if (operation.equals("DescribeTable")) {
+            stalled.countDown();
+            Thread.sleep(Long.MAX_VALUE);
+          }
+        };
+    stalled.await();
+    proxySource(NO_ROLLOVER);
+    cutover("--settle", "0").assertExit(0, "ready: ");
+
+    source.delete(0);
+    migration.assertExit(1, "it was cut over");
+    assertThat(target.items()).hasSize(3);
+  }
+
+  @Test
+  void rejectsTwoReplicasOfOneTable(@TempDir Path directory) throws Exception {
+    Settings settings = SettingsFixture.of(directory, "in-memory=true", "regions=east,west");
+    from =
+        "http://127.0.0.1:"
+            + closedLater(new NodeLauncher().start(settings, _ -> {})).address().getPort();
+    to = from;
+    Target east = new Target(URI.create(from), "east", null);
+    SampleTable table = new SampleTable(new DynamoClient(east, Duration.ZERO), source.name());
+    table.create("").call("UpdateTable", "'ReplicaUpdates':[{'Create':{'RegionName':'west'}}]");
+    while (table.describe().contains("ING\"")) {
+      Thread.sleep(10);
+    }
+    variables.putAll(Map.of("AWS_ACCESS_KEY_ID", "any", "AWS_SECRET_ACCESS_KEY", "any"));
+
+    migrate("--from-region", "east", "--to-region", "west")
+        .assertExit(1, "replicas of one global table");
   }
 
   @Test
@@ -190,6 +258,10 @@ class MigrationFaultsTest extends MigrationFixture {
     awaitEqual(back);
 
     back.close();
+    target.delete(201);
+    try (Invocation repeated = cutover("--reverse")) {
+      awaitEqual(repeated);
+    }
     migrate().assertExit(1, "only one direction may run");
     target.delete(200);
     swapDirection();
