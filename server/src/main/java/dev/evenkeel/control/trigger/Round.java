@@ -11,10 +11,12 @@ import java.util.stream.Collectors;
 /// The records that a worker has read from its shard but not completed. One thread adds records,
 /// and any thread may ask for the progress.
 final class Round {
-  private final Position start;
   private final Queue<Event> events = new ConcurrentLinkedQueue<>();
   private int count;
   private long bytes;
+
+  /// The position before the first event.
+  private volatile Position start;
 
   /// The position after all records that were read, including filtered ones.
   private volatile Position end;
@@ -32,6 +34,9 @@ final class Round {
     events.addAll(page);
     count += page.size();
     bytes += page.stream().mapToLong(event -> event.json.length).sum();
+    if (count == 0) {
+      start = after;
+    }
     end = after;
   }
 

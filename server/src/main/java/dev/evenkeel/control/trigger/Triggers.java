@@ -178,7 +178,7 @@ public final class Triggers implements AutoCloseable {
     if (trigger.startsAtLatest() && positions.generation() == 0) {
       consumer.beginAtLatest();
     } else {
-      consumer.beginAtOldest();
+      consumer.beginAtOldest(trigger.state() != Trigger.State.ENABLED);
     }
     return store.change(trigger.uuid(), it -> it.positions().equals(positions) ? it.begun() : it);
   }

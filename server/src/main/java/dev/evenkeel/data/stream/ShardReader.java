@@ -77,6 +77,12 @@ public final class ShardReader<R> {
       position = new Position.Finished();
       return List.of();
     }
+    if (position instanceof Position.Oldest
+        && source.position(iterator) instanceof Position exact) {
+      // Once this position is stored, no record can be trimmed unnoticed.
+      position = exact;
+      return List.of();
+    }
     StreamSource.Page<R> page = source.records(iterator, limit);
     iterator = page.next();
     position = iterator == null ? new Position.Finished() : after(page.records(), iterator);

@@ -45,12 +45,18 @@ public final class StreamConsumer<R> {
   }
 
   /// Begins with the oldest records that the stream still has.
-  public void beginAtOldest() throws IOException, InterruptedException {
+  ///
+  /// @param readsLater whether trimming before the first read counts as a loss. A consumer that
+  ///   reads at once would report the records that expire while it starts.
+  public void beginAtOldest(boolean readsLater) throws IOException, InterruptedException {
     Map<String, Shard> shards = listUntilStable();
     for (Shard shard : shards.values()) {
       String parent = shard.parent();
       if (parent == null || (!shards.containsKey(parent) && !exists(parent))) {
-        checkpoints.putIfAbsent(shard.id(), new Position.Oldest(wallMillis.getAsLong()));
+        Position oldest = new Position.Oldest(wallMillis.getAsLong());
+        @Nullable String iterator = readsLater ? source.iterator(shard.id(), oldest) : null;
+        @Nullable Position exact = iterator == null ? null : source.position(iterator);
+        checkpoints.putIfAbsent(shard.id(), exact == null ? oldest : exact);
       }
     }
   }

@@ -35,7 +35,7 @@ class StreamConsumerTest {
       stream = new IrregularStream(seed);
       stored.clear();
       received.clear();
-      restart().beginAtOldest();
+      restart().beginAtOldest(false);
       stream.isIrregular = true;
       Random random = new Random(seed);
       for (int step = 0; step < 300; step++) {
@@ -87,7 +87,7 @@ class StreamConsumerTest {
     stream.rollOver();
     now += DAY.toMillis() + 1;
     stream.write();
-    consumer.beginAtOldest();
+    consumer.beginAtOldest(false);
     poll(10);
 
     assertThat(received).containsExactly(1);
@@ -97,7 +97,7 @@ class StreamConsumerTest {
   @Test
   void trimmedRecordsStopAConsumerThatRejectsLosses() throws Exception {
     stopsOnLoss = true;
-    consumer.beginAtOldest();
+    consumer.beginAtOldest(false);
     stream.write();
     poll(1);
     stream.write();
@@ -140,7 +140,7 @@ class StreamConsumerTest {
 
   @Test
   void shardsThatExpireUnreadAreReported() throws Exception {
-    consumer.beginAtOldest();
+    consumer.beginAtOldest(false);
     stream.rollOver();
     stream.write();
     stream.rollOver();

@@ -20,6 +20,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Checks the batches that a function receives from one partition, for each option of a mapping.
 @ExtendWith(Silence.class)
@@ -129,6 +131,7 @@ class DeliveryTest {
             "{'batchItemFailures':[{'itemIdentifier':null}]}",
             "{'batchItemFailures':[{'id':'1'}]}",
             "{'batchItemFailures':[{'itemIdentifier':'1'}]}",
+            "{'batchItemFailures':5e666666666666}",
             "not JSON");
     table.handler =
         call -> {
@@ -144,7 +147,7 @@ class DeliveryTest {
         };
     table.map("audit", "TRIM_HORIZON", PARTIAL);
 
-    table.expectBatches("abcd", "cd", "cd", "cd", "cd", "cd", "cd");
+    table.expectBatches("abcd", "cd", "cd", "cd", "cd", "cd", "cd", "cd");
   }
 
   @Test
@@ -212,6 +215,27 @@ class DeliveryTest {
     table.putAll("ab");
     table.region.clockError(Duration.ofHours(25).toNanos() / 1_000);
     table.calls.sleep(90 * SECOND / 2);
+    table.putAll("c");
+    table.setEnabled(uuid, true);
+
+    table.expectBatches("c");
+    assertThat(table.awaitStatus("has missed records").body()).contains("were trimmed");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void trimmedRecordsAreReportedBeforeTheFirstDelivery(boolean hasTried) {
+    table.putAll("ab");
+    table.region.clockError(Duration.ofHours(23).toNanos() / 1_000);
+    table.calls.sleep(5 * SECOND);
+    table.handler = _ -> new FunctionTransport.Unavailable("status 503");
+    String uuid = table.map("audit", "TRIM_HORIZON", ",'Enabled':" + hasTried);
+    table.calls.sleep(5 * SECOND);
+    table.setEnabled(uuid, false);
+    table.region.clockError(Duration.ofHours(25).toNanos() / 1_000);
+    table.calls.sleep(45 * SECOND);
+    table.handler = _ -> TriggeredTable.OK;
+    table.received.clear();
     table.putAll("c");
     table.setEnabled(uuid, true);
 

@@ -80,7 +80,10 @@ public final class TriggerCommand extends ClientCommand {
       String id = uuid.substring(0, ID_CHARS);
       List<String> notes = new ArrayList<>();
       if (!optional("lastError").isEmpty()) {
-        String when = isFailing ? " is failing" : " last failed at " + optional("lastErrorTime");
+        String when =
+            isFailing && state.equals("Enabled")
+                ? " is failing"
+                : " last failed at " + optional("lastErrorTime");
         notes.add(id + when + ": " + optional("lastError"));
       }
       if (!optional("problem").isEmpty()) {
