@@ -1,29 +1,26 @@
 package dev.evenkeel.chaos.soak;
 
-import java.util.concurrent.Callable;
-import dev.evenkeel.tools.client.Responses;
-import dev.evenkeel.simulation.control.Shards;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.guarantees.Guarantee;
+import dev.evenkeel.simulation.control.Shards;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.JsonText;
+import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.client.Target;
 import dev.evenkeel.tools.client.Transport;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /// Sends requests to the nodes of a region. JSON uses `'` for `"`. Thread-safe.
 final class Calls {
@@ -34,7 +31,10 @@ final class Calls {
   private static final Duration RETRY_DELAY = Duration.ofMillis(400);
 
   private static final String[] REPEATED_UPDATE = {
-    "ResourceInUseException", "ResourceNotFoundException", "ValidationException", "LimitExceededException"
+    "ResourceInUseException",
+    "ResourceNotFoundException",
+    "ValidationException",
+    "LimitExceededException"
   };
 
   private final List<Target> nodes;
@@ -51,7 +51,8 @@ final class Calls {
     this.sent = sent;
   }
 
-  /// Repeats a check while it reports that one of the guarantees does not hold yet. Any other failure ends it.
+  /// Repeats a check while it reports that one of the guarantees does not hold yet. Any other
+  /// failure ends it.
   static void eventually(Set<Guarantee> pending, Check check) throws Exception {
     long start = System.nanoTime();
     while (true) {

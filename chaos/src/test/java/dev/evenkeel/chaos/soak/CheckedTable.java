@@ -1,8 +1,5 @@
 package dev.evenkeel.chaos.soak;
 
-import java.util.Set;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.evenkeel.guarantees.Deliveries;
 import dev.evenkeel.guarantees.Guarantee;
 import dev.evenkeel.guarantees.Neighbours;
@@ -17,6 +14,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -150,7 +148,8 @@ final class CheckedTable {
           batch.stream()
               .map(each -> "{'PutRequest':{%s}}".formatted(each.members))
               .collect(Collectors.joining(",", "'RequestItems':{'" + name + "':[", "]}"));
-      Calls.until(() -> calls.ok("BatchWriteItem", request).list("UnprocessedItems", name), List::isEmpty);
+      Calls.until(
+          () -> calls.ok("BatchWriteItem", request).list("UnprocessedItems", name), List::isEmpty);
       history.run(() -> batch.forEach(each -> each.write.acknowledge(History.now())));
     }
   }
@@ -253,38 +252,48 @@ final class CheckedTable {
   /// Waits until all replicas are equal and have no expired items. The clients must be paused.
   static void checkConverged(List<CheckedTable> replicas) throws Exception {
     History history = replicas.getFirst().history;
-    Calls.eventually(Set.of(Guarantee.CONVERGENT, Guarantee.DERIVED), () -> {
-      long start = History.now();
-      Map<ReplicaView, Map<String, String>> scans = new LinkedHashMap<>();
-      for (CheckedTable replica : replicas) {
-        scans.put(replica.view, replica.items());
-      }
-      Guarantee.CONVERGENT.require(Set.copyOf(scans.values()).size() == 1, "the replicas differ:", scans);
-      history.run(() -> history.dataset.checkConverged(scans, History.since(start)));
-    });
+    Calls.eventually(
+        Set.of(Guarantee.CONVERGENT, Guarantee.DERIVED),
+        () -> {
+          long start = History.now();
+          Map<ReplicaView, Map<String, String>> scans = new LinkedHashMap<>();
+          for (CheckedTable replica : replicas) {
+            scans.put(replica.view, replica.items());
+          }
+          Guarantee.CONVERGENT.require(
+              Set.copyOf(scans.values()).size() == 1, "the replicas differ:", scans);
+          history.run(() -> history.dataset.checkConverged(scans, History.since(start)));
+        });
   }
 
   /// The clients must be paused.
   void checkIndexes() throws Exception {
     calls.awaitSettled(name);
     for (String index : List.of("local", "byValue")) {
-      Calls.eventually(Set.of(Guarantee.DERIVED), () ->
-          Guarantee.DERIVED.require(
-              calls.scan(named() + ",'IndexName':'%s'".formatted(index)).equals(items()),
-              index,
-              "differs from",
-              view));
+      Calls.eventually(
+          Set.of(Guarantee.DERIVED),
+          () ->
+              Guarantee.DERIVED.require(
+                  calls.scan(named() + ",'IndexName':'%s'".formatted(index)).equals(items()),
+                  index,
+                  "differs from",
+                  view));
     }
     // An index that lags may still have a deleted item.
-    Calls.eventually(Set.of(Guarantee.DERIVED, Guarantee.DELETED), () -> {
-      Neighbours all = new Neighbours("EUCLIDEAN");
-      items().forEach((key, value) -> all.vectors().put(key, Items.vector(value)));
-      Reply found = calls.ok("SearchVectors", named() + "," + searchFor(name));
-      double recall =
-          all.check(
-              Items.vector(name), 10, _ -> true, SearchResults.of(Responses.members(found.json())));
-      Guarantee.DERIVED.require(recall >= 0.9, "a search in", view, "has a recall of", recall);
-    });
+    Calls.eventually(
+        Set.of(Guarantee.DERIVED, Guarantee.DELETED),
+        () -> {
+          Neighbours all = new Neighbours("EUCLIDEAN");
+          items().forEach((key, value) -> all.vectors().put(key, Items.vector(value)));
+          Reply found = calls.ok("SearchVectors", named() + "," + searchFor(name));
+          double recall =
+              all.check(
+                  Items.vector(name),
+                  10,
+                  _ -> true,
+                  SearchResults.of(Responses.members(found.json())));
+          Guarantee.DERIVED.require(recall >= 0.9, "a search in", view, "has a recall of", recall);
+        });
   }
 
   /// The clients must be paused.

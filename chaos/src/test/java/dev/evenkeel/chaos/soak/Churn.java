@@ -1,17 +1,13 @@
 package dev.evenkeel.chaos.soak;
 
-import java.util.Optional;
-import java.util.Set;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.evenkeel.guarantees.Guarantee;
 import dev.evenkeel.node.AccessClient;
 import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.cluster.Member;
 import java.net.URI;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -33,7 +29,8 @@ record Churn(Region region, Region peer) {
     String replica = "'ReplicaUpdates':[{'%s':{'RegionName':'" + peer + "'}}]";
     String listed = "\"RegionName\":\"" + peer;
     calls.update(TABLE, replica.formatted("Create"), text -> text.contains(listed));
-    Guarantee.CONVERGENT.require(peer.calls().awaitSettled(TABLE).isPresent(), "an active replica is missing");
+    Guarantee.CONVERGENT.require(
+        peer.calls().awaitSettled(TABLE).isPresent(), "an active replica is missing");
     Guarantee.CONVERGENT.require(
         peer.calls().items(TABLE).equals(table.items()), "a new replica in", peer, "is incomplete");
     table.checkItems();
@@ -104,12 +101,15 @@ record Churn(Region region, Region peer) {
     String[] members =
         Stream.concat(Stream.of("UserName", "visitor"), Stream.of(more)).toArray(String[]::new);
     return await(
-        () -> region.access().iam(action, members), Set.of("OK", "EntityAlreadyExists", "NoSuchEntity"));
+        () -> region.access().iam(action, members),
+        Set.of("OK", "EntityAlreadyExists", "NoSuchEntity"));
   }
 
   private static AccessClient.Result await(Supplier<AccessClient.Result> request, Set<String> codes)
       throws Exception {
-    return Calls.until(() -> send(request), sent -> sent.filter(each -> codes.contains(each.code())).isPresent())
+    return Calls.until(
+            () -> send(request),
+            sent -> sent.filter(each -> codes.contains(each.code())).isPresent())
         .orElseThrow();
   }
 

@@ -142,7 +142,8 @@ record Copies(CheckedTable table, Path buckets) {
   }
 
   private Reply awaitJob(String operation, String members, String running) throws Exception {
-    return Calls.until(() -> calls().ok(operation, members), job -> !job.toString().contains(running));
+    return Calls.until(
+        () -> calls().ok(operation, members), job -> !job.toString().contains(running));
   }
 
   private static Optional<String> unless(boolean isSuccess, Reply evidence) {

@@ -1,10 +1,9 @@
 package dev.evenkeel.chaos.soak;
 
-import dev.evenkeel.guarantees.Guarantee;
-import java.util.Set;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.evenkeel.data.text.SyntaxException;
+import dev.evenkeel.guarantees.Guarantee;
 import dev.evenkeel.tools.client.JsonText;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -12,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -61,8 +61,11 @@ final class Triggers implements AutoCloseable {
   /// Waits until the function has every put since the start. The clients must be paused.
   void check() throws Exception {
     for (CheckedTable table : tables.values()) {
-      Calls.eventually(Set.of(Guarantee.TRIGGERED), () ->
-          table.history.run(() -> table.deliveries.check(table.view, History.since(table.since))));
+      Calls.eventually(
+          Set.of(Guarantee.TRIGGERED),
+          () ->
+              table.history.run(
+                  () -> table.deliveries.check(table.view, History.since(table.since))));
     }
   }
 

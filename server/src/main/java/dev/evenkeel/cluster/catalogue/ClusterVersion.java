@@ -6,6 +6,7 @@ import dev.evenkeel.data.model.Feature;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /// The cluster version, which decides the formats that may be stored; see [Feature]. It is stored
 /// in the system item `cluster-version` and never falls. Thread-safe.
@@ -18,38 +19,43 @@ public final class ClusterVersion {
               new ItemFields()
                   .put("current", state.current)
                   .put("target", state.target)
-                  .put(
-                      "unique events",
-                      state.uniqueEventsMillis == 0
-                          ? null
-                          : Long.valueOf(state.uniqueEventsMillis)),
+                  .put("unique events", unlessZero(state.uniqueEventsMillis))
+                  .put("dated events", unlessZero(state.datedEventsMillis)),
           item ->
               new State(
                   (int) item.number("current"),
                   (int) item.number("target"),
-                  item.has("unique events") ? item.number("unique events") : 0));
+                  item.has("unique events") ? item.number("unique events") : 0,
+                  item.has("dated events") ? item.number("dated events") : 0));
 
   /// @param target above `current` while a finalization is in progress; from then on, nodes cannot
   ///   be rolled back
   /// @param uniqueEventsMillis see [#hasUniqueEventId]; 0 unless the cluster was upgraded
-  public record State(int current, int target, long uniqueEventsMillis) {
+  /// @param datedEventsMillis the same for [#hasDatedEventId]
+  public record State(int current, int target, long uniqueEventsMillis, long datedEventsMillis) {
     static final State NEVER_FINALIZED = new State(Feature.OLDEST, Feature.OLDEST);
 
     /// Long enough for every process to see the new version, and to cover clock offsets.
     private static final Duration EVENT_ID_DELAY = Duration.ofMinutes(10);
 
     public State(int current, int target) {
-      this(current, target, 0);
+      this(current, target, 0, 0);
+    }
+
+    public State withTarget(int version) {
+      return new State(current, version, uniqueEventsMillis, datedEventsMillis);
     }
 
     /// Returns the state after the finalization has completed at the given wall-clock time.
     public State completed(long nowMillis) {
+      long soon = nowMillis + EVENT_ID_DELAY.toMillis();
+      boolean addsDates =
+          Feature.DATED_EVENT_IDS.isIn(target) && !Feature.DATED_EVENT_IDS.isIn(current);
       return new State(
           target,
           target,
-          Feature.UNIQUE_EVENT_IDS.isIn(current)
-              ? uniqueEventsMillis
-              : nowMillis + EVENT_ID_DELAY.toMillis());
+          Feature.UNIQUE_EVENT_IDS.isIn(current) ? uniqueEventsMillis : soon,
+          addsDates ? soon : datedEventsMillis);
     }
 
     /// Whether a stream record with this commit time has a globally unique ID. Earlier records keep
@@ -58,11 +64,17 @@ public final class ClusterVersion {
       return Feature.UNIQUE_EVENT_IDS.isIn(current) && commitMillis >= uniqueEventsMillis;
     }
 
+    /// Whether that ID also depends on the record's time and item.
+    public boolean hasDatedEventId(long commitMillis) {
+      return Feature.DATED_EVENT_IDS.isIn(current) && commitMillis >= datedEventsMillis;
+    }
+
     private State max(State other) {
       return new State(
           Math.max(current, other.current),
           Math.max(target, other.target),
-          Feature.UNIQUE_EVENT_IDS.isIn(current) ? uniqueEventsMillis : other.uniqueEventsMillis);
+          Feature.UNIQUE_EVENT_IDS.isIn(current) ? uniqueEventsMillis : other.uniqueEventsMillis,
+          Feature.DATED_EVENT_IDS.isIn(current) ? datedEventsMillis : other.datedEventsMillis);
     }
   }
 
@@ -71,6 +83,10 @@ public final class ClusterVersion {
 
   public ClusterVersion(SystemTable items) {
     this.record = new SystemRecord<>(items, KEY, CODEC);
+  }
+
+  private static @Nullable Long unlessZero(long value) {
+    return value == 0 ? null : Long.valueOf(value);
   }
 
   /// Whether the feature's formats may be stored. Does not block, and may lag a finalization by a

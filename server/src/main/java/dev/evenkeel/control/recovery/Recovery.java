@@ -200,9 +200,7 @@ public record Recovery(
     ClusterVersion.State state = version.refresh();
     int required = Feature.QUORUM_RECOVERY.version();
     if (state.current() < required) {
-      version.raise(
-          new ClusterVersion.State(state.current(), required, state.uniqueEventsMillis())
-              .completed(environment.clock().wallMillis()));
+      version.raise(state.withTarget(required).completed(environment.clock().wallMillis()));
       notes.add(
           "The cluster version rises to " + required + ", so earlier releases can no longer join.");
     }

@@ -38,7 +38,8 @@ public enum Feature {
   LANES(4, "several connections between two nodes"),
   APPLIED_BOUNDS(4, "capacity outside the bounds of a scalable target"),
   TRIGGERS(4, "triggers"),
-  VECTOR_INDEXES(4, "vector indexes");
+  VECTOR_INDEXES(4, "vector indexes"),
+  DATED_EVENT_IDS(4, "IDs of stream records that stay unique after a copy is put back");
 
   /// The version of a cluster that has never been finalized, and the oldest that this release
   /// supports.

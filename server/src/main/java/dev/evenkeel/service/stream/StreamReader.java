@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.evenkeel.cluster.catalogue.Catalogue;
+import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.DeletedTables;
 import dev.evenkeel.cluster.message.ChangePosition;
 import dev.evenkeel.cluster.message.ChangeRecord;
@@ -12,6 +13,7 @@ import dev.evenkeel.cluster.message.ChangesPage;
 import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.message.StreamSpan;
 import dev.evenkeel.cluster.router.RequestRouter;
+import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableStreams;
@@ -19,6 +21,7 @@ import dev.evenkeel.platform.environment.Clock;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -26,6 +29,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the region's streams and reads their records. Methods that read block.
@@ -292,6 +296,12 @@ public final class StreamReader {
     long group = group(stream, iterator.shardId());
     ChangesPage page = page(group, iterator.after(), recordsMax, bytesMax);
     requireNotTrimmed(iterator.after(), page);
+    if (iterator.after().slot() > page.applied()) {
+      // To wait for that position would skip the writes until then.
+      throw ApiException.of(
+          ApiException.Kind.EXPIRED_ITERATOR,
+          "The shard iterator has expired: the shard was put back to an earlier state");
+    }
     StreamSpan span = span(stream, page);
     if (span == null) {
       // The partition has not been configured with the stream yet.
@@ -328,11 +338,22 @@ public final class StreamReader {
     ByteBuffer bytes = ByteBuffer.allocate(2 * Long.BYTES + Integer.BYTES);
     bytes.putLong(page.group).putLong(record.position().slot()).putInt(record.position().number());
     String local = HexFormat.of().formatHex(bytes.array());
-    if (!catalogue.version().hasUniqueEventId(commitMillis(record))) {
+    ClusterVersion.State version = catalogue.version();
+    if (!version.hasUniqueEventId(commitMillis(record))) {
       return local;
     }
     String global = page.stream.table().identity().uuid() + page.stream.settings().label() + local;
+    if (version.hasDatedEventId(commitMillis(record))) {
+      global += timeAndItem(record);
+    }
     return UUID.nameUUIDFromBytes(global.getBytes(UTF_8)).toString().replace("-", "");
+  }
+
+  /// Tells apart the changes that copies of a partition have at the same position.
+  private static String timeAndItem(ChangeRecord record) {
+    CRC32C item = new CRC32C();
+    item.update(Objects.requireNonNullElse(record.after(), BinaryItem.EMPTY).bytes());
+    return "/" + record.commitMicros() + "/" + item.getValue();
   }
 
   private static long commitMillis(ChangeRecord record) {

@@ -196,7 +196,22 @@ final class StreamReaderTest {
     ChangeRecord later =
         new ChangeRecord(
             stored.position(), stored.commitMicros() + hour, null, stored.after(), false);
-    assertThat(reader.eventId(page, later)).hasSize(32);
+    String ofVersion3 = reader.eventId(page, later);
+    assertThat(ofVersion3).hasSize(32);
+
+    clockOffset = Duration.ofHours(2);
+    new ClusterVersion(items).raise(new ClusterVersion.State(3, 4).completed(clock.wallMillis()));
+    catalogue.refresh();
+    assertThat(reader.eventId(page, stored)).isEqualTo(before);
+    assertThat(reader.eventId(page, later)).isEqualTo(ofVersion3);
+  }
+
+  @Test
+  void anIteratorFromAnUndoneHistoryIsRejected() {
+    ChangePosition undone = ChangePosition.endOf(partition.replica().state().appliedSlot() + 1);
+    String iterator =
+        new ShardIterator(stream.arn(), stream.shardId(GROUP), undone, clock.wallMillis()).encode();
+    assertThatThrownBy(() -> reader.records(iterator, 1, 1)).hasMessageContaining("was put back");
   }
 
   @Test

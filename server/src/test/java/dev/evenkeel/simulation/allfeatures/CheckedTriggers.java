@@ -23,6 +23,10 @@ final class CheckedTriggers {
   /// By the stream's ARN.
   private final Map<String, Watched> watched = new TreeMap<>();
 
+  /// The value that each event ID has come with. A function's memory survives any procedure.
+  private final Map<String, String> events = new TreeMap<>();
+
+  private @Nullable String reusedEventId;
   private int calls;
 
   /// Whether the operator has not enabled any trigger since the cluster began or was copied.
@@ -47,9 +51,13 @@ final class CheckedTriggers {
     int fate = random.nextInt(20);
     int accepted = fate == 0 ? 0 : fate == 1 ? random.nextInt(records.size()) : records.size();
     for (SimulatedFunctions.Change record : records.subList(0, accepted)) {
+      String value = record.attribute("v");
+      if (!events.computeIfAbsent(record.text("eventID"), _ -> value).equals(value)) {
+        reusedEventId = record.text("eventID");
+      }
       @Nullable Watched stream = watched.get(record.text("eventSourceARN"));
-      if (stream != null && stream.table.isOwnValue(record.attribute("v"))) {
-        stream.deliveries.accept(record.attribute("p"), record.attribute("v"));
+      if (stream != null && stream.table.isOwnValue(value)) {
+        stream.deliveries.accept(record.attribute("p"), value);
       }
     }
     return switch (fate) {
@@ -143,5 +151,6 @@ final class CheckedTriggers {
         }
       }
     });
+    Guarantee.TRIGGERED.require(reusedEventId == null, "two changes have the ID", reusedEventId);
   }
 }

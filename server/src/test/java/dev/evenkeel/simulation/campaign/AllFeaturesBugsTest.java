@@ -74,6 +74,12 @@ class AllFeaturesBugsTest {
             "fences.add(tables,",
             "fences.add(List.of(),"),
         new Fault(
+            "PUT_BACK",
+            "a region that was put back reuses event IDs",
+            "service/stream/StreamReader.java",
+            "global += timeAndItem(record);",
+            ""),
+        new Fault(
                 "CLOCKS_AHEAD",
                 "the latest state is a time on the clock",
                 RESTORABLE_TIMES,

@@ -7,12 +7,8 @@ import dev.evenkeel.simulation.SimulatedNode;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
-import dev.evenkeel.tools.client.Responses;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
@@ -21,7 +17,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /// Sends requests to the processes of a simulated region. Bodies use `'` in place of `"`.
 public final class Calls {
@@ -178,7 +173,8 @@ public final class Calls {
     // The catalogue records a split and its new shards only shortly after the split happens.
     until("ListJobs", "{}", jobs -> jobs.isOk() && !jobs.body().contains("\"split\""));
     sleep(2 * SECOND);
-    for (String shard : Shards.inOrder(ok("DescribeStream", "{'StreamArn':'%s'}".formatted(arn)).json())) {
+    for (String shard :
+        Shards.inOrder(ok("DescribeStream", "{'StreamArn':'%s'}".formatted(arn)).json())) {
       String request =
           "{'StreamArn':'%s','ShardId':'%s','ShardIteratorType':'TRIM_HORIZON'}"
               .formatted(arn, shard);

@@ -1,12 +1,12 @@
 package dev.evenkeel.simulation.control;
 
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.tools.client.Responses;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import dev.evenkeel.tools.client.Responses;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import java.util.Map;
 
 /// Reads the shards of a stream's description.
 public final class Shards {
@@ -15,7 +15,8 @@ public final class Shards {
   /// Returns the shards in a `DescribeStream` response, each after its parent.
   public static Set<String> inOrder(Map<String, AttributeValue> response) {
     Map<String, String> parents = new LinkedHashMap<>();
-    for (var shard : Responses.objects(Responses.members(response.get("StreamDescription")).get("Shards"))) {
+    for (var shard :
+        Responses.objects(Responses.members(response.get("StreamDescription")).get("Shards"))) {
       parents.put(Responses.text(shard.get("ShardId")), Responses.text(shard.get("ParentShardId")));
     }
     Set<String> ordered = new LinkedHashSet<>();
