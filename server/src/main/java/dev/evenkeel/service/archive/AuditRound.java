@@ -11,6 +11,7 @@ import dev.evenkeel.platform.environment.DamagedObjectException;
 import dev.evenkeel.platform.task.Parallel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +35,8 @@ final class AuditRound {
   private static final int CONCURRENCY = 4;
   private static final int FINDINGS_KEPT = 20;
 
-  /// A split is audited after this multiple of the takeover delay.
+  /// For this multiple of the takeover delay after a split, its last entries may still be on their
+  /// way to the archive.
   private static final int SETTLE_FACTOR = 10;
 
   private final ArchiveContext context;
@@ -55,6 +57,7 @@ final class AuditRound {
   private final AtomicLong objects = new AtomicLong();
   private final Queue<String> findings = new ConcurrentLinkedQueue<>();
   private final AtomicLong findingCount = new AtomicLong();
+  private final long startNanos;
   private int passes;
 
   /// @param archiver receives the repair requests for groups that this process leads
@@ -69,6 +72,7 @@ final class AuditRound {
     this.faults = faults;
     this.archiver = archiver;
     this.sample = sample;
+    this.startNanos = context.time().monotonicNanos();
     promises().keySet().stream().filter(isIncluded::test).forEach(tables::add);
     for (Backup backup : context.backups().inState(Backup.State.AVAILABLE)) {
       if (backup.moment() == null
@@ -149,7 +153,8 @@ final class AuditRound {
         .toList();
   }
 
-  /// Makes the next pass. After a failure, the next call continues with the remaining work.
+  /// Makes the next pass. After a failure, or while a recent split is incomplete in the archive,
+  /// the next call continues with the remaining work.
   void pass(BooleanSupplier isStopped) throws IOException {
     if (isDone()) {
       return;
@@ -177,6 +182,9 @@ final class AuditRound {
       Parallel.run(
           context.environment().tasks(), context.telemetry().bugs(), "audit", CONCURRENCY, jobs);
     }
+    if (!tables.isEmpty()) {
+      return;
+    }
     tables.addAll(suspectTables);
     backups.addAll(suspectBackups);
     suspectTables.clear();
@@ -186,12 +194,19 @@ final class AuditRound {
 
   private void auditTable(ArchiveReader reader, Promise promise, TableAudit.Sample counted)
       throws IOException {
-    long settled =
-        context.time().wallMicros()
-            - SETTLE_FACTOR
-                * TimeUnit.MICROSECONDS.convert(context.options().timing().takeoverDelay());
+    Duration settling = context.options().timing().takeoverDelay().multipliedBy(SETTLE_FACTOR);
+    long settled = context.time().wallMicros() - TimeUnit.MICROSECONDS.convert(settling);
+    List<TableAudit.Damage> all =
+        new TableAudit(reader, promise.table, promise.sinceMicros, Long.MAX_VALUE, counted).run();
     List<TableAudit.Damage> found =
-        new TableAudit(reader, promise.table, promise.sinceMicros, settled, counted).run();
+        all.isEmpty()
+            ? all
+            : new TableAudit(reader, promise.table, promise.sinceMicros, settled, sample).run();
+    if (found.size() < all.size()
+        && context.time().monotonicNanos() - startNanos < 2 * settling.toNanos()) {
+      // It is too early to tell whether the children of a split are damaged.
+      return;
+    }
     for (TableAudit.Damage damage : passes == 0 ? List.<TableAudit.Damage>of() : found) {
       repair(reader.archive(), promise, damage.gap());
     }
@@ -209,11 +224,17 @@ final class AuditRound {
   }
 
   /// Lists the recorded gaps in a promised period. They raised the alarm when they arose.
-  private void listKnownGaps(Coverage coverage, Promise promise) {
+  private void listKnownGaps(Coverage coverage, Promise promise) throws IOException {
     long since = Math.max(promise.sinceMicros, context.records().cached().timeline().sinceMicros());
     List<Gap> clockGaps = Gap.merged(coverage.gaps(Gap.CLOCK));
     for (long group : promise.table.numbers()) {
+      long replaced =
+          coverage.gaps(group).isEmpty()
+              ? Gap.OPEN
+              : coverage.archive().replacedFrom(promise.table, group);
       coverage.gaps(group).stream()
+          // The snapshots of its children end the last gap of a split group.
+          .map(gap -> gap.to() == Gap.OPEN ? new Gap(group, gap.slot(), gap.from(), replaced) : gap)
           .filter(
               gap -> gap.to() != Gap.OPEN && gap.from() >= since && gap.contains(gap.from() + 1))
           // A wrong clock can place the start of archiving in the period. No log is lost then.

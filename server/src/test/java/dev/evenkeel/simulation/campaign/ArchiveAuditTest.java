@@ -81,6 +81,30 @@ class ArchiveAuditTest {
   }
 
   @Test
+  void aLostSplitIsRepairedBeforeTheArchiveCountsAsIntact() {
+    String items = calls.scan("tab");
+    List<String> before = archive.names("");
+    calls.call("SplitPartition", "{\"TableName\":\"tab\"}");
+    calls.sleep(5 * SECOND);
+    archive.objects.delete(
+        archive.names("").stream()
+            .filter(name ->
+                !before.contains(name) && name.matches(".*/(log/0+[34]|snapshots|pairs)/.*"))
+            .toList());
+
+    String status = region.verify();
+    while (status.contains("cannot be restored to")) {
+      status = region.verify();
+    }
+    region.stop();
+    RegionCalls other = RegionCalls.start(2, 3, 2, each -> each.archiveAll(archive.objects));
+    assertThat(other.call("RestoreRegion", "{}").body()).contains("restoring 1 table");
+    other.awaitActive("tab");
+    assertThat(other.scan("tab")).isEqualTo(items);
+    assertThat(status).contains("known gap in table tab");
+  }
+
+  @Test
   void damagedBatchIsExcludedFromTheRecoveryWindow() {
     region.put("second", 10);
     long lost = region.now();
