@@ -17,9 +17,6 @@ class CopiedDirectoryTest {
   /// A rejected node waits eight seconds before it exits. The remainder allows for startup.
   private static final Duration STOP_LIMIT = Duration.ofSeconds(60);
 
-  /// Enough restarts that the copy has an older incarnation even after its own start increments it.
-  private static final int RESTARTS = 2;
-
   @TempDir private Path directory;
 
   @Test
@@ -50,18 +47,24 @@ class CopiedDirectoryTest {
           faults.awaitWrites();
           assertThat(region.peers(node)).as("the original node keeps running").hasSize(2);
 
-          for (int restart = 0; restart < RESTARTS; restart++) {
-            region.kill(node);
-            region.restart(node);
-            faults.awaitFullyReplicated();
-          }
+          region.kill(node);
+          region.restart(node);
+          faults.awaitFullyReplicated();
           faults.awaitWrites();
           region.kill(node);
+          // The peers must remember the last start across their own restarts.
+          for (int peer : List.of((node + 1) % 3, (node + 2) % 3)) {
+            region.kill(peer);
+            region.restart(peer);
+          }
           Path backup = directory.resolve("away");
           Files.move(original, backup);
           Files.move(older, original);
-          try (ServerProcess old = region.launch(node)) {
-            assertExits(old, "it runs on an old copy of its data directory");
+          // The first start has the count that the peers know, and the second a higher one.
+          for (int start = 0; start < 2; start++) {
+            try (ServerProcess old = region.launch(node)) {
+              assertExits(old, "it runs on an old copy of its data directory");
+            }
           }
           faults.awaitWrites();
 

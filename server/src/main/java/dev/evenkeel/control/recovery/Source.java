@@ -15,6 +15,8 @@ import dev.evenkeel.engine.wal.LogSalvage;
 import dev.evenkeel.replication.partition.Command;
 import dev.evenkeel.replication.replica.ReplicaState;
 import dev.evenkeel.replication.replica.StoppedReplicas;
+import dev.evenkeel.replication.storagenode.KnownStarts;
+import dev.evenkeel.replication.storagenode.NodeFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -56,6 +58,9 @@ final class Source {
   /// The identity whose votes are all here, or 0.
   long voter;
 
+  /// The start count of the voter, and those that it has seen of other nodes, by identity.
+  final Map<Long, Long> starts = new TreeMap<>();
+
   /// All data, if this process has read the files itself.
   @Nullable ItemStore local;
 
@@ -79,6 +84,7 @@ final class Source {
       problem =
           found.isLogIntact() ? "" : "the log is damaged, and only its intact records are used";
       voter = found.isLogIntact() ? remains.identity() : 0;
+      readStarts(remains);
       for (StoppedReplicas.Replica replica : found.finish()) {
         replicas.put(replica.group(), replica);
         for (StoredKeys.Range range : reported(replica.state())) {
@@ -87,6 +93,27 @@ final class Source {
       }
     }
     Pairs.put(reports, key(SUMMARY, new byte[0]), summary());
+  }
+
+  private void readStarts(Remains remains) throws IOException {
+    KnownStarts known = new KnownStarts(remains.disk());
+    known.read("").forEach(each -> starts.put(each.identity(), each.startCount()));
+    starts.put(voter, NodeFile.startCount(remains.disk()));
+    if (known.isStale(voter)) {
+      markStale();
+    }
+  }
+
+  /// Discounts the votes if another node has seen a later start of the voter.
+  void compareStarts(Source other) {
+    if (voter != 0 && other.starts.getOrDefault(voter, 0L) > starts.getOrDefault(voter, 0L)) {
+      markStale();
+    }
+  }
+
+  private void markStale() {
+    voter = 0;
+    problem = "the data directory is an old copy, so it may have forgotten writes";
   }
 
   private @Nullable StoppedReplicas open(ItemStore store) {
@@ -138,6 +165,7 @@ final class Source {
 
   private byte[] summary() {
     WireWriter out = new WireWriter(0).text(name).text(cluster).text(problem).int64(voter);
+    out.list(starts.entrySet(), each -> out.int64(each.getKey()).int64(each.getValue()));
     out.list(
         replicas.values(),
         each ->
@@ -174,6 +202,9 @@ final class Source {
     cluster = in.text();
     problem = in.text();
     voter = in.int64();
+    for (int left = in.count(); left > 0; left--) {
+      starts.put(in.int64(), in.int64());
+    }
     for (int left = in.count(); left > 0; left--) {
       long group = in.int64();
       byte[] state = in.bytes();

@@ -48,6 +48,7 @@ final class Survivors {
     this.nodes = reports.nodes();
     this.self = reports.self();
     for (Source source : reports.sources()) {
+      reports.sources().forEach(source::compareStarts);
       voters.add(source.voter);
       source.commits.forEach(
           (transaction, micros) -> commits.merge(transaction, micros, Math::min));

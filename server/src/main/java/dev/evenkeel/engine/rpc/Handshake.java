@@ -123,7 +123,7 @@ final class Handshake {
                   describe(ours))
               + " copy and give it an empty directory");
     }
-    return theirs.node() == ours.node() ? numberTaken(theirs, ours) : null;
+    return theirs.node() == ours.node() ? numberTaken(theirs.sender(), ours.sender()) : null;
   }
 
   private @Nullable HandshakeRejection evaluateAddress(
@@ -148,16 +148,16 @@ final class Handshake {
   /// process is gone. If it is still responsive, one of the two runs on a copy, and the earlier one
   /// may hold leases.
   ///
-  /// @param known the latest hello received for that node number
+  /// @param known the latest start known for that node number
   /// @param connected whether the known process is connected
   /// @param responsive whether the known process has sent anything recently; see [Peer#SILENCE_MAX]
   /// @return the reason to reject the peer, or null to accept it
   static @Nullable HandshakeRejection evaluateReconnect(
-      Hello theirs, Hello known, boolean connected, boolean responsive) {
+      Hello.Sender theirs, Hello.Sender known, boolean connected, boolean responsive) {
     if (theirs.identity() != known.identity()) {
       return connected ? numberTaken(theirs, known) : null;
     }
-    if (theirs.sender().startCount() < known.sender().startCount()) {
+    if (theirs.startCount() < known.startCount()) {
       return rejection(
           Reason.STALE_START_COUNT,
           String.format(
@@ -165,13 +165,19 @@ final class Handshake {
                   "%s reports %d starts, but %d starts are known: it runs on an old copy"
                       + " of its",
                   describe(theirs),
-                  theirs.sender().startCount(),
-                  known.sender().startCount())
+                  theirs.startCount(),
+                  known.startCount())
               + " data directory");
     }
-    boolean isOtherProcess = theirs.sender().process() != known.sender().process();
-    if (theirs.sender().startCount() == known.sender().startCount() && isOtherProcess) {
-      return cloned(theirs);
+    boolean isOtherProcess = theirs.process() != known.process();
+    if (theirs.startCount() == known.startCount() && isOtherProcess) {
+      return connected && responsive
+          ? cloned(theirs)
+          : rejection(
+              Reason.STALE_START_COUNT,
+              "another process has already continued from the state of "
+                  + describe(theirs)
+                  + ": it runs on an old copy of its data directory");
     }
     return isOtherProcess && connected && responsive ? cloned(theirs) : null;
   }
@@ -180,7 +186,7 @@ final class Handshake {
     return expected == ANY_NODE || expected >= FIRST_SEED ? "another node" : "node " + expected;
   }
 
-  private static HandshakeRejection cloned(Hello theirs) {
+  private static HandshakeRejection cloned(Hello.Sender theirs) {
     return rejection(
         Reason.CLONED,
         String.format(
@@ -195,7 +201,7 @@ final class Handshake {
         describe(router) + " has the number of a storage node: give it another number");
   }
 
-  private static HandshakeRejection numberTaken(Hello theirs, Hello known) {
+  private static HandshakeRejection numberTaken(Hello.Sender theirs, Hello.Sender known) {
     return rejection(
         Reason.NUMBER_TAKEN,
         String.format(
@@ -210,7 +216,11 @@ final class Handshake {
   }
 
   private static String describe(Hello hello) {
-    return (hello.sender().isRouter() ? "router " : "node ") + NodeIdentity.text(hello.identity());
+    return describe(hello.sender());
+  }
+
+  private static String describe(Hello.Sender sender) {
+    return (sender.isRouter() ? "router " : "node ") + NodeIdentity.text(sender.identity());
   }
 
   private static String versions(Hello hello) {

@@ -5,6 +5,11 @@ package dev.evenkeel.engine.rpc;
 /// @param byPeer whether the peer rejected this node
 /// @param message a one-sentence explanation for the operator, identical on both sides
 public record HandshakeRejection(Reason reason, boolean byPeer, String message) {
+  /// Whether the peer has shown that this node runs on an old copy of its data directory.
+  public boolean isOldCopy() {
+    return reason == Reason.STALE_START_COUNT && byPeer;
+  }
+
   /// Rejection reasons and their codes on the wire.
   public enum Reason {
     /// The nodes belong to different regions or clusters.
@@ -12,11 +17,11 @@ public record HandshakeRejection(Reason reason, boolean byPeer, String message) 
     /// The peer has the same identity as this node, so one of them runs on a copy of the data
     /// directory.
     OWN_IDENTITY(2),
-    /// Another process with the same identity is known, and it either has the same start count or
-    /// has a lower one and is still responsive. One of them runs on a copy of the data directory.
+    /// Another process with the same identity is still responsive. One of them runs on a copy of
+    /// the data directory.
     CLONED(3),
-    /// The identity is already known with a higher start count, so the node runs on an old copy of
-    /// its data directory.
+    /// The identity is already known with a higher start count, or with the same one from another
+    /// process, so the node runs on an old copy of its data directory.
     STALE_START_COUNT(4),
     /// Another data directory is connected under the same node number.
     NUMBER_TAKEN(5),

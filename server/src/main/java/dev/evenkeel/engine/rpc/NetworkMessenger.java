@@ -13,7 +13,9 @@ import dev.evenkeel.platform.telemetry.Telemetry;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
@@ -45,6 +47,10 @@ public final class NetworkMessenger<M> implements Messenger<M> {
 
   private @Nullable Receiver<M> receiver;
   private PeerListener listener = new NoopPeerListener();
+
+  /// By node number. Each entry is written under the lock of its [Peer].
+  final Map<Integer, Hello.Sender> latestStarts = new ConcurrentSkipListMap<>();
+
   private Consumer<HandshakeRejection> observer = _ -> {};
   private Consumer<ConnectionFailure> failureObserver = _ -> {};
   private Network.@Nullable Listening listening;
@@ -88,6 +94,17 @@ public final class NetworkMessenger<M> implements Messenger<M> {
   /// observer decides whether this node must stop. May be called once, before [#start].
   public void onRejection(Consumer<HandshakeRejection> newObserver) {
     observer = newObserver;
+  }
+
+  /// Makes the handshake reject whatever precedes these starts of other nodes. May be called once,
+  /// before [#start].
+  public void remember(Collection<Hello.Sender> starts) {
+    starts.forEach(each -> latestStarts.put(each.node(), each));
+  }
+
+  /// Returns the latest known start of each other storage node, in the order of their numbers.
+  public List<Hello.Sender> latestStarts() {
+    return latestStarts.values().stream().filter(each -> !each.isRouter()).toList();
   }
 
   /// Sets an optional observer of failed connections with unidentified peers. May be called once,

@@ -68,9 +68,6 @@ final class Peer<M> {
   /// flaps.
   private long holdNanos;
 
-  /// The latest accepted hello for this node number.
-  private @Nullable Hello known;
-
   /// Whether this node should initiate connections to the peer.
   private volatile boolean wanted;
 
@@ -254,7 +251,7 @@ final class Peer<M> {
       if (rejection != null) {
         return new Verdict(false, rejection);
       }
-      boolean isSameProcess = known != null && theirs.sender().equals(known.sender());
+      boolean isSameProcess = theirs.sender().equals(messenger.latestStarts.get(node));
       if (losesRace(next) || (isSameProcess && isLateTunnel(next))) {
         return Verdict.REDUNDANT;
       }
@@ -306,7 +303,10 @@ final class Peer<M> {
   private @Nullable HandshakeRejection evaluate(Hello theirs, @Nullable Link<M> current) {
     boolean connected = current != null && !current.hasEnded();
     boolean responsive = current != null && current.hasReceivedWithin(SILENCE_MAX);
-    return known == null ? null : Handshake.evaluateReconnect(theirs, known, connected, responsive);
+    Hello.@Nullable Sender known = messenger.latestStarts.get(node);
+    return known == null
+        ? null
+        : Handshake.evaluateReconnect(theirs.sender(), known, connected, responsive);
   }
 
   private void install(Link<M> next, Hello theirs, @Nullable Link<M> replaced) {
@@ -324,7 +324,7 @@ final class Peer<M> {
       tunnelRetry.cancel();
       tunnelRetry = null;
     }
-    known = theirs;
+    messenger.latestStarts.put(node, theirs.sender());
     if (replaced != null) {
       messenger.metrics().hit(RpcMetrics.CONNECTION_REPLACED);
       link = null;

@@ -8,6 +8,7 @@ import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.MemberSettings;
 import dev.evenkeel.engine.rpc.Affiliation;
+import dev.evenkeel.engine.rpc.HandshakeRejection;
 import dev.evenkeel.engine.rpc.Hello;
 import dev.evenkeel.engine.rpc.NetworkMessenger;
 import dev.evenkeel.engine.rpc.NodeIdentity;
@@ -44,13 +45,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// One node of a multi-node cluster. A router-only node uses no directory, and gets a new identity
 /// and learns the cluster's ID, nodes and access keys on each start.
 ///
 /// ```
-/// <data directory>/ nodes  keys/  node  log/  store/
+/// <data directory>/ nodes  keys/  node  starts  log/  store/
 /// ```
 public final class MultiProcessTopology implements Topology {
   private static final System.Logger LOGGER =
@@ -197,7 +199,14 @@ public final class MultiProcessTopology implements Topology {
             () ->
                 isEstablished() || (!member.isRouterOnly() && affiliation.identity().isRecovered()),
             stopHandlers.stop());
-    messenger.onRejection(fencing::onRejected);
+    if (member.isRouterOnly()) {
+      messenger.onRejection(fencing::onRejected);
+    } else {
+      StaleCopyGuard guard = new StaleCopyGuard(environment.disk(), file, messenger);
+      lifecycle.add(new TaskRunner(environment, setup.telemetry)).start(guard.task());
+      Consumer<HandshakeRejection> mark = guard::onRejected;
+      messenger.onRejection(mark.andThen(fencing::onRejected));
+    }
     LogThrottle logThrottle = new LogThrottle();
     messenger.onUnidentifiedFailure(failure -> {
       if (logThrottle.isNew(failure.message(), environment.clock().monotonicNanos())) {

@@ -53,13 +53,11 @@ final class SelfFencing {
 
   /// Handles a rejected connection. Thread-safe.
   void onRejected(HandshakeRejection rejection) {
-    boolean isOldCopy =
-        rejection.reason() == HandshakeRejection.Reason.STALE_START_COUNT && rejection.byPeer();
     long now = clock.monotonicNanos();
     lock.lock();
     try {
       logOnce(rejection.message(), now);
-      if (isOldCopy || (concernsThisNode(rejection) && isIsolated(now))) {
+      if (rejection.isOldCopy() || (concernsThisNode(rejection) && isIsolated(now))) {
         stop.accept(rejection.message());
       }
     } finally {
@@ -72,7 +70,9 @@ final class SelfFencing {
       case OTHER_REGION, UNKNOWN_VERSION -> rejection.byPeer() && !isEstablished.getAsBoolean();
       // The affiliation reports this to the node that was replaced.
       case REPLACED -> false;
-      default -> true;
+      // The fault lies with the peer that this node rejects.
+      case CLONED, STALE_START_COUNT -> rejection.byPeer();
+      default -> rejection.byPeer() || !isEstablished.getAsBoolean();
     };
   }
 

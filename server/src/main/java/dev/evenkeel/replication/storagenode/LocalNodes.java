@@ -86,7 +86,6 @@ public final class LocalNodes implements Iterable<StorageNode>, AutoCloseable {
     return null;
   }
 
-  /// Makes every node durable and closes it. One node's failure does not keep the others open.
   /// Whether any of the nodes has a replica of the group.
   public boolean hosts(long group) {
     for (StorageNode node : this) {
@@ -97,6 +96,7 @@ public final class LocalNodes implements Iterable<StorageNode>, AutoCloseable {
     return false;
   }
 
+  /// Makes every node durable and closes it. One node's failure does not keep the others open.
   @Override
   public void close() throws IOException {
     nodes.forEach(StorageNode::leave);

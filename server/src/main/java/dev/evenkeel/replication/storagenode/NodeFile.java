@@ -44,7 +44,6 @@ public record NodeFile(
   /// The name of the file in the data directory.
   public static final String NAME = "node";
 
-  private static final String NEW = "node.new";
   private static final String STORE = "store";
   private static final String BEGUN = "begun";
   private static final int BYTES_MAX = 4_096;
@@ -116,6 +115,16 @@ public record NodeFile(
     }
   }
 
+  /// Returns the start count in the file without changing it, or 0 if the file is missing or
+  /// damaged.
+  public static long startCount(Disk disk) {
+    try {
+      return disk.exists(NAME) ? number(read(disk), "life") : 0;
+    } catch (IOException _) {
+      return 0;
+    }
+  }
+
   /// Returns a copy for a node that is reopened while the other nodes in its process keep running.
   public NodeFile forReopen() {
     return new NodeFile(region, identity, startCount, true, expected);
@@ -169,19 +178,25 @@ public record NodeFile(
   private static void write(Disk disk, Map<String, String> values) throws IOException {
     StringBuilder text = new StringBuilder();
     values.forEach((name, value) -> text.append(name).append('=').append(value).append('\n'));
-    if (disk.exists(NEW)) {
-      disk.delete(NEW);
+    replace(disk, NAME, text.toString().getBytes(StandardCharsets.UTF_8));
+  }
+
+  /// Replaces a small file atomically and durably.
+  static void replace(Disk disk, String name, byte[] content) throws IOException {
+    String next = name + ".new";
+    if (disk.exists(next)) {
+      disk.delete(next);
     }
     CompletableFuture<@Nullable IOException> synced = new CompletableFuture<>();
-    try (Disk.File file = disk.open(NEW)) {
-      file.write(0, ByteBuffer.wrap(text.toString().getBytes(StandardCharsets.UTF_8)));
+    try (Disk.File file = disk.open(next)) {
+      file.write(0, ByteBuffer.wrap(content));
       file.sync(synced::complete);
       IOException failure = synced.join();
       if (failure != null) {
         throw failure;
       }
     }
-    disk.rename(NEW, NAME);
+    disk.rename(next, name);
     disk.syncDirectory("");
   }
 }

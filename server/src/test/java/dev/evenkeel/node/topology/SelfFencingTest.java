@@ -60,6 +60,17 @@ class SelfFencingTest {
     assertThat(stops).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({"CLONED,false", "STALE_START_COUNT,false", "OWN_IDENTITY,true", "NUMBER_TAKEN,true"})
+  void theLastGoodNodeOutlastsThePeerThatItRejects(Reason reason, boolean established) {
+    isEstablished = established;
+    for (int i = 0; i < 10; i++) {
+      reject(reason, false);
+      advance(GRACE_PERIOD);
+    }
+    assertThat(stops).isEmpty();
+  }
+
   @Test
   void connectedNodeKeepsRunning() {
     connected.add(2L);
