@@ -8,7 +8,6 @@ import dev.evenkeel.node.topology.Topology;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.TaskRunner;
-import dev.evenkeel.replication.replica.StorageReplica;
 import java.io.IOException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +44,10 @@ record KeyTasks(Settings settings, AccessKeys accessKeys, Topology topology, Dat
     KeyChanges keyChanges = new KeyChanges(accessKeys, database.iam().authorizer().audit());
     runner.start(BackgroundTask.every("access-key-auditor", KEY_RELOAD_INTERVAL, keyChanges::poll));
     runner.start(BackgroundTask.every("access-key-reloader", KEY_RELOAD_INTERVAL, this::reload));
+    if (settings.usesDisk() && !settings.isRouterOnly()) {
+      runner.start(
+          BackgroundTask.every("access-key-recorder", KEY_RELOAD_INTERVAL, this::shareRemovals));
+    }
     if (archived != null) {
       runner.start(
           BackgroundTask.every("access-key-archiver", KEY_RELOAD_INTERVAL, archived::save));
@@ -57,10 +60,19 @@ record KeyTasks(Settings settings, AccessKeys accessKeys, Topology topology, Dat
           System.Logger.Level.INFO, "access keys reloaded; {0} active", accessKeys.list().size());
       topology.keysChanged();
     }
-    @Nullable StorageReplica system = database.storage().replica(SystemPartition.ID);
-    if (settings.member() != null && system != null && system.serves()) {
+    if (settings.member() != null && leadsCatalogue()) {
       database.iam().prepareSecret();
     }
     accessKeys.save();
+  }
+
+  private void shareRemovals() throws IOException {
+    if (leadsCatalogue() && accessKeys.shareRemovals(database.iam().store()::addRemovedKeys)) {
+      topology.keysChanged();
+    }
+  }
+
+  private boolean leadsCatalogue() {
+    return database.nodes().leader(SystemPartition.ID) != null;
   }
 }

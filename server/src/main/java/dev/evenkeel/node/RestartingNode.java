@@ -45,7 +45,7 @@ final class RestartingNode implements Launcher.Running {
     node = Node.open(settings, address, null, resettable, stop::set);
   }
 
-  private Node node() {
+  Node node() {
     return Objects.requireNonNull(node);
   }
 

@@ -40,6 +40,14 @@ final class KeyedNode implements AutoCloseable {
     return new NodeLauncher().start(SettingsFixture.of(directory, settings), _ -> {});
   }
 
+  Map<String, Long> removedKeys() {
+    return ((RestartingNode) node).node().iam().store().addRemovedKeys(Map.of());
+  }
+
+  String restoreRegion() throws CommandException {
+    return node.restore("", null);
+  }
+
   void restart() throws CommandException {
     node.close();
     node = start();

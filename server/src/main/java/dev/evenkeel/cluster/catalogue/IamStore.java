@@ -2,6 +2,7 @@ package dev.evenkeel.cluster.catalogue;
 
 import dev.evenkeel.data.model.Feature;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,11 @@ public final class IamStore {
   /// Brings the view up to date; see [CatalogueRefresher#catchUp].
   public void refresh() {
     refresher.catchUp();
+  }
+
+  /// Adds to the [RemovedKeys] if the cluster version allows that, and returns all of them.
+  public Map<String, Long> addRemovedKeys(Map<String, Long> removals) {
+    return version.allows(Feature.REMOVED_KEYS) ? new RemovedKeys(items).add(removals) : Map.of();
   }
 
   /// Returns false if an entity of this kind and name exists.

@@ -4,6 +4,7 @@ import dev.evenkeel.cluster.catalogue.BackupStore;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.IamEntity;
 import dev.evenkeel.cluster.catalogue.IamStore;
+import dev.evenkeel.cluster.catalogue.RemovedKeys;
 import dev.evenkeel.cluster.catalogue.RestoreReceipts;
 import dev.evenkeel.cluster.catalogue.SystemTableSnapshot;
 import dev.evenkeel.data.model.Backup;
@@ -60,6 +61,9 @@ final class RestoredResources {
   /// @param tables the source's tables at the restored time
   void restoreIamAndBackups(SystemTableSnapshot newest, List<Table> tables, ArchivedRegions archive)
       throws IOException {
+    if (!isDryRun) {
+      var _ = identities.addRemovedKeys(new RemovedKeys(newest).all());
+    }
     List<IamEntity> entities = IamStore.entities(newest);
     List<Backup> available =
         new BackupStore(newest)

@@ -39,7 +39,8 @@ public enum Feature {
   APPLIED_BOUNDS(4, "capacity outside the bounds of a scalable target"),
   TRIGGERS(4, "triggers"),
   VECTOR_INDEXES(4, "vector indexes"),
-  DATED_EVENT_IDS(4, "IDs of stream records that stay unique after a copy is put back");
+  DATED_EVENT_IDS(4, "IDs of stream records that stay unique after a copy is put back"),
+  REMOVED_KEYS(4, "recording the removal of access keys in the catalogue");
 
   /// The version of a cluster that has never been finalized, and the oldest that this release
   /// supports.

@@ -229,6 +229,18 @@ public final class AccessKeys {
     }
   }
 
+  /// Exchanges removals with a store, and returns whether that has changed the keys.
+  ///
+  /// @param store adds the times of removals by ID, and returns all that it has
+  public boolean shareRemovals(UnaryOperator<Map<String, Long>> store) throws IOException {
+    KeyRing before = ring;
+    if (before.equals(KeyRing.NONE)) {
+      return false;
+    }
+    merge(KeyRing.ofRemovals(store.apply(before.removals())).toString());
+    return !ring.equals(before);
+  }
+
   /// Stores the changes that [#merge] could not store. Blocks on disk I/O.
   public void save() throws IOException {
     lock.lock();

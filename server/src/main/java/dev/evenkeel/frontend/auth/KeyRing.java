@@ -60,6 +60,23 @@ record KeyRing(Map<String, Change> changes) {
     return Collections.unmodifiableMap(keys);
   }
 
+  /// Returns the time of each removal, by ID.
+  Map<String, Long> removals() {
+    Map<String, Long> removals = new LinkedHashMap<>();
+    changes.forEach((id, change) -> {
+      if (change.key == null) {
+        removals.put(id, change.millis);
+      }
+    });
+    return removals;
+  }
+
+  static KeyRing ofRemovals(Map<String, Long> removals) {
+    Map<String, Change> changes = new LinkedHashMap<>();
+    removals.forEach((id, millis) -> changes.put(id, new Change(null, millis)));
+    return new KeyRing(changes);
+  }
+
   KeyRing with(AccessKey key, long nowMillis) {
     return with(key.id(), key, nowMillis);
   }

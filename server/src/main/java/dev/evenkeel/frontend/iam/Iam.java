@@ -125,6 +125,10 @@ public final class Iam {
         new JsonOperation("PutOidcKeys", KEYS_SHAPE, this::putKeys));
   }
 
+  public IamStore store() {
+    return entities.store();
+  }
+
   /// Creates the cluster secret ahead of its first use, because a router cannot create it, and
   /// every process needs it. May block.
   public void prepareSecret() {
