@@ -43,6 +43,7 @@ public record Cutover(
                     + migration.source()
                     + " is a global table; writes that it has not yet received from other regions will be missing");
       }
+      disableOutdatedTtl();
       drainAndVerify(directory, state);
       state.phase = MigrationState.Phase.SWITCHING;
       directory.write(state);
@@ -91,6 +92,22 @@ public record Cutover(
     if (!directory.tryLock(lock, timeout)) {
       throw new MigrationException(
           "the process that runs the migration in " + directory + " does not respond; stop it");
+    }
+  }
+
+  /// On the way back, the target still has the TTL setting that it had as the source.
+  private void disableOutdatedTtl() throws IOException, InterruptedException {
+    String attribute = migration.target().ttlAttribute();
+    if (!attribute.isEmpty() && !attribute.equals(migration.source().ttlAttribute())) {
+      migration.target().disableTtl(attribute);
+      migration
+          .reporter()
+          .print(
+              "disabled TTL on "
+                  + migration.target()
+                  + ", because the source no longer uses '"
+                  + attribute
+                  + "'");
     }
   }
 

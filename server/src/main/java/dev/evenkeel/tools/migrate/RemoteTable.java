@@ -148,6 +148,14 @@ public record RemoteTable(Endpoint endpoint, String name) {
         () -> ttlAttribute().equals(attribute));
   }
 
+  void disableTtl(String attribute) throws IOException, InterruptedException {
+    AttributeValue ttl = object("Enabled", false, "AttributeName", attribute);
+    change(
+        "UpdateTimeToLive",
+        object("TableName", name, "TimeToLiveSpecification", ttl),
+        () -> ttlAttribute().isEmpty());
+  }
+
   Map<String, String> tags() throws IOException, InterruptedException {
     Map<String, String> tags = new HashMap<>();
     String arn = describe().arn();

@@ -269,6 +269,20 @@ class MigrationFaultsTest extends MigrationFixture {
   }
 
   @Test
+  void theWayBackTakesOverADisabledTtl() throws Exception {
+    source.create("").enableTtl();
+    follow();
+    cutover("--reverse").awaitOutput("ready: ");
+    target.call(
+        "UpdateTimeToLive", "'TimeToLiveSpecification':{'Enabled':false,'AttributeName':'ttl'}");
+
+    swapDirection();
+    cutover().assertExit(0, "ready: ");
+
+    assertThat(source.describe()).contains("\"TimeToLiveStatus\":\"DISABLED\"");
+  }
+
+  @Test
   void aReadBudgetSpreadsTheScanOverSmallPages() throws Exception {
     source.create("");
     for (int number = 0; number < 30; number++) {
