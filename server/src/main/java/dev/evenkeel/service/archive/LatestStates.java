@@ -34,7 +34,7 @@ public record LatestStates(
   public Backup.Moment of(Table table, boolean isExport) {
     LiveCuts cuts =
         new LiveCuts(environment, router, table.schema().partitioning(), catalogue.ledger());
-    LogCut cut = isExport ? cuts.atCommitTime() : cuts.current();
+    LogCut cut = isExport ? cuts.atNextSecond() : cuts.current();
     long now = TimeUnit.MILLISECONDS.toMicros(time.wallMillis());
     // Commit times stay ahead of a clock that has been set back.
     long micros =

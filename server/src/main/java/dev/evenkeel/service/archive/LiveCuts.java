@@ -12,6 +12,7 @@ import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.task.Backoff;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -27,6 +28,7 @@ final class LiveCuts {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final Backoff BACKOFF = Backoff.ofMillis(10, 500);
   private static final long MILLI = 1_000;
+  private static final long SECOND = 1_000_000;
 
   private final Environment environment;
   private final RequestRouter router;
@@ -46,13 +48,25 @@ final class LiveCuts {
   /// readings show that all logs had these positions at one instant.
   LogCut current() {
     SortedMap<Long, Long> slots = slots();
-    return slots.equals(slots()) ? LogCut.at(slots) : atCommitTime();
+    return slots.equals(slots()) ? LogCut.at(slots) : at(Math.ceilDiv(leaderTime(), MILLI) * MILLI);
   }
 
-  /// Returns a cut with exactly the writes up to a commit time, which is a whole millisecond. The
-  /// ledger's positions are read after all transactions up to that time have been decided.
-  LogCut atCommitTime() {
-    long micros = Math.ceilDiv(Collections.max(close(0).values()), MILLI) * MILLI;
+  /// Waits for the next whole second of commit time, and cuts there. Some SDKs drop the fraction of
+  /// a time that they send back.
+  LogCut atNextSecond() {
+    long now = leaderTime();
+    long micros = Math.ceilDiv(now, SECOND) * SECOND;
+    var _ = pause(Duration.of(micros - now, ChronoUnit.MICROS));
+    return at(micros);
+  }
+
+  private long leaderTime() {
+    return Collections.max(close(0).values());
+  }
+
+  /// Returns a cut with exactly the writes up to a commit time. The ledger's positions are read
+  /// after all transactions up to that time have been decided.
+  private LogCut at(long micros) {
     close(micros);
     return new LogCut(micros, slots());
   }
@@ -91,7 +105,7 @@ final class LiveCuts {
       if (remaining.isEmpty()) {
         return numbers;
       }
-      if (!awaitRetry(attempts)) {
+      if (!pause(BACKOFF.delay(attempts))) {
         throw ApiException.of(
             ApiException.Kind.SERVICE_UNAVAILABLE,
             "cannot determine the latest state: partition "
@@ -101,9 +115,10 @@ final class LiveCuts {
     }
   }
 
-  private boolean awaitRetry(int attempts) {
+  /// Returns whether time remains.
+  private boolean pause(Duration time) {
     try {
-      environment.tasks().pause(BACKOFF.delay(attempts));
+      environment.tasks().pause(time);
       return environment.clock().monotonicNanos() - deadline < 0;
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();

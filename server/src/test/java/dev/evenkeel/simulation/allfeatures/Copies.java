@@ -164,6 +164,18 @@ final class Copies {
       return;
     }
     ClientResponse base = startExport(table, ",'ExportTime':" + seconds);
+    if (accepted(base, seconds)) {
+      exportChanges(table, base, seconds);
+    }
+    ClientResponse latest = startExport(table, "");
+    if (accepted(latest, null)) {
+      all.sleep(2 * Calls.SECOND);
+      // The AWS CLI drops the fraction.
+      exportChanges(table, latest, time(latest, "ExportTime") / 1_000_000);
+    }
+  }
+
+  private void exportChanges(CheckedTable table, ClientResponse base, long seconds) {
     long sent = all.now();
     ClientResponse changes =
         startExport(
@@ -171,7 +183,7 @@ final class Copies {
             ",'ExportType':'INCREMENTAL_EXPORT','IncrementalExportSpecification':{'ExportFromTime':%d}"
                 .formatted(seconds));
     Period request = all.since(sent);
-    if (accepted(base, seconds) && accepted(changes, seconds)) {
+    if (accepted(changes, seconds)) {
       cluster.pending.add(() -> {
         Map<String, String> items = new TreeMap<>();
         if (apply(base, items) && apply(changes, items)) {

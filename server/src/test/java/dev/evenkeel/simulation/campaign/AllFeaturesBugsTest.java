@@ -29,7 +29,7 @@ class AllFeaturesBugsTest {
 
   private static final String RESTORABLE_TIMES = "frontend/api/backup/RestorableTimes.java";
   private static final String LATEST_BY_POSITION =
-      "cuts == null ? latestByTime(isDeleted) : cuts.of(table, use)";
+      "cuts == null ? latestByTime(use) : cuts.of(table, use)";
 
   /// @param steps the kinds of step without which a seed is not worth running. Spaces separate the
   ///   steps, and `+` joins the procedure and the trouble of one.
@@ -102,6 +102,12 @@ class AllFeaturesBugsTest {
                 LATEST_BY_POSITION,
                 "now - window.latest() <= LAG_MAX ? cuts.of(table, use) : archive.at(window.latest())")
             .and("service/archive/RecoveryWindowCache.java", "Duration.ofSeconds(15)", "TIMEOUT"),
+        new Fault(
+            "EXPORT_CHANGES",
+            "an export's time has a fraction",
+            "service/archive/LiveCuts.java",
+            "Math.ceilDiv(now, SECOND) * SECOND",
+            "Math.ceilDiv(now, MILLI) * MILLI"),
         new Fault(
             "DRAIN+FULL_BUCKET",
             "a leader gives up the log that its members hold",

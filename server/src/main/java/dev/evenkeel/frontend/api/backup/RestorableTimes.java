@@ -64,14 +64,13 @@ public record RestorableTimes(
           ApiException.Kind.POINT_IN_TIME_RECOVERY_UNAVAILABLE,
           "The archive has no initial snapshot of the table yet, or is unreachable");
     }
-    boolean isDeleted = use == Use.RESTORE_DELETED;
     if (chosenMillis != null) {
       long time = TimeUnit.MILLISECONDS.toMicros(chosenMillis);
-      requireInRange(time, isDeleted);
+      requireInRange(time, use == Use.RESTORE_DELETED);
       return at(time);
     }
     BackupOperations.@Nullable Latest cuts = archive.latest().get();
-    Backup.@Nullable Moment moment = cuts == null ? latestByTime(isDeleted) : cuts.of(table, use);
+    Backup.@Nullable Moment moment = cuts == null ? latestByTime(use) : cuts.of(table, use);
     if (moment == null) {
       throw invalid(
           "The archive does not have the last writes of the deleted table; specify a time, or restore its SYSTEM backup");
@@ -80,9 +79,10 @@ public record RestorableTimes(
   }
 
   /// Serves a cluster whose version has no cuts. A leader's clock may be a second ahead.
-  private Backup.@Nullable Moment latestByTime(boolean isDeleted) {
-    if (!isDeleted) {
-      return at(now / MILLI * MILLI + SECOND);
+  private Backup.@Nullable Moment latestByTime(Use use) {
+    if (use != Use.RESTORE_DELETED) {
+      return at(
+          (use == Use.EXPORT ? Math.ceilDiv(now, SECOND) * SECOND : now / MILLI * MILLI) + SECOND);
     }
     return window.gaps().stream()
         .filter(gap -> gap.to() == Long.MAX_VALUE)
