@@ -22,6 +22,7 @@ import dev.evenkeel.frontend.http.Starting;
 import dev.evenkeel.frontend.iam.Iam;
 import dev.evenkeel.node.diagnostics.Diagnostics;
 import dev.evenkeel.node.directory.DataDirectory;
+import dev.evenkeel.node.directory.PendingRestore;
 import dev.evenkeel.node.topology.MultiProcessTopology;
 import dev.evenkeel.node.topology.SingleProcessTopology;
 import dev.evenkeel.node.topology.Topology;
@@ -93,6 +94,7 @@ final class Node implements Launcher.Running {
   private final CountDownLatch abandoned = new CountDownLatch(1);
 
   private volatile @Nullable RegionFleet fleet;
+  private @Nullable String begunRestore;
   private volatile @Nullable AccessKeys keys;
   private volatile @Nullable EndpointTls tls;
   private volatile @Nullable HttpEndpoint endpoint;
@@ -213,6 +215,7 @@ final class Node implements Launcher.Running {
             new PeerGate(database.globalTables(), time, neighbours));
     boolean warmsUp = member != null && database.monitoring().needsWarmUp();
     database.nodes().peers().setWarmingUp(warmsUp);
+    begunRestore = locked == null ? null : new PendingRestore(locked).complete(this::restore);
     loadInitialTables(database);
     serve(started, early, bind, locked == null ? null : directory);
     database.announceServing();
@@ -525,6 +528,9 @@ final class Node implements Launcher.Running {
 
   @Override
   public String restore(String region, @Nullable Instant at) throws CommandException {
+    if (begunRestore != null) {
+      return begunRestore;
+    }
     try {
       return Objects.requireNonNull(fleet)
           .restore(region, at == null ? null : at.toEpochMilli(), false)

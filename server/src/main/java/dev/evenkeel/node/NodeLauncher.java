@@ -6,6 +6,7 @@ import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.frontend.auth.AccessKeys;
 import dev.evenkeel.frontend.auth.ArchivedKeys;
 import dev.evenkeel.node.directory.DataDirectory;
+import dev.evenkeel.node.directory.PendingRestore;
 import dev.evenkeel.node.dump.Dump;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.runtime.RealEnvironment;
@@ -22,6 +23,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -89,13 +91,20 @@ public final class NodeLauncher implements Launcher {
   }
 
   @Override
+  public void prepareRestore(Settings settings, String region, @Nullable Instant at)
+      throws CommandException {
+    if (settings.usesDisk() && settings.regions().isEmpty()) {
+      PendingRestore.request(settings.dataDirectory(), region, at);
+    }
+  }
+
+  @Override
   public void restoreKeys(Settings settings, @Nullable Path masterKey) throws CommandException {
     try (Lifecycle lifecycle = new Lifecycle()) {
       ObjectStore archive = Objects.requireNonNull(ArchiveWiring.open(settings, lifecycle));
       ArchivedKeys archived = new ArchivedKeys(accessKeys(settings), archive);
-      if (masterKey == null) {
-        archived.restoreOwn();
-      } else {
+      archived.restoreOwn();
+      if (masterKey != null) {
         archived.restore(masterKey);
       }
     } catch (IOException e) {

@@ -47,6 +47,11 @@ public interface Launcher {
   /// @throws CommandException if the keys cannot be restored
   void restoreKeys(Settings settings, @Nullable Path masterKey) throws CommandException;
 
+  /// Makes a new data directory begin this restore before it serves clients, even after a crash.
+  /// [Running#restore] then only describes it.
+  default void prepareRestore(Settings settings, String region, @Nullable Instant at)
+      throws CommandException {}
+
   /// Reads the data directory of a stopped node for a recovery.
   Survivor survivor(Settings settings) throws IOException, CommandException;
 

@@ -93,6 +93,7 @@ public final class RestoreCommand {
       if (masterKey != null || settings.usesDisk()) {
         nodes.restoreKeys(settings, masterKey);
       }
+      nodes.prepareRestore(settings, source.region, time);
       return node -> node.restore(source.region, time) + "\n";
     }
   }
