@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.config.ExitCodes;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +21,28 @@ class DumpTest {
         server.data.resolve(zone).toString(),
         "--output",
         directory.resolve(output).toString());
+  }
+
+  @Test
+  void rejectsCopiesThatHaveGivenOneIdToTwoTables() throws Exception {
+    StoppedServer server = new StoppedServer(directory);
+    Path copy = directory.resolve("copy");
+    for (Path file : StoppedServer.files(server.data)) {
+      Path target = copy.resolve(server.data.relativize(file));
+      Files.createDirectories(Objects.requireNonNull(target.getParent()));
+      Files.copy(file, target);
+    }
+    for (Path data : List.of(server.data, copy)) {
+      try (var _ = server.start(data)) {
+        server.run("create", "in-" + data.getFileName(), "p");
+      }
+    }
+
+    String output = directory.resolve("mixed").toString();
+    assertThat(
+            server.shell.run("dump", server.data.toString(), copy.toString(), "--output", output))
+        .isEqualTo(ExitCodes.FAILURE);
+    assertThat(server.shell.err()).contains("in-data", "in-copy", "dump each copy on its own");
   }
 
   @Test

@@ -144,6 +144,7 @@ public final class Dump {
     if (replicas.tables().isEmpty()) {
       throw CommandException.failure("no readable replica was found");
     }
+    replicas.requireOneHistory();
     List<BinaryItem> catalogue = new ArrayList<>();
     Set<String> problems = new TreeSet<>();
     replicas.read(SystemPartition.ID, items(SystemPartition.ID), catalogue::add, problems);

@@ -1,10 +1,13 @@
 package dev.evenkeel.node.dump;
 
 import dev.evenkeel.cluster.catalogue.RegionId;
+import dev.evenkeel.cluster.catalogue.SystemPartition;
+import dev.evenkeel.cluster.catalogue.SystemTableSnapshot;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.codec.StoredKeys;
+import dev.evenkeel.data.model.Table;
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.engine.storage.KeyRange;
 import dev.evenkeel.engine.storage.RocksItemStore;
@@ -23,7 +26,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.SortedMap;
@@ -133,6 +138,31 @@ final class DumpedReplicas {
         new RangeReader(holders, sink, problems).read(part, 0);
       }
       from = to;
+    }
+  }
+
+  /// Fails if two catalogues have different tables under one ID, because their items would be
+  /// mixed.
+  void requireOneHistory() throws IOException, CommandException {
+    Map<Long, Table> known = new HashMap<>();
+    for (Replica replica : of(SystemPartition.ID)) {
+      List<BinaryItem> items = new ArrayList<>();
+      Set<String> problems = new TreeSet<>();
+      StoredKeys.Range all = PartitionKeys.items(replica.state.partition());
+      new RangeReader(List.of(replica), items::add, problems)
+          .read(new KeyRange(all.from(), all.to()), 0);
+      for (Table table :
+          problems.isEmpty() ? new SystemTableSnapshot(items).tables() : List.<Table>of()) {
+        Table other = known.computeIfAbsent(table.id(), _ -> table);
+        if (!other.identity().uuid().equals(table.identity().uuid())) {
+          throw CommandException.failure(
+              "the directories come from copies of a cluster that have run separately: one has the table "
+                  + table.name()
+                  + " in place of "
+                  + other.name()
+                  + "; dump each copy on its own");
+        }
+      }
     }
   }
 
