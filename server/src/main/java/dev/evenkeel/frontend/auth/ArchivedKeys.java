@@ -19,11 +19,16 @@ public final class ArchivedKeys {
   private static final System.Logger LOG = System.getLogger(ArchivedKeys.class.getName());
   private static final int NAME_DIGITS = 16;
 
+  /// Unchanged keys are read back at every this many calls of [#save].
+  private static final int SAVES_PER_CHECK = 30;
+
   private final AccessKeys keys;
   private final ObjectStore archive;
 
   /// The keys last archived. Accessed only by [#save].
   private KeyRing saved = KeyRing.NONE;
+
+  private long saves;
 
   /// Whether [#restoreOwn] has failed, so that [#save] must retry it.
   private volatile boolean isRestorePending;
@@ -33,26 +38,34 @@ public final class ArchivedKeys {
     this.archive = archive;
   }
 
-  /// Archives the keys if they have changed. Call this periodically.
+  /// Archives the keys if they have changed, or if the archive has lost them. Call this every
+  /// second.
   public void save() throws IOException {
     if (isRestorePending) {
       keys.merge(readArchived(keys.masterKey()).toString());
       isRestorePending = false;
     }
     KeyRing ring = keys.ring();
-    if (ring.equals(saved)) {
+    if (ring.equals(KeyRing.NONE) || (ring.equals(saved) && ++saves % SAVES_PER_CHECK != 0)) {
       return;
     }
     byte[] master = keys.masterKey();
-    SecretBox.Sealed sealed =
-        box(master).seal(ring.merge(readArchived(master)).toString(), objectName(master));
+    KeyRing archived = readArchived(master);
+    KeyRing merged = ring.merge(archived);
+    if (!merged.equals(archived)) {
+      write(merged, master);
+    }
+    saved = ring;
+  }
+
+  private void write(KeyRing ring, byte[] master) throws IOException {
+    SecretBox.Sealed sealed = box(master).seal(ring.toString(), objectName(master));
     archive.put(
         objectName(master),
         ByteBuffer.allocate(sealed.nonce().length + sealed.text().length)
             .put(sealed.nonce())
             .put(sealed.text())
             .array());
-    saved = ring;
   }
 
   /// Imports the keys that another node archived.

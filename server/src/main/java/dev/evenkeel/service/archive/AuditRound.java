@@ -84,8 +84,12 @@ final class AuditRound {
 
   /// A table, and the earliest time to which it must be restorable.
   ///
-  /// @param isLive whether its partitions still exist
-  private record Promise(String name, Partitioning table, long sinceMicros, boolean isLive) {}
+  /// @param deletedMicros 0 while its partitions exist
+  private record Promise(String name, Partitioning table, long sinceMicros, long deletedMicros) {
+    boolean isLive() {
+      return deletedMicros == 0;
+    }
+  }
 
   private Map<Long, Promise> promises() {
     long now = context.time().wallMillis();
@@ -96,11 +100,13 @@ final class AuditRound {
     List<Promise> all = new ArrayList<>();
     context.covered().tables().stream()
         .filter(table -> table.restoreState() == null)
-        .forEach(table -> all.add(promise(table, now, cutoff, true)));
+        .forEach(table -> all.add(promise(table, now, cutoff, 0)));
     for (Backup backup : context.backups().all()) {
       if (backup.hasLog() && context.catalogue().owner(backup.table().id()) == null) {
-        Promise promise = promise(backup.table(), now, now, false);
-        if (promise.sinceMicros < TimeUnit.MILLISECONDS.toMicros(backup.createdMillis())) {
+        Promise promise =
+            promise(
+                backup.table(), now, now, TimeUnit.MILLISECONDS.toMicros(backup.createdMillis()));
+        if (promise.sinceMicros < promise.deletedMicros) {
           all.add(promise);
         }
       }
@@ -108,28 +114,25 @@ final class AuditRound {
     if (context.options().archivesAll()) {
       all.add(
           new Promise(
-              "the catalogue",
-              ArchiveContext.SYSTEM,
-              TimeUnit.MILLISECONDS.toMicros(cutoff),
-              true));
+              "the catalogue", ArchiveContext.SYSTEM, TimeUnit.MILLISECONDS.toMicros(cutoff), 0));
     }
     all.stream()
         .mapToLong(Promise::sinceMicros)
         .min()
         .ifPresent(
-            since -> all.add(new Promise("the transaction ledger", context.ledger(), since, true)));
+            since -> all.add(new Promise("the transaction ledger", context.ledger(), since, 0)));
     return all.stream()
         .collect(Collectors.toMap(each -> each.table.table(), each -> each, (one, _) -> one));
   }
 
-  private static Promise promise(Table table, long now, long cutoff, boolean isLive) {
+  private static Promise promise(Table table, long now, long cutoff, long deletedMicros) {
     TableSettings.@Nullable Recovery recovery = table.settings().recovery();
     long since = recovery == null ? cutoff : Math.min(cutoff, recovery.earliestMillis(now));
     return new Promise(
         "table " + table.name(),
         table.schema().partitioning(),
         TimeUnit.MILLISECONDS.toMicros(since),
-        isLive);
+        deletedMicros);
   }
 
   /// Whether everything has been checked, and every finding reported.
@@ -241,6 +244,13 @@ final class AuditRound {
           .filter(gap -> gap.slot() > 0 || clockGaps.stream().noneMatch(gap::isWithin))
           .forEach(gap -> list("known gap in " + promise.name + ": " + gap.describe()));
     }
+    if (promise.deletedMicros > since
+        && !promise.table.groups().stream().map(coverage::gaps).allMatch(Gap::isIntactEnd)) {
+      list(
+          "known gap in the deleted "
+              + promise.name
+              + ": its last writes cannot be restored from the log");
+    }
     if (promise.table.table() == context.ledger().table()) {
       clockGaps.stream()
           .filter(gap -> gap.to() > since)
@@ -258,7 +268,7 @@ final class AuditRound {
     return promise.name
         + " cannot be restored to times from "
         + time(from)
-        + (to != Gap.OPEN ? " to " + time(to) : promise.isLive ? " to its next snapshot" : " on")
+        + (to != Gap.OPEN ? " to " + time(to) : promise.isLive() ? " to its next snapshot" : " on")
         + "; partition "
         + first.gap().group()
         + ": "
@@ -271,7 +281,7 @@ final class AuditRound {
 
   /// Records the gap, or has the group's leader record it and end it with a snapshot.
   private void repair(RegionArchive archive, Promise promise, Gap gap) throws IOException {
-    if (gap.to() != Gap.OPEN || !promise.isLive || !promise.table.has(gap.group())) {
+    if (gap.to() != Gap.OPEN || !promise.isLive() || !promise.table.has(gap.group())) {
       gap.write(archive);
       return;
     }

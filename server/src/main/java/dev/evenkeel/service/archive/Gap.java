@@ -46,6 +46,13 @@ record Gap(long group, long slot, long from, long to) {
         .collect(Collectors.groupingBy(Gap::group));
   }
 
+  /// Whether a group's log reaches its end. An audit records damage as an earlier end.
+  static boolean isIntactEnd(List<Gap> gaps) {
+    List<Long> ends =
+        gaps.stream().filter(gap -> gap.to == OPEN).map(Gap::slot).distinct().toList();
+    return ends.size() == 1 && ends.getFirst() > 0;
+  }
+
   /// Joins those of a group's gaps that overlap. Each node records a clock's step separately.
   static List<Gap> merged(List<Gap> gaps) {
     List<Gap> merged = new ArrayList<>();

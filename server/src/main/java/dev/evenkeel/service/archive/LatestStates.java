@@ -56,8 +56,7 @@ public record LatestStates(
     long micros = 0;
     for (long group : table.schema().partitioning().groups()) {
       List<Gap> found = ends.getOrDefault(group, List.of());
-      // An audit records damage as an earlier end.
-      if (found.stream().map(Gap::slot).distinct().count() != 1 || found.getFirst().slot() == 0) {
+      if (!Gap.isIntactEnd(found)) {
         return null;
       }
       slots.put(group, found.getFirst().slot());

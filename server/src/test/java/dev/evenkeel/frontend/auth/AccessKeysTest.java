@@ -138,6 +138,25 @@ class AccessKeysTest {
   }
 
   @Test
+  void keysThatTheArchiveHasLostAreArchivedAgain() throws IOException {
+    ObservedObjects archive = new ObservedObjects();
+    AccessKeys keys = AccessKeys.open(directory, CLOCK);
+    AccessKey key = keys.add();
+    ArchivedKeys archived = new ArchivedKeys(keys, archive);
+    archived.save();
+    archive.flip(archive.names("keys/").getFirst());
+
+    for (int second = 0; second < 100; second++) {
+      archived.save();
+    }
+
+    AccessKeys found = AccessKeys.open(data.resolve("new"), CLOCK);
+    new ArchivedKeys(found, archive).restore(directory.resolve("master.key"));
+    assertThat(found.list()).containsExactly(key);
+    assertThat(archive.puts).isEqualTo(2);
+  }
+
+  @Test
   void aNewNodeWithTheSameMasterKeyErasesNoArchivedKeys() throws IOException {
     MemoryObjectStore archive = new MemoryObjectStore();
     AccessKeys lost = AccessKeys.open(directory, CLOCK);

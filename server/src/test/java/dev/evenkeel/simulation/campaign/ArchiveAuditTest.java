@@ -104,6 +104,25 @@ class ArchiveAuditTest {
     assertThat(status).contains("known gap in table tab");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"/log/0000000000000003/", "/gaps/"})
+  void theLostEndOfADeletedTableStaysReported(String directory) {
+    region.put("second", 10);
+    calls.call("DeleteTable", "{\"TableName\":\"tab\"}");
+    calls.await(() ->
+        calls
+            .once("DescribeTable", "{\"TableName\":\"tab\"}")
+            .error()
+            .equals("ResourceNotFoundException"));
+    calls.sleep(5 * SECOND);
+    assertThat(region.verify()).contains(CLEAN);
+
+    archive.objects.delete(archive.names(directory));
+
+    assertThat(region.verify()).doesNotContain(CLEAN);
+    assertThat(region.verify()).contains("known gap in the deleted table tab");
+  }
+
   @Test
   void damagedBatchIsExcludedFromTheRecoveryWindow() {
     region.put("second", 10);
