@@ -77,8 +77,9 @@ public final class ShardReader<R> {
       position = new Position.Finished();
       return List.of();
     }
-    if (position instanceof Position.Oldest
-        && source.position(iterator) instanceof Position exact) {
+    @Nullable Position exact =
+        position instanceof Position.Oldest ? source.position(iterator) : null;
+    if (exact != null) {
       // Once this position is stored, no record can be trimmed unnoticed.
       position = exact;
       return List.of();

@@ -71,7 +71,10 @@ public record Cutover(
 
   private Migration back() {
     return new Migration(
-        migration.target(), migration.source(), migration.readUnits(), migration.reporter());
+        /* source= */ migration.target(),
+        /* target= */ migration.source(),
+        migration.readUnits(),
+        migration.reporter());
   }
 
   private MigrationState takeOver(StateDirectory directory)

@@ -26,7 +26,7 @@ final class CheckedTriggers {
   /// The value that each event ID has come with. A function's memory survives any procedure.
   private final Map<String, String> events = new TreeMap<>();
 
-  private @Nullable String reusedEventId;
+  private String reusedEventId = "";
   private int calls;
 
   /// Whether the operator has not enabled any trigger since the cluster began or was copied.
@@ -151,6 +151,6 @@ final class CheckedTriggers {
         }
       }
     });
-    Guarantee.TRIGGERED.require(reusedEventId == null, "two changes have the ID", reusedEventId);
+    Guarantee.TRIGGERED.require(reusedEventId.isEmpty(), "two changes have the ID", reusedEventId);
   }
 }
