@@ -21,6 +21,7 @@ import dev.evenkeel.frontend.http.NodeState;
 import dev.evenkeel.frontend.http.Starting;
 import dev.evenkeel.frontend.iam.Iam;
 import dev.evenkeel.node.diagnostics.Diagnostics;
+import dev.evenkeel.node.directory.CloneGuard;
 import dev.evenkeel.node.directory.DataDirectory;
 import dev.evenkeel.node.directory.PendingRestore;
 import dev.evenkeel.node.topology.MultiProcessTopology;
@@ -160,6 +161,9 @@ final class Node implements Launcher.Running {
     @Nullable DataDirectory locked =
         settings.usesDisk() ? lifecycle.add(DataDirectory.open(settings.dataDirectory())) : null;
     Path directory = locked == null ? settings.dataDirectory().toAbsolutePath() : locked.path();
+    if (locked != null) {
+      new CloneGuard(locked).check(settings);
+    }
     MemberSettings member = settings.member();
     AccessRules access = AccessRules.check(settings, bind.getAddress(), keyDirectory(directory));
     @Nullable ServerTls files = settings.tls();

@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 /// evenkeel.format   the cluster version that a release must support to open the directory;
 ///                   releases before version 3 know only format 1
 /// cluster           the [ClusterIdentity]: its stage and ID; missing before version 3
+/// place             see [CloneGuard]
 /// restore-request   see [PendingRestore]
 /// reset             present while a reset deletes the data
 /// ```
