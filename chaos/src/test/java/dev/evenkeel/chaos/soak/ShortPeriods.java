@@ -31,6 +31,7 @@ final class ShortPeriods {
       control/alarm/CanaryRules | Duration.ofDays(1) | DAY
       control/availability/LiveReports | Duration.ofDays(1) | DAY
       data/model/Backup | Duration.ofDays(35) | DAY
+      data/model/TableSettings | days * DAY_MILLIS | DAY.toMillis()
       data/model/TableStreams | Duration.ofHours(24) | DAY
       data/stream/ShardReader | minusHours(1) | minusMinutes(1)
       replication/storagenode/SpaceReclaimer | Duration.ofMinutes(10) | MINUTE
