@@ -103,8 +103,9 @@ public final class NodeLauncher implements Launcher {
     try (Lifecycle lifecycle = new Lifecycle()) {
       ObjectStore archive = Objects.requireNonNull(ArchiveWiring.open(settings, lifecycle));
       ArchivedKeys archived = new ArchivedKeys(accessKeys(settings), archive);
-      archived.restoreOwn();
-      if (masterKey != null) {
+      if (masterKey == null) {
+        archived.restoreOwn();
+      } else {
         archived.restore(masterKey);
       }
     } catch (IOException e) {

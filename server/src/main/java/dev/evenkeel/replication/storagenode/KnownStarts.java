@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /// The files that expose an old copy of a data directory. Methods block.
 ///
@@ -25,16 +26,8 @@ public record KnownStarts(Disk disk) {
   private static final String NAME = "starts";
 
   /// Returns nothing if the file is missing or damaged.
-  public List<Hello.Sender> read(String region) throws IOException {
-    if (!disk.exists(NAME)) {
-      return List.of();
-    }
-    String text;
-    try (Disk.File file = disk.open(NAME)) {
-      ByteBuffer bytes = ByteBuffer.allocate(Math.toIntExact(file.size()));
-      file.read(0, bytes);
-      text = new String(bytes.array(), UTF_8);
-    }
+  public List<Hello.Sender> read(String region) {
+    String text = text();
     String lines = text.substring(0, text.lastIndexOf('\n') + 1);
     if (!text.equals(withChecksum(lines))) {
       return List.of();
@@ -44,6 +37,19 @@ public record KnownStarts(Disk disk) {
         .map(line -> Stream.of(line.split(" ")).mapToLong(Long::parseLong).toArray())
         .map(fields -> new Hello.Sender(region, fields[0], fields[1], fields[2], false))
         .toList();
+  }
+
+  private String text() {
+    try (Disk.@Nullable File file = disk.exists(NAME) ? disk.open(NAME) : null) {
+      if (file == null) {
+        return "";
+      }
+      ByteBuffer bytes = ByteBuffer.allocate(Math.toIntExact(file.size()));
+      file.read(0, bytes);
+      return new String(bytes.array(), UTF_8);
+    } catch (IOException _) {
+      return "";
+    }
   }
 
   public void write(List<Hello.Sender> starts) throws IOException {
