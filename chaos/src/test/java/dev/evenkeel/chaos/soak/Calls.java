@@ -71,12 +71,14 @@ final class Calls {
   /// Repeats an attempt until its result is accepted, and returns that result.
   static <T> T until(Callable<T> attempt, Predicate<T> isAccepted) throws Exception {
     long start = System.nanoTime();
-    T result;
-    while (!isAccepted.test(result = attempt.call())) {
+    while (true) {
+      T result = attempt.call();
+      if (isAccepted.test(result)) {
+        return result;
+      }
       Guarantee.JOBS_END.require(System.nanoTime() - start < LIMIT.toNanos(), result);
       Thread.sleep(RETRY_DELAY);
     }
-    return result;
   }
 
   Target anyNode() {
