@@ -4,6 +4,7 @@ import dev.evenkeel.guarantees.Guarantee;
 import dev.evenkeel.node.AccessClient;
 import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.cluster.Member;
+import java.io.IOException;
 import java.net.URI;
 import java.util.Map;
 import java.util.Optional;
@@ -117,7 +118,10 @@ record Churn(Region region, Region peer) {
   private static Optional<AccessClient.Result> send(Supplier<AccessClient.Result> request) {
     try {
       return Optional.of(request.get());
-    } catch (RuntimeException e) {
+    } catch (AssertionError e) {
+      if (!(e.getCause() instanceof IOException)) {
+        throw e;
+      }
       return Optional.empty();
     }
   }
