@@ -10,6 +10,8 @@ import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.task.Backoff;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -96,12 +98,23 @@ public final class RecoveryWindowCache {
     await(
         READ_TIMEOUT,
         coverage -> {
-          RecoveryWindow window = coverage.window(table.schema().partitioning(), ledger.get());
+          RecoveryWindow window =
+              inTimeline(coverage.window(table.schema().partitioning(), ledger.get()));
           cache.put(table.id(), window);
           return window.latest() >= earliest;
         });
     RecoveryWindow window = cache.getOrDefault(table.id(), RecoveryWindow.NONE);
     return window.latest() >= earliest ? window : RecoveryWindow.NONE;
+  }
+
+  /// A copy may still have the log of earlier times, but clients saw another history then.
+  private RecoveryWindow inTimeline(RecoveryWindow window) {
+    long since = records.timeline().sinceMicros();
+    List<RecoveryWindow.Span> gaps = new ArrayList<>(window.gaps());
+    if (since > 0) {
+      gaps.add(new RecoveryWindow.Span(0, since));
+    }
+    return new RecoveryWindow(window.latest(), gaps);
   }
 
   /// Waits for the end of a deleted table's log to be archived. The last seconds before a deletion

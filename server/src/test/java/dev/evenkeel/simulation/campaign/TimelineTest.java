@@ -34,6 +34,7 @@ class TimelineTest {
     original.put("abandoned", 50);
     // The latest restorable time trails the archive by the ledger's lookahead and the clock skew.
     original.calls.sleep(2 * SECOND);
+    long undone = original.now();
     String abandoned = original.calls.scan("tab");
     String timeline =
         original
@@ -48,6 +49,11 @@ class TimelineTest {
 
     copy.assertRestoresLatest("restored");
     copy.awaitStatus("history that this cluster did not write");
+    assertThat(
+            copy.calls
+                .once("RestoreTableToPointInTime", RegionCalls.asOf("tab", "undone", undone))
+                .error())
+        .isEqualTo("InvalidRestoreTimeException");
     assertThat(copy.faults("timeline")).isEqualTo(1);
     assertThat(copy.faults("mismatch")).isZero();
     assertThat(copy.verify()).contains("\"findings\":[]");
