@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.data.monitoring.Alarm;
 import dev.evenkeel.data.monitoring.AlarmKind;
+import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
+import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.tools.gameday.disk.CrashLoss;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -194,34 +196,35 @@ class AlarmsTest {
   @Tag("slow")
   @Tag("long")
   void normalOperationPagesNobody() {
-    observed.calls.call(
+    ZonedRegion region = new ZonedRegion(new Simulator(1), 3);
+    // Without a time server, simulated clocks drift apart, and a restart can set the median back.
+    region.clockError(0);
+    ObservedRegion normal = new ObservedRegion(region, false);
+    normal.calls.call(
         "TagResource",
         """
         {"ResourceArn":"arn:aws:dynamodb:local:000000000000:table/orders",
          "Tags":[{"Key":"evenkeel:throttle","Value":"0.2"}]}\
         """);
-    observed.load(SECOND, List.copyOf(observed.region.nodes()));
+    normal.load(SECOND, List.copyOf(normal.region.nodes()));
     long restarts = 0;
     for (int hour = 0; hour < Integer.getInteger("alarms.hours", 1); hour++) {
       System.out.println("hour " + hour);
       if (hour % 6 == 0) {
-        observed.calls.call("SplitPartition", "{\"TableName\":\"orders\"}");
-        for (ZonedNode process : observed.region.nodes()) {
+        normal.calls.call("SplitPartition", "{\"TableName\":\"orders\"}");
+        for (ZonedNode process : normal.region.nodes()) {
           process.restartGracefully((4 + 9 * (restarts++ % 7)) * SECOND);
-          observed.sleep(2 * MINUTE);
+          normal.sleep(2 * MINUTE);
         }
       }
-      observed.sleep(60 * MINUTE);
-      assertThat(observed.delivered)
+      normal.sleep(60 * MINUTE);
+      assertThat(normal.delivered)
           .as("hour %d", hour)
           .noneMatch(alarm -> alarm.symptom().severity().equals("page"));
     }
-    assertThat(observed.availability(ObservedRegion.TABLE).toString())
+    assertThat(normal.availability(ObservedRegion.TABLE).toString())
         .containsPattern("Throttling|ThroughputExceeded");
-    // Simulated clocks are never synchronized, so their skew is real.
-    assertThat(observed.delivered)
-        .as("tickets")
-        .allMatch(alarm -> alarm.symptom().is(AlarmKind.CLOCK_SKEW));
+    assertThat(normal.delivered).as("tickets").isEmpty();
   }
 
   @Test
