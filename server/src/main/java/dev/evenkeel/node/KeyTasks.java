@@ -2,6 +2,7 @@ package dev.evenkeel.node;
 
 import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.config.Settings;
+import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.frontend.auth.AccessKeys;
 import dev.evenkeel.frontend.auth.ArchivedKeys;
 import dev.evenkeel.node.topology.Topology;
@@ -10,6 +11,7 @@ import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.TaskRunner;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// The background tasks that audit, reload and archive a node's access keys.
@@ -38,6 +40,19 @@ record KeyTasks(Settings settings, AccessKeys accessKeys, Topology topology, Dat
           "cannot check the archive for removed access keys, will retry: " + e.getMessage());
     }
     return archived;
+  }
+
+  /// Call this before serving, because restored or recovered keys may have missed a removal.
+  void applyRecordedRemovals() {
+    try {
+      if (accessKeys.shareRemovals(_ -> database.iam().store().addRemovedKeys(Map.of()))) {
+        topology.keysChanged();
+      }
+    } catch (IOException | ApiException e) {
+      LOGGER.log(
+          System.Logger.Level.WARNING,
+          "cannot apply the recorded removals of access keys, will retry: " + e.getMessage());
+    }
   }
 
   void start(TaskRunner runner, @Nullable ArchivedKeys archived) {

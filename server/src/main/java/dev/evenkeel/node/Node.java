@@ -164,6 +164,7 @@ final class Node implements Launcher.Running {
     if (locked != null) {
       new CloneGuard(locked).check(settings);
     }
+    @Nullable PendingRestore pending = locked == null ? null : PendingRestore.read(locked);
     MemberSettings member = settings.member();
     AccessRules access = AccessRules.check(settings, bind.getAddress(), keyDirectory(directory));
     @Nullable ServerTls files = settings.tls();
@@ -219,12 +220,14 @@ final class Node implements Launcher.Running {
             new PeerGate(database.globalTables(), time, neighbours));
     boolean warmsUp = member != null && database.monitoring().needsWarmUp();
     database.nodes().peers().setWarmingUp(warmsUp);
-    begunRestore = locked == null ? null : new PendingRestore(locked).complete(this::restore);
+    begunRestore = pending == null ? null : pending.complete(this::restore);
+    KeyTasks keyTasks = new KeyTasks(settings, accessKeys, topology, database);
+    keyTasks.applyRecordedRemovals();
     loadInitialTables(database);
     serve(started, early, bind, locked == null ? null : directory);
     database.announceServing();
     watch.started();
-    new KeyTasks(settings, accessKeys, topology, database).start(runner, archivedKeys);
+    keyTasks.start(runner, archivedKeys);
     MonitoringWiring monitoring = startMonitoring(database, environment, runner);
     if (objects instanceof S3ObjectStore bucket) {
       environment.tasks().fork("archive-check", () -> ArchiveWiring.probe(bucket, environment));

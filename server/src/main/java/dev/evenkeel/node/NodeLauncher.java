@@ -91,23 +91,25 @@ public final class NodeLauncher implements Launcher {
   }
 
   @Override
-  public void prepareRestore(Settings settings, String region, @Nullable Instant at)
+  public void prepareRestore(
+      Settings settings, @Nullable Path masterKey, String region, @Nullable Instant at)
       throws CommandException {
     if (settings.usesDisk() && settings.regions().isEmpty()) {
-      PendingRestore.request(settings.dataDirectory(), region, at);
+      PendingRestore.request(
+          settings.dataDirectory(), region, at, () -> restoreKeys(settings, masterKey));
+    } else if (masterKey != null || settings.usesDisk()) {
+      restoreKeys(settings, masterKey);
     }
   }
 
-  @Override
-  public void restoreKeys(Settings settings, @Nullable Path masterKey) throws CommandException {
+  private void restoreKeys(Settings settings, @Nullable Path masterKey) throws CommandException {
     try (Lifecycle lifecycle = new Lifecycle()) {
       ObjectStore archive = Objects.requireNonNull(ArchiveWiring.open(settings, lifecycle));
       ArchivedKeys archived = new ArchivedKeys(accessKeys(settings), archive);
-      if (masterKey == null) {
-        archived.restoreOwn();
-      } else {
+      if (masterKey != null) {
         archived.restore(masterKey);
       }
+      archived.restoreOwn();
     } catch (IOException e) {
       throw CommandException.failure("the access keys cannot be restored: " + e.getMessage());
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.evenkeel.config.CommandException;
+import dev.evenkeel.config.Settings;
 import dev.evenkeel.config.SettingsFixture;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ class PendingRestoreTest {
 
   private Path prepare(String region) throws CommandException {
     Path data = directory.resolve("new");
-    new NodeLauncher().prepareRestore(SettingsFixture.of(data, archive()), region, null);
+    new NodeLauncher().prepareRestore(SettingsFixture.of(data, archive()), null, region, null);
     return data;
   }
 
@@ -50,6 +51,19 @@ class PendingRestoreTest {
           .contains("written")
           .doesNotContain("seed");
     }
+  }
+
+  @Test
+  void aRestoreWhoseKeysFailNeverLeavesAnEmptyServer() throws Exception {
+    Path data = directory.resolve("new");
+    Settings settings = SettingsFixture.of(data, archive());
+    assertThatThrownBy(
+            () -> new NodeLauncher().prepareRestore(settings, data.resolve("typo"), "", null))
+        .hasMessageContaining("typo is not a readable file");
+
+    assertThatThrownBy(() -> new KeyedNode(data, archive()))
+        .hasMessageContainingAll(
+            "stopped before it could begin", "'evenkeel restore region' again");
   }
 
   @Test

@@ -216,6 +216,10 @@ public final class AccessKeys {
     } catch (IllegalArgumentException e) {
       throw new IOException("received access keys in an unsupported format", e);
     }
+    return merge(remote).toString();
+  }
+
+  private KeyRing merge(KeyRing remote) throws IOException {
     lock.lock();
     try {
       if (!ring.merge(remote).equals(ring)) {
@@ -223,7 +227,7 @@ public final class AccessKeys {
         unsaved = unsaved.merge(remote);
         save();
       }
-      return ring.toString();
+      return ring;
     } finally {
       lock.unlock();
     }
@@ -237,8 +241,7 @@ public final class AccessKeys {
     if (before.equals(KeyRing.NONE)) {
       return false;
     }
-    merge(KeyRing.ofRemovals(store.apply(before.removals())).toString());
-    return !ring.equals(before);
+    return !merge(KeyRing.ofRemovals(store.apply(before.removals()))).equals(before);
   }
 
   /// Stores the changes that [#merge] could not store. Blocks on disk I/O.

@@ -6,17 +6,26 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The request of `evenkeel restore region`, from before the first start until the catalogue has
 /// all tables to restore. A node completes it before it serves clients.
 ///
 /// ```
-/// restore-request = time in epoch ms, or "latest" ‖ " " ‖ region ID, which may be empty
+/// restore-request = "keys", until the access keys are restored
+///                 | time in epoch ms, or "latest" ‖ " " ‖ region ID, which may be empty
 /// ```
-public record PendingRestore(DataDirectory directory) {
+public record PendingRestore(Path file, String region, @Nullable Instant at) {
   private static final String NAME = "restore-request";
+  private static final String KEYS = "keys";
   private static final String LATEST = "latest";
+
+  /// Restores the access keys.
+  @FunctionalInterface
+  public interface KeyRestorer {
+    void restore() throws CommandException;
+  }
 
   /// Starts restoring the tables, and describes that.
   @FunctionalInterface
@@ -24,41 +33,62 @@ public record PendingRestore(DataDirectory directory) {
     String restore(String region, @Nullable Instant at) throws CommandException;
   }
 
-  /// Stores the request, unless the directory has run without one.
-  public static void request(Path path, String region, @Nullable Instant at)
+  /// Restores the keys and stores the request. A directory that has run without a request gets only
+  /// the keys.
+  public static void request(Path path, String region, @Nullable Instant at, KeyRestorer keys)
       throws CommandException {
-    if (DataDirectory.isNew(path) || Files.exists(path.resolve(NAME))) {
-      try (DataDirectory directory = DataDirectory.open(path)) {
-        String time = at == null ? LATEST : Long.toString(at.toEpochMilli());
-        DataDirectory.write(directory.path(), NAME, time + " " + region);
-      } catch (IOException e) {
-        throw CommandException.failure("cannot write to " + path + ": " + e.getMessage());
-      }
+    if (!DataDirectory.isNew(path) && !Files.exists(path.resolve(NAME))) {
+      keys.restore();
+      return;
+    }
+    try (DataDirectory directory = DataDirectory.open(path)) {
+      DataDirectory.write(directory.path(), NAME, KEYS);
+      keys.restore();
+      String time = at == null ? LATEST : Long.toString(at.toEpochMilli());
+      DataDirectory.write(directory.path(), NAME, time + " " + region);
+    } catch (IOException e) {
+      throw CommandException.failure("cannot write to " + path + ": " + e.getMessage());
     }
   }
 
-  /// Returns the description of the restore, or null if none was requested.
-  public @Nullable String complete(Restorer restorer) throws IOException, CommandException {
+  /// Returns null if no restore is pending.
+  ///
+  /// @throws CommandException if the request is incomplete
+  public static @Nullable PendingRestore read(DataDirectory directory)
+      throws IOException, CommandException {
     Path file = directory.path().resolve(NAME);
     if (!Files.exists(file)) {
       return null;
     }
     String[] request = (DataDirectory.read(file) + " ").split(" ", 2);
+    try {
+      return new PendingRestore(
+          file,
+          request[1].strip(),
+          request[0].equals(LATEST) ? null : Instant.ofEpochMilli(Long.parseLong(request[0])));
+    } catch (NumberFormatException _) {
+      throw failure(file, "a restore into this data directory stopped before it could begin");
+    }
+  }
+
+  /// Returns the description of the restore.
+  public String complete(Restorer restorer) throws IOException, CommandException {
     String description;
     try {
-      description =
-          restorer.restore(
-              request[1].strip(),
-              request[0].equals(LATEST) ? null : Instant.ofEpochMilli(Long.parseLong(request[0])));
-    } catch (CommandException | NumberFormatException e) {
-      throw CommandException.failure(
-          e.getMessage()
-              + "\nRun 'evenkeel restore region' again, or delete "
-              + file
-              + " to start without the restore.");
+      description = restorer.restore(region, at);
+    } catch (CommandException e) {
+      throw failure(file, String.valueOf(e.getMessage()));
     }
     Files.delete(file);
-    DurableDirectories.sync(directory.path());
+    DurableDirectories.sync(Objects.requireNonNull(file.getParent()));
     return description;
+  }
+
+  private static CommandException failure(Path file, String cause) {
+    return CommandException.failure(
+        cause
+            + "\nRun 'evenkeel restore region' again, or delete "
+            + file
+            + " to start without the restore.");
   }
 }

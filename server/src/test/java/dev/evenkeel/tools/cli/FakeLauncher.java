@@ -100,7 +100,9 @@ public final class FakeLauncher implements Launcher {
   }
 
   @Override
-  public void restoreKeys(Settings settings, @Nullable Path masterKey) throws CommandException {
+  public void prepareRestore(
+      Settings settings, @Nullable Path masterKey, String region, @Nullable Instant at)
+      throws CommandException {
     if (masterKey != null) {
       throw CommandException.failure("there is no archive");
     }

@@ -41,16 +41,15 @@ public interface Launcher {
   /// Fails if the data directory belongs to a cluster that has not enabled the feature yet.
   default void require(Feature feature, Settings settings) throws CommandException {}
 
-  /// Restores a lost node's access keys from the archive into the configured node.
+  /// Restores a lost node's access keys from the archive, and makes a new data directory begin this
+  /// restore before it serves clients, even after a crash. [Running#restore] then only describes
+  /// it.
   ///
-  /// @param masterKey a copy of the lost node's master key, or null to use this node's own
+  /// @param masterKey a copy of the lost node's master key, or null to use only this node's own
   /// @throws CommandException if the keys cannot be restored
-  void restoreKeys(Settings settings, @Nullable Path masterKey) throws CommandException;
-
-  /// Makes a new data directory begin this restore before it serves clients, even after a crash.
-  /// [Running#restore] then only describes it.
-  default void prepareRestore(Settings settings, String region, @Nullable Instant at)
-      throws CommandException {}
+  void prepareRestore(
+      Settings settings, @Nullable Path masterKey, String region, @Nullable Instant at)
+      throws CommandException;
 
   /// Reads the data directory of a stopped node for a recovery.
   Survivor survivor(Settings settings) throws IOException, CommandException;

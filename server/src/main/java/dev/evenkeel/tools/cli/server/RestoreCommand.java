@@ -90,10 +90,7 @@ public final class RestoreCommand {
             "--archive is required; pass the location of the lost cluster's archive");
       }
       @Nullable Instant time = source.time();
-      if (masterKey != null || settings.usesDisk()) {
-        nodes.restoreKeys(settings, masterKey);
-      }
-      nodes.prepareRestore(settings, source.region, time);
+      nodes.prepareRestore(settings, masterKey, source.region, time);
       return node -> node.restore(source.region, time) + "\n";
     }
   }
