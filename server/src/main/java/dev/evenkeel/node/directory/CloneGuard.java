@@ -1,7 +1,5 @@
 package dev.evenkeel.node.directory;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.evenkeel.cluster.message.Roster;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.MemberSettings;
@@ -20,27 +18,36 @@ import org.jspecify.annotations.Nullable;
 /// place = the node's address ‖ " " ‖ its archive, as of its last start
 /// ```
 public record CloneGuard(DataDirectory directory) {
+  private static final System.Logger LOGGER = System.getLogger(CloneGuard.class.getName());
   private static final String NAME = "place";
 
   /// @throws CommandException if the address and the archive have both changed, and the node would
   ///   connect to an address that its settings do not name
-  public void check(Settings settings) throws IOException, CommandException {
+  public void check(Settings settings) throws CommandException {
     @Nullable MemberSettings member = settings.member();
-    if (member == null) {
-      return;
+    try {
+      if (member != null) {
+        check(member, settings.isArchiveConfigured() ? settings.archive().toString() : "none");
+      }
+    } catch (IOException e) {
+      // A full disk must not keep the node from starting.
+      LOGGER.log(System.Logger.Level.WARNING, "cannot use the file '" + NAME + "': " + e);
     }
-    String address = member.self().host() + ":" + member.self().port();
-    String archive =
-        " " + (settings.isArchiveConfigured() ? settings.archive().toString() : "none");
+  }
+
+  private void check(MemberSettings member, String archive) throws IOException, CommandException {
+    MemberSettings.Peer self = member.self();
+    Roster.Location location = new Roster.Location(self.zone(), self.host(), self.port());
+    String address = location.address();
     Path file = directory.path().resolve(NAME);
-    String before = Files.exists(file) ? new String(Files.readAllBytes(file), UTF_8).strip() : "";
+    String before = Files.exists(file) ? DataDirectory.read(file) : "";
     SortedMap<Integer, Roster.Location> unnamed =
         new TreeMap<>(new RosterFile(directory.path()).read().nodes());
+    // An earlier release records a move only in the roster.
+    boolean hasMoved =
+        !before.startsWith(address + " ") && !location.equals(unnamed.get(member.number()));
     unnamed.keySet().removeAll(member.nodes().keySet());
-    if (before.contains(" ")
-        && !before.startsWith(address + " ")
-        && !before.endsWith(archive)
-        && !unnamed.isEmpty()) {
+    if (before.contains(" ") && hasMoved && !before.endsWith(" " + archive) && !unnamed.isEmpty()) {
       throw CommandException.failure(
           "this data directory last ran at another address and with another archive. If it is a clone, it would join"
               + " the original cluster at "
@@ -48,6 +55,6 @@ public record CloneGuard(DataDirectory directory) {
               + "; list all nodes of the clone with --nodes. If the node has only moved, delete "
               + file);
     }
-    DataDirectory.write(directory.path(), NAME, address + archive);
+    DataDirectory.write(directory.path(), NAME, address + " " + archive);
   }
 }

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.evenkeel.cluster.message.Roster;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.config.SettingsFixture;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,6 +41,34 @@ class CloneGuardTest {
         assertThat(String.valueOf(catchThrowable(() -> guard.check(next))))
             .contains(isRejected ? "would join the original cluster at 127.0.0.1:9002" : "null");
       }
+    }
+  }
+
+  @Test
+  void acceptsAMoveThatAnEarlierReleaseHasRecorded(@TempDir Path data) throws Exception {
+    try (DataDirectory directory = DataDirectory.open(data)) {
+      CloneGuard guard = new CloneGuard(directory);
+      guard.check(node(data, "zone=a join=127.0.0.1:9002 listen=127.0.0.1:9001 archive=file:/a"));
+      new RosterFile(data)
+          .write(
+              Roster.NONE
+                  .with(1, new Roster.Location("a", "127.0.0.1", 8_001))
+                  .with(2, new Roster.Location("b", "127.0.0.1", 9_002)));
+
+      guard.check(node(data, "zone=a join=127.0.0.1:9002 listen=127.0.0.1:8001 archive=file:/b"));
+
+      assertThat(data.resolve("place")).content().startsWith("127.0.0.1:8001 ");
+    }
+  }
+
+  @Test
+  void anUnwritableFileDoesNotStopTheNode(@TempDir Path data) throws Exception {
+    try (DataDirectory directory = DataDirectory.open(data)) {
+      Files.createDirectory(data.resolve("place.new"));
+
+      new CloneGuard(directory).check(node(data, "zone=a join=127.0.0.1:9002 listen=127.0.0.1:1"));
+
+      assertThat(data.resolve("place")).doesNotExist();
     }
   }
 
