@@ -53,12 +53,15 @@ final class StatusScreen {
         .limit(PROBLEMS_MAX)
         .forEach(problem -> lines.add("  - " + Responses.text(problem)));
     more(problems.size() - PROBLEMS_MAX, "--json shows all");
+    List<NodeStatus> nodes = optionalList("fleet", NodeStatus::parse);
     layout();
-    archive();
+    // Only a storage node knows whether there is an archive.
+    if (nodes.stream().anyMatch(node -> !node.isRouter() && !node.isUnreachable())) {
+      archive();
+    }
     scrub();
     globalTables();
     lines.add("");
-    List<NodeStatus> nodes = optionalList("fleet", NodeStatus::parse);
     lines.addAll((nodes.size() > NODES_MAX ? byZone(nodes) : NodesCommand.table(nodes)).lines());
     List<JobStatus> jobs =
         optionalList("jobs", JobStatus::parse).stream().filter(JobStatus::isActive).toList();
