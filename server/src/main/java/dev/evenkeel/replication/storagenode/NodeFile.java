@@ -108,18 +108,18 @@ public record NodeFile(
 
   /// Returns the identity in the file without changing it, or 0 if the file is missing or damaged.
   public static long identity(Disk disk) {
-    try {
-      return disk.exists(NAME) ? number(read(disk), "identity") : 0;
-    } catch (IOException _) {
-      return 0;
-    }
+    return peek(disk, "identity");
   }
 
   /// Returns the start count in the file without changing it, or 0 if the file is missing or
   /// damaged.
   public static long startCount(Disk disk) {
+    return peek(disk, "life");
+  }
+
+  private static long peek(Disk disk, String name) {
     try {
-      return disk.exists(NAME) ? number(read(disk), "life") : 0;
+      return disk.exists(NAME) ? number(read(disk), name) : 0;
     } catch (IOException _) {
       return 0;
     }

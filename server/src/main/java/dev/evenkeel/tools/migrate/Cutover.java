@@ -102,7 +102,7 @@ public record Cutover(
   private void disableOutdatedTtl() throws IOException, InterruptedException {
     String attribute = migration.target().ttlAttribute();
     if (!attribute.isEmpty() && !attribute.equals(migration.source().ttlAttribute())) {
-      migration.target().disableTtl(attribute);
+      migration.target().setTtl(attribute, false);
       migration
           .reporter()
           .print(
@@ -207,7 +207,7 @@ public record Cutover(
     }
     String ttlAttribute = migration.source().ttlAttribute();
     if (!ttlAttribute.isEmpty()) {
-      migration.target().enableTtl(ttlAttribute);
+      migration.target().setTtl(ttlAttribute, true);
     }
     migration.target().unmark();
     if (directory.tryLock(StateDirectory.Lock.FOLLOWER)) {

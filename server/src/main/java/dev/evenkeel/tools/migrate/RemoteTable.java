@@ -140,20 +140,12 @@ public record RemoteTable(Endpoint endpoint, String name) {
         : "";
   }
 
-  void enableTtl(String attribute) throws IOException, InterruptedException {
-    AttributeValue ttl = object("Enabled", true, "AttributeName", attribute);
+  void setTtl(String attribute, boolean isEnabled) throws IOException, InterruptedException {
+    AttributeValue ttl = object("Enabled", isEnabled, "AttributeName", attribute);
     change(
         "UpdateTimeToLive",
         object("TableName", name, "TimeToLiveSpecification", ttl),
-        () -> ttlAttribute().equals(attribute));
-  }
-
-  void disableTtl(String attribute) throws IOException, InterruptedException {
-    AttributeValue ttl = object("Enabled", false, "AttributeName", attribute);
-    change(
-        "UpdateTimeToLive",
-        object("TableName", name, "TimeToLiveSpecification", ttl),
-        () -> ttlAttribute().isEmpty());
+        () -> ttlAttribute().equals(isEnabled ? attribute : ""));
   }
 
   Map<String, String> tags() throws IOException, InterruptedException {
