@@ -61,6 +61,11 @@ record PartitionSnapshot(long micros, long slot, long id, @Nullable HashChain ch
     return written;
   }
 
+  /// Returns the time at which it was taken, or an earlier time in cluster version 2.
+  long takenMicros() {
+    return chain == null ? micros : Math.max(micros, id);
+  }
+
   private String text() {
     return chain == null
         ? ArchiveLayout.joined(micros, slot, id)

@@ -13,10 +13,12 @@ import dev.evenkeel.replication.replica.Replay;
 import dev.evenkeel.replication.replica.ReplicaState;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
@@ -73,18 +75,56 @@ public final class ReferenceReplicas {
       throws IOException {
     long requestedAt = context.environment().clock().monotonicNanos();
     rebuilding.lock();
-    try (ArchiveReader reader = context.readers().open(context.archive().region(), requestedAt)) {
+    try (ArchiveReader reader = open(requestedAt)) {
       progress.onRead(0);
-      long group = live.partition().group();
-      ArchivedHistory history = reader.history(group);
-      for (Optional<PartitionSnapshot> base : bases(reader, live, verifiedMicros)) {
-        @Nullable Source source = source(history, base.orElse(null), live.appliedSlot());
-        if (source != null) {
-          return rebuild(source, live.partition(), live.items().bytes(), progress, visitor);
+      Source source = oldestSource(reader, live, verifiedMicros);
+      return rebuild(source, live.partition(), live.items().bytes(), progress, visitor);
+    } finally {
+      rebuilding.unlock();
+    }
+  }
+
+  /// Whether [#rebuild] has to start from a snapshot that was taken after the last verification.
+  public boolean startsUnverified(ReplicaState live, long verifiedMicros) throws IOException {
+    try (ArchiveReader reader = open(context.environment().clock().monotonicNanos())) {
+      @Nullable PartitionSnapshot base = oldestSource(reader, live, verifiedMicros).snapshot;
+      return base != null && base.takenMicros() > verifiedMicros;
+    }
+  }
+
+  /// Compares each snapshot since the last verification with the log that leads to it. If one
+  /// differs, its times become a gap, and the locally led partition is archived again.
+  ///
+  /// @param digest returns equal values for equal partitions
+  /// @return whether a snapshot differs
+  public boolean replaceWrongSnapshots(
+      ReplicaState live, long verifiedMicros, Progress progress, Visitor<?> digest)
+      throws IOException {
+    Partition partition = live.partition();
+    long bytes = live.items().bytes();
+    rebuilding.lock();
+    try (ArchiveReader reader = open(context.environment().clock().monotonicNanos())) {
+      ArchivedHistory history = reader.history(partition.group());
+      List<Optional<PartitionSnapshot>> bases = bases(reader, live, verifiedMicros);
+      for (int i = 1; i < bases.size(); i++) {
+        PartitionSnapshot snapshot = bases.get(i).orElseThrow();
+        @Nullable Source log = source(history, bases.get(i - 1).orElse(null), snapshot.slot());
+        Source alone = new Source(history, snapshot, List.of(), snapshot.slot());
+        if (log != null
+            && !rebuild(log, partition, bytes, progress, digest)
+                .equals(rebuild(alone, partition, bytes, progress, digest))) {
+          faults.alarm(
+              ArchiveFaults.Kind.REHEARSAL,
+              "a snapshot of partition "
+                  + partition.group()
+                  + " was taken from a wrong replica; times from "
+                  + Instant.ofEpochSecond(TimeUnit.MICROSECONDS.toSeconds(snapshot.micros()))
+                  + " to its next snapshot cannot be restored");
+          restartFrom(live, snapshot.micros() - 1);
+          return true;
         }
       }
-      throw new IOException(
-          "the archive has no snapshot and log that lead to slot " + live.appliedSlot());
+      return false;
     } finally {
       rebuilding.unlock();
     }
@@ -98,7 +138,7 @@ public final class ReferenceReplicas {
     long requestedAt = context.environment().clock().monotonicNanos();
     long group = position.partition().group();
     rebuilding.lock();
-    try (ArchiveReader reader = context.readers().open(context.archive().region(), requestedAt)) {
+    try (ArchiveReader reader = open(requestedAt)) {
       Optional<PartitionSnapshot> base =
           reader.archive().group(group).snapshots().stream()
               .filter(snapshot -> snapshot.slot() <= position.slot())
@@ -112,6 +152,23 @@ public final class ReferenceReplicas {
     } finally {
       rebuilding.unlock();
     }
+  }
+
+  private ArchiveReader open(long asOfNanos) throws IOException {
+    return context.readers().open(context.archive().region(), asOfNanos);
+  }
+
+  private static Source oldestSource(ArchiveReader reader, ReplicaState live, long verifiedMicros)
+      throws IOException {
+    ArchivedHistory history = reader.history(live.partition().group());
+    for (Optional<PartitionSnapshot> base : bases(reader, live, verifiedMicros)) {
+      @Nullable Source source = source(history, base.orElse(null), live.appliedSlot());
+      if (source != null) {
+        return source;
+      }
+    }
+    throw new IOException(
+        "the archive has no snapshot and log that lead to slot " + live.appliedSlot());
   }
 
   /// Returns null if the log from the base to the slot is incomplete.
@@ -136,7 +193,7 @@ public final class ReferenceReplicas {
     }
     for (PartitionSnapshot snapshot : reader.archive().group(group).snapshots()) {
       if (snapshot.slot() >= lastGap && snapshot.slot() <= live.appliedSlot()) {
-        if (snapshot.micros() <= verifiedMicros) {
+        if (snapshot.takenMicros() <= verifiedMicros) {
           bases.clear();
         }
         bases.add(Optional.of(snapshot));
@@ -199,12 +256,14 @@ public final class ReferenceReplicas {
   /// Has a locally led partition archived again from its current data, so that later rebuilds and
   /// restores no longer depend on its earlier log. Does not block.
   public void restartFrom(ReplicaState live) {
+    restartFrom(live, live.newestCommit());
+  }
+
+  /// @param micros the last time that remains restorable before the new snapshot
+  private void restartFrom(ReplicaState live, long micros) {
     archiver.onMessage(
         context.localNodes().self(),
         new ArchiveMessage.Repair(
-            context.archive().region(),
-            live.partition().group(),
-            live.appliedSlot(),
-            live.newestCommit()));
+            context.archive().region(), live.partition().group(), live.appliedSlot(), micros));
   }
 }

@@ -4,6 +4,7 @@ import dev.evenkeel.cluster.message.ScrubMessage;
 import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.engine.storage.Cursor;
+import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.replication.partition.Correction;
 import dev.evenkeel.replication.replica.ArchivedLog;
 import dev.evenkeel.replication.replica.ReplicaState;
@@ -36,13 +37,23 @@ record ArchiveCheck(ScrubContext context, ReferenceReplicas references, ScrubJob
 
   /// Returns the digest of the reference replica at the slot of the live state.
   ScrubMessage.Digest digest(ReplicaState live) throws IOException {
-    return rebuild(
-        live,
-        (store, state) -> {
-          DigestBuilder digest = new DigestBuilder(state, DigestBuilder.ALL);
-          job.scan(store, PartitionKeys.everything(job.partition()), digest::add);
-          return digest.build();
-        });
+    return rebuild(live, this::digest);
+  }
+
+  private ScrubMessage.Digest digest(ItemStore store, ReplicaState state) throws IOException {
+    DigestBuilder digest = new DigestBuilder(state, DigestBuilder.ALL);
+    job.scan(store, PartitionKeys.everything(job.partition()), digest::add);
+    return digest.build();
+  }
+
+  /// See [ReferenceReplicas#startsUnverified].
+  boolean startsUnverified(ReplicaState live) throws IOException {
+    return references.startsUnverified(live, verifiedMicros());
+  }
+
+  /// See [ReferenceReplicas#replaceWrongSnapshots].
+  boolean replaceWrongSnapshots(ReplicaState live) throws IOException {
+    return references.replaceWrongSnapshots(live, verifiedMicros(), job::charge, this::digest);
   }
 
   /// Visits the keys in which the leader differs from the archive at a new digest entry.
@@ -103,8 +114,10 @@ record ArchiveCheck(ScrubContext context, ReferenceReplicas references, ScrubJob
         () -> log.released() >= live.appliedSlot(),
         references.delay(),
         "the archive is behind its log");
-    long verifiedMicros =
-        TimeUnit.MILLISECONDS.toMicros(context.store().verified().cached().archiveMillis());
-    return references.rebuild(live, verifiedMicros, job::charge, visitor);
+    return references.rebuild(live, verifiedMicros(), job::charge, visitor);
+  }
+
+  private long verifiedMicros() {
+    return TimeUnit.MILLISECONDS.toMicros(context.store().verified().cached().archiveMillis());
   }
 }

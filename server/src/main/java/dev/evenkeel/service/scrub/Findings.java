@@ -73,9 +73,19 @@ final class Findings {
         .ifPresent(finding -> context.store().add(finding.with(ScrubFinding.State.REPAIRING)));
   }
 
+  /// Whether replicas of the partition have been rebuilt, and not been verified since. Blocks.
+  boolean isRepairing(Partition partition) {
+    return find(ScrubFinding.Kind.REPLICA, ScrubFinding.State.REPAIRING, partition).isPresent();
+  }
+
   Optional<ScrubFinding> open(ScrubFinding.Kind kind, Partition partition) {
+    return find(kind, ScrubFinding.State.OPEN, partition);
+  }
+
+  private Optional<ScrubFinding> find(
+      ScrubFinding.Kind kind, ScrubFinding.State state, Partition partition) {
     return context.store().findings().read().stream()
-        .filter(each -> each.state() == ScrubFinding.State.OPEN)
+        .filter(each -> each.state() == state)
         .filter(each -> each.kind() == kind && each.group() == partition.group())
         .findFirst();
   }

@@ -19,6 +19,7 @@ import dev.evenkeel.platform.task.Parallel;
 import dev.evenkeel.replication.replica.ReplicaState;
 import dev.evenkeel.replication.replica.ScrubAccess;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -41,6 +42,9 @@ record ReplicaCheck(ScrubContext context, ScrubClient client, Findings findings)
   static final String ARCHIVED_COPY_GONE =
       "the archive no longer has a separate copy; keep a replica with '--from NODE', or restore an"
           + " earlier point in time";
+
+  private static final Report NEW_SNAPSHOT =
+      new Report(Outcome.REBUILDING, "a new snapshot is being archived", false);
 
   /// Occurs in the result of [#copies] if a replica equals the archive.
   private static final String EQUALS_ARCHIVE = " = archive";
@@ -104,13 +108,22 @@ record ReplicaCheck(ScrubContext context, ScrubClient client, Findings findings)
       throw new RebuildingException("one of its members is being replaced");
     }
     Round round = round(job, DigestBuilder.ALL);
+    boolean isRepairing = findings.isRepairing(job.partition());
+    if (request.source() != CheckReplicas.MAJORITY && !isRepairing && isOutdated(job, round)) {
+      return reportOpen(
+          job, round, reference(job, round), "has copies that have changed since the last finding");
+    }
     @Nullable Long majority = round.majority();
     if (majority == null || !round.differingFrom(round.of(majority)).isEmpty()) {
       return repairReplicas(job, round, request.source());
     }
-    @Nullable ArchiveCheck archive = request.withArchive() ? ArchiveCheck.of(context, job) : null;
+    @Nullable ArchiveCheck archive =
+        request.withArchive() || isRepairing ? ArchiveCheck.of(context, job) : null;
     if (archive != null && !Digests.areEqual(archive.digest(round.state), round.of(majority))) {
       return repairArchiveDifference(archive, round, request.source());
+    }
+    if (archive != null && isRepairing && archive.replaceWrongSnapshots(round.state)) {
+      return NEW_SNAPSHOT;
     }
     if (request.source() == CheckReplicas.ARCHIVE
         && (archive == null || findings.isOpen(ScrubFinding.Kind.ARCHIVE, job.partition()))) {
@@ -199,22 +212,12 @@ record ReplicaCheck(ScrubContext context, ScrubClient client, Findings findings)
         || (source == CheckReplicas.MAJORITY
             && reference != null
             && !Digests.areEqual(reference, round.of(right)))) {
-      long first = round.digests.firstKey();
-      List<String> keys =
-          narrow(job, round, first, round.differingFrom(round.of(first)).getFirst()).keys;
-      findings.report(
-          ScrubFinding.Kind.REPLICA,
-          ScrubFinding.State.OPEN,
-          job.partition(),
-          0,
+      return reportOpen(
+          job,
+          round,
+          reference,
           "has replicas that differ, and "
-              + (majority == null ? "no majority" : "the majority differs from the archive")
-              + " ("
-              + copies(round, reference)
-              + ")"
-              + advice(job),
-          keys);
-      return new Report(Outcome.DIFFERENT, "", reference != null);
+              + (majority == null ? "no majority" : "the majority differs from the archive"));
     }
     long self = job.node().self();
     // The leader goes last, because narrowing a difference needs its leadership.
@@ -228,6 +231,7 @@ record ReplicaCheck(ScrubContext context, ScrubClient client, Findings findings)
             round.state.appliedSlot(),
             new Bytes(difference.range.from()),
             new Bytes(difference.range.to()));
+    long verified = context.store().verified().cached().partitionsMillis();
     for (long node : wrong) {
       findings.report(
           ScrubFinding.Kind.REPLICA,
@@ -238,7 +242,9 @@ record ReplicaCheck(ScrubContext context, ScrubClient client, Findings findings)
               + NodeIdentity.node(node)
               + " at slot "
               + round.state.appliedSlot()
-              + ", which is rebuilt from the others",
+              + ", which is rebuilt from the others; reads, backups and exports"
+              + (verified == 0 ? "" : " since " + Instant.ofEpochSecond(verified / 1_000))
+              + " may have its items",
           difference.keys);
     }
     Report report = Report.EQUAL;
@@ -247,6 +253,40 @@ record ReplicaCheck(ScrubContext context, ScrubClient client, Findings findings)
           client.onMember(node, job.partition().group(), discard, Report.class, job::isAbandoned);
     }
     return report;
+  }
+
+  /// Whether the open finding shows other replicas as equal than are now. The replica that the
+  /// operator has chosen may have been rebuilt from a wrong one.
+  private boolean isOutdated(ScrubJob job, Round round) {
+    return findings
+        .open(ScrubFinding.Kind.REPLICA, job.partition())
+        .map(finding -> finding.message().replace(EQUALS_ARCHIVE, "").replace(", archive)", ")"))
+        .filter(shown -> !shown.contains("(" + copies(round, null) + ")"))
+        .isPresent();
+  }
+
+  /// Leaves the choice among the copies to the operator.
+  private Report reportOpen(ScrubJob job, Round round, @Nullable Digest reference, String problem)
+      throws IOException {
+    @Nullable ArchiveCheck archive = reference == null ? null : ArchiveCheck.of(context, job);
+    boolean isUnverified = archive != null && archive.startsUnverified(round.state);
+    long first = round.digests.firstKey();
+    List<Long> others = round.differingFrom(round.of(first));
+    findings.report(
+        ScrubFinding.Kind.REPLICA,
+        ScrubFinding.State.OPEN,
+        job.partition(),
+        0,
+        problem
+            + " ("
+            + copies(round, reference)
+            + ")"
+            + (isUnverified
+                ? "; the archive starts from a recent snapshot of one replica, and may share its fault"
+                : "")
+            + advice(job),
+        others.isEmpty() ? List.of() : narrow(job, round, first, others.getFirst()).keys);
+    return new Report(Outcome.DIFFERENT, "", reference != null);
   }
 
   /// Returns null if the archive has no opinion. A wrong replica must not keep serving just because
@@ -353,7 +393,7 @@ record ReplicaCheck(ScrubContext context, ScrubClient client, Findings findings)
     if (source != CheckReplicas.MAJORITY) {
       chosen(archive.job(), round, source, null);
       archive.references().restartFrom(round.state);
-      return new Report(Outcome.REBUILDING, "a new snapshot is being archived", false);
+      return NEW_SNAPSHOT;
     }
     List<String> keys = new ArrayList<>();
     archive.forEachDifference(

@@ -97,6 +97,65 @@ class ScrubTest {
     region.assertAllEqual();
   }
 
+  /// The snapshot is taken from the leader.
+  @ParameterizedTest
+  @CsvSource({"true, true", "true, false", "false, true"})
+  void snapshotOfAWrongReplicaIsNotRestored(boolean isLeader, boolean isWrittenSince)
+      throws IOException {
+    calls.recovery("tab", true);
+    region.scrub();
+    ZonedNode wrong = isLeader ? region.leader(table) : region.followers(table).getFirst();
+    set(wrong, item, null);
+    region.call("SnapshotArchive", "{}");
+    calls.sleep(3 * SECOND);
+    if (isWrittenSince) {
+      region.put("item-4", "second");
+    }
+
+    String status = region.scrub();
+
+    assertThat(findings(status)).containsExactly("replica resolved " + wrong.number());
+    region.call(
+        "RestoreTableToPointInTime",
+        "{'SourceTableName':'tab','TargetTableName':'copy','UseLatestRestorableTime':true}");
+    calls.awaitActive("copy");
+    assertThat(calls.scan("copy")).contains("item-3", "\"Count\":10");
+    assertThat(region.call("DescribeArchive", "{}").body().contains("from a wrong replica"))
+        .isEqualTo(isLeader);
+    assertThat(status).containsPattern("backups and exports since 20\\S+ may have");
+    region.assertAllEqual();
+  }
+
+  @Test
+  void findingSaysIfTheArchiveMayShareTheFaultOfAReplica() throws IOException {
+    region.scrub();
+    set(region.leader(table), item, null);
+    region.call("SplitPartition", "{'TableName':'tab'}");
+    calls.sleep(5 * SECOND);
+
+    assertThat(region.scrub()).contains(" = archive", "may share its fault");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"3", "archive"})
+  void choiceIsRejectedIfTheRightReplicaHasBeenReplaced(String source) throws IOException {
+    List<ZonedNode> nodes = region.storageNodes();
+    byte[] right = get(nodes.get(2), item);
+    set(nodes.get(0), item, null);
+    set(nodes.get(1), item, null);
+    assertThat(region.scrub()).contains("node 3 = archive").doesNotContain("may share its fault");
+    // This is what a rebuild from the other two leaves.
+    set(nodes.get(2), item, null);
+
+    String status = region.repair(table, source);
+
+    assertThat(findings(status)).containsExactly("replica open 0");
+    assertThat(status).contains("have changed", "(node 1 = node 2 = node 3, archive)");
+    assertThat(findings(region.repair(table, "archive"))).containsExactly("replica resolved 0");
+    assertThat(get(nodes.get(0), item)).isEqualTo(right);
+    region.assertAllEqual();
+  }
+
   @Test
   void differenceAmongManyKeysIsNarrowedToItsKey() throws IOException {
     for (int batch = 0; batch < 60; batch++) {

@@ -187,6 +187,11 @@ public final class ScrubCommand extends ClientCommand {
               .read("RepairPartition", "Partition", Long.toString(partition), "From", from)
               .number("request");
       ScrubStatus.Run run = await(cluster, context(), number).request();
+      if (run.different() > 0) {
+        throw CommandException.failure(
+            "the copies have changed since the finding, so nothing was repaired; run"
+                + " 'evenkeel scrub --status', and choose again");
+      }
       if (run.equal() == 0) {
         throw CommandException.failure("the repair is not complete: " + run.reason());
       }
