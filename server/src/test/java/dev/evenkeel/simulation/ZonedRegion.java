@@ -85,7 +85,7 @@ public final class ZonedRegion implements FaultTarget {
           .withArchiveBacklog(new ArchiveBacklog(1_000, false));
 
   /// Archive options that take frequent snapshots.
-  private static final ArchiveOptions ARCHIVED =
+  public static final ArchiveOptions ARCHIVED =
       new ArchiveOptions(
           false,
           new ArchiveOptions.Timing(

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -26,9 +27,6 @@ final class GroupPosition {
   private final long group;
   private final Clock clock;
 
-  /// The least size that a batch counts for.
-  private final long batchBytesMin;
-
   /// Includes the batches that the writer has not made durable yet. Null while it is unknown.
   private @Nullable ArchivePosition position;
 
@@ -42,14 +40,6 @@ final class GroupPosition {
     this.group = group;
     this.clock = session.context().time();
     this.stalledSince = clock.monotonicNanos();
-    ArchiveOptions options = session.context().options();
-    long batchesPerObject =
-        options.timing().compactionInterval().dividedBy(options.timing().archiveInterval());
-    this.batchBytesMin =
-        options.snapshotBytes()
-            / (session.writer().isChained()
-                ? OBJECTS_MAX * Math.max(1, batchesPerObject)
-                : UNCOMPACTED_OBJECTS_MAX);
   }
 
   boolean isKnown() {
@@ -173,7 +163,21 @@ final class GroupPosition {
   private ArchivePosition plus(LogBatch batch) {
     return get()
         .plusLog(
-            batch.last(), batch.micros(), batch.after(), Math.max(batch.bytes(), batchBytesMin));
+            batch.last(), batch.micros(), batch.after(), Math.max(batch.bytes(), bytesMin(batch)));
+  }
+
+  /// Returns the least size that a batch counts for. The batches of one compaction interval share
+  /// an object, so a batch counts for the part of that interval since the previous commit.
+  private long bytesMin(LogBatch batch) {
+    ArchiveOptions options = session.context().options();
+    if (!session.writer().isChained()) {
+      return options.snapshotBytes() / UNCOMPACTED_OBJECTS_MAX;
+    }
+    long interval = TimeUnit.MICROSECONDS.convert(options.timing().compactionInterval());
+    long elapsed = batch.micros() - get().micros();
+    // A batch without a commit, as after an election, may be the only one of its interval.
+    double share = elapsed > 0 ? Math.min(1, (double) elapsed / interval) : 1;
+    return (long) (share * options.snapshotBytes() / OBJECTS_MAX);
   }
 
   void onSnapshot(PartitionSnapshot snapshot) {

@@ -1,10 +1,16 @@
 package dev.evenkeel.simulation.campaign;
 
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.platform.runtime.MemoryObjectStore;
+import dev.evenkeel.service.archive.ArchiveOptions;
+import dev.evenkeel.simulation.ZonedRegion;
+import dev.evenkeel.simulation.fault.ObservedObjects;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -28,6 +34,34 @@ class ArchiveUpkeepTest {
               .formatted(written % KEYS, "x".repeat(100 + written % 7)));
       written++;
     }
+  }
+
+  /// Each write ends up in a log object of its own, and all together are far too small for a
+  /// snapshot.
+  @Test
+  void logObjectsOfAQuietTableStayBounded() {
+    ObservedObjects archive = new ObservedObjects();
+    ArchiveOptions.Timing timing = ZonedRegion.ARCHIVED.timing();
+    RegionCalls region =
+        RegionCalls.start(
+            7,
+            1,
+            1,
+            each -> {
+              each.archiveAll(archive);
+              each.archiveOptions(new ArchiveOptions(true, timing, 256 << 20, 1 << 20));
+            });
+    region.createTable("tab");
+
+    for (int i = 0; i < 400; i++) {
+      write(region, 1);
+      region.sleep(3 * RegionCalls.SECOND);
+    }
+
+    Map<String, Long> objectsByGroup =
+        archive.names("/log/").stream()
+            .collect(groupingBy(name -> name.substring(0, name.lastIndexOf('/')), counting()));
+    assertThat(objectsByGroup.values()).isNotEmpty().allMatch(count -> count < 300);
   }
 
   @Test
