@@ -21,7 +21,6 @@ import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -47,12 +46,12 @@ final class Growth {
   /// The number of instances of each of Evenkeel's classes, by node and class.
   private final Map<String, List<Sample>> instances = new TreeMap<>();
 
-  private String step = "";
+  private volatile String step = "";
   private long cpuMicros;
   private long requests;
 
   /// @param time on the clients' clock
-  /// @param step the step that has just ended
+  /// @param step the step that is running or has just ended
   /// @param weight its share in a mean
   record Sample(long time, String step, double value, long weight) {}
 
@@ -62,17 +61,12 @@ final class Growth {
     this.west = west;
   }
 
-  /// Takes a sample of everything. All nodes must be running.
-  void sampleAfter(String ended) throws Exception {
-    step = ended;
-    long cpu = 0;
-    for (int node : Faults.LONG_RUNNING) {
-      cpu += sampleProcess(west.nodes.node(node).pid(), " of node " + node + " in the west");
-    }
-    long served = west.requests.sum() - requests;
-    add(CPU, (double) (cpu - cpuMicros) / served, served);
-    cpuMicros = cpu;
-    requests += served;
+  void begin(String next) {
+    step = next;
+  }
+
+  /// Samples the files. They rise and fall with every cleanup, so a mean needs many samples.
+  void sampleFiles() throws IOException {
     for (Region region : List.of(east, west)) {
       long bytes = 0;
       for (Member member : region.members()) {
@@ -82,6 +76,20 @@ final class Growth {
       LongSummaryStatistics archive = files(directory.resolve("buckets/" + region + "-archive"));
       add("Archive objects in the " + region, (double) archive.getCount(), 1);
       add("Archive in the " + region + ", MB", archive.getSum() / 1e6, 1);
+    }
+  }
+
+  /// Samples the processes after a step. All nodes must be running.
+  void sampleProcesses() throws Exception {
+    long cpu = 0;
+    for (int node : Faults.LONG_RUNNING) {
+      cpu += sampleProcess(west.nodes.node(node).pid(), " of node " + node + " in the west");
+    }
+    long served = west.requests.sum() - requests;
+    add(CPU, (double) (cpu - cpuMicros) / served, served);
+    cpuMicros = cpu;
+    requests += served;
+    for (Region region : List.of(east, west)) {
       String metrics = region.access().http("GET", "/metrics", "").body();
       add(
           "Catalogue in the " + region + ", KB",
@@ -112,11 +120,16 @@ final class Growth {
         .waitFor();
     String classes = Files.readString(histogram);
     add("Heap" + of + ", MB", find("Total\\s+\\d+\\s+(\\d+)", classes) / 1e6, 1);
-    for (MatchResult row : CLASS_ROW.matcher(classes).results().toList()) {
-      instances
-          .computeIfAbsent(row.group(2) + of, _ -> new ArrayList<>())
-          .add(new Sample(History.now(), step, Long.parseLong(row.group(1)), 1));
-    }
+    Map<String, Long> counts = new TreeMap<>();
+    instances.keySet().stream().filter(key -> key.endsWith(of)).forEach(key -> counts.put(key, 0L));
+    CLASS_ROW
+        .matcher(classes)
+        .results()
+        .forEach(row -> counts.put(row.group(2) + of, Long.parseLong(row.group(1))));
+    counts.forEach((key, count) ->
+        instances
+            .computeIfAbsent(key, _ -> new ArrayList<>())
+            .add(new Sample(History.now(), step, count, 1)));
     return TimeUnit.MICROSECONDS.convert(
         ProcessHandle.of(pid).orElseThrow().info().totalCpuDuration().orElseThrow());
   }
@@ -140,7 +153,7 @@ final class Growth {
     return sizes;
   }
 
-  private void add(String name, double value, long weight) throws IOException {
+  private synchronized void add(String name, double value, long weight) throws IOException {
     Sample sample = new Sample(History.now(), step, value, weight);
     series.computeIfAbsent(name, _ -> new ArrayList<>()).add(sample);
     Files.writeString(
@@ -150,7 +163,7 @@ final class Growth {
         StandardOpenOption.APPEND);
   }
 
-  List<Result.Check> checks(Period run) {
+  synchronized List<Result.Check> checks(Period run) {
     List<Result.Check> checks = new ArrayList<>();
     series.forEach((name, samples) -> checks.add(check(name, samples, run)));
     List<String> growing =
@@ -168,6 +181,10 @@ final class Growth {
 
   /// Finds leaks that are too small to show in the size of the heap.
   static boolean keepsGrowing(List<Sample> samples, Period run) {
+    // A class has no samples until its first instance appears.
+    if (in(2, samples, run).findAny().isEmpty()) {
+      return false;
+    }
     double before = in(1, samples, run).mapToDouble(Sample::value).max().orElse(0);
     return in(3, samples, run).mapToDouble(Sample::value).min().orElse(0) > 1.25 * before + 50;
   }

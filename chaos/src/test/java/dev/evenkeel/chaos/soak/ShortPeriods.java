@@ -14,7 +14,8 @@ import java.util.jar.Manifest;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Builds the server with retention periods of minutes, so that every cleanup runs many times.
+/// Builds the server with retention periods of minutes, short histories and small log segments, so
+/// that every cleanup runs many times.
 final class ShortPeriods {
   /// What replaces a day of streams and of the archive.
   static final Duration DAY = Duration.ofMinutes(6);
@@ -22,6 +23,8 @@ final class ShortPeriods {
   /// The file, the original text and its replacement.
   private static final String CHANGES =
       """
+      cluster/catalogue/JobStore | ENDED_MAX = 30 | ENDED_MAX = 3
+      cluster/catalogue/RegionHistory | RUNS_MAX = 1_000 | RUNS_MAX = 12
       cluster/catalogue/TransferStore | Duration.ofHours(8) | MINUTE.multipliedBy(3)
       cluster/catalogue/UnusedPages | Duration.ofHours(6) | MINUTE
       cluster/catalogue/UnusedPages | Duration.ofDays(1) | DAY
@@ -33,7 +36,9 @@ final class ShortPeriods {
       data/model/Backup | Duration.ofDays(35) | DAY
       data/model/TableSettings | days * DAY_MILLIS | DAY.toMillis()
       data/model/TableStreams | Duration.ofHours(24) | DAY
+      data/monitoring/AlarmState | ALARMS_MAX = 200 | ALARMS_MAX = 5
       data/stream/ShardReader | minusHours(1) | minusMinutes(1)
+      engine/wal/LogOptions | "log", 64 << 20 | "log", 8 << 20
       replication/storagenode/SpaceReclaimer | Duration.ofMinutes(10) | MINUTE
       service/archive/ArchiveCleaner | TimeUnit.DAYS.toMicros(recovery.days()) | TimeUnit.MICROSECONDS.convert(DAY)
       service/archive/ArchiveOptions | 256L << 20 | 1L << 20

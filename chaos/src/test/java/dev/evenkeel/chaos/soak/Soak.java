@@ -56,6 +56,7 @@ final class Soak implements AutoCloseable {
   private final Growth growth;
   private final Activities clients = new Activities();
   private final Activities jobs = new Activities();
+  private final Activities sampler = new Activities();
   private final List<CheckedTable> tables = new ArrayList<>();
 
   /// The tables with indexes, a stream and a trigger.
@@ -245,12 +246,16 @@ final class Soak implements AutoCloseable {
     cycle.put("a check of everything", this::checkEverything);
     Deque<Map.Entry<String, Calls.Check>> steps = new ArrayDeque<>(cycle.entrySet());
     long start = History.now();
+    sampler.repeat("samples", Duration.ofSeconds(10), growth::sampleFiles);
     do {
       steps.add(steps.removeFirst());
+      growth.begin(steps.getLast().getKey());
       step(steps.getLast().getKey(), steps.getLast().getValue());
-      growth.sampleAfter(steps.getLast().getKey());
+      growth.sampleProcesses();
+      sampler.check();
       run = History.since(start);
     } while (run.to() - start < TimeUnit.MICROSECONDS.convert(length));
+    sampler.close();
   }
 
   private void step(String name, Calls.Check step) throws Exception {
@@ -336,6 +341,7 @@ final class Soak implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
+    sampler.close();
     clients.close();
     jobs.close();
     east.close();
