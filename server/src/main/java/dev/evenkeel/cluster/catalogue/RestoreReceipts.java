@@ -1,10 +1,12 @@
 package dev.evenkeel.cluster.catalogue;
 
 import dev.evenkeel.cluster.catalogue.SystemRecord.Codec;
+import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.Table;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -72,6 +74,18 @@ public final class RestoreReceipts {
 
   public void close(String key, @Nullable Long atMillis) {
     record(key).update(new Receipt(true, List.of()), receipt -> receipt.with(false, atMillis));
+  }
+
+  /// Takes over another region's receipts of the resources that were deleted there.
+  ///
+  /// @param existing the keys of that region's resources
+  public void inherit(SystemTable other, Set<String> existing) {
+    for (BinaryItem item : other.all()) {
+      String key = SystemTable.key(item);
+      if (key.startsWith(PREFIX) && !existing.contains(key) && !CODEC.decode(item).value().isOpen) {
+        record(key).createIfAbsent(() -> new Receipt(false, List.of()));
+      }
+    }
   }
 
   /// Must be called before the record of a table, backup or IAM entity is removed.

@@ -2,7 +2,9 @@ package dev.evenkeel.control.fleet;
 
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.IamStore;
+import dev.evenkeel.cluster.catalogue.RegionId;
 import dev.evenkeel.cluster.catalogue.ScalingStore;
+import dev.evenkeel.cluster.catalogue.SystemTable;
 import dev.evenkeel.cluster.catalogue.SystemTableSnapshot;
 import dev.evenkeel.cluster.catalogue.TriggerStore;
 import dev.evenkeel.control.autoadmin.Autoadmin;
@@ -21,6 +23,7 @@ import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.data.model.TableStreams;
 import dev.evenkeel.data.model.Trigger;
+import dev.evenkeel.engine.rpc.ClusterId;
 import dev.evenkeel.frontend.api.Arns;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.service.archive.ArchivedRegions;
@@ -96,7 +99,9 @@ public final class RegionRestorer {
     requireTables(source, state);
     RestoredResources resources =
         new RestoredResources(catalogue, identities, autoadmin.backups(), atMillis, isDryRun);
-    resources.restoreIamAndBackups(newest, system.tables(), archive);
+    List<String> warnings = new ArrayList<>(state.warnings());
+    resources.restoreIamAndBackups(
+        newest, afterRecoveries(source, newest, warnings), system.tables(), archive);
     ScalingStore scalings = new ScalingStore(system);
     List<Trigger> sourceTriggers = new TriggerStore(system).all();
     List<String> names = new ArrayList<>();
@@ -122,10 +127,33 @@ public final class RegionRestorer {
         + (names.isEmpty() ? "" : ": " + String.join(", ", names))
         + (skipped.isEmpty() ? "" : "; skipped: " + String.join(", ", skipped))
         + resources.summary()
-        + state.warnings().stream().map(each -> "; " + each).collect(Collectors.joining())
+        + warnings.stream().map(each -> "; " + each).collect(Collectors.joining())
         + (source.coverage().isEstimated()
             ? "; a progress object is damaged, so the writes of the last seconds may be incomplete"
             : "");
+  }
+
+  /// Returns the latest state of the source's cluster. Each recovery has begun another timeline.
+  private SystemTableSnapshot afterRecoveries(
+      ArchivedRegions.Found source, SystemTableSnapshot newest, List<String> warnings)
+      throws IOException {
+    SystemTableSnapshot latest = newest;
+    for (ArchivedRegions.Found other : others()) {
+      if (!other.id().equals(source.id())) {
+        try (LostRegion lost = archive.open(other)) {
+          SystemTableSnapshot state = lost.newest();
+          latest = cluster(state).replaces(cluster(latest)) ? state : latest;
+        } catch (IOException | ApiException _) {
+          warnings.add(
+              "region " + other.id() + " cannot be read, so repeat any revocations made there");
+        }
+      }
+    }
+    return latest;
+  }
+
+  private static ClusterId cluster(SystemTable system) {
+    return ClusterId.parse(RegionId.in(system).getOrElse(""));
   }
 
   private static void requireTables(ArchivedRegions.Found source, RegionState state) {
@@ -158,13 +186,17 @@ public final class RegionRestorer {
     return Instant.EPOCH.plus(micros, ChronoUnit.MICROS).truncatedTo(ChronoUnit.SECONDS);
   }
 
-  private ArchivedRegions.Found source(String region) throws IOException {
+  /// Returns the other regions in the archive, the latest first.
+  private List<ArchivedRegions.Found> others() throws IOException {
     String own = ownId.get();
-    List<ArchivedRegions.Found> others =
-        archive.all().stream()
-            .filter(each -> !each.id().equals(own))
-            .sorted(Comparator.comparingLong(ArchivedRegions.Found::latestMicros).reversed())
-            .toList();
+    return archive.all().stream()
+        .filter(each -> !each.id().equals(own))
+        .sorted(Comparator.comparingLong(ArchivedRegions.Found::latestMicros).reversed())
+        .toList();
+  }
+
+  private ArchivedRegions.Found source(String region) throws IOException {
+    List<ArchivedRegions.Found> others = others();
     List<ArchivedRegions.Found> candidates =
         region.isEmpty()
             ? withTables(others)

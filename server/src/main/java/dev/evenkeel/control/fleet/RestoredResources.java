@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Creates the resources of one region restore, except those that exist in this cluster or were
@@ -57,14 +58,17 @@ final class RestoredResources {
 
   /// Restores the IAM entities and backups. Call this first.
   ///
-  /// @param newest the source's latest state, so that an earlier time does not undo a revocation
+  /// @param newest the source's latest state
+  /// @param access the latest state of the source's cluster, so that an earlier time or timeline
+  ///   does not undo a revocation
   /// @param tables the source's tables at the restored time
-  void restoreIamAndBackups(SystemTableSnapshot newest, List<Table> tables, ArchivedRegions archive)
+  void restoreIamAndBackups(
+      SystemTableSnapshot newest,
+      SystemTableSnapshot access,
+      List<Table> tables,
+      ArchivedRegions archive)
       throws IOException {
-    if (!isDryRun) {
-      var _ = identities.addRemovedKeys(new RemovedKeys(newest).all());
-    }
-    List<IamEntity> entities = IamStore.entities(newest);
+    List<IamEntity> entities = IamStore.entities(access);
     List<Backup> available =
         new BackupStore(newest)
             .inState(Backup.State.AVAILABLE).stream()
@@ -72,6 +76,15 @@ final class RestoredResources {
                 .toList();
     identities.refresh();
     recordEarlierRestore(entities, available, tables);
+    if (!isDryRun) {
+      var _ = identities.addRemovedKeys(new RemovedKeys(access).all());
+      Set<String> existing = new HashSet<>();
+      entities.forEach(each -> existing.add(RestoreReceipts.key(each)));
+      available.forEach(each -> existing.add(RestoreReceipts.key(each)));
+      Stream.concat(newest.tables().stream(), tables.stream())
+          .forEach(each -> existing.add(RestoreReceipts.key(each)));
+      receipts.inherit(newest, existing);
+    }
     for (IamEntity entity : entities) {
       String key = RestoreReceipts.key(entity);
       if (identities.view().find(entity.kind(), entity.name()) != null) {

@@ -95,7 +95,7 @@ final class TableSalvage {
     for (Table table : catalogue.tables()) {
       if (table.isLoading()) {
         restartLoading(table);
-      } else if (exists(table.schema().partitioning())) {
+      } else if (table.servesItems() || exists(table.schema().partitioning())) {
         catalogue.replace(table, salvage(table));
       }
     }
@@ -117,8 +117,10 @@ final class TableSalvage {
     }
   }
 
+  /// The table's own ID proves nothing, because a dropped split parent may have had the same one.
   private boolean exists(Partitioning table) {
-    return Placement.record(table, system).get() != null && !isDropped(table.table());
+    return Placement.record(table, system).get() != null
+        && tombstones.among(table.groups()).isEmpty();
   }
 
   boolean isDropped(long number) {

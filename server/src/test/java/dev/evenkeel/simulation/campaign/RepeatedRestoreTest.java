@@ -102,6 +102,30 @@ class RepeatedRestoreTest {
   }
 
   @Test
+  void deletionsSurviveTheLossOfTheRestoredCluster() {
+    loseRegion();
+    Calls second = new Calls(start(2).region());
+    // The new cluster's clock must be the later one.
+    second.sleep(20 * SECOND);
+    String first = regionIn(second.ok("RestoreRegion", "{}").body());
+    assertThat(existing(second)).containsOnly(true);
+    deleteAll(second);
+    second.sleep(10 * SECOND);
+    Calls third = new Calls(start(3).region());
+    String listed = third.okOr("ValidationException", "RestoreRegion", "{}").body();
+    third.ok(
+        "RestoreRegion", "{'Region':'%s'}".formatted(listed.replaceAll(".* has (\\w+).*", "$1")));
+
+    third.ok("RestoreRegion", "{'Region':'%s'}".formatted(first));
+
+    assertThat(existing(third)).containsOnly(false);
+  }
+
+  private static String regionIn(String summary) {
+    return summary.replaceAll(".* of region (\\w+).*", "$1");
+  }
+
+  @Test
   void backupThatWasDeletedJustBeforeTheLossStaysDeleted() throws IOException {
     loseRegion();
     archive.deleteAll("backups/");

@@ -63,9 +63,13 @@ final class LostQuorum {
   private Recovery.@Nullable Plan plan;
 
   LostQuorum(long seed, int nodes) {
+    this(seed, nodes, 2);
+  }
+
+  LostQuorum(long seed, int nodes, int partitions) {
     Simulator simulator = new Simulator(seed);
     region = ZonedRegion.growing(simulator, nodes, ZonedRegion.LOG);
-    region.partitions(2);
+    region.partitions(partitions);
     region.clockError(0);
     region.archiveAll(archive);
     calls = new Calls(region);

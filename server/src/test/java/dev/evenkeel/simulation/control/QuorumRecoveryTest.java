@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.evenkeel.cluster.catalogue.ReservedGroups;
 import dev.evenkeel.control.recovery.Recovery;
+import dev.evenkeel.simulation.campaign.RegionCalls;
 import dev.evenkeel.simulation.campaign.Silence;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
@@ -28,6 +29,39 @@ public class QuorumRecoveryTest {
     assertThat(plan.rows().toString()).contains("archive");
     run.checkNothingIsLost();
     run.checkReturnOfLostNodes();
+  }
+
+  /// The only partition of a new table has the table's ID, and is dropped after its split.
+  @Test
+  void tableWhoseFirstPartitionWasSplitIsRecovered() {
+    LostQuorum run = new LostQuorum(1, 3, 1);
+    run.write(10);
+    run.split("right");
+    run.calls.sleep(10 * SECOND);
+    run.write(10);
+    run.calls.sleep(SECOND);
+    assertThat(run.recover(false, 1).notes().toString()).doesNotContain("left out");
+    run.checkNothingIsLost();
+  }
+
+  @Test
+  void restoreOfTheOldTimelineHasTheUsersOfTheNewOne() {
+    LostQuorum run = new LostQuorum(1, 3);
+    String alice = "Action=&UserName=alice";
+    run.calls.ok("iam:CreateUser", alice);
+    run.calls.sleep(5 * SECOND);
+    String timeline = run.recover(true, 1).cluster().region();
+    run.calls.ok("iam:DeleteUser", alice);
+    run.calls.ok("iam:CreateUser", "Action=&UserName=bob");
+    run.calls.sleep(10 * SECOND);
+    Calls restored =
+        new Calls(RegionCalls.start(2, 3, 1, it -> it.archiveAll(run.archive)).region());
+
+    restored.ok("RestoreRegion", "{'Region':'%s'}".formatted(timeline));
+
+    assertThat(restored.ok("iam:ListUsers", "Action=").body())
+        .contains("bob")
+        .doesNotContain("alice");
   }
 
   @Test
@@ -141,7 +175,7 @@ public class QuorumRecoveryTest {
   void randomLossesKeepThePromisesOfThePlan() {
     int first = Integer.getInteger("recovery.seed", 0);
     for (int seed = first; seed < first + Integer.getInteger("recovery.seeds", 30); seed++) {
-      LostQuorum run = new LostQuorum(seed, 3 + seed % 4);
+      LostQuorum run = new LostQuorum(seed, 3 + seed % 4, seed % 5 < 2 ? 1 : 2);
       try {
         run.loseAtRandom();
         run.checkPromises();
