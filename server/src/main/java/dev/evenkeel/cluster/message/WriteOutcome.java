@@ -104,7 +104,7 @@ public sealed interface WriteOutcome extends Outcome
     public long itemBytes() {
       long bytes = 0;
       for (Reason reason : reasons) {
-        bytes += reason instanceof Reason.ConditionFailed(var item) ? BinaryItem.sizeOf(item) : 0;
+        bytes += reason instanceof Reason.ConditionFailed(var item) ? BinaryItem.weightOf(item) : 0;
       }
       return bytes;
     }

@@ -1,6 +1,7 @@
 package dev.evenkeel.data.codec;
 
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.Limits;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -63,6 +64,17 @@ public final class BinaryItem {
   /// Returns the item's size, or 0 if the item is null.
   public static int sizeOf(@Nullable BinaryItem item) {
     return item == null ? 0 : item.size;
+  }
+
+  /// Returns the size that counts for limits on memory, messages and log entries. It exceeds
+  /// [#size] only for an item full of numbers such as 1E+125, which are stored with all zeros.
+  public int weight() {
+    return Math.max(size, bytes.length / Limits.STORED_BYTES_PER_BYTE);
+  }
+
+  /// Returns the item's weight, or 0 if the item is null.
+  public static int weightOf(@Nullable BinaryItem item) {
+    return item == null ? 0 : item.weight();
   }
 
   /// Returns the number of attributes.

@@ -24,18 +24,23 @@ public final class LocalIndexItems {
   }
 
   /// Returns the number of bytes by which the item and its largest index entry together exceed the
-  /// item size limit, or 0 if they fit.
+  /// item size limit, or by which it and all its entries exceed their stored size limit, or 0.
   public static int excessBytes(TableSchema table, @Nullable BinaryItem item) {
-    if (item == null || item.size() <= Limits.ITEM_BYTES_MAX / 2) {
+    if (item == null || Math.max(item.size(), item.bytes().length) <= Limits.ITEM_BYTES_MAX / 2) {
       return 0;
     }
     int largest = 0;
+    int stored = item.bytes().length;
     for (LocalIndex index : table.localIndexes()) {
       @Nullable KeyAttribute sort = index.keys().sort();
       if (sort != null && item.type(sort.name()) != null) {
-        largest = Math.max(largest, projected(table, index, item).size());
+        BinaryItem entry = projected(table, index, item);
+        largest = Math.max(largest, entry.size());
+        stored += entry.bytes().length;
       }
     }
-    return Math.max(0, item.size() + largest - Limits.ITEM_BYTES_MAX);
+    return Math.max(
+        Math.max(0, item.size() + largest - Limits.ITEM_BYTES_MAX),
+        stored - Limits.INDEXED_ITEM_STORED_BYTES_MAX);
   }
 }

@@ -187,6 +187,13 @@ public final class ApiException extends ExpectedException {
     return validation("Item size to update has exceeded the maximum allowed size");
   }
 
+  /// Creates the error for an item that exceeds only [Limits#STORED_BYTES_PER_BYTE].
+  public static ApiException storedItemTooLarge() {
+    return validation(
+        "Item size has exceeded the maximum allowed size: with its numbers written out in full,"
+            + " an item can have at most 1,200 KB");
+  }
+
   /// Creates the error for a transaction whose items exceed [Limits#TRANSACTION_BYTES_MAX] in
   /// total.
   public static ApiException transactionTooLarge() {

@@ -6,6 +6,14 @@ package dev.evenkeel.data.model;
 /// [Quotas](https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/ServiceQuotas.html)
 public final class Limits {
   public static final int ITEM_BYTES_MAX = 400 * 1024;
+
+  /// Evenkeel's own limit: an item counts as at least its stored bytes divided by this.
+  public static final int STORED_BYTES_PER_BYTE = 3;
+
+  /// Evenkeel's own limit on the stored bytes of an item and all its local index entries. With the
+  /// old image and the other writes of a batch, they must fit into one record of the log.
+  public static final int INDEXED_ITEM_STORED_BYTES_MAX = 1400 * 1024;
+
   public static final int PARTITION_KEY_BYTES_MAX = 2048;
   public static final int SORT_KEY_BYTES_MAX = 1024;
   public static final int ATTRIBUTE_NAME_BYTES_MAX = 65_535;

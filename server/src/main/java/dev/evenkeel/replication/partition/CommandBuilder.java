@@ -112,8 +112,17 @@ public final class CommandBuilder {
     if (after != null && after.size() > Limits.ITEM_BYTES_MAX) {
       return tooLarge();
     }
-    if (outgrowsLocalIndex(write, before, after)) {
-      return tooLarge();
+    // A stored item that already exceeds one of these limits may change, but not grow. A client's
+    // put is checked before it is sent, so the puts of a restore are never rejected.
+    if (mayReject(write) && write.change() instanceof ItemWrite.Change.Modify) {
+      if (BinaryItem.weightOf(after)
+          > Math.max(Limits.ITEM_BYTES_MAX, BinaryItem.weightOf(before))) {
+        return new WriteOutcome.Rejected(ApiException.storedItemTooLarge());
+      }
+      if (LocalIndexItems.excessBytes(write.table(), after)
+          > LocalIndexItems.excessBytes(write.table(), before)) {
+        return tooLarge();
+      }
     }
     if (before == null && after == null && versioning == null) {
       return new WriteOutcome.Applied(null, null, Map.of(), collection);
@@ -132,17 +141,6 @@ public final class CommandBuilder {
   /// accepted.
   private boolean mayReject(ItemWrite write) {
     return !decided && !write.isOfReplication();
-  }
-
-  /// Whether an update makes the item and a local index entry exceed their shared size limit. A
-  /// stored item that already exceeds the limit may change, but not grow. A client's put is checked
-  /// before it is sent, so the puts of a restore are never rejected.
-  private boolean outgrowsLocalIndex(
-      ItemWrite write, @Nullable BinaryItem before, @Nullable BinaryItem after) {
-    return mayReject(write)
-        && write.change() instanceof ItemWrite.Change.Modify
-        && LocalIndexItems.excessBytes(write.table(), after)
-            > LocalIndexItems.excessBytes(write.table(), before);
   }
 
   private static WriteOutcome tooLarge() {

@@ -137,7 +137,7 @@ public final class PageReader implements AutoCloseable {
   }
 
   private long work(BinaryItem entry, byte @Nullable [] fetched) {
-    long size = (long) entry.size() + (fetched == null ? 0 : fetched.length);
+    long size = (long) entry.weight() + (fetched == null ? 0 : fetched.length);
     return Math.max(ITEM_WORK_MIN, size)
         + (read.fetch() == null ? 0 : FETCH_WORK)
         + comparisons * (COMPARISON_WORK + size / COMPARED_BYTES_PER_WORK);
@@ -158,11 +158,11 @@ public final class PageReader implements AutoCloseable {
     BinaryItem item = entry;
     evaluated++;
     bytes += entry.size();
-    held += entry.size();
+    held += entry.weight();
     if (fetched != null) {
       item = BinaryItem.wrap(fetched);
       fetchedBytes += wholeBlocks(item.size());
-      held += item.size();
+      held += item.weight();
     }
     if (read.matches(item)) {
       items.add(item);

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 /// Evaluates transaction requests for a partition. The protocol is described in
 /// `docs/internals/transactions.md`.
 final class Transactions {
+  /// Ordinary items stay below this even with their old images and five local indexes.
+  private static final long STORED_BYTES_MAX = 30L << 20;
+
   private final WriteEvaluator evaluator;
 
   Transactions(WriteEvaluator evaluator) {
@@ -73,15 +76,17 @@ final class Transactions {
     /// Whether the items exceed the transaction size limit. For a cancelled transaction, only the
     /// items that it would return count.
     boolean isTooLarge() {
-      long bytes = 0;
-      if (allSucceed) {
-        for (WriteOutcome.Effect effect : effects) {
-          bytes += effect.transactionBytes();
-        }
-      } else {
-        bytes = new WriteOutcome.Canceled(reasons).itemBytes();
+      if (!allSucceed) {
+        return new WriteOutcome.Canceled(reasons).itemBytes() > Limits.TRANSACTION_BYTES_MAX;
       }
-      return bytes > Limits.TRANSACTION_BYTES_MAX;
+      long bytes = 0;
+      long stored = 0;
+      for (int i = 0; i < effects.size(); i++) {
+        bytes += effects.get(i).transactionBytes();
+        stored += decided.get(i).bytes();
+      }
+      return Math.max(bytes, stored / Limits.STORED_BYTES_PER_BYTE) > Limits.TRANSACTION_BYTES_MAX
+          || builder.bytes() > STORED_BYTES_MAX;
     }
 
     WriteOutcome outcome() {

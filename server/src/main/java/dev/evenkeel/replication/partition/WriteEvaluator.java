@@ -255,7 +255,7 @@ public final class WriteEvaluator {
         return null;
       }
       known.add(latest);
-      bytes += BinaryItem.sizeOf(latest.item);
+      bytes += BinaryItem.weightOf(latest.item);
     }
     return known;
   }
@@ -452,7 +452,7 @@ public final class WriteEvaluator {
       return null;
     }
     @Nullable BinaryItem item = known.item();
-    budget.addWrite(write, BinaryItem.sizeOf(item), schema);
+    budget.addWrite(write, BinaryItem.weightOf(item), schema);
     if (!isLongStep && budget.isExceeded()) {
       return null;
     }

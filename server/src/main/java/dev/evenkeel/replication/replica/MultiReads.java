@@ -116,7 +116,7 @@ final class MultiReads {
       }
       keys.add(change.key());
       items.add(item(change.key().array()));
-      bytes += BinaryItem.sizeOf(items.getLast());
+      bytes += BinaryItem.weightOf(items.getLast());
       reached = change.slot();
     }
     return new MultiReadOutcome.Updates(appliedSlot, true, keys, items);
@@ -147,7 +147,7 @@ final class MultiReads {
           return;
         }
       }
-      bytes += BinaryItem.sizeOf(items.getLast());
+      bytes += BinaryItem.weightOf(items.getLast());
       if (bytes > Limits.TRANSACTION_BYTES_MAX) {
         done.accept(tooLarge());
         return;
@@ -163,7 +163,7 @@ final class MultiReads {
     try {
       for (byte[] key : keys) {
         items.add(item(key));
-        bytes += BinaryItem.sizeOf(items.getLast());
+        bytes += BinaryItem.weightOf(items.getLast());
         if (bytes > Limits.TRANSACTION_BYTES_MAX) {
           done.accept(tooLarge());
           return;

@@ -72,6 +72,9 @@ final class ObjectReader implements ItemFormats.Sink {
     if (item.size() > Limits.ITEM_BYTES_MAX) {
       throw ApiException.validation(SizeLimits.TOO_LARGE);
     }
+    if (item.weight() > Limits.ITEM_BYTES_MAX) {
+      throw ApiException.storedItemTooLarge();
+    }
     KeySchema keys = table.schema().keys();
     validateKey(item, keys.partition(), Limits.PARTITION_KEY_BYTES_MAX);
     if (keys.sort() != null) {

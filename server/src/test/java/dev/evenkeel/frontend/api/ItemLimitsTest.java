@@ -3,6 +3,10 @@ package dev.evenkeel.frontend.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.data.model.Limits;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -47,6 +51,47 @@ final class ItemLimitsTest {
     assertThat(database.rejection("UpdateItem", set + "x".repeat(11) + "'}}"))
         .isEqualTo(
             "ValidationException: Item size to update has exceeded the maximum allowed size");
+  }
+
+  /// Each number counts as three bytes, and takes 128.
+  private static String zeros(int count) {
+    return "{'L':[" + String.join(",", Collections.nCopies(count, "{'N':'1E+125'}")) + "]}";
+  }
+
+  @Test
+  void limitsTheStoredSizeOfNumbers() {
+    assertThat(database.rejection("PutItem", item(zeros(60_000)))).contains("written out in full");
+    database.ok("PutItem", item(zeros(9_500)));
+    assertThat(
+            database.rejection(
+                "UpdateItem",
+                "'Key':{'h':{'S':'a'}},'UpdateExpression':'SET w = v, x = v, y = v, z = v'"))
+        .contains("written out in full");
+
+    database.create("Indexed", "h:S r:S", "one x:S ALL", "two y:S ALL", "three z:S ALL");
+    String keys = "'h':{'S':'a'},'r':{'S':'a'},'x':{'S':'a'},'y':{'S':'a'},'z':{'S':'a'}";
+    assertThat(
+            database.rejection(
+                "PutItem",
+                "{'TableName':'Indexed','Item':{" + keys + ",'v':" + zeros(9_500) + "}}"))
+        .contains("Item size has exceeded");
+  }
+
+  @Test
+  void pagesAndTransactionsCountTheStoredSizeOfNumbers() {
+    List<String> keys = IntStream.range(0, 12).mapToObj(i -> "{'h':{'S':'" + i + "'}").toList();
+    keys.forEach(key -> database.ok("PutItem", "'Item':" + key + ",'v':" + zeros(9_500) + "}"));
+
+    assertThat(database.ok("Scan", "'Select':'COUNT'").toString()).contains("LastEvaluatedKey");
+    String gets =
+        keys.stream()
+            .map(key -> "{'Get':{'TableName':'Tab','Key':" + key + "}}}")
+            .collect(Collectors.joining(","));
+    assertThat(database.rejection("TransactGetItems", "{'TransactItems':[" + gets + "]}"))
+        .contains("cannot exceed 4 MB");
+    String updates = gets.replace("{'Get':{", "{'Update':{'UpdateExpression':'REMOVE v[0]',");
+    assertThat(database.rejection("TransactWriteItems", "{'TransactItems':[" + updates + "]}"))
+        .contains("cannot exceed 4 MB");
   }
 
   @Test

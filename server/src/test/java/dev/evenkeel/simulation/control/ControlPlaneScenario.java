@@ -124,6 +124,7 @@ public final class ControlPlaneScenario {
     }
     if (seed % LARGE_TRANSACTIONS_ONE_IN == LARGE_TRANSACTIONS_SEED) {
       new SizeLimits(calls).checkTransactions();
+      new SizeLimits(calls).checkLongNumbers();
       new SizeLimits(calls).checkOldImages();
     }
     region.partitions(1 + random.nextInt(2));

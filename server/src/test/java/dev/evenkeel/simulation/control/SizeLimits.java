@@ -57,6 +57,28 @@ final class SizeLimits {
     calls.delete(TABLE);
   }
 
+  /// Numbers take up to 43 times their size, which must not overflow a log record or a message.
+  void checkLongNumbers() {
+    calls.create(TABLE, Witness.STREAM);
+    String item = "{'p':{'S':'k%d'},'v':{'L':[{'N':'0'}%s]}}";
+    String put = "{'TableName':'" + TABLE + "','Item':" + item + "}";
+    String number = ",{'N':'1E+125'}";
+    assertThat(
+            calls
+                .okOr("ValidationException", "PutItem", put.formatted(0, number.repeat(60_000)))
+                .body())
+        .contains("written out in full");
+    List<String> puts =
+        IntStream.range(0, 15).mapToObj(i -> put.formatted(i, number.repeat(9_500))).toList();
+    puts.forEach(each -> calls.ok("PutItem", each));
+    List<String> actions = puts.stream().map(each -> "{'Put':" + each + "}").toList();
+    for (ZonedNode process : calls.region.nodes()) {
+      calls.until(() -> process, "Scan", Calls.named(TABLE), ClientResponse::isOk);
+      expect(process, "TransactWriteItems", actions, "cannot exceed 4 MB");
+    }
+    calls.delete(TABLE);
+  }
+
   /// The stream of a large item must have whole old images, however they are stored.
   void checkOldImages() {
     String table = "document";

@@ -95,7 +95,7 @@ public final class GetItem implements Operation {
             in.get(CONSISTENT_READ, false),
             outcome ->
                 reply.completeWithItems(
-                    outcome instanceof ReadOutcome.Item(var item) ? BinaryItem.sizeOf(item) : 0,
+                    outcome instanceof ReadOutcome.Item(var item) ? BinaryItem.weightOf(item) : 0,
                     () -> respond(outcome, projection, in, reply.budget())));
   }
 

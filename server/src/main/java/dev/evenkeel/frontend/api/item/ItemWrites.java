@@ -23,6 +23,9 @@ public final class ItemWrites {
     if (item.size() > Limits.ITEM_BYTES_MAX) {
       throw tooLarge();
     }
+    if (item.weight() > Limits.ITEM_BYTES_MAX) {
+      throw ApiException.storedItemTooLarge();
+    }
   }
 
   static ApiException tooLarge() {

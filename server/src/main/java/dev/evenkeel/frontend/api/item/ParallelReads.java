@@ -73,18 +73,18 @@ public final class ParallelReads {
 
   private static boolean isSmall(ReadOutcome outcome) {
     return !(outcome instanceof ReadOutcome.Item(var item))
-        || BinaryItem.sizeOf(item) < SMALL_BYTES;
+        || BinaryItem.weightOf(item) < SMALL_BYTES;
   }
 
   private boolean tryKeep(ReadOutcome outcome) {
     if (!(outcome instanceof ReadOutcome.Item(var item)) || item == null) {
       return true;
     }
-    long total = bytes.addAndGet(item.size());
+    long total = bytes.addAndGet(item.weight());
     if (total <= bytesMax && budget.reserveItems(total)) {
       return true;
     }
-    bytes.addAndGet(-item.size());
+    bytes.addAndGet(-item.weight());
     dropped.incrementAndGet();
     return false;
   }

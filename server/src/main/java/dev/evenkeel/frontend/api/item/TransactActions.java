@@ -132,7 +132,7 @@ final class TransactActions {
           parsed.condition(),
           _ -> new ItemWrite.Change.Put(item),
           PARAMETERS.returnsItem(in),
-          item.size(),
+          item.weight(),
           true);
     }
   }

@@ -122,7 +122,7 @@ public final class TransactGetItems implements Operation.WithCaller {
   public static void checkSize(List<@Nullable BinaryItem> items, ResponseBudget budget) {
     long bytes = 0;
     for (BinaryItem item : items) {
-      bytes += BinaryItem.sizeOf(item);
+      bytes += BinaryItem.weightOf(item);
     }
     if (bytes > Limits.TRANSACTION_BYTES_MAX) {
       throw ApiException.transactionTooLarge();

@@ -68,10 +68,10 @@ public record WriteResponse(
   /// Returns the size of the item that the response may be built from.
   int itemBytes(WriteOutcome outcome) {
     if (outcome instanceof WriteOutcome.Applied applied && !attributes.equals(Attributes.NONE)) {
-      return Math.max(BinaryItem.sizeOf(applied.before()), BinaryItem.sizeOf(applied.after()));
+      return Math.max(BinaryItem.weightOf(applied.before()), BinaryItem.weightOf(applied.after()));
     }
     return onFailure != null && outcome instanceof WriteOutcome.ConditionFailed(var item)
-        ? BinaryItem.sizeOf(item)
+        ? BinaryItem.weightOf(item)
         : 0;
   }
 

@@ -115,7 +115,7 @@ final class RecordReader {
     List<Long> commits = new ArrayList<>();
     long bytes = 0;
     for (ChangeRecord record : records) {
-      bytes += (long) BinaryItem.sizeOf(record.before()) + BinaryItem.sizeOf(record.after());
+      bytes += (long) BinaryItem.weightOf(record.before()) + BinaryItem.weightOf(record.after());
       if (record.outgoing() == null) {
         continue;
       }
