@@ -7,6 +7,7 @@ import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.service.archive.ArchiveOptions;
+import dev.evenkeel.service.scrub.ScrubOptions;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
@@ -14,6 +15,7 @@ import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.simulation.fault.ObservedObjects;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -147,6 +149,10 @@ class BackupPositionTest {
 
   @Test
   void unchangedTableNeedsNoSnapshot() {
+    // Scrub's entry in the log would count as a change.
+    region.scrubOptions(
+        new ScrubOptions(
+            Duration.ZERO, ZonedRegion.SCRUB.bytesPerSecond(), ZonedRegion.SCRUB.pollInterval()));
     start(false, 2);
     backUp();
     restart(nodes);
