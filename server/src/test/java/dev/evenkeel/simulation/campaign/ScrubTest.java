@@ -120,6 +120,7 @@ class ScrubTest {
         "{'SourceTableName':'tab','TargetTableName':'copy','UseLatestRestorableTime':true}");
     calls.awaitActive("copy");
     assertThat(calls.scan("copy")).contains("item-3", "\"Count\":10");
+    calls.sleep(3 * SECOND);
     assertThat(region.call("DescribeArchive", "{}").body().contains("from a wrong replica"))
         .isEqualTo(isLeader);
     assertThat(status).containsPattern("backups and exports since 20\\S+ may have");
