@@ -5,6 +5,7 @@ import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.telemetry.ExpectedException;
 import dev.evenkeel.platform.telemetry.Repeats;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -95,7 +96,8 @@ final class FailureLog {
   void succeeded() {
     locked(() -> {
       if (runs != null && ending == null) {
-        ending = tasks.after(Repeats.QUIET.plusSeconds(1), () -> locked(this::endIfQuiet));
+        Duration delay = runs.untilEnd(clock.monotonicMillis()).plusSeconds(1);
+        ending = tasks.after(delay, () -> locked(this::endIfQuiet));
       }
     });
   }

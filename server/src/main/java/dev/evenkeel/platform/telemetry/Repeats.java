@@ -40,6 +40,11 @@ public final class Repeats {
     return Math.abs(nowMillis - lastMillis) >= QUIET.toMillis();
   }
 
+  /// Returns how long it takes until the series has ended, if its event does not occur again.
+  public Duration untilEnd(long nowMillis) {
+    return QUIET.minusMillis(Math.clamp(nowMillis - lastMillis, 0, QUIET.toMillis()));
+  }
+
   /// Returns a text such as `360 times in 359 s`.
   public String text() {
     return count == 1
