@@ -46,7 +46,8 @@ class ControlPlaneTest {
     List<String> registered =
         Stream.concat(
                 ServiceModel.load().operations().stream()
-                    .filter(name -> !name.matches(".*(Items?|Statement|Transaction|Query|Scan)"))
+                    .filter(name ->
+                        !name.matches(".*(Items?|Statement|Transaction|Query|Scan|SearchVectors)"))
                     .map(name -> Operation.DYNAMODB + "." + name),
                 AdminOperations.PATHS.values().stream())
             .map(dispatcher::operation)

@@ -119,10 +119,20 @@ final class Operator {
           response -> response.body().contains("\"alarm\":\"CanarySilent\""));
     }
     calls.ok("DescribeCanaries", "{}");
+    calls.ok("DescribeTriggers", "{}");
+    checkTestControlsAreRejected();
     calls.ok("DescribeSlowRequests", "{}");
     calls.until("DescribeActivity", "{}", response -> response.body().contains("\"processes\":"));
     calls.until(
         "DescribeHealth", "{}", response -> response.body().contains("\"state\":\"sound\""));
+  }
+
+  private void checkTestControlsAreRejected() {
+    for (String operation : List.of("Reset", "AddFault", "ListFaults", "ClearFaults")) {
+      String body = operation.equals("AddFault") ? "{'Kind':'error'}" : "{}";
+      assertThat(calls.okOr("ValidationException", operation, body).body())
+          .contains("--test-controls");
+    }
   }
 
   /// Fills a node's store. The node notices only when a write fails.

@@ -69,7 +69,7 @@ final class SizeLimits {
                 .body())
         .contains("written out in full");
     List<String> puts =
-        IntStream.range(0, 15).mapToObj(i -> put.formatted(i, number.repeat(9_500))).toList();
+        IntStream.range(0, 45).mapToObj(i -> put.formatted(i, number.repeat(3_000))).toList();
     puts.forEach(each -> calls.ok("PutItem", each));
     List<String> actions = puts.stream().map(each -> "{'Put':" + each + "}").toList();
     for (ZonedNode process : calls.region.nodes()) {
