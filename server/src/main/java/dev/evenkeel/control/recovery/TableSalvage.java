@@ -12,6 +12,7 @@ import dev.evenkeel.cluster.catalogue.Tombstones;
 import dev.evenkeel.control.autoadmin.table.Placement;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.DerivedState;
+import dev.evenkeel.data.model.Expiry;
 import dev.evenkeel.data.model.PartitionSchema;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.ProvisionedUnits;
@@ -183,8 +184,14 @@ final class TableSalvage {
         generation, before.configured(), indexes, streams, before.expiry(), before.global());
   }
 
-  /// Returns the table in a state from which autoadmin creates and backfills its new indexes.
-  private static Table resumed(Table table) {
+  /// Returns the table in a state from which its new indexes are created and backfilled. So are the
+  /// TTL entries of the partitions that had missed that setting.
+  private static Table resumed(Table salvaged) {
+    @Nullable Expiry expiry = salvaged.derivedState().expiry();
+    Table table =
+        expiry == null || expiry.status() != Expiry.Status.ENABLED
+            ? salvaged
+            : salvaged.withDerivedState(it -> it.withExpiry(expiry.with(Expiry.Status.ENABLING)));
     @Nullable RestoreState restore = table.restoreState();
     return restore == null
         ? table.with(Table.Status.UPDATING)

@@ -130,6 +130,24 @@ public class QuorumRecoveryTest {
   }
 
   @Test
+  void partitionThatMissedTheTtlSettingIsBackfilled() {
+    LostQuorum run = new LostQuorum(1, 3);
+    run.calls.ok(
+        "PutItem", "{'TableName':'left','Item':{'p':{'S':'old'},'ttl':{'N':'1767000000'}}}");
+    run.calls.sleep(SECOND);
+    run.withholdAll(1, "left");
+    run.calls.ok(
+        "UpdateTimeToLive",
+        "{'TableName':'left','TimeToLiveSpecification':{'Enabled':true,'AttributeName':'ttl'}}");
+    run.calls.until("DescribeTimeToLive", Calls.named("left"), it -> it.body().contains("ENABLED"));
+    run.calls.sleep(SECOND / 5);
+
+    run.recover(false, 1);
+
+    run.calls.until("Scan", Calls.named("left"), page -> page.body().contains("\"Count\":0"));
+  }
+
+  @Test
   void archiveStopsFormerMembersThatReachNoSurvivor() {
     LostQuorum run = new LostQuorum(8, 3);
     run.write(1);
