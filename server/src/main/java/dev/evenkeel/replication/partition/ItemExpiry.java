@@ -73,9 +73,10 @@ public final class ItemExpiry {
     return replication.sweeps() ? Math.min(now, TimeUnit.MICROSECONDS.toSeconds(floor)) : 0;
   }
 
-  /// Returns the earliest expiry time that still causes a deletion.
+  /// Returns the earliest expiry time that still causes a deletion. Nothing is due at time 0; see
+  /// [#clock].
   static long firstDue(long now) {
-    return Math.max(0, now - AGE_MAX.toSeconds());
+    return Math.max(1, now - AGE_MAX.toSeconds());
   }
 
   /// Updates the item's expiry entry if its expiry time has changed.

@@ -110,6 +110,13 @@ class ItemExpiryTest {
     assertThat(isDue(NOW + 1)).isFalse();
   }
 
+  /// The clock of a global table's partition is 0 until it may delete items.
+  @Test
+  void nothingIsDueAtTimeZero() {
+    BinaryItem item = BinaryItem.of(Map.of("until", AttributeValue.N.of("0.5")));
+    assertThat(ItemExpiry.isDue(item, "until", 0)).isFalse();
+  }
+
   private static boolean isDue(long second) {
     return ItemExpiry.isDue(OnePartition.item("a", "until", second), "until", NOW);
   }
