@@ -61,7 +61,7 @@ class ControlPlaneBugsTest {
             new InjectedBug(
                 "returns all items of a read transaction",
                 "replication/replica/MultiReads.java",
-                "} bytes += BinaryItem.sizeOf(items.getLast());\n      if (bytes > Limits",
+                "} bytes += BinaryItem.weightOf(items.getLast());\n      if (bytes > Limits",
                 "} if (bytes > Limits"),
             FATAL_MESSAGE),
         new Fault(
@@ -70,8 +70,8 @@ class ControlPlaneBugsTest {
             new InjectedBug(
                 "returns all items of a cancelled transaction",
                 "replication/partition/Transactions.java",
-                "bytes = new WriteOutcome.Canceled(reasons).itemBytes();",
-                ""),
+                "new WriteOutcome.Canceled(reasons).itemBytes() >",
+                "0 >"),
             FATAL_MESSAGE),
         new Fault(
             ControlPlaneScenario.LARGE_CATALOGUE_SEED,
