@@ -22,6 +22,7 @@ final class Acceptor {
   private boolean released;
 
   private static final long NO_EPOCH = -1;
+  private static final int LARGE_CHUNK_BYTES = 16 << 10;
 
   /// The support epoch last reported to the owner of the promised ballot. If the promise predates
   /// this object, the epoch is unknown and the current one is assumed, because a replica may be
@@ -51,6 +52,11 @@ final class Acceptor {
   private boolean owesResponse;
 
   private boolean sawGap;
+
+  /// The first slot of the latest large chunk of the current promise, or 0. A candidate repeats its
+  /// Prepare while a chunk is on its way, and copies would clog a slow link. If the chunk is lost,
+  /// the campaign times out.
+  private long largeChunkFrom;
 
   private record Pending(long record, long slot) {}
 
@@ -156,6 +162,7 @@ final class Acceptor {
     contiguousDurable = contiguous;
     pending.clear();
     pendingPrepares.clear();
+    largeChunkFrom = 0;
     owesResponse = false;
     sawGap = false;
     append(new AcceptorRecord.Promised(ballot));
@@ -372,6 +379,12 @@ final class Acceptor {
   }
 
   private void sendPromise(long to, long from, List<Entry> chunk, boolean last) {
+    if (chunk.stream().mapToLong(each -> each.value().size()).sum() >= LARGE_CHUNK_BYTES) {
+      if (from <= largeChunkFrom) {
+        return;
+      }
+      largeChunkFrom = from;
+    }
     boundEpoch = participant.support.epochFor(to);
     participant.effects.send(
         to,

@@ -75,8 +75,9 @@ final class Candidate implements Role {
   @Override
   public void tick(long now) {
     if (now - since >= participant.options.lease().toNanos()) {
-      if (lags) {
-        participant.yieldTo(0, now);
+      long ahead = memberAhead();
+      if (lags || ahead != 0) {
+        participant.yieldTo(ahead, now);
       } else {
         participant.resign(0, now);
       }
@@ -84,6 +85,17 @@ final class Candidate implements Role {
         && now - preparesSentAt >= participant.options.retransmit().toNanos()) {
       sendPrepares(now);
     }
+  }
+
+  /// Returns a storage replica whose chosen entries have not all arrived, or 0. That member can win
+  /// without the transfer, whereas the next campaign of this one would start it again.
+  private long memberAhead() {
+    return promises.entrySet().stream()
+        .filter(each -> !each.getValue().complete && each.getValue().chosen >= each.getValue().next)
+        .map(Map.Entry::getKey)
+        .filter(participant.configurations.current()::isStorage)
+        .findFirst()
+        .orElse(0L);
   }
 
   private boolean isPreparing() {
