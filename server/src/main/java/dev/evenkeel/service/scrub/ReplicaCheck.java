@@ -109,9 +109,14 @@ record ReplicaCheck(ScrubContext context, ScrubClient client, Findings findings)
     }
     Round round = round(job, DigestBuilder.ALL);
     boolean isRepairing = findings.isRepairing(job.partition());
-    if (request.source() != CheckReplicas.MAJORITY && !isRepairing && isOutdated(job, round)) {
-      return reportOpen(
-          job, round, reference(job, round), "has copies that have changed since the last finding");
+    if (request.source() != CheckReplicas.MAJORITY && !isRepairing) {
+      // The finding names the request, so that a repeated check rejects the same choice again.
+      String changed =
+          "has copies that have changed since the last finding, so scrub rejected repair request "
+              + context.store().request().read().number();
+      if (isOutdated(job, round) || shows(job, changed + " (")) {
+        return reportOpen(job, round, reference(job, round), changed);
+      }
     }
     @Nullable Long majority = round.majority();
     if (majority == null || !round.differingFrom(round.of(majority)).isEmpty()) {

@@ -10,6 +10,7 @@ import static dev.evenkeel.simulation.campaign.ScrubbedRegion.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.cluster.catalogue.SystemPartition;
+import dev.evenkeel.cluster.message.ScrubMessage;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.simulation.ZonedNode;
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -155,6 +157,27 @@ class ScrubTest {
     assertThat(findings(region.repair(table, "archive"))).containsExactly("replica resolved 0");
     assertThat(get(nodes.get(0), item)).isEqualTo(right);
     region.assertAllEqual();
+  }
+
+  @Test
+  void rejectedChoiceStaysRejectedIfItsCheckIsRepeated() throws IOException {
+    List<ZonedNode> nodes = region.storageNodes();
+    set(nodes.get(0), item, null);
+    set(nodes.get(1), item, null);
+    region.scrub();
+    set(nodes.get(2), item, null);
+    AtomicBoolean isLost = new AtomicBoolean();
+    calls
+        .region()
+        .whenReceived(message ->
+            message instanceof ScrubMessage.Report && !isLost.getAndSet(true)
+                ? ScrubMessage.Report.notCompared("the report was lost")
+                : message);
+
+    String status = region.repair(table, "3");
+
+    assertThat(isLost).isTrue();
+    assertThat(findings(status)).containsExactly("replica open 0");
   }
 
   @Test
