@@ -194,6 +194,13 @@ public final class ApiException extends ExpectedException {
             + " an item can have at most 1,200 KB");
   }
 
+  /// Creates the error for a change whose old and new item do not fit into one log record.
+  public static ApiException imagesTooLarge() {
+    return validation(
+        "Item size has exceeded the maximum allowed size: with their numbers written out in full,"
+            + " the old and the new item exceed 4 MB; delete the item first");
+  }
+
   /// Creates the error for a transaction whose items exceed [Limits#TRANSACTION_BYTES_MAX] in
   /// total.
   public static ApiException transactionTooLarge() {

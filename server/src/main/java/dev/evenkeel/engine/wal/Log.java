@@ -149,6 +149,11 @@ public final class Log implements AutoCloseable {
     commit.retire(group);
   }
 
+  /// See [LogOptions#payloadBytesMax].
+  public int payloadBytesMax() {
+    return options.payloadBytesMax();
+  }
+
   AppendOutcome append(PendingRecord record, boolean isDeferred) {
     int cost = record.cost();
     if (record.payload.length > options.payloadBytesMax()) {

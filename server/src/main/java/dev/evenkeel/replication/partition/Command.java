@@ -136,12 +136,17 @@ public record Command(
     };
   }
 
-  public byte[] encode() {
+  /// Returns the length of a command with these contents.
+  static int encodedBytes(PartitionStats statsDelta, List<Mutation> mutations) {
     int length = HEADER_BYTES + statsDelta.encodedBytes();
     for (Mutation mutation : mutations) {
       length += bytes(mutation);
     }
-    ByteBuffer out = ByteBuffer.allocate(length);
+    return length;
+  }
+
+  public byte[] encode() {
+    ByteBuffer out = ByteBuffer.allocate(encodedBytes(statsDelta, mutations));
     out.put(VERSION).putLong(commitMicros).putLong(barrier);
     statsDelta.encode(out);
     out.putInt(mutations.size());

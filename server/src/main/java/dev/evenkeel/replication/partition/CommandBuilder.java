@@ -23,6 +23,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Builds one command from writes to distinct items.
 public final class CommandBuilder {
+  /// The most [#bytes] that fit into a log record, with room for the framing. Only an item of long
+  /// numbers from release 0.3.0 comes close.
+  static final int BYTES_MAX = (4 << 20) - (32 << 10);
+
   private final List<Command.Mutation> mutations = new ArrayList<>(1);
   private final long group;
   private final boolean decided;
@@ -127,7 +131,26 @@ public final class CommandBuilder {
     if (before == null && after == null && versioning == null) {
       return new WriteOutcome.Applied(null, null, Map.of(), collection);
     }
+    if (mayReject(write) && overflowsRecord(write, state, after)) {
+      return new WriteOutcome.Rejected(ApiException.imagesTooLarge());
+    }
     return addMutations(write, state, after, collection);
+  }
+
+  /// Whether an oversized old image leaves no room in the log record for the new item.
+  private static boolean overflowsRecord(
+      ItemWrite write, ItemState state, @Nullable BinaryItem after) {
+    return after != null
+        && BinaryItem.weightOf(state.item) > Limits.ITEM_BYTES_MAX
+        && state.schema.recordsChanges()
+        && bytesMax(write, state.item, after.bytes().length) > BYTES_MAX;
+  }
+
+  /// Returns the most bytes of items that a write adds: the old image, the new item and its local
+  /// index entries.
+  static long bytesMax(ItemWrite write, @Nullable BinaryItem before, long afterBytes) {
+    return (before == null ? 0 : before.bytes().length)
+        + afterBytes * (1 + write.table().localIndexes().size());
   }
 
   private static boolean isExpired(ItemState state, long now) {

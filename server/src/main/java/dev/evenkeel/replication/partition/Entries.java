@@ -1,8 +1,11 @@
 package dev.evenkeel.replication.partition;
 
+import dev.evenkeel.cluster.message.ItemWrite;
 import dev.evenkeel.cluster.message.Request;
+import dev.evenkeel.data.codec.BinaryItem;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Collects the log entries of one request, starting a new entry whenever one is full.
 final class Entries {
@@ -17,12 +20,20 @@ final class Entries {
   }
 
   /// Returns the builder for the entry that the next change belongs to.
-  CommandBuilder next() {
-    if (builder.bytes() >= Request.BATCH_BYTES) {
+  ///
+  /// @param bytesMax the most that the change adds
+  CommandBuilder next(long bytesMax) {
+    long room = Math.min(Request.BATCH_BYTES, CommandBuilder.BYTES_MAX - bytesMax);
+    if (!builder.isEmpty() && builder.bytes() >= room) {
       all.add(builder.entry(micros()));
       builder = builder.next();
     }
     return builder;
+  }
+
+  /// Returns the builder for a write that replaces `before`.
+  CommandBuilder next(ItemWrite write, @Nullable BinaryItem before) {
+    return next(CommandBuilder.bytesMax(write, before, write.bytes()));
   }
 
   /// Returns the commit time of the entry that is being built.

@@ -195,7 +195,7 @@ final class Transactions {
           for (ItemWrite decided : evaluated.decided) {
             LockRecord lock = new LockRecord(request.transaction(), evaluated.micros, decided);
             entries
-                .next()
+                .next(decided.bytes())
                 .add(new Command.Mutation.Put(StoredKeys.lock(decided.storedKey()), lock.encode()));
           }
           return new Verdict.Propose(entries.finish(), evaluated.outcome());
@@ -269,14 +269,15 @@ final class Transactions {
     }
 
     void end(byte[] lock, boolean commits) throws IOException {
-      CommandBuilder builder = entries.next();
       if (commits) {
-        apply(lock, builder);
+        apply(lock);
+      } else {
+        entries.next(lock.length).add(new Command.Mutation.Delete(lock));
       }
-      builder.add(new Command.Mutation.Delete(lock));
     }
 
-    private void apply(byte[] lock, CommandBuilder builder) throws IOException {
+    /// Writes the item and deletes its lock in the same entry.
+    private void apply(byte[] lock) throws IOException {
       byte[] key = StoredKeys.locked(lock);
       if (!(evaluator.newest().lookUp(lock, isLongStep)
           instanceof SpeculativeState.Known.Value locked)) {
@@ -297,10 +298,12 @@ final class Transactions {
         onDisk.addAll(evaluator.keysToLoad(List.of(write)));
         return;
       }
+      CommandBuilder builder = entries.next(write, known.item());
       CommandBuilder.ItemState state = evaluator.state(known, entries.micros());
       if (!(builder.addWrite(write, state) instanceof WriteOutcome.Applied)) {
         throw new IllegalStateException("a write of a committed transaction was rejected");
       }
+      builder.add(new Command.Mutation.Delete(lock));
     }
   }
 

@@ -28,7 +28,11 @@ public sealed interface Verdict {
   /// The contents of one command.
   ///
   /// @param micros a lower bound for its commit time, in epoch microseconds
-  record Entry(long micros, PartitionStats statsDelta, List<Command.Mutation> mutations) {}
+  record Entry(long micros, PartitionStats statsDelta, List<Command.Mutation> mutations) {
+    public int encodedBytes() {
+      return Command.encodedBytes(statsDelta, mutations);
+    }
+  }
 
   /// Some required state is not in memory. Evaluate the request again after loading these keys.
   ///

@@ -225,7 +225,7 @@ public final class WriteEvaluator {
       List<WriteOutcome.Part> parts = new ArrayList<>(writes.size());
       Proposal dependsOn = null;
       for (int i = 0; i < known.size(); i++) {
-        CommandBuilder builder = entries.next();
+        CommandBuilder builder = entries.next(writes.get(i), known.get(i).item());
         parts.add(evaluatePart(builder, writes.get(i), known.get(i), entries.micros()));
         dependsOn = Proposal.later(dependsOn, known.get(i).dependsOn());
       }

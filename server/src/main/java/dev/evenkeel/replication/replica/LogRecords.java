@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 /// can be read back; promises and bases are only replayed during recovery. The payload uses the
 /// Paxos record format.
 final class LogRecords {
+  /// The most bytes that a record's payload adds to its command.
+  static final int OVERHEAD_BYTES_MAX = 64;
+
   private static final byte ACCEPTED = 1;
   private static final byte PROMISED = -1;
   private static final byte BASED = -2;

@@ -13,6 +13,7 @@ import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.engine.wal.Log;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.telemetry.Bugs;
 import dev.evenkeel.platform.telemetry.Counter;
 import dev.evenkeel.platform.telemetry.Probes;
 import dev.evenkeel.replication.vector.ReplicaVectors;
@@ -32,6 +33,7 @@ public record ReplicaContext(
     ClockOffsets clocks,
     Options protocol,
     Probes probes,
+    Bugs bugs,
     Counter skippedTombstones,
     ReplicaJobs jobs,
     ReplicaVectors vectors,

@@ -15,6 +15,7 @@ import dev.evenkeel.data.model.Replication;
 import dev.evenkeel.engine.paxos.Lease;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.LongStep;
+import dev.evenkeel.platform.telemetry.Bugs;
 import dev.evenkeel.platform.telemetry.CallTimer;
 import dev.evenkeel.platform.telemetry.Stage;
 import dev.evenkeel.replication.partition.Command;
@@ -58,6 +59,8 @@ final class Writes {
   private final WriteEvaluator evaluator;
   private final SplitProposer splitProposer;
   private final LongPredicate isMember;
+  private final Bugs bugs;
+  private final int commandBytesMax;
 
   /// The error with which item writes are rejected, or null. May be set on any thread.
   private volatile @Nullable ApiException overloadError;
@@ -84,6 +87,8 @@ final class Writes {
     this.speculative = speculative;
     this.records = records;
     this.host = node.host();
+    this.bugs = node.bugs();
+    this.commandBytesMax = node.log().payloadBytesMax() - LogRecords.OVERHEAD_BYTES_MAX;
     this.reserve = node.reserve();
     this.commitDelay = node.limits().commitDelay();
     this.isMember = other -> replica.configuration().contains(other);
@@ -496,6 +501,16 @@ final class Writes {
   /// Proposes the entries in order. The last one is applied only if all earlier ones are.
   private void propose(List<Verdict.Entry> entries, WriteOutcome outcome, Caller done)
       throws IOException {
+    for (Verdict.Entry entry : entries) {
+      if (entry.encodedBytes() > commandBytesMax) {
+        // The log would stop the node, and each retry would stop the next leader.
+        String problem = "a change of " + entry.encodedBytes() + " bytes exceeds a log record";
+        bugs.reportIfUnexpected(
+            "cannot write to partition " + replica.group(), new IllegalStateException(problem));
+        done.accept(new WriteOutcome.Unavailable(problem));
+        return;
+      }
+    }
     for (int i = 0; i < entries.size() - 1; i++) {
       propose(entries.get(i), Verdict.CHANGED, Caller.NONE);
     }

@@ -125,6 +125,7 @@ public final class StorageNode implements AutoCloseable {
             new ClockOffsets(setup.environment.clock()),
             setup.storage.protocol(),
             setup.telemetry.probes(),
+            setup.telemetry.bugs(),
             setup.telemetry.counter(
                 "store.tombstones.skipped", "Deleted entries that queries and scans stepped over."),
             new ReplicaJobs(setup.environment, setup.storage.copiedPerSecond()),

@@ -106,7 +106,7 @@ class GlobalTableBugsTest {
             new InjectedBug(
                 "puts any number of replaced items into one entry",
                 "replication/partition/Entries.java",
-                "builder.bytes() >= Request.BATCH_BYTES",
+                "builder.bytes() >= room",
                 "builder.bytes() < 0"),
             "itemsOfTheMaximumSizeAreReplicatedAndFilled"),
         new Mutant(
