@@ -225,7 +225,6 @@ final class Blueprint {
             "frontend.policy",
             "tools.bench",
             "tools.client",
-            "tools.migrate",
             "tools.push",
             "tools.transfer"));
     LIBRARIES.put("software.amazon.event.ruler", Set.of("control.trigger"));

@@ -22,10 +22,19 @@ public final class SizeLimits {
   public static boolean isTooLarge(CharSequence text) {
     return text.length() > RECORD_CHARS_MAX
         || (text.length() > SEPARATORS_MAX
-            && ",[{"
-                .chars()
-                .anyMatch(separator ->
-                    text.chars().filter(c -> c == separator).count() > SEPARATORS_MAX));
+            && ",[{".chars().anyMatch(separator -> count(separator, text) > SEPARATORS_MAX));
+  }
+
+  /// Counts `{{` once, because it opens one binary value in Ion.
+  private static int count(int separator, CharSequence text) {
+    int count = 0;
+    boolean followsBrace = false;
+    for (int i = 0; i < text.length(); i++) {
+      boolean isCounted = text.charAt(i) == separator && !followsBrace;
+      count += isCounted ? 1 : 0;
+      followsBrace = isCounted && separator == '{';
+    }
+    return count;
   }
 
   /// Returns a lower bound on a value's size by DynamoDB's rules. The server performs the exact

@@ -1,5 +1,6 @@
 package dev.evenkeel.tools.migrate;
 
+import dev.evenkeel.tools.client.RawJson;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;

@@ -7,6 +7,7 @@ import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.Credentials;
 import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.JsonText;
+import dev.evenkeel.tools.client.RawJson;
 import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.client.Target;
 import java.io.IOException;
@@ -64,7 +65,7 @@ public final class Endpoint {
   }
 
   Map<String, AttributeValue> call(String operation, AttributeValue request)
-      throws MigrationException, InterruptedException {
+      throws IOException, InterruptedException {
     return Responses.members(send(operation, JsonText.bytes(request)).parse());
   }
 

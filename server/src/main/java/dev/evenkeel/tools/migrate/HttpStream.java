@@ -7,6 +7,7 @@ import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.stream.Position;
 import dev.evenkeel.data.stream.StreamSource;
 import dev.evenkeel.tools.client.JsonText;
+import dev.evenkeel.tools.client.RawJson;
 import dev.evenkeel.tools.client.Responses;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -90,7 +91,7 @@ record HttpStream(Endpoint endpoint, String arn) implements StreamSource<HttpStr
     return new Page<>(records, text(RawJson.optional(page, "NextShardIterator")));
   }
 
-  private static StreamRecord parse(Map<String, RawJson> record) throws MigrationException {
+  private static StreamRecord parse(Map<String, RawJson> record) throws IOException {
     Map<String, RawJson> body = RawJson.require(record, "dynamodb").members();
     RawJson item = body.getOrDefault("NewImage", Change.NO_ITEM);
     Change.Kind kind;

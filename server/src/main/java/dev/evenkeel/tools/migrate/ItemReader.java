@@ -5,6 +5,7 @@ import static dev.evenkeel.tools.client.JsonText.object;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.tools.client.DynamoJson;
 import dev.evenkeel.tools.client.JsonText;
+import dev.evenkeel.tools.client.RawJson;
 import dev.evenkeel.tools.client.Responses;
 import java.io.IOException;
 import java.time.Duration;

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.tools.client.DynamoJson;
 import dev.evenkeel.tools.client.JsonText;
+import dev.evenkeel.tools.client.RawJson;
 import dev.evenkeel.tools.client.Responses;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

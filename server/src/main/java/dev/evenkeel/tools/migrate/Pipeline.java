@@ -1,6 +1,7 @@
 package dev.evenkeel.tools.migrate;
 
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.tools.client.RawJson;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,6 +3,7 @@ package dev.evenkeel.tools.migrate;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.tools.client.DynamoJson;
 import dev.evenkeel.tools.client.JsonText;
+import dev.evenkeel.tools.client.RawJson;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
@@ -174,7 +175,7 @@ final class Verification {
   }
 
   private AttributeValue.@Nullable M unlessExpired(@Nullable RawJson json, long nowSeconds)
-      throws MigrationException {
+      throws IOException {
     AttributeValue.M item = json == null ? null : json.item();
     return item == null || isExpired(item, nowSeconds) ? null : item;
   }

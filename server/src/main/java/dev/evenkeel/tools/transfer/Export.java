@@ -6,11 +6,13 @@ import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.JsonText;
+import dev.evenkeel.tools.client.RawJson;
 import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.client.TableShape;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -24,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -230,16 +233,15 @@ public final class Export {
       if (position != null) {
         request.put("ExclusiveStartKey", position);
       }
-      Map<String, AttributeValue> response = segmentClient.call("Scan", request);
-      List<AttributeValue> items = Responses.elements(response.get("Items"));
-      byte[] page = page(items, form);
-      position = response.getOrDefault("LastEvaluatedKey", DONE);
+      Page page = readPage(segmentClient, request);
+      position = page.next;
       lock.lockInterruptibly();
       try {
+        byte[] text = page.text();
         // The first item of an array has no comma before it.
-        boolean isFirst = form == Form.ARRAY && progress.items().get() == 0 && page.length > 0;
-        append(out, isFirst ? Arrays.copyOfRange(page, 1, page.length) : page);
-        progress.items().addAndGet(items.size());
+        boolean isFirst = form == Form.ARRAY && progress.items().get() == 0 && text.length > 0;
+        append(out, isFirst ? Arrays.copyOfRange(text, 1, text.length) : text);
+        progress.items().addAndGet(page.items.size());
         positions.put(segment, position);
         if (resumePoint != null
             && System.nanoTime() - lastCheckpointNanos > CHECKPOINT_INTERVAL.toNanos()) {
@@ -248,6 +250,32 @@ public final class Export {
       } finally {
         lock.unlock();
       }
+    }
+  }
+
+  /// @param items the formatted items
+  /// @param next the segment's position after them
+  private record Page(List<byte[]> items, AttributeValue next) {
+    byte[] text() {
+      ByteBuffer text = ByteBuffer.allocate(items.stream().mapToInt(each -> each.length).sum());
+      items.forEach(text::put);
+      return text.array();
+    }
+  }
+
+  private Page readPage(DynamoClient segmentClient, Map<String, AttributeValue> request)
+      throws ClientException, InterruptedException {
+    byte[] body = JsonText.bytes(AttributeValue.M.of(request));
+    try {
+      Map<String, RawJson> response = new RawJson(segmentClient.callRaw("Scan", body)).members();
+      List<byte[]> items = new ArrayList<>();
+      for (RawJson item : RawJson.require(response, "Items").elements()) {
+        items.add(item.convert(json -> format(List.of(json), form)));
+      }
+      return new Page(
+          items, Objects.requireNonNullElse(RawJson.optional(response, "LastEvaluatedKey"), DONE));
+    } catch (RawJson.InvalidException e) {
+      throw new ClientException(ClientException.UNREACHABLE, String.valueOf(e.getMessage()));
     }
   }
 
@@ -260,8 +288,8 @@ public final class Export {
   }
 
   /// Formats items that are in DynamoDB JSON. In an array, a comma precedes each one.
-  static byte[] page(List<AttributeValue> items, Form form) throws ClientException {
-    ByteArrayOutputStream page = new ByteArrayOutputStream(1 << 20);
+  static byte[] format(List<AttributeValue> items, Form form) throws ClientException {
+    ByteArrayOutputStream page = new ByteArrayOutputStream();
     for (AttributeValue json : items) {
       if (form == Form.ARRAY) {
         page.write(',');

@@ -33,7 +33,7 @@ public final class PageFormatter {
     if (form == Export.Form.CSV) {
       return JsonText.bytes(csv(request, items));
     }
-    String text = new String(Export.page(items, form), UTF_8);
+    String text = new String(Export.format(items, form), UTF_8);
     if (form == Export.Form.ARRAY) {
       text = Responses.isTrue(request.get("First")) ? text.replaceFirst("^,?", "[") : text;
       text += Responses.isTrue(request.get("Last")) ? "\n]\n" : "";

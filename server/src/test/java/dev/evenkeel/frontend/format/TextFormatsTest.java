@@ -46,11 +46,14 @@ class TextFormatsTest {
     assertThat(new String(line, UTF_8)).hasLineCount(1).endsWith("\n");
   }
 
-  @Test
-  void theLongestListsSurviveAnExportAndAnImport() {
-    Format format = Format.DYNAMODB_JSON;
+  @ParameterizedTest
+  @ValueSource(strings = {"DYNAMODB_JSON", "ION"})
+  void theLongestListsSurviveAnExportAndAnImport(Format format) {
     for (AttributeValue element :
-        List.of(new AttributeValue.S(""), new AttributeValue.SS(List.of("")))) {
+        List.of(
+            new AttributeValue.S(""),
+            AttributeValue.B.of(new byte[0]),
+            new AttributeValue.SS(List.of("")))) {
       BinaryItem item =
           BinaryItem.of(Map.of("l", new AttributeValue.L(Collections.nCopies(409_000, element))));
       assertThat(item.size()).isLessThan(Limits.ITEM_BYTES_MAX);

@@ -4,6 +4,7 @@ import static dev.evenkeel.tools.client.JsonText.object;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.evenkeel.tools.client.RawJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,11 +1,10 @@
-package dev.evenkeel.tools.migrate;
+package dev.evenkeel.tools.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.fuzz.Seeds;
-import dev.evenkeel.tools.client.Responses;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -20,13 +19,13 @@ class RawJsonFuzzer {
 
   @MethodSource("seeds")
   @FuzzTest
-  void thePartsEqualTheWhole(byte[] data) throws MigrationException {
+  void thePartsEqualTheWhole(byte[] data) throws RawJson.InvalidException {
     Map<String, RawJson> members;
     Map<String, AttributeValue> whole;
     try {
       members = new RawJson(data).members();
       whole = Responses.members(new RawJson(data).parse());
-    } catch (MigrationException _) {
+    } catch (RawJson.InvalidException _) {
       return;
     }
     for (Map.Entry<String, RawJson> member : members.entrySet()) {

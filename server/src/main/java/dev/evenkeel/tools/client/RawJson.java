@@ -1,10 +1,7 @@
-package dev.evenkeel.tools.migrate;
+package dev.evenkeel.tools.client;
 
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.text.SyntaxException;
-import dev.evenkeel.tools.client.ClientException;
-import dev.evenkeel.tools.client.JsonText;
-import dev.evenkeel.tools.client.Responses;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
@@ -13,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Semaphore;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -22,9 +20,9 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.json.JsonFactory;
 
-/// A JSON value that is still text. Items pass from the source to the target in this form, because
-/// a decoded page can need a hundred times as much memory.
-final class RawJson {
+/// A JSON value that is still text. Bulk transfers keep pages of items in this form, because a
+/// decoded page can need a hundred times as much memory.
+public final class RawJson {
   private static final JsonFactory FACTORY =
       JsonFactory.builder()
           .disable(JsonFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
@@ -32,11 +30,16 @@ final class RawJson {
               StreamReadConstraints.builder().maxNameLength(Integer.MAX_VALUE).build())
           .build();
 
+  /// The process decodes this much text at a time, or a single larger value.
+  private static final int DECODED_BYTES_MAX = 1 << 20;
+
+  private static final Semaphore DECODED_BYTES = new Semaphore(DECODED_BYTES_MAX, true);
+
   private final byte[] text;
   private final int offset;
   private final int length;
 
-  RawJson(byte[] text) {
+  public RawJson(byte[] text) {
     this(text, 0, text.length);
   }
 
@@ -46,35 +49,35 @@ final class RawJson {
     this.length = length;
   }
 
-  static RawJson of(AttributeValue json) {
+  public static RawJson of(AttributeValue json) {
     return new RawJson(JsonText.bytes(json));
   }
 
-  int length() {
+  public int length() {
     return length;
   }
 
-  void writeTo(OutputStream out) throws IOException {
+  public void writeTo(OutputStream out) throws IOException {
     out.write(text, offset, length);
   }
 
   /// Returns the members of an object, except those that are null.
-  Map<String, RawJson> members() throws MigrationException {
+  public Map<String, RawJson> members() throws InvalidException {
     Map<String, RawJson> members = new HashMap<>();
     split(JsonToken.START_OBJECT, members::put);
     return members;
   }
 
-  List<RawJson> elements() throws MigrationException {
+  public List<RawJson> elements() throws InvalidException {
     List<RawJson> elements = new ArrayList<>();
     split(JsonToken.START_ARRAY, (_, element) -> elements.add(element));
     return elements;
   }
 
-  private void split(JsonToken start, BiConsumer<String, RawJson> parts) throws MigrationException {
+  private void split(JsonToken start, BiConsumer<String, RawJson> parts) throws InvalidException {
     try (JsonParser json = FACTORY.createParser(ObjectReadContext.empty(), text, offset, length)) {
       if (json.nextToken() != start) {
-        throw invalid("expected " + start.asString());
+        throw new InvalidException("expected " + start.asString());
       }
       for (JsonToken token = json.nextValue(); !token.isStructEnd(); token = json.nextValue()) {
         String name = Objects.requireNonNullElse(json.currentName(), "");
@@ -86,43 +89,63 @@ final class RawJson {
         }
       }
     } catch (JacksonException e) {
-      throw invalid(e.getOriginalMessage());
+      throw new InvalidException(e.getOriginalMessage());
     }
   }
 
-  AttributeValue parse() throws MigrationException {
+  public AttributeValue parse() throws InvalidException {
     try {
       return JsonText.parse(Arrays.copyOfRange(text, offset, offset + length));
     } catch (SyntaxException e) {
-      throw invalid(e.reason());
+      throw new InvalidException(e.reason());
     }
   }
 
   /// Decodes an item or a key from DynamoDB JSON.
-  AttributeValue.M item() throws MigrationException {
+  public AttributeValue.M item() throws InvalidException {
+    return convert(Responses::item);
+  }
+
+  /// Converts a decoded value to a smaller form.
+  @FunctionalInterface
+  public interface Conversion<T> {
+    T apply(AttributeValue json) throws ClientException;
+  }
+
+  /// Decodes and converts the value. Waits while other threads hold large decoded values.
+  public <T> T convert(Conversion<T> conversion) throws InvalidException {
+    int permits = Math.min(length, DECODED_BYTES_MAX);
+    DECODED_BYTES.acquireUninterruptibly(permits);
     try {
-      return Responses.item(parse());
+      return conversion.apply(parse());
     } catch (ClientException e) {
-      throw invalid(e.reason());
+      throw new InvalidException(e.reason());
+    } finally {
+      DECODED_BYTES.release(permits);
     }
   }
 
-  static RawJson require(Map<String, RawJson> members, String name) throws MigrationException {
+  public static RawJson require(Map<String, RawJson> members, String name) throws InvalidException {
     RawJson member = members.get(name);
     if (member == null) {
-      throw invalid("member '" + name + "' is missing");
+      throw new InvalidException("member '" + name + "' is missing");
     }
     return member;
   }
 
   /// Returns null if the member is missing.
-  static @Nullable AttributeValue optional(Map<String, RawJson> members, String name)
-      throws MigrationException {
+  public static @Nullable AttributeValue optional(Map<String, RawJson> members, String name)
+      throws InvalidException {
     RawJson member = members.get(name);
     return member == null ? null : member.parse();
   }
 
-  private static MigrationException invalid(String reason) {
-    return new MigrationException("a server returned an invalid response: " + reason);
+  /// The text is not what the caller expects.
+  public static final class InvalidException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    private InvalidException(String reason) {
+      super("a server returned an invalid response: " + reason);
+    }
   }
 }
