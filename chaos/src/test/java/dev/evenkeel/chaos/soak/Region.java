@@ -35,6 +35,14 @@ final class Region implements Site, AutoCloseable {
   private static final List<String> BUCKET_KEY =
       variables(BucketServer.ACCESS_KEY, BucketServer.SECRET);
 
+  /// On a node that restarts, the optimizing compiler would never finish its work. Only that
+  /// compiler uses the CPU's instructions for TLS, which is over 50 times slower without them.
+  private static final String OPTIMIZE_ONLY_CRYPTOGRAPHY =
+      """
+      [{match: ["com/sun/crypto/provider/*.*", "sun/security/provider/*.*"], c2: {Exclude: false}},
+       {match: "*.*", c2: {Exclude: true}}]
+      """;
+
   final LocalCluster nodes;
   final LongAdder requests = new LongAdder();
 
@@ -72,7 +80,11 @@ final class Region implements Site, AutoCloseable {
     succeed(
         command(
             List.of(), "init", "--dir", "init", "127.0.0.1:1:2", "127.0.0.1:3:4", "127.0.0.1:5:6"));
-    IntFunction<List<String>> server = node -> launcher(BUCKET_KEY, !longRunning.contains(node));
+    String shortLived =
+        "-XX:+UnlockDiagnosticVMOptions -XX:-DisplayVMOutput -XX:CompilerDirectivesFile="
+            + Files.writeString(directory.resolve("compiler.json"), OPTIMIZE_ONLY_CRYPTOGRAPHY);
+    IntFunction<List<String>> server =
+        node -> launcher(BUCKET_KEY, longRunning.contains(node) ? "" : shortLived);
     nodes.start(NODES, library, new LocalCluster.Options("https", server, this::settings));
     Trust trust = Trust.only(authority());
     this.calls =
@@ -83,12 +95,8 @@ final class Region implements Site, AutoCloseable {
             requests);
   }
 
-  /// @param isShortLived whether to omit the optimizing compiler, which would never finish its work
-  private List<String> launcher(List<String> variables, boolean isShortLived) {
-    String options =
-        "EVENKEEL_JAVA_OPTIONS=-Djava.io.tmpdir="
-            + directory
-            + (isShortLived ? " -XX:TieredStopAtLevel=1" : "");
+  private List<String> launcher(List<String> variables, String jvmOptions) {
+    String options = "EVENKEEL_JAVA_OPTIONS=-Djava.io.tmpdir=" + directory + " " + jvmOptions;
     return Stream.of(
             List.of("env", "AWS_EC2_METADATA_DISABLED=true", options), variables, setup.program())
         .flatMap(List::stream)
@@ -179,7 +187,9 @@ final class Region implements Site, AutoCloseable {
 
   private ProcessBuilder command(List<String> variables, String... arguments) {
     return new ProcessBuilder(
-            Stream.concat(launcher(variables, true).stream(), Stream.of(arguments)).toList())
+            Stream.concat(
+                    launcher(variables, "-XX:TieredStopAtLevel=1").stream(), Stream.of(arguments))
+                .toList())
         .directory(directory.toFile())
         .redirectErrorStream(true);
   }
