@@ -30,6 +30,8 @@ public final class ConnectionFailure extends IOException {
     CERTIFICATE_REJECTED("own certificate not taken"),
     /// Only one side uses TLS.
     TLS_MISMATCH("one side without TLS"),
+    /// The peer accepted the connection and closed it, but sent nothing.
+    CLOSED("closed at once"),
     /// One side determined that the two nodes must not communicate.
     HANDSHAKE_REJECTED("turned away"),
     /// An established connection broke.

@@ -71,19 +71,17 @@ final class ConnectionDiagnosis {
     if (reason instanceof ConnectionFailure || hasReceived || isClosedLocally) {
       return reason;
     }
-    if (isInHandshake) {
-      return new ConnectionFailure(
-          Kind.TLS_MISMATCH,
-          peer + " aborted the TLS handshake; it may have been started without certificates",
-          reason);
+    if (own != null && !isInHandshake) {
+      return certificateRejected("it closed the connection");
     }
-    return own == null
-        ? new ConnectionFailure(
-            Kind.TLS_MISMATCH,
-            peer
-                + " closed the connection without responding; it may require TLS, but this node has no certificates",
-            reason)
-        : certificateRejected("it closed the connection");
+    return new ConnectionFailure(
+        Kind.CLOSED,
+        peer
+            + " closed the connection without responding; it may be down behind a proxy, or "
+            + (own == null
+                ? "require TLS, but this node has no certificates"
+                : "have been started without certificates"),
+        reason);
   }
 
   /// Returns the reason why an incoming connection ended, or null if there is none to report.

@@ -39,7 +39,9 @@ class UnreachablePeerTest {
   }
 
   /// Starts both nodes and waits until each reports the expected failure for the other.
-  private static void requireFailures(
+  ///
+  /// @return the failures of the first node's incoming connections
+  private static List<ConnectionFailure> requireFailures(
       @Nullable TlsFiles one, Kind seenByFirst, @Nullable TlsFiles two, Kind seenBySecond)
       throws Exception {
     try (RealWorld world = new RealWorld(node -> node == 1 ? one : two)) {
@@ -53,6 +55,7 @@ class UnreachablePeerTest {
       assertThat(unidentified)
           .extracting(ConnectionFailure::message)
           .allMatch(each -> each.contains("127.0.0.1") || each.contains("node-2"));
+      return unidentified;
     }
   }
 
@@ -78,10 +81,16 @@ class UnreachablePeerTest {
     }
   }
 
+  /// A closed connection proves nothing, because a proxy also closes it if its node is down. The
+  /// side that accepts the connection knows the cause.
   @Test
   void reportsTlsOnOneSideOnly() throws Exception {
-    requireFailures(nodeOne, Kind.TLS_MISMATCH, null, Kind.TLS_MISMATCH);
-    requireFailures(null, Kind.TLS_MISMATCH, nodeTwo, Kind.TLS_MISMATCH);
+    assertThat(requireFailures(nodeOne, Kind.CLOSED, null, Kind.CLOSED))
+        .extracting(ConnectionFailure::kind)
+        .contains(Kind.TLS_MISMATCH);
+    assertThat(requireFailures(null, Kind.CLOSED, nodeTwo, Kind.CLOSED))
+        .extracting(ConnectionFailure::kind)
+        .contains(Kind.TLS_MISMATCH);
   }
 
   @Test
