@@ -489,14 +489,14 @@ final class Wiring {
   }
 
   private ArchiveStatus startArchive() {
-    if (archiving == null || !storesReplicas()) {
-      return new ArchiveStatus(nodes, null);
-    }
-    Supplier<ArchiveReport> report =
-        archiving.start(runner, scheduler, lifecycle, options.telemetry(), autoadmin, transfers);
-    if (isMultiProcess) {
-      nodes.peers().setArchiveReportSource(report);
-    }
+    @Nullable Supplier<ArchiveReport> report =
+        archiving == null || !storesReplicas()
+            ? null
+            : archiving.start(
+                runner, scheduler, lifecycle, options.telemetry(), autoadmin, transfers);
+    Supplier<@Nullable ArchiveReport> sent =
+        () -> report != null && isMultiProcess ? report.get() : null;
+    nodes.forEach(node -> node.peers().setArchiveReportSource(sent));
     return new ArchiveStatus(nodes, report);
   }
 

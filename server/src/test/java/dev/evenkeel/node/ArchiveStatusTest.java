@@ -4,6 +4,8 @@ import static dev.evenkeel.simulation.campaign.RegionCalls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.cluster.message.HealthVerdict;
+import dev.evenkeel.cluster.message.ReplicaMessage;
+import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.platform.runtime.MemoryObjectStore;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.campaign.RegionCalls;
@@ -71,6 +73,25 @@ class ArchiveStatusTest {
         .allSatisfy(status ->
             assertThat(status)
                 .containsPattern("\"problems\":\\[\".* cannot be restored .* \\(node \\d\\)"));
+  }
+
+  @Test
+  void startingNodeHasAnArchive() {
+    List<ZonedNode> nodes = List.copyOf(calls.region().nodes());
+    ZonedNode third = nodes.get(2);
+    third.stop();
+    calls.sleep(5 * SECOND);
+    // The node cannot read the catalogue.
+    third.whenReceived(message ->
+        message instanceof ReplicaMessage.ReplicaResponse
+            ? new ReplicaMessage.ReplicaResponse(new WriteOutcome.Unavailable("lost"))
+            : message);
+    third.resume(false);
+
+    calls.sleep(10 * SECOND);
+
+    assertThat(third.serves()).isFalse();
+    assertThat(status(nodes.getFirst())).doesNotContain("has no archive");
   }
 
   @Test

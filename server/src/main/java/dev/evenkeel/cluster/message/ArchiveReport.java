@@ -20,6 +20,9 @@ public record ArchiveReport(
     String problem,
     boolean isFull,
     long snapshotsUpTo) {
+  /// The report of a node that has an archive, but has not started to write it.
+  public static final ArchiveReport STARTING = new ArchiveReport(0, 0, 0, "", false, 0);
+
   private static final int BYTES_TYPICAL = 24;
 
   byte[] encode() {

@@ -62,7 +62,7 @@ final class NodeReporter {
 
   private volatile boolean avoids;
   private volatile boolean isStopping;
-  private volatile Supplier<@Nullable ArchiveReport> archiveReportSource = () -> null;
+  private volatile Supplier<@Nullable ArchiveReport> archiveReportSource;
 
   /// @param keepsMap whether the node keeps the partition map
   NodeReporter(
@@ -83,6 +83,7 @@ final class NodeReporter {
     this.zone = zone;
     this.keepsMap = keepsMap;
     this.admits = options.admits();
+    this.archiveReportSource = () -> options.backlog().isEnabled() ? ArchiveReport.STARTING : null;
     this.slowNanos = options.protocol().lease().dividedBy(SLOW_DIVISOR).toNanos();
     this.summedAt = clock.monotonicNanos() - SUM_INTERVAL_NANOS;
     this.avoidUntil = summedAt;

@@ -165,7 +165,7 @@ public final class Peers {
         healer.failureDetector().report(peer), node.support().disks().state(peer));
   }
 
-  /// Includes this node's archive status in its heartbeats from now on.
+  /// Replaces [ArchiveReport#STARTING] in this node's heartbeats.
   ///
   /// @param source returns null while the node archives nothing; must be fast and thread-safe
   public void setArchiveReportSource(Supplier<@Nullable ArchiveReport> source) {
