@@ -33,12 +33,14 @@ final class ShortPeriods {
       control/activity/Timeline | Duration.ofHours(1) | DAY
       control/alarm/CanaryRules | Duration.ofDays(1) | DAY
       control/availability/LiveReports | Duration.ofDays(1) | DAY
+      control/slow/RecentRequests | int KEPT_MAX = 1_000 | int KEPT_MAX = 50
       data/model/Backup | Duration.ofDays(35) | DAY
       data/model/TableSettings | days * DAY_MILLIS | DAY.toMillis()
       data/model/TableStreams | Duration.ofHours(24) | DAY
       data/monitoring/AlarmState | ALARMS_MAX = 200 | ALARMS_MAX = 5
       data/stream/ShardReader | minusHours(1) | minusMinutes(1)
       engine/wal/LogOptions | "log", 64 << 20 | "log", 8 << 20
+      engine/wal/LogOptions | 64L << 20, 5 | 64L << 20, 2
       replication/storagenode/SpaceReclaimer | Duration.ofMinutes(10) | MINUTE
       service/archive/ArchiveCleaner | TimeUnit.DAYS.toMicros(recovery.days()) | TimeUnit.MICROSECONDS.convert(DAY)
       service/archive/ArchiveOptions | 256L << 20 | 1L << 20

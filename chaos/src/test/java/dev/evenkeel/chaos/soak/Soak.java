@@ -1,5 +1,7 @@
 package dev.evenkeel.chaos.soak;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.evenkeel.chaos.ServerLog;
 import dev.evenkeel.chaos.ServerProcess;
 import dev.evenkeel.guarantees.Guarantee;
@@ -36,6 +38,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 
@@ -47,6 +50,10 @@ final class Soak implements AutoCloseable {
   static final int PERMANENT_ITEMS = 100;
 
   private static final int DOCUMENT_BYTES = 250_000;
+
+  /// No fault changes the settings of a node.
+  private static final Pattern MISCONFIGURATION =
+      Pattern.compile("has no archive|one side without TLS");
 
   private final Setup setup;
   private final Triggers triggers;
@@ -287,7 +294,11 @@ final class Soak implements AutoCloseable {
       region.run("archive", "verify");
       region.run("support-bundle", "--output", Items.unique("bundle") + ".zip");
       for (Member member : region.members()) {
-        ServerLog.assertClean(Files.readString(region.nodes.node(member.node()).log()), true);
+        String log = Files.readString(region.nodes.node(member.node()).log());
+        ServerLog.assertClean(log, true);
+        assertThat(log.lines().filter(MISCONFIGURATION.asPredicate()))
+            .as("false diagnoses of %s in the %s", member, region)
+            .isEmpty();
       }
     }
   }
