@@ -177,9 +177,15 @@ public final class RegionPartitionAdmin implements PartitionAdmin {
     return switch (outcome.join()) {
       case WriteOutcome.Applied _ -> true;
       case WriteOutcome.Rejected _ -> false;
-      case WriteOutcome.Unavailable(var reason) -> throw new IOException(reason);
-      case WriteOutcome.Unknown(var reason) -> throw new IOException(reason);
-      default -> throw new IOException("a partition could not be split: " + outcome.join());
+      default -> throw new IOException(reason(outcome.join()));
+    };
+  }
+
+  private static String reason(WriteOutcome failure) {
+    return switch (failure) {
+      case WriteOutcome.Unavailable(var reason) -> reason;
+      case WriteOutcome.Unknown(var reason) -> reason;
+      default -> "unexpected outcome " + failure;
     };
   }
 
@@ -211,7 +217,7 @@ public final class RegionPartitionAdmin implements PartitionAdmin {
     }
     for (CompletableFuture<WriteOutcome> outcome : outcomes) {
       if (!(outcome.join() instanceof WriteOutcome.Applied)) {
-        throw new IOException("cannot update a partition's schema: " + outcome.join());
+        throw new IOException("cannot update a partition's schema: " + reason(outcome.join()));
       }
     }
   }
