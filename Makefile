@@ -120,7 +120,7 @@ model: ## model-check the TLA+ specification and its mutants; see spec/README.md
 
 mutants: ## inject known bugs one at a time; each must be caught, and the report shows by which check
 	@rm -f $(CAUGHT)
-	@$(MAVEN) test -pl server -Dtests.included=mutants -Dtests.excluded=none; \
+	@$(MAVEN) test -pl server -Dtests.included=mutants -Dtests.excluded=none -Dtest.jvm.tuning='$(SHORT_RUN)'; \
 	  status=$$?; \
 	  awk 'FNR == 1 { of = FILENAME; sub(/-output.txt/, "", of); sub(/.*\./, "", of); print "\n" of } 1' $(CAUGHT); \
 	  exit $$status

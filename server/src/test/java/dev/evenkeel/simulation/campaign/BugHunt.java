@@ -5,9 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
@@ -74,18 +73,20 @@ public final class BugHunt {
     Constructor<?> constructor = mutant.getDeclaredConstructor();
     constructor.setAccessible(true);
     long startNanos = System.nanoTime();
-    List<String> failed = new ArrayList<>();
-    for (Method test : mutant.getDeclaredMethods()) {
+    Method[] methods = mutant.getDeclaredMethods();
+    Arrays.sort(methods, Comparator.comparing(Method::getName));
+    String failed = "";
+    for (Method test : methods) {
       if (test.isAnnotationPresent(Test.class)
           && isSelected.test(test.getName())
           && fails(test, constructor.newInstance())) {
-        failed.add(test.getName());
+        failed = test.getName();
+        break;
       }
     }
-    Collections.sort(failed);
     String by = failed.isEmpty() ? "-" : "";
-    report(bug, tests.getSimpleName(), by, startNanos, String.join(" ", failed));
-    assertThat(failed).as("%s: tests of %s that fail", bug, tests.getSimpleName()).isNotEmpty();
+    report(bug, tests.getSimpleName(), by, startNanos, failed);
+    assertThat(failed).as("%s: a test of %s that fails", bug, tests.getSimpleName()).isNotEmpty();
   }
 
   /// Runs a test method and returns whether it failed.
