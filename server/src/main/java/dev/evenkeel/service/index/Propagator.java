@@ -208,9 +208,9 @@ public final class Propagator implements ChangeRetention.ChangeConsumer {
   public boolean isDoneWith(StorageReplica ended) {
     // A member can become responsible for a split parent without any event.
     onRecords(ended);
-    for (GlobalIndex index : ended.schema().globalIndexes()) {
+    for (GlobalIndex index : indexes(ended)) {
       IndexFollower follower = follower(new Pair(index.id(), ended.group()));
-      if (catalogue.partitioning(index.id()) != null && (follower == null || !follower.isAtEnd())) {
+      if (follower == null || !follower.isAtEnd()) {
         return false;
       }
     }
@@ -277,7 +277,7 @@ public final class Propagator implements ChangeRetention.ChangeConsumer {
 
   /// Schedules a poll if the replica has followers with work to do, or needs different followers.
   private void onRecords(StorageReplica replica) {
-    List<GlobalIndex> indexes = replica.schema().globalIndexes();
+    List<GlobalIndex> indexes = indexes(replica);
     Source source = sources.get(replica.group());
     if (source == null || source.replica != replica) {
       if (!indexes.isEmpty() && (replica.lineage().deliversChanges() || isElected(replica))) {
@@ -286,6 +286,15 @@ public final class Propagator implements ChangeRetention.ChangeConsumer {
     } else if (!follows(source, indexes) || source.followers.stream().anyMatch(Propagator::isDue)) {
       schedule(replica);
     }
+  }
+
+  /// Returns the indexes that follow a partition. The schema of a split parent no longer changes,
+  /// so it may list indexes that have been deleted.
+  private List<GlobalIndex> indexes(StorageReplica replica) {
+    List<GlobalIndex> listed = replica.schema().globalIndexes();
+    return replica.state().isSplit()
+        ? listed.stream().filter(index -> catalogue.partitioning(index.id()) != null).toList()
+        : listed;
   }
 
   private static boolean isDue(IndexFollower follower) {
@@ -375,7 +384,7 @@ public final class Propagator implements ChangeRetention.ChangeConsumer {
         sources.tailMap(sweptSource, false).values().stream().limit(SWEEP_SIZE).toList();
     sweptSource = part.size() < SWEEP_SIZE ? 0 : part.getLast().replica.group();
     for (Source source : part) {
-      if (!delivers(source.replica)) {
+      if (!delivers(source.replica) || !follows(source, indexes(source.replica))) {
         poll(source.replica);
       }
     }
@@ -469,7 +478,7 @@ public final class Propagator implements ChangeRetention.ChangeConsumer {
       return null;
     }
     Source source = known == null ? new Source(candidate, List.of()) : known;
-    List<GlobalIndex> indexes = source.replica.schema().globalIndexes();
+    List<GlobalIndex> indexes = indexes(source.replica);
     if (indexes.isEmpty()) {
       remove(source);
       return null;

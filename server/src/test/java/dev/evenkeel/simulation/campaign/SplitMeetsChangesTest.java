@@ -2,13 +2,17 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.cluster.message.HealthVerdict;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.workload.Session;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,6 +27,8 @@ class SplitMeetsChangesTest {
   private static final String TABLE = "{\"TableName\":\"" + Session.TABLE + "\"";
   private static final String SPLIT = TABLE + "}";
   private static final String SPLIT_INDEX = TABLE + ",\"IndexName\":\"global\"}";
+  private static final String DELETE_INDEX =
+      TABLE + ",\"GlobalSecondaryIndexUpdates\":[{\"Delete\":{\"IndexName\":\"global\"}}]}";
   private static final String INDEX_ACTIVE = "\"IndexStatus\":\"ACTIVE\"";
 
   private final OneGroup group = new OneGroup(120 * OneGroup.SECOND);
@@ -111,11 +117,36 @@ class SplitMeetsChangesTest {
   void deletedIndexLeavesNoReplicas(int lead) {
     start(Session.indexedCreation(Session.TABLE));
     assertHasAll(SPLIT_INDEX);
-    String deletion = ",\"GlobalSecondaryIndexUpdates\":[{\"Delete\":{\"IndexName\":\"global\"}}]}";
-    OneGroup.assertOk(race(SPLIT_INDEX, lead, "UpdateTable", TABLE + deletion).getLast());
+    OneGroup.assertOk(race(SPLIT_INDEX, lead, "UpdateTable", DELETE_INDEX).getLast());
     group.await(() -> !call("DescribeTable", SPLIT).body().contains("global"));
     group.await(() -> !hasReplicas(OneGroup.GROUP + 1));
     assertHasAll(SPLIT);
+  }
+
+  /// The parent stays for its stream, and its schema still has the index.
+  @Test
+  void splitParentReportsNoDeletedIndex() {
+    start(Session.indexedCreation(Session.TABLE));
+    assertHasAll(SPLIT_INDEX);
+    OneGroup.assertOk(call("SplitPartition", SPLIT));
+    group.advance(5 * OneGroup.SECOND);
+    assertThat(statuses()).contains("\"backlog\"");
+
+    OneGroup.assertOk(call("UpdateTable", DELETE_INDEX));
+    group.advance(10 * OneGroup.SECOND);
+
+    assertThat(statuses()).doesNotContain("\"backlog\"");
+    assertThat(Objects.requireNonNull(node(0).storage()).replica(OneGroup.GROUP))
+        .as("the parent")
+        .isNotNull();
+  }
+
+  private String statuses() {
+    return group.region.nodes().stream()
+        .map(node -> Objects.requireNonNull(node.machine().service()))
+        .map(database -> database.status("local", group.region.zones()))
+        .map(status -> status.json(HealthVerdict.unknown("")))
+        .collect(Collectors.joining());
   }
 
   @ParameterizedTest
