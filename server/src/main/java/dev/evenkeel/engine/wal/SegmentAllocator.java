@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 /// to be zero-filled.
 final class SegmentAllocator {
   private static final Logger LOG = System.getLogger(SegmentAllocator.class.getName());
-  private static final int FILL_BYTES = 1 << 20;
 
   /// A new segment is synced in chunks of this size. Syncing it all at once would block every other
   /// sync on the device for 100 ms or more.
@@ -201,7 +200,8 @@ final class SegmentAllocator {
     var identity = new SegmentFormat.Identity(requested, salts.nextLong(), bytes);
     try {
       Segment segment = new Segment(identity, disk.openForDirectWrites(name));
-      write(new Preparation(segment, name, fresh), fresh ? 0 : bytes);
+      ByteBuffer zeros = segment.file().buffer(fresh ? Math.min(bytes, CHUNK_BYTES) : 0);
+      write(new Preparation(segment, name, fresh, zeros), fresh ? 0 : bytes);
     } catch (IOException e) {
       discard(name, e);
       end();
@@ -209,14 +209,17 @@ final class SegmentAllocator {
   }
 
   /// @param fresh whether the file is new and must be zero-filled
-  private record Preparation(Segment segment, String name, boolean fresh) {}
+  /// @param zeros shared by all chunks, because only a garbage collection frees a direct buffer
+  private record Preparation(Segment segment, String name, boolean fresh, ByteBuffer zeros) {}
 
   /// Writes the segment from offset `from` onward, syncing each chunk before it writes the next.
   private void write(Preparation preparation, int from) {
     Segment segment = preparation.segment;
     int to = Math.min(from + CHUNK_BYTES, segment.bytes());
     try {
-      fill(segment.file(), from, to);
+      if (from < to) {
+        segment.file().write(from, preparation.zeros.clear().limit(to - from));
+      }
       if (to == segment.bytes()) {
         segment.writeHeader();
       }
@@ -236,14 +239,6 @@ final class SegmentAllocator {
           synced(segment, preparation.name, preparation.fresh, failure);
           end();
         });
-  }
-
-  private static void fill(Disk.File file, int from, int to) throws IOException {
-    ByteBuffer zeros = file.buffer(Math.min(to - from, FILL_BYTES));
-    for (int position = from; position < to; position += FILL_BYTES) {
-      zeros.clear().limit(Math.min(FILL_BYTES, to - position));
-      file.write(position, zeros);
-    }
   }
 
   private void end() {
