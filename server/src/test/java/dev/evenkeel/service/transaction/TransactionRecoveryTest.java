@@ -24,10 +24,8 @@ class TransactionRecoveryTest {
 
   /// Runs recovery until both groups have received the transaction's outcome.
   private void recover() {
-    CompletableFuture<Request> inA =
-        groups.completed(request -> TransactionFixture.isFinishOf(request, A));
-    CompletableFuture<Request> inB =
-        groups.completed(request -> TransactionFixture.isFinishOf(request, B));
+    CompletableFuture<Request> inA = finished(A);
+    CompletableFuture<Request> inB = finished(B);
     long startNanos = groups.environment.clock().monotonicNanos();
     groups.startRecovery();
     inA.join();
@@ -36,6 +34,14 @@ class TransactionRecoveryTest {
         .as("time spent waiting for a coordinator that may be alive")
         .isGreaterThanOrEqualTo(TransactionRecovery.AGE_MAX.toNanos());
     assertThat(groups.pending()).isEmpty();
+  }
+
+  /// Recovery may first finish another transaction that has the same token.
+  private CompletableFuture<Request> finished(long group) {
+    return groups.completed(request ->
+        request instanceof Request.Finish(long to, var id, _, _)
+            && to == group
+            && id.equals(dead.id()));
   }
 
   @Test
