@@ -119,6 +119,13 @@ public final class Export {
   /// @param onResume called with the number of items already exported, if the export resumes
   public void run(Path file, LongConsumer onResume)
       throws IOException, ClientException, InterruptedException {
+    try (ExportLock _ = ExportLock.acquire(file)) {
+      write(file, onResume);
+    }
+  }
+
+  private void write(Path file, LongConsumer onResume)
+      throws IOException, ClientException, InterruptedException {
     Path part = file.resolveSibling(file.getFileName() + ".part");
     ResumePoint resumePoint =
         new ResumePoint(file, client, table, form + (isConsistent ? "" : ", eventual"));

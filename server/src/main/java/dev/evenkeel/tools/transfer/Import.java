@@ -7,10 +7,14 @@ import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.client.TableShape;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
 import org.jspecify.annotations.Nullable;
 
 /// Imports a file into a table.
@@ -166,14 +170,13 @@ public final class Import {
   }
 
   /// Identifies the import for resuming. A modified file or different options make it a different
-  /// job.
+  /// job. The modification time would not suffice, because copies and archives preserve it.
   private static String job(Path file, ReadingOptions options) throws IOException {
-    return "import of "
-        + Files.size(file)
-        + " bytes of "
-        + Files.getLastModifiedTime(file)
-        + ", "
-        + options;
+    CRC32C checksum = new CRC32C();
+    try (InputStream in = new CheckedInputStream(Files.newInputStream(file), checksum)) {
+      long bytes = in.transferTo(OutputStream.nullOutputStream());
+      return "import of " + bytes + " bytes with checksum " + checksum.getValue() + ", " + options;
+    }
   }
 
   /// `places.csv` → `places.refused.csv`. Never the name of the input, which is still being read.

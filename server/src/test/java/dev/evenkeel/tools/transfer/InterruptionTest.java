@@ -2,12 +2,14 @@ package dev.evenkeel.tools.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.transfer.Export.Form;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,7 +89,7 @@ class InterruptionTest {
   }
 
   @Test
-  void importOfAChangedFileStartsOver() throws Exception {
+  void importOfAnotherFileWithTheSameSizeAndTimeStartsOver() throws Exception {
     table.successesMax = 10;
     Import broken =
         new Import(table.client(), table.shape(), Duration.ZERO, new NoopListener(), Duration.ZERO);
@@ -95,9 +97,14 @@ class InterruptionTest {
     assertThatThrownBy(() -> broken.run(file, PLAIN, true, new TransferProgress()))
         .isInstanceOf(ClientException.class);
     table.successesMax = Integer.MAX_VALUE;
-    importFile(items(ITEMS + 1));
+    FileTime modified = Files.getLastModifiedTime(file);
+    Files.write(file, Files.readAllLines(file).reversed());
+    Files.setLastModifiedTime(file, modified);
+
+    importFile(file);
+
+    assertThat(table.items).hasSize(ITEMS);
     assertThat(resumedAfter.get()).isZero();
-    assertThat(table.items).hasSize(ITEMS + 1);
   }
 
   @Test
@@ -192,6 +199,20 @@ class InterruptionTest {
     export(Form.LINES, Duration.ZERO).run(file, _ -> {});
 
     assertThat(Files.readAllLines(file)).hasSize(200);
+  }
+
+  @Test
+  void secondExportToTheSameFileIsRejected() throws Exception {
+    Path file = interruptedExport();
+    Export second = export(Form.TYPED, Duration.ZERO);
+    List<Throwable> failures = new ArrayList<>();
+
+    export(Form.LINES, Duration.ZERO)
+        .run(file, _ -> failures.add(catchThrowable(() -> second.run(file, _ -> {}))));
+
+    assertThat(Files.readAllLines(file))
+        .containsExactlyInAnyOrderElementsOf(Files.readAllLines(items(200)));
+    assertThat(failures).singleElement().asString().contains("another export is writing it");
   }
 
   @Test
