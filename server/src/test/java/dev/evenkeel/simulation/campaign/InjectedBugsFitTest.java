@@ -18,7 +18,7 @@ class InjectedBugsFitTest {
             InjectedBugsTest.bugsOfChecksums(),
             DerivedDataBugsTest.bugs(),
             ArchiveBugsTest.bugs(),
-            Stream.of(AllFeaturesBugsTest.RARE),
+            Stream.of(AllFeaturesBugsTest.RARE, TransactionBugsTest.RARE),
             AllFeaturesBugsTest.faults().flatMap(fault -> fault.bugs().stream()),
             ControlPlaneBugsTest.faults().flatMap(fault -> fault.bugs().stream()).distinct(),
             GlobalTableBugsTest.bugs().map(GlobalTableBugsTest.Mutant::bug),

@@ -3,6 +3,7 @@ package dev.evenkeel.simulation.campaign;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -11,6 +12,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// limited number of seeds.
 @ExtendWith(Silence.class)
 class TransactionBugsTest {
+  /// It needs a coordinator that crashes while it cancels a transaction.
+  static final InjectedBug RARE =
+      new InjectedBug(
+          "commits a canceled transaction during recovery",
+          "service/transaction/TransactionRecovery.java",
+          "boolean commits = state == State.COMMITTED || state == State.DONE;",
+          "boolean commits = state != State.BEGUN;");
+
   private static final int SEEDS_MAX = 60;
 
   static Stream<InjectedBug> bugs() {
@@ -35,11 +44,6 @@ class TransactionBugsTest {
             "replication/partition/WriteEvaluator.java",
             "    locks = appliedLocks.copy();",
             "    locks = new LockTable();"),
-        new InjectedBug(
-            "commits a canceled transaction during recovery",
-            "service/transaction/TransactionRecovery.java",
-            "boolean commits = state == State.COMMITTED || state == State.DONE;",
-            "boolean commits = state != State.BEGUN;"),
         new InjectedBug(
             "keeps the ledger's split parents",
             "control/autoadmin/split/LedgerSplitter.java",
@@ -94,5 +98,12 @@ class TransactionBugsTest {
   @Tag("mutants")
   void isCaughtWhenTheLedgerGrows(InjectedBug bug) throws Exception {
     BugHunt.requireCaughtByTests(bug, LedgerGrowthTest.class);
+  }
+
+  @Test
+  @Tag("slow")
+  @Tag("mutants")
+  void aRareBugIsCaughtByItsScript() throws Exception {
+    BugHunt.requireCaughtByTests(RARE, TransactionCrashTest.class);
   }
 }

@@ -15,10 +15,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -84,7 +86,7 @@ class TransactionCrashTest {
   @ParameterizedTest
   @EnumSource
   void transactionSurvivesAKillAfterAnyMessage(Victim victim) {
-    crashAfterEachMessage(victim, false);
+    crashAfterEachMessage(victim, false, message -> commitsBeforeCrash(victim, message));
   }
 
   @ParameterizedTest
@@ -92,10 +94,15 @@ class TransactionCrashTest {
   @Tag("slow")
   @Tag("long")
   void transactionSurvivesAPowerLossAfterAnyMessage(Victim victim) {
-    crashAfterEachMessage(victim, true);
+    crashAfterEachMessage(victim, true, message -> commitsBeforeCrash(victim, message));
   }
 
-  private void crashAfterEachMessage(Victim victim, boolean power) {
+  @Test
+  void canceledTransactionHasNoEffectAfterAKillAtAnyMessage() {
+    crashAfterEachMessage(Victim.COORDINATOR, false, this::isCanceledBeforeCrash);
+  }
+
+  private void crashAfterEachMessage(Victim victim, boolean power, IntPredicate endsBeforeCrash) {
     region.start();
     await("all nodes serve", region::serves);
     TABLES.forEach(this::create);
@@ -107,7 +114,7 @@ class TransactionCrashTest {
           }
         });
     int message = 1;
-    while (!completesBeforeCrash(victim, message)) {
+    while (!endsBeforeCrash.test(message)) {
       message++;
     }
     assertThat(message).as("messages of a transaction").isGreaterThan(MESSAGES_MIN);
@@ -128,24 +135,41 @@ class TransactionCrashTest {
         .orElseThrow();
   }
 
-  /// Runs a transaction and crashes the victim after the given number of messages.
-  ///
-  /// @return whether the transaction completed before the crash
-  private boolean completesBeforeCrash(Victim victim, int messages) {
+  /// @param at begins the messages of failed checks
+  private record Attempt(String at, ClientResponse response, boolean hasCrashed) {}
+
+  /// Runs a transaction, crashes the victim after the given number of messages, and waits for the
+  /// recovery.
+  private Attempt attempt(Victim victim, int messages, String transaction) {
     String at = victim + " after message " + messages + ": ";
     lead(at, GROUP_A, victim.leaderOfA);
     lead(at, GROUP_B, victim.leaderOfB);
     lead(at, LEDGER, victim.leaderOfLedger);
-    String token = victim + "-" + messages;
     messagesLeft = messages;
-    ClientResponse first = call(at + "first answer", 1, "TransactWriteItems", transfer(token));
+    ClientResponse first = call(at + "first answer", 1, "TransactWriteItems", transaction);
     long ended = simulator.nowNanos() + AFTERWARDS_NANOS;
     await(at + "end", () -> simulator.nowNanos() >= ended);
-    // Even without a crash in this round, a message to a node that lost power earlier may be lost.
-    boolean completed = messagesLeft > 0 && first.isOk();
+    boolean hasCrashed = messagesLeft <= 0;
     messagesLeft = 0;
     await(at + "no lock is left", () -> end.isSettled(GROUP_A, GROUP_B, LEDGER), LOCK_NANOS_MAX);
     await(at + "all nodes serve", region::serves);
+    return new Attempt(at, first, hasCrashed);
+  }
+
+  private boolean isCanceledBeforeCrash(int messages) {
+    String transaction =
+        transfer("canceled-" + messages)
+            .replace("\"Second\",", "\"Second\",\"ConditionExpression\":\"n = :one\",");
+    Attempt attempt = attempt(Victim.COORDINATOR, messages, transaction);
+    assertThat(count(attempt.at)).as(attempt.at + "effects").isZero();
+    return !attempt.hasCrashed && attempt.response.body().contains("ConditionalCheckFailed");
+  }
+
+  private boolean commitsBeforeCrash(Victim victim, int messages) {
+    String token = victim + "-" + messages;
+    Attempt attempt = attempt(victim, messages, transfer(token));
+    String at = attempt.at;
+    ClientResponse first = attempt.response;
     int happened = count(at) - effects;
     assertThat(happened).as(at + "effects of " + first).isBetween(first.isOk() ? 1 : 0, 1);
     boolean succeeded = first.isOk();
@@ -154,7 +178,8 @@ class TransactionCrashTest {
     }
     effects++;
     assertThat(count(at)).as(at + "effects").isEqualTo(effects);
-    return completed;
+    // Even without a crash in this round, a message to a node that lost power earlier may be lost.
+    return !attempt.hasCrashed && first.isOk();
   }
 
   private void lead(String at, long group, int number) {
