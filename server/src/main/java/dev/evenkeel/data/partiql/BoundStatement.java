@@ -149,7 +149,7 @@ public sealed interface BoundStatement {
       }
     }
     if (found.size() != keys.size()) {
-      throw ApiException.validation(StatementErrors.KEYS);
+      throw ApiException.schemaMismatch(StatementErrors.KEYS);
     }
     return new Keyed(BinaryItem.of(found), KeyTerms.and(rest));
   }

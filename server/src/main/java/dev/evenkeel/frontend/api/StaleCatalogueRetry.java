@@ -11,9 +11,10 @@ import java.util.Set;
 
 /// Wraps an operation in a multi-node cluster. If a request fails in a way that a stale catalogue
 /// view could explain, refreshes the view and retries once. As a result, once one node reports a
-/// table as ACTIVE or deleted, every other node does too.
+/// table or an index as ACTIVE, every other node serves it.
 ///
-/// The retry is safe because a request that fails with "not found" or "in use" has had no effect.
+/// The retry is safe because a request that fails with "not found", "in use" or a schema mismatch
+/// has had no effect.
 ///
 /// A control-plane change refreshes the view before its first attempt, because a stale view can
 /// also make it succeed wrongly: enabling a setting that the view still shows as enabled writes
@@ -86,7 +87,8 @@ public final class StaleCatalogueRetry implements ForwardingOperation {
         && switch (error.kind()) {
           case RESOURCE_NOT_FOUND, TABLE_NOT_FOUND, RESOURCE_IN_USE -> true;
           case OBJECT_NOT_FOUND, SCALED_NOT_FOUND -> true;
-          case TRANSACTION_CANCELED -> reportsMissingTable(error);
+          case TRANSACTION_CANCELED -> error.isSchemaMismatch() || reportsMissingTable(error);
+          case VALIDATION -> error.isSchemaMismatch();
           default -> false;
         };
   }

@@ -34,11 +34,11 @@ public final class ItemKeys {
     for (KeyAttribute attribute : keys.attributes()) {
       AttributeValue.Type type = item.type(attribute.name());
       if (type == null) {
-        throw ApiException.validation(
+        throw ApiException.schemaMismatch(
             INVALID + "Missing the key " + attribute.name() + " in the item");
       }
       if (type != attribute.type()) {
-        throw ApiException.validation(
+        throw ApiException.schemaMismatch(
             INVALID
                 + "Type mismatch for key "
                 + attribute.name()
@@ -109,7 +109,7 @@ public final class ItemKeys {
   }
 
   private static ApiException mismatch() {
-    return ApiException.validation("The provided key element does not match the schema");
+    return ApiException.schemaMismatch("The provided key element does not match the schema");
   }
 
   private static String kind(AttributeValue value) {

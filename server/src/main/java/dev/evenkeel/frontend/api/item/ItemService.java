@@ -97,7 +97,7 @@ public final class ItemService {
         return index;
       }
     }
-    throw ApiException.validation("The table does not have the specified index: " + name);
+    throw ApiException.schemaMismatch("The table does not have the specified index: " + name);
   }
 
   /// Returns the named global index, or null if `name` is null or the table has no such index.
@@ -119,7 +119,8 @@ public final class ItemService {
           "Consistent reads are not supported on global secondary indexes");
     }
     if (!index.serves()) {
-      throw ApiException.validation("Cannot read from backfilling global secondary index: " + name);
+      throw ApiException.schemaMismatch(
+          "Cannot read from backfilling global secondary index: " + name);
     }
     return index.definition();
   }

@@ -40,7 +40,7 @@ public final class TransactionKeys {
   ///   ValidationException for a duplicate
   public void check() {
     if (!allValid) {
-      throw TransactionErrors.canceled(reasons);
+      throw TransactionErrors.canceled(reasons).asSchemaMismatch();
     }
     if (hasDuplicate) {
       throw ApiException.validation(

@@ -152,8 +152,10 @@ public final class ExecuteTransaction implements Operation.WithCaller {
       if (problem.kind() != ApiException.Kind.VALIDATION) {
         throw problem;
       }
-      throw ApiException.validation(
-          "Validation failed in TransactStatements[" + position + "]: " + problem.getMessage());
+      ApiException prefixed =
+          ApiException.validation(
+              "Validation failed in TransactStatements[" + position + "]: " + problem.getMessage());
+      throw problem.isSchemaMismatch() ? prefixed.asSchemaMismatch() : prefixed;
     }
   }
 

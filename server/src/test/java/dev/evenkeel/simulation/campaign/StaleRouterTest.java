@@ -1,0 +1,139 @@
+package dev.evenkeel.simulation.campaign;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.simulation.ClientResponse;
+import dev.evenkeel.simulation.ZonedNode;
+import dev.evenkeel.simulation.ZonedRegion;
+import java.util.List;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Once a node reports a table or an index as ACTIVE, every process accepts valid requests for it.
+/// A router's view of the catalogue lags the most.
+@ExtendWith(Silence.class)
+class StaleRouterTest {
+  private static final String TABLE = "'TableName':'tab'";
+  private static final String QUERY =
+      "'KeyConditionExpression':'g = :g','ExpressionAttributeValues':{':g':{'N':'1'}}";
+
+  private final RegionCalls calls = RegionCalls.start(1, 3, 1, ZonedRegion::addRouter);
+  private final ZonedNode node = List.copyOf(calls.region().nodes()).getFirst();
+  private final ZonedNode router = List.copyOf(calls.region().nodes()).getLast();
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Scan " + TABLE + ",'IndexName':'extra'",
+        "Query " + TABLE + ",'IndexName':'extra'," + QUERY,
+        "ExecuteStatement 'Statement':'SELECT * FROM tab.extra'"
+      })
+  void readsANewIndex(String request) {
+    requireIndexIsReadable(
+        definition("g", "N")
+            + ",'GlobalSecondaryIndexUpdates':[{'Create':{'IndexName':'extra',"
+            + "'Projection':{'ProjectionType':'ALL'},"
+            + key("g")
+            + "}}]",
+        request,
+        request.startsWith("Scan"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void searchesANewVectorIndex(boolean seesBackfill) {
+    requireIndexIsReadable(
+        """
+        'VectorIndexUpdates':[{'Create':{'IndexName':'extra','Dimensions':1,
+         'VectorAttribute':{'AttributeName':'e'},'DistanceFunction':'EUCLIDEAN',
+         'Projection':{'ProjectionType':'ALL'}}}]
+        """,
+        "SearchVectors " + TABLE + ",'IndexName':'extra','TopK':1,'SearchVector':[{'N':'1'}]",
+        seesBackfill);
+  }
+
+  /// @param seesBackfill whether the router's view is from during the backfill, or from before it
+  private void requireIndexIsReadable(String update, String request, boolean seesBackfill) {
+    create("p", "S");
+    refreshRouter();
+    calls.region().call(node, "UpdateTable", json(TABLE + "," + update), _ -> {});
+    if (seesBackfill) {
+      awaitDescription(body -> body.contains("extra"));
+      refreshRouter();
+    }
+    awaitDescription(body -> body.contains("\"IndexStatus\":\"ACTIVE\""));
+
+    send(router, request);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "PutItem " + TABLE + ",'Item':{'g':{'N':'1'}}",
+        "BatchWriteItem 'RequestItems':{'tab':[{'PutRequest':{'Item':{'g':{'N':'1'}}}}]}",
+        "TransactWriteItems 'TransactItems':[{'Put':{" + TABLE + ",'Item':{'g':{'N':'1'}}}}]",
+        "ExecuteTransaction 'TransactStatements':[{'Statement':'DELETE FROM tab WHERE g = 1'}]",
+        "GetItem " + TABLE + ",'Key':{'g':{'N':'1'}}",
+        "Query " + TABLE + "," + QUERY
+      })
+  void usesTheKeyOfARecreatedTable(String request) {
+    for (String oldKey : List.of("p", "g")) {
+      create(oldKey, "S");
+      refreshRouter();
+      delete();
+      create("g", "N");
+
+      send(router, request);
+
+      delete();
+    }
+  }
+
+  /// A request for a missing table refreshes the view.
+  private void refreshRouter() {
+    once(router, "DescribeTable 'TableName':'missing'");
+  }
+
+  private void create(String name, String type) {
+    send(
+        node,
+        "CreateTable %s,'BillingMode':'PAY_PER_REQUEST',%s,%s"
+            .formatted(TABLE, definition(name, type), key(name)));
+    awaitDescription(body -> body.contains("ACTIVE"));
+  }
+
+  private void delete() {
+    send(node, "DeleteTable " + TABLE);
+    awaitDescription(body -> body.contains("ResourceNotFound"));
+  }
+
+  private static String definition(String name, String type) {
+    return "'AttributeDefinitions':[{'AttributeName':'%s','AttributeType':'%s'}]"
+        .formatted(name, type);
+  }
+
+  private static String key(String name) {
+    return "'KeySchema':[{'AttributeName':'%s','KeyType':'HASH'}]".formatted(name);
+  }
+
+  private void awaitDescription(Predicate<String> isWanted) {
+    calls.await(() -> isWanted.test(once(node, "DescribeTable " + TABLE).body()));
+  }
+
+  private void send(ZonedNode to, String request) {
+    ClientResponse response = once(to, request);
+    assertThat(response.isOk()).as(response.body()).isTrue();
+  }
+
+  /// @param request the operation, a space and the members of the body
+  private ClientResponse once(ZonedNode to, String request) {
+    String[] parts = request.split(" ", 2);
+    return calls.once(to, parts[0], json(parts[1]));
+  }
+
+  private static String json(String members) {
+    return "{" + members.replace('\'', '"') + "}";
+  }
+}
