@@ -76,6 +76,30 @@ class LaunchersTest {
   }
 
   @Test
+  void killedPortableServerLeavesNoTemporaryFiles(@TempDir Path temporary) throws Exception {
+    String script =
+        """
+        set -e
+        cd "$1"
+        tar -xf "$2"
+        package/evenkeel start --port 0 --data-dir data >log 2>&1 &
+        until grep -qs 'ready after' log; do
+          kill -0 $!
+          sleep 0.1
+        done
+        kill -9 $!
+        """;
+    String archive = npmPackage("portable").toString();
+
+    tool("portable")
+        .with("EVENKEEL_JAVA_OPTIONS", "-Djava.io.tmpdir=" + temporary)
+        .run(Dist.TIMEOUT, List.of("bash", "-c", script, "kill", project.toString(), archive))
+        .orFail();
+
+    assertThat(temporary).isEmptyDirectory();
+  }
+
+  @Test
   void readOnlyInstallationUsesAotCache() throws Exception {
     Tool tool = tool("linux-x64");
     Dist.requireNamespaces(tool);
