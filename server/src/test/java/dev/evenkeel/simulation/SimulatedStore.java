@@ -25,6 +25,7 @@ public final class SimulatedStore implements ItemStore {
   private double coldProbability;
   private double readFailureProbability;
   private double writeFailureProbability;
+  private boolean failsFlushes;
   private int failures;
   private BiConsumer<byte[], byte[]> observer = (_, _) -> {};
 
@@ -57,6 +58,11 @@ public final class SimulatedStore implements ItemStore {
     writeFailureProbability = probability;
   }
 
+  /// Makes flushes fail until the store is healed, while writes still succeed.
+  public void failFlushes() {
+    failsFlushes = true;
+  }
+
   /// Sets how writes are handled. [MemoryItemStore.Writes#STOPPED] lasts until the next restart.
   public void writes(MemoryItemStore.Writes next) {
     if (next == MemoryItemStore.Writes.STOPPED) {
@@ -70,6 +76,7 @@ public final class SimulatedStore implements ItemStore {
     coldProbability = 0;
     readFailureProbability = 0;
     writeFailureProbability = 0;
+    failsFlushes = false;
   }
 
   /// Returns the number of failed calls so far.
@@ -161,6 +168,10 @@ public final class SimulatedStore implements ItemStore {
   @Override
   public void flush() throws IOException {
     failWhenFull();
+    if (failsFlushes) {
+      failures++;
+      throw new IOException("the store cannot be flushed: No space left on device");
+    }
     store.flush();
   }
 

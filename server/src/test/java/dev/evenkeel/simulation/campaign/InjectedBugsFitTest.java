@@ -17,7 +17,7 @@ class InjectedBugsFitTest {
             InjectedBugsTest.bugs(),
             InjectedBugsTest.bugsOfChecksums(),
             DerivedDataBugsTest.bugs(),
-            ArchiveBugsTest.bugs(),
+            ArchiveBugsTest.bugs().map(ArchiveBugsTest.Mutant::bug),
             Stream.of(AllFeaturesBugsTest.RARE, TransactionBugsTest.RARE),
             AllFeaturesBugsTest.faults().flatMap(fault -> fault.bugs().stream()),
             ControlPlaneBugsTest.faults().flatMap(fault -> fault.bugs().stream()).distinct(),

@@ -21,6 +21,7 @@ import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.simulation.SimulatedDisk;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
+import dev.evenkeel.tools.gameday.disk.CrashLoss;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -45,6 +46,22 @@ class PreloadTest {
   void activeTableHasAllItsItemsDurably(long seed) {
     PreloadScenario.run(seed);
     PreloadScenario.runAlone(seed);
+  }
+
+  @Test
+  void restoreWaitsUntilItsItemsAreOnDisk() {
+    PreloadScenario scenario = withoutFaults();
+    RegionCalls calls = scenario.calls;
+    calls.region().nodes().forEach(node -> node.machine().store().failFlushes());
+    scenario.restore();
+    calls.sleep(5 * RegionCalls.SECOND);
+    assertThat(calls.call("DescribeTable", "{\"TableName\":\"copy\"}").body()).contains("CREATING");
+
+    calls.region().heal();
+    calls.region().nodes().forEach(node -> node.losePower(CrashLoss.EVERYTHING, 0));
+
+    calls.awaitActive("copy");
+    scenario.assertRestored();
   }
 
   @Test
