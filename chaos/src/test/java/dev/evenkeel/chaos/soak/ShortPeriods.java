@@ -28,6 +28,7 @@ final class ShortPeriods {
       cluster/catalogue/TransferStore | Duration.ofHours(8) | MINUTE.multipliedBy(3)
       cluster/catalogue/UnusedPages | Duration.ofHours(6) | MINUTE
       cluster/catalogue/UnusedPages | Duration.ofDays(1) | DAY
+      cluster/memds/TableNames | RETAINED_MAX = 256 | RETAINED_MAX = 32
       config/SettingKeys | Duration.ofDays(value.integer(365)) | DAY.multipliedBy(value.integer(365))
       config/SettingKeys | Duration.ofDays(value.integer(400)) | MINUTE.multipliedBy(value.integer(400)).dividedBy(3)
       control/activity/Timeline | Duration.ofHours(1) | DAY
@@ -47,6 +48,7 @@ final class ShortPeriods {
       service/archive/ArchiveOptions | Timing.DEFAULT, | new Timing(Timing.DEFAULT.archiveInterval(), MINUTE, Timing.DEFAULT.takeoverDelay(), DAY, MINUTE.dividedBy(2), DAY),
       service/archive/ArchiveRecords | Duration.ofDays(1) | DAY
       service/archive/GroupPosition | int OBJECTS_MAX = 256 | int OBJECTS_MAX = 8
+      service/archive/RecoveryWindowCache | deletions.size() > CACHED_MAX | deletions.size() > 16
       service/backup/BackupPositioner | ORPHAN_AGE = Duration.ofHours(1) | ORPHAN_AGE = DAY
       service/transfer/TransferWorker | Duration.ofHours(1) | MINUTE
       service/transfer/TransferWorker | Duration.ofDays(90) | DAY
