@@ -115,6 +115,18 @@ class CheckerTest {
   }
 
   @Test
+  void onlyTheFirstSkippedTimesStandForAStepOfTheClocks() {
+    write(east, "before", 1);
+    clock.set(10 * SECOND, 2 * HOUR);
+    write(east, "after", 20);
+    Period reported = clock.when(11 * SECOND + SECOND / 2, 50 * SECOND);
+
+    east.checkCopy(Map.of("k", "before"), reported);
+    assertBreaks(Guarantee.EXACT, () -> east.checkCopy(Map.of("k", "after"), reported));
+    assertBreaks(Guarantee.EXACT, () -> clock.when(12 * SECOND, 50 * SECOND));
+  }
+
+  @Test
   void aCopyMayNotHaveHalfOfATransaction() {
     Write.transaction(east.write("a", "1", SECOND), east.write("b", "2", SECOND));
 

@@ -12,6 +12,10 @@ public final class RegionClock {
   /// The precision of a reported time.
   public static final long TOLERANCE = Period.SECOND;
 
+  /// When the clocks step forward, a node leads the old time by up to this much until its peers
+  /// confirm the step. An export then rounds that time up to a second that the clocks have skipped.
+  private static final long LEAD_MAX = Period.SECOND / 2;
+
   /// How far the clocks are ahead of the clients' clock, by the time from which that applies.
   private final NavigableMap<Long, Long> offsets = new TreeMap<>();
 
@@ -53,7 +57,9 @@ public final class RegionClock {
       long time = reported - step.getValue();
       if (time + TOLERANCE >= step.getKey()) {
         to = Math.min(time, end) + TOLERANCE;
-        from = time - TOLERANCE <= end ? Math.min(from, time - TOLERANCE) : from;
+        if (time - TOLERANCE <= (end < now ? end + LEAD_MAX : end)) {
+          from = Math.min(from, Math.min(time - TOLERANCE, end));
+        }
       }
     }
     Guarantee.EXACT.require(from != Period.NEVER, "no clock has shown the reported time", reported);
