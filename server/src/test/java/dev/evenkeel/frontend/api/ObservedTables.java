@@ -21,12 +21,15 @@ final class ObservedTables {
     settle(database, String.valueOf(table.get("TableName")));
   }
 
-  /// Waits until a table and its indexes are active, or the table is deleted.
+  /// Waits until a table and its indexes are active and its TTL setting is applied, or the table is
+  /// deleted. A request waits for its own change for only a second.
   static void settle(TestDatabase database, String name) {
     for (int i = 0; i < POLLS_MAX; i++) {
       ActualResponse response = call(database, "DescribeTable", Map.of("TableName", name));
       if (response.status() != 200
-          || (response.body().get("Table") instanceof Map<?, ?> table && isReady(table))) {
+          || (response.body().get("Table") instanceof Map<?, ?> table
+              && isReady(table)
+              && !isTtlChanging(database, name))) {
         return;
       }
       Thread.onSpinWait();
@@ -49,6 +52,12 @@ final class ObservedTables {
             || list.stream()
                 .allMatch(index -> "ACTIVE".equals(((Map<?, ?>) index).get("IndexStatus")));
     return indexes && "ACTIVE".equals(table.get("TableStatus"));
+  }
+
+  private static boolean isTtlChanging(TestDatabase database, String name) {
+    ActualResponse response = call(database, "DescribeTimeToLive", Map.of("TableName", name));
+    return response.body().get("TimeToLiveDescription") instanceof Map<?, ?> ttl
+        && List.of("ENABLING", "DISABLING").contains(ttl.get("TimeToLiveStatus"));
   }
 
   private static ActualResponse call(TestDatabase database, String operation, Map<?, ?> request) {

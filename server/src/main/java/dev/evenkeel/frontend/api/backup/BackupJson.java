@@ -99,10 +99,11 @@ final class BackupJson {
           .string("StreamViewType", stream.view().name())
           .end();
     }
+    // A backup never changes, so a change in progress counts as complete, as it does for streams.
     Expiry expiry = table.derivedState().expiry();
-    if (expiry != null) {
+    if (expiry != null && expiry.status() != Expiry.Status.DISABLING) {
       out.object("TimeToLiveDescription")
-          .string("TimeToLiveStatus", expiry.status().name())
+          .string("TimeToLiveStatus", Expiry.Status.ENABLED.name())
           .string("AttributeName", expiry.attribute())
           .end();
     }
