@@ -89,7 +89,8 @@ public final class Import {
       throws IOException, SyntaxException, ClientException, InterruptedException {
     ItemFile opened = new ItemFile(() -> Files.newInputStream(file), options, progress.bytes());
     progress.totalBytes().set(Files.size(file));
-    ResumePoint resumePoint = new ResumePoint(file, client, table, job(file, options));
+    ResumePoint resumePoint =
+        new ResumePoint(file, client, table, isResumable ? job(file, options) : "");
     Map<String, AttributeValue> before = isResumable ? resumePoint.read() : Map.of();
     try (ItemSource source = opened.items(table, options);
         RejectFile rejectFile =
