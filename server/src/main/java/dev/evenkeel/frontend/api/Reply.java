@@ -10,7 +10,6 @@ import dev.evenkeel.platform.telemetry.RequestTrace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -27,8 +26,8 @@ public final class Reply {
   /// Receives the response.
   private final Consumer<Response> receiver;
 
-  /// Intercepts failures. Returns true if it handles the failure itself.
-  private final Predicate<Throwable> interceptor;
+  /// Repeats the request on a refreshed catalogue. Null if this is the last attempt.
+  private final @Nullable Runnable retry;
 
   /// Whether the request is still being validated on its own, without its table.
   private boolean isRequestValidation = true;
@@ -45,17 +44,17 @@ public final class Reply {
     this.authorizer = operations.authorizer();
     this.caller = caller;
     this.receiver = receiver;
-    this.interceptor = _ -> false;
+    this.retry = null;
   }
 
-  private Reply(Reply other, Consumer<Response> receiver, Predicate<Throwable> interceptor) {
+  private Reply(Reply other, Consumer<Response> receiver, @Nullable Runnable retry) {
     this.operation = other.operation;
     this.action = other.action;
     this.failures = other.failures;
     this.authorizer = other.authorizer;
     this.caller = other.caller;
     this.receiver = receiver;
-    this.interceptor = interceptor;
+    this.retry = retry;
   }
 
   void authorize(Operation called, Members members) {
@@ -67,10 +66,15 @@ public final class Reply {
     return authorizer.allows(caller.origin(), otherAction, table);
   }
 
-  /// Returns a reply to the same request that offers each failure to `interceptor` first. If that
-  /// returns true, nothing is sent and the interceptor must respond.
-  Reply withInterceptor(Predicate<Throwable> interceptor) {
-    return new Reply(this, receiver, interceptor);
+  /// Returns a reply to the same request that sends no error that a stale catalogue could explain.
+  /// It runs `retry` instead, which must respond.
+  Reply withRetry(Runnable retry) {
+    return new Reply(this, receiver, retry);
+  }
+
+  /// Whether the request runs again on a refreshed catalogue if it now fails with `error`.
+  public boolean isRetriedAfter(ApiException error) {
+    return retry != null && StaleCatalogueRetry.mayBeCausedByStaleView(error);
   }
 
   /// Returns a reply to the same request that sends `error` in place of a successful response.
@@ -78,7 +82,7 @@ public final class Reply {
     return new Reply(
         this,
         response -> receiver.accept(response.error().isEmpty() ? failures.error(error) : response),
-        interceptor);
+        retry);
   }
 
   /// Returns the permissions that the request needs, without checking them.
@@ -116,7 +120,9 @@ public final class Reply {
   /// Responds with the error if the cause is an [ApiException]. Any other cause is reported and
   /// returned as an InternalServerError.
   public void fail(Throwable cause) {
-    if (!interceptor.test(cause)) {
+    if (retry != null && cause instanceof ApiException error && isRetriedAfter(error)) {
+      retry.run();
+    } else {
       receiver.accept(failures.response(operation, cause, isRequestValidation));
     }
   }

@@ -11,7 +11,8 @@ import java.util.Set;
 
 /// Wraps an operation in a multi-node cluster. If a request fails in a way that a stale catalogue
 /// view could explain, refreshes the view and retries once. As a result, once one node reports a
-/// table or an index as ACTIVE, every other node serves it.
+/// table or an index as ACTIVE, no other node rejects a valid request for it. A request that a
+/// stale view sends to a deleted partition still fails, but with an error that clients retry.
 ///
 /// The retry is safe because a request that fails with "not found", "in use" or a schema mismatch
 /// has had no effect.
@@ -67,10 +68,7 @@ public final class StaleCatalogueRetry implements ForwardingOperation {
     if (refreshesFirst) {
       refreshAndRun(members, reply);
     } else {
-      attempt(
-          members,
-          reply.withInterceptor(
-              cause -> mayBeCausedByStaleView(cause) && refreshAndRun(members, reply)));
+      attempt(members, reply.withRetry(() -> refreshAndRun(members, reply)));
     }
   }
 
@@ -82,15 +80,14 @@ public final class StaleCatalogueRetry implements ForwardingOperation {
     }
   }
 
-  private static boolean mayBeCausedByStaleView(Throwable cause) {
-    return cause instanceof ApiException error
-        && switch (error.kind()) {
-          case RESOURCE_NOT_FOUND, TABLE_NOT_FOUND, RESOURCE_IN_USE -> true;
-          case OBJECT_NOT_FOUND, SCALED_NOT_FOUND -> true;
-          case TRANSACTION_CANCELED -> error.isSchemaMismatch() || reportsMissingTable(error);
-          case VALIDATION -> error.isSchemaMismatch();
-          default -> false;
-        };
+  static boolean mayBeCausedByStaleView(ApiException error) {
+    return switch (error.kind()) {
+      case RESOURCE_NOT_FOUND, TABLE_NOT_FOUND, RESOURCE_IN_USE -> true;
+      case OBJECT_NOT_FOUND, SCALED_NOT_FOUND -> true;
+      case TRANSACTION_CANCELED -> error.isSchemaMismatch() || reportsMissingTable(error);
+      case VALIDATION -> error.isSchemaMismatch();
+      default -> false;
+    };
   }
 
   /// ExecuteTransaction reports a missing table as a cancellation reason.
@@ -101,7 +98,7 @@ public final class StaleCatalogueRetry implements ForwardingOperation {
                 each instanceof Map<?, ?> reason && "ResourceNotFound".equals(reason.get("Code")));
   }
 
-  private boolean refreshAndRun(Members members, Reply reply) {
+  private void refreshAndRun(Members members, Reply reply) {
     tasks.fork(
         "catalogue-retry",
         RequestTrace.continued(() -> {
@@ -113,6 +110,5 @@ public final class StaleCatalogueRetry implements ForwardingOperation {
           }
           attempt(members, reply);
         }));
-    return true;
   }
 }

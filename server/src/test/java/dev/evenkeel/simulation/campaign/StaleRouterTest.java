@@ -7,12 +7,14 @@ import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import java.util.List;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Once a node reports a table or an index as ACTIVE, every process accepts valid requests for it.
-/// A router's view of the catalogue lags the most.
+/// Once a node reports a table or an index as ACTIVE, no process rejects valid requests for it. A
+/// router's view of the catalogue lags the most.
 @ExtendWith(Silence.class)
 class StaleRouterTest {
   private static final String TABLE = "'TableName':'tab'";
@@ -24,21 +26,16 @@ class StaleRouterTest {
   private final ZonedNode router = List.copyOf(calls.region().nodes()).getLast();
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "Scan " + TABLE + ",'IndexName':'extra'",
-        "Query " + TABLE + ",'IndexName':'extra'," + QUERY,
-        "ExecuteStatement 'Statement':'SELECT * FROM tab.extra'"
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      value = {
+        "true | Scan " + TABLE + ",'IndexName':'extra'",
+        "false | Query " + TABLE + ",'IndexName':'extra'," + QUERY,
+        "false | ExecuteStatement 'Statement':'SELECT * FROM tab.extra'"
       })
-  void readsANewIndex(String request) {
-    requireIndexIsReadable(
-        definition("g", "N")
-            + ",'GlobalSecondaryIndexUpdates':[{'Create':{'IndexName':'extra',"
-            + "'Projection':{'ProjectionType':'ALL'},"
-            + key("g")
-            + "}}]",
-        request,
-        request.startsWith("Scan"));
+  void readsANewIndex(boolean seesBackfill, String request) {
+    requireIndexIsReadable(createIndex(), request, seesBackfill);
   }
 
   @ParameterizedTest
@@ -75,6 +72,9 @@ class StaleRouterTest {
         "BatchWriteItem 'RequestItems':{'tab':[{'PutRequest':{'Item':{'g':{'N':'1'}}}}]}",
         "TransactWriteItems 'TransactItems':[{'Put':{" + TABLE + ",'Item':{'g':{'N':'1'}}}}]",
         "ExecuteTransaction 'TransactStatements':[{'Statement':'DELETE FROM tab WHERE g = 1'}]",
+        "BatchExecuteStatement 'Statements':[{'Statement':'DELETE FROM tab WHERE g = 1'}]",
+        "BatchExecuteStatement 'Statements':[{'Statement':'SELECT * FROM tab WHERE g = 1'}]",
+        "ExecuteTransaction 'TransactStatements':[{'Statement':'SELECT * FROM tab WHERE g = 1'}]",
         "GetItem " + TABLE + ",'Key':{'g':{'N':'1'}}",
         "Query " + TABLE + "," + QUERY
       })
@@ -89,6 +89,42 @@ class StaleRouterTest {
 
       delete();
     }
+  }
+
+  @Test
+  void ignoresTheKeyOfADeletedIndex() {
+    create("p", "S");
+    send(node, "UpdateTable " + TABLE + "," + createIndex());
+    awaitDescription(body -> body.contains("\"IndexStatus\":\"ACTIVE\""));
+    refreshRouter();
+    send(
+        node,
+        "UpdateTable "
+            + TABLE
+            + ",'GlobalSecondaryIndexUpdates':[{'Delete':{'IndexName':'extra'}}]");
+    awaitDescription(body -> !body.contains("extra"));
+
+    send(router, "PutItem " + TABLE + ",'Item':{'p':{'S':'a'},'g':{'S':'not a number'}}");
+  }
+
+  /// A batch reports a missing table for each statement, and runs its other statements only once.
+  @Test
+  void runsABatchOfStatementsOnANewTable() {
+    refreshRouter();
+    create("g", "N");
+
+    ClientResponse response =
+        calls.once(
+            router,
+            "BatchExecuteStatement",
+            """
+            {"Statements":[{"Statement":"INSERT INTO tab VALUE {'g':1}"},
+                           {"Statement":"INSERT INTO nosuch VALUE {'g':1}"}]}
+            """);
+
+    assertThat(response.body())
+        .startsWith("{\"Responses\":[{\"TableName\":\"tab\"},{\"Error\"")
+        .containsOnlyOnce("ResourceNotFound");
   }
 
   /// A request for a missing table refreshes the view.
@@ -109,6 +145,14 @@ class StaleRouterTest {
     awaitDescription(body -> body.contains("ResourceNotFound"));
   }
 
+  private static String createIndex() {
+    return definition("g", "N")
+        + ",'GlobalSecondaryIndexUpdates':[{'Create':{'IndexName':'extra',"
+        + "'Projection':{'ProjectionType':'ALL'},"
+        + key("g")
+        + "}}]";
+  }
+
   private static String definition(String name, String type) {
     return "'AttributeDefinitions':[{'AttributeName':'%s','AttributeType':'%s'}]"
         .formatted(name, type);
@@ -125,6 +169,7 @@ class StaleRouterTest {
   private void send(ZonedNode to, String request) {
     ClientResponse response = once(to, request);
     assertThat(response.isOk()).as(response.body()).isTrue();
+    assertThat(response.body()).doesNotContain("\"Error\"");
   }
 
   /// @param request the operation, a space and the members of the body

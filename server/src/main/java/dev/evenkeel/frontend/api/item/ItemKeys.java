@@ -48,7 +48,12 @@ public final class ItemKeys {
                 + type);
       }
     }
-    IndexKeys.check(table, globalIndexes, item, IndexKeys.Origin.PUT);
+    try {
+      IndexKeys.check(table, globalIndexes, item, IndexKeys.Origin.PUT);
+    } catch (ApiException invalid) {
+      // The index may just have been deleted.
+      throw invalid.asSchemaMismatch();
+    }
     if (LocalIndexItems.excessBytes(table, item) > 0) {
       throw ItemWrites.tooLarge();
     }

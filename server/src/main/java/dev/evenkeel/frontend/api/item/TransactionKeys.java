@@ -6,6 +6,7 @@ import dev.evenkeel.data.model.TableSchema;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +18,7 @@ public final class TransactionKeys {
 
   private final Set<Item> items = new HashSet<>();
   private final List<Reason> reasons = new ArrayList<>();
-  private boolean allValid = true;
+  private @Nullable ApiException firstError;
   private boolean hasDuplicate;
 
   /// @return null if the key does not match the table's schema
@@ -28,8 +29,8 @@ public final class TransactionKeys {
       reasons.add(Reason.None.INSTANCE);
       return key;
     } catch (ApiException error) {
-      reasons.add(allValid ? new Reason.Rejected(error) : Reason.None.INSTANCE);
-      allValid = false;
+      reasons.add(firstError == null ? new Reason.Rejected(error) : Reason.None.INSTANCE);
+      firstError = Objects.requireNonNullElse(firstError, error);
       return null;
     }
   }
@@ -39,8 +40,9 @@ public final class TransactionKeys {
   /// @throws ApiException a TransactionCanceledException for an invalid key, or a
   ///   ValidationException for a duplicate
   public void check() {
-    if (!allValid) {
-      throw TransactionErrors.canceled(reasons).asSchemaMismatch();
+    if (firstError != null) {
+      ApiException canceled = TransactionErrors.canceled(reasons);
+      throw firstError.isSchemaMismatch() ? canceled.asSchemaMismatch() : canceled;
     }
     if (hasDuplicate) {
       throw ApiException.validation(

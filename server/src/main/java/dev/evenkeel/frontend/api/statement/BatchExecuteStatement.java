@@ -7,9 +7,9 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.partiql.BoundStatement;
-import dev.evenkeel.frontend.api.Caller;
 import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
+import dev.evenkeel.frontend.api.Reply;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.item.AdmittedRouter;
 import dev.evenkeel.frontend.api.item.ConsumedCapacity;
@@ -21,9 +21,9 @@ import dev.evenkeel.frontend.api.item.WriteResponse;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Members;
-import dev.evenkeel.frontend.api.wire.ResponseBudget;
 import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
+import dev.evenkeel.platform.environment.Tasks;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Source:
 /// [BatchExecuteStatement](https://docs.aws.amazon.com/amazondynamodb/latest/APIReference/API_BatchExecuteStatement.html)
-final class BatchExecuteStatement implements Operation.WithCaller {
+final class BatchExecuteStatement implements Operation {
   private static final Structure.Builder REQUEST_INPUT = Structure.of("BatchStatementRequest");
   private static final Member<String> STATEMENT =
       REQUEST_INPUT.required("Statement", StatementShapes.STATEMENT);
@@ -57,10 +57,12 @@ final class BatchExecuteStatement implements Operation.WithCaller {
   private static final Structure SHAPE = INPUT.build();
 
   private final ItemService service;
+  private final Tasks tasks;
   private final StatementPreparation preparation;
 
-  BatchExecuteStatement(ItemService service) {
+  BatchExecuteStatement(ItemService service, Tasks tasks) {
     this.service = service;
+    this.tasks = tasks;
     this.preparation = new StatementPreparation(service);
   }
 
@@ -88,13 +90,15 @@ final class BatchExecuteStatement implements Operation.WithCaller {
   private sealed interface Entry {
     /// @param in the request members of this statement
     record Bound(BoundStatement statement, Members in) implements Entry {}
+  }
 
-    record Rejected(ApiException problem) implements Entry {}
+  /// A statement that was either resolved against its table or rejected.
+  private sealed interface Resolved {
+    record Prepared(PreparedStatement statement, Members in) implements Resolved {}
   }
 
   /// A statement that was either started or rejected.
   private sealed interface Running {
-    record Rejected(ApiException problem) implements Running {}
 
     record Writing(
         PreparedStatement.Write write,
@@ -107,6 +111,8 @@ final class BatchExecuteStatement implements Operation.WithCaller {
         implements Running {}
   }
 
+  private record Rejected(ApiException problem) implements Entry, Resolved, Running {}
+
   /// The result of one statement.
   ///
   /// @param tableName null if the statement was rejected before it started
@@ -114,20 +120,25 @@ final class BatchExecuteStatement implements Operation.WithCaller {
       @Nullable String tableName, @Nullable BinaryItem item, @Nullable ApiException problem) {}
 
   @Override
-  public Response run(Members in, Caller caller) {
-    ResponseBudget budget = caller.budget();
+  public void run(Members in, Reply reply) {
+    reply.completeBlocking(tasks, () -> execute(in, reply));
+  }
+
+  private Response execute(Members in, Reply reply) {
     List<Entry> entries = new ArrayList<>();
     in.need(STATEMENTS).forEach(each -> entries.add(entry(each)));
     rejectMixedBatch(entries);
     for (Entry entry : entries) {
       if (entry instanceof Entry.Bound(var statement, _)) {
-        preparation.count(caller, statement);
+        preparation.count(reply.caller(), statement);
       }
     }
+    // No statement starts until all are resolved, because the whole request may be repeated.
+    List<Resolved> resolved = entries.stream().map(entry -> resolve(entry, reply)).toList();
     List<Running> running = new ArrayList<>();
     AdmittedRouter router = service.router().forBatch();
-    ParallelReads reads = new ParallelReads(router, budget, Long.MAX_VALUE);
-    entries.forEach(entry -> running.add(start(entry, router, reads)));
+    ParallelReads reads = new ParallelReads(router, reply.budget(), Long.MAX_VALUE);
+    resolved.forEach(each -> running.add(start(each, router, reads)));
     SequencedMap<String, ConsumedCapacity> consumed = new LinkedHashMap<>();
     List<Result> results = new ArrayList<>();
     running.forEach(each -> results.add(result(each, consumed)));
@@ -139,7 +150,7 @@ final class BatchExecuteStatement implements Operation.WithCaller {
       return new Entry.Bound(
           BoundStatement.of(in.need(STATEMENT), in.get(PARAMETERS, List.of())), in);
     } catch (ApiException problem) {
-      return new Entry.Rejected(problem);
+      return new Rejected(problem);
     }
   }
 
@@ -161,21 +172,42 @@ final class BatchExecuteStatement implements Operation.WithCaller {
     }
   }
 
-  private Running start(Entry entry, AdmittedRouter router, ParallelReads reads) {
-    return switch (entry) {
-      case Entry.Rejected(ApiException problem) -> new Running.Rejected(problem);
-      case Entry.Bound(BoundStatement statement, Members in) -> start(statement, in, router, reads);
+  /// @throws ApiException if the statement might be valid after a refresh of the catalogue
+  private Resolved resolve(Entry entry, Reply reply) {
+    try {
+      return switch (entry) {
+        case Rejected rejected -> rejected;
+        case Entry.Bound(BoundStatement statement, Members in) ->
+            new Resolved.Prepared(prepare(statement, in.get(CONSISTENT_READ, false)), in);
+      };
+    } catch (ApiException problem) {
+      if (reply.isRetriedAfter(problem)) {
+        throw problem;
+      }
+      return new Rejected(problem);
+    }
+  }
+
+  private PreparedStatement prepare(BoundStatement statement, boolean consistent) {
+    PreparedStatement prepared = preparation.prepare(statement, consistent);
+    if (prepared instanceof PreparedStatement.Search) {
+      throw ApiException.schemaMismatch(
+          "Select statements within BatchExecuteStatement must specify the primary key in the"
+              + " where clause.");
+    }
+    return prepared;
+  }
+
+  private static Running start(Resolved resolved, AdmittedRouter router, ParallelReads reads) {
+    return switch (resolved) {
+      case Rejected rejected -> rejected;
+      case Resolved.Prepared(PreparedStatement statement, Members in) ->
+          start(statement, in, router, reads);
     };
   }
 
-  private Running start(
-      BoundStatement statement, Members in, AdmittedRouter router, ParallelReads reads) {
-    PreparedStatement prepared;
-    try {
-      prepared = preparation.prepare(statement, in.get(CONSISTENT_READ, false));
-    } catch (ApiException problem) {
-      return new Running.Rejected(problem);
-    }
+  private static Running start(
+      PreparedStatement prepared, Members in, AdmittedRouter router, ParallelReads reads) {
     return switch (prepared) {
       case PreparedStatement.Write write -> {
         CompletableFuture<WriteOutcome> outcome = new CompletableFuture<>();
@@ -188,17 +220,13 @@ final class BatchExecuteStatement implements Operation.WithCaller {
         reads.read(read.table(), read.key(), consistent, outcome);
         yield new Running.Reading(read, consistent, outcome);
       }
-      case PreparedStatement.Search _ ->
-          new Running.Rejected(
-              ApiException.validation(
-                  "Select statements within BatchExecuteStatement must specify the primary key in"
-                      + " the where clause."));
+      case PreparedStatement.Search _ -> throw new IllegalStateException("a batch cannot search");
     };
   }
 
   private static Result result(Running running, SequencedMap<String, ConsumedCapacity> consumed) {
     return switch (running) {
-      case Running.Rejected(ApiException problem) -> new Result(null, null, problem);
+      case Rejected(ApiException problem) -> new Result(null, null, problem);
       case Running.Writing writing -> {
         PreparedStatement.Write write = writing.write;
         try {

@@ -163,7 +163,7 @@ public final class ExecuteTransaction implements Operation.WithCaller {
     if (preparation.prepare(statement, false) instanceof PreparedStatement.ItemRead read) {
       return read;
     }
-    throw ApiException.validation(
+    throw ApiException.schemaMismatch(
         "Select statements within ExecuteTransaction must specify the primary key in the where"
             + " clause.");
   }

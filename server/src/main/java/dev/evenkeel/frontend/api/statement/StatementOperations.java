@@ -13,7 +13,7 @@ public final class StatementOperations {
   public static List<Operation> of(ItemService service, Coordinator coordinator, Tasks tasks) {
     return List.of(
         new ExecuteStatement(service, tasks),
-        Operation.onVirtualThread(new BatchExecuteStatement(service), tasks),
+        new BatchExecuteStatement(service, tasks),
         Operation.onVirtualThread(new ExecuteTransaction(service, coordinator), tasks));
   }
 }
