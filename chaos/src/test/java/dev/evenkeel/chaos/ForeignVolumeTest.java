@@ -50,10 +50,11 @@ class ForeignVolumeTest {
     }
   }
 
-  /// Omits the log, the store and the start count, which every start rewrites.
+  /// Omits the log, the store and the start count, which every start rewrites, and the empty file
+  /// by which triggers detect a copy, which every start creates.
   private static Map<String, String> identity(Path volume) throws Exception {
     Map<String, String> files = DirectoryDigest.of(volume);
-    files.keySet().removeIf(name -> name.matches("(log|store)/.*|node"));
+    files.keySet().removeIf(name -> name.matches("(log|store)/.*|node|fingerprint"));
     return files;
   }
 }

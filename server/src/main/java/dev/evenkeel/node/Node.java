@@ -206,6 +206,9 @@ final class Node implements Launcher.Running {
     topology.shareKeys(accessKeys, environment.tasks(), runner);
     access.provideKeys(accessKeys, topology, environment.tasks(), isNewCluster);
     topology.ready();
+    if (locked != null) {
+      new CloneGuard(locked).record(settings);
+    }
     NodeState state = startHealthMonitor(database, topology, environment, runner);
     tuneProcess(database, runner);
     Clock time = agreedTime(opened);

@@ -1,6 +1,7 @@
 package dev.evenkeel.node.directory;
 
 import dev.evenkeel.cluster.message.Roster;
+import dev.evenkeel.config.ArchiveLocation;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.MemberSettings;
 import dev.evenkeel.config.Settings;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// original would take it for a node that has moved, but such a node keeps its archive.
 ///
 /// ```
-/// place = the node's address ‖ " " ‖ its archive, as of its last start
+/// place = the node's address ‖ " " ‖ its archive, as of its last successful start
 /// ```
 public record CloneGuard(DataDirectory directory) {
   private static final System.Logger LOGGER = System.getLogger(CloneGuard.class.getName());
@@ -27,17 +28,51 @@ public record CloneGuard(DataDirectory directory) {
     @Nullable MemberSettings member = settings.member();
     try {
       if (member != null) {
-        check(member, settings.isArchiveConfigured() ? settings.archive().toString() : "none");
+        check(member, archive(settings));
       }
     } catch (IOException e) {
-      // A full disk must not keep the node from starting.
-      LOGGER.log(System.Logger.Level.WARNING, "cannot use the file '" + NAME + "': " + e);
+      warn(e);
     }
   }
 
-  private void check(MemberSettings member, String archive) throws IOException, CommandException {
+  /// Records the node's place. Call only once its cluster has accepted it, so that a start in the
+  /// wrong place leaves no trace.
+  public void record(Settings settings) {
+    @Nullable MemberSettings member = settings.member();
+    try {
+      if (member != null) {
+        String place = location(member).address() + " " + archive(settings);
+        DataDirectory.write(directory.path(), NAME, place);
+      }
+    } catch (IOException e) {
+      warn(e);
+    }
+  }
+
+  /// A full disk must not keep the node from starting.
+  private static void warn(IOException failure) {
+    LOGGER.log(System.Logger.Level.WARNING, "cannot use the file '" + NAME + "': " + failure);
+  }
+
+  private static String archive(Settings settings) {
+    if (!settings.isArchiveConfigured()) {
+      return "none";
+    }
+    return switch (settings.archive()) {
+      case ArchiveLocation.Directory(var path) -> "file:" + path;
+      case ArchiveLocation.Bucket(var name, var prefix, var endpoint) ->
+          "s3://" + name + "/" + prefix + (endpoint == null ? "" : " at " + endpoint);
+      case ArchiveLocation.None _, ArchiveLocation.Memory _ -> "none";
+    };
+  }
+
+  private static Roster.Location location(MemberSettings member) {
     MemberSettings.Peer self = member.self();
-    Roster.Location location = new Roster.Location(self.zone(), self.host(), self.port());
+    return new Roster.Location(self.zone(), self.host(), self.port());
+  }
+
+  private void check(MemberSettings member, String archive) throws IOException, CommandException {
+    Roster.Location location = location(member);
     String address = location.address();
     Path file = directory.path().resolve(NAME);
     String before = Files.exists(file) ? DataDirectory.read(file) : "";
@@ -55,6 +90,5 @@ public record CloneGuard(DataDirectory directory) {
               + "; list all nodes of the clone with --nodes. If the node has only moved, delete "
               + file);
     }
-    DataDirectory.write(directory.path(), NAME, address + " " + archive);
   }
 }

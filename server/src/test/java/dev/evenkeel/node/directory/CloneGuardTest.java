@@ -28,7 +28,7 @@ class CloneGuardTest {
       String settings, boolean isRejected, @TempDir Path data) throws Exception {
     try (DataDirectory directory = DataDirectory.open(data)) {
       CloneGuard guard = new CloneGuard(directory);
-      guard.check(
+      guard.record(
           node(data, "zone=a join=127.0.0.1:9002 listen=127.0.0.1:9001 archive=file:/original"));
       new RosterFile(data)
           .write(
@@ -37,10 +37,9 @@ class CloneGuardTest {
                   .with(2, new Roster.Location("b", "127.0.0.1", 9_002)));
       Settings next = node(data, settings);
 
-      for (int start = 0; start < 2; start++) {
-        assertThat(String.valueOf(catchThrowable(() -> guard.check(next))))
-            .contains(isRejected ? "would join the original cluster at 127.0.0.1:9002" : "null");
-      }
+      assertThat(String.valueOf(catchThrowable(() -> guard.check(next))))
+          .contains(isRejected ? "would join the original cluster at 127.0.0.1:9002" : "null");
+      assertThat(data.resolve("place")).hasContent("127.0.0.1:9001 file:/original");
     }
   }
 
@@ -48,14 +47,17 @@ class CloneGuardTest {
   void acceptsAMoveThatAnEarlierReleaseHasRecorded(@TempDir Path data) throws Exception {
     try (DataDirectory directory = DataDirectory.open(data)) {
       CloneGuard guard = new CloneGuard(directory);
-      guard.check(node(data, "zone=a join=127.0.0.1:9002 listen=127.0.0.1:9001 archive=file:/a"));
+      guard.record(node(data, "zone=a join=127.0.0.1:9002 listen=127.0.0.1:9001 archive=file:/a"));
       new RosterFile(data)
           .write(
               Roster.NONE
                   .with(1, new Roster.Location("a", "127.0.0.1", 8_001))
                   .with(2, new Roster.Location("b", "127.0.0.1", 9_002)));
 
-      guard.check(node(data, "zone=a join=127.0.0.1:9002 listen=127.0.0.1:8001 archive=file:/b"));
+      Settings moved =
+          node(data, "zone=a join=127.0.0.1:9002 listen=127.0.0.1:8001 archive=file:/b");
+      guard.check(moved);
+      guard.record(moved);
 
       assertThat(data.resolve("place")).content().startsWith("127.0.0.1:8001 ");
     }
@@ -66,7 +68,7 @@ class CloneGuardTest {
     try (DataDirectory directory = DataDirectory.open(data)) {
       Files.createDirectory(data.resolve("place.new"));
 
-      new CloneGuard(directory).check(node(data, "zone=a join=127.0.0.1:9002 listen=127.0.0.1:1"));
+      new CloneGuard(directory).record(node(data, "zone=a join=127.0.0.1:9002 listen=127.0.0.1:1"));
 
       assertThat(data.resolve("place")).doesNotExist();
     }
