@@ -11,6 +11,7 @@ public final class Wire {
   private static final long HICCUP_NANOS_MAX = 20_000_000;
   private static final long REORDER_NANOS_MAX = 5_000_000;
   private static final long RETRANSMIT_NANOS = 200_000_000;
+  private static final int PACKET_BYTES = 1_500;
   private static final long NANOS_PER_SECOND = 1_000_000_000;
 
   private final Simulator simulator;
@@ -20,6 +21,7 @@ public final class Wire {
   private int hiccupOneIn = HICCUP_ONE_IN;
   private long hiccupMax = HICCUP_NANOS_MAX;
   private long bytesPerSecond = Long.MAX_VALUE;
+  private boolean isFair;
   private boolean cut;
   private double packetLossProbability;
   private long retransmissions;
@@ -49,8 +51,16 @@ public final class Wire {
     hiccupMax = nanosMax;
   }
 
+  /// Limits the link. Every frame waits for all earlier frames, as behind a very large buffer.
   public void bandwidth(long newBytesPerSecond) {
     bytesPerSecond = newBytesPerSecond;
+    isFair = false;
+  }
+
+  /// Limits the link, but lets a frame of one packet pass the frames of other connections.
+  public void fairBandwidth(long newBytesPerSecond) {
+    bytesPerSecond = newBytesPerSecond;
+    isFair = true;
   }
 
   /// Cuts or restores the link. As in TCP, frames wait until it is restored or the connection times
@@ -118,7 +128,7 @@ public final class Wire {
     if (bytesPerSecond != Long.MAX_VALUE) {
       long now = simulator.nowNanos();
       freeAtNanos = Math.max(freeAtNanos, now) + bytes * NANOS_PER_SECOND / bytesPerSecond;
-      delay += freeAtNanos - now;
+      delay += isFair && bytes <= PACKET_BYTES ? 0 : freeAtNanos - now;
     }
     return delay;
   }

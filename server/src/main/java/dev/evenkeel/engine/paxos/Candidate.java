@@ -74,7 +74,8 @@ final class Candidate implements Role {
 
   @Override
   public void tick(long now) {
-    if (now - since >= participant.options.lease().toNanos()) {
+    if (participant.timeouts.isOver(participant.options.lease(), now - since)) {
+      participant.timeouts.onTimeout(ballot);
       long ahead = memberAhead();
       if (lags || ahead != 0) {
         participant.yieldTo(ahead, now);

@@ -589,8 +589,9 @@ final class Leader implements Role {
       }
     }
     boolean open = participant.learner.chosen() < participant.log.last();
-    boolean stalled = open && now - stalledSince >= participant.options.stall().toNanos();
-    if (stalled && !participant.isBlocked(now)) {
+    boolean stalled = participant.timeouts.isOver(participant.options.stall(), now - stalledSince);
+    if (open && stalled && !participant.isBlocked(now)) {
+      participant.timeouts.onTimeout(ballot);
       participant.hit("paxos.stalled-leader-resigned");
       participant.resign(0, now);
     }

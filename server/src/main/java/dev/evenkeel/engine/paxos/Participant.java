@@ -23,6 +23,7 @@ public final class Participant {
   final Configurations configurations;
   final Learner learner;
   final Acceptor acceptor;
+  final BallotTimeouts timeouts = new BallotTimeouts(this);
   private final long group;
   private final RandomGenerator random;
   private final Consumer<String> probe;
@@ -105,11 +106,13 @@ public final class Participant {
       case Message.Accept accept -> acceptor.accept(from, accept, now);
       case Message.Base base -> acceptor.base(from, base, now);
       case Message.Promise promise -> {
+        timeouts.onResponse(promise.ballot());
         if (role instanceof Candidate candidate) {
           candidate.promised(from, promise, now);
         }
       }
       case Message.Accepted accepted -> {
+        timeouts.onResponse(accepted.ballot());
         if (role instanceof Leader leader) {
           leader.accepted(from, accepted, now);
         }

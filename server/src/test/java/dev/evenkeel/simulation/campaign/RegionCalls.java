@@ -32,8 +32,7 @@ public record RegionCalls(Simulator simulator, ZonedRegion region) {
         ZonedRegion.growing(new Simulator(seed), nodes, ZonedRegion.LOG), partitions, before);
   }
 
-  private static RegionCalls start(
-      ZonedRegion region, int partitions, Consumer<ZonedRegion> before) {
+  static RegionCalls start(ZonedRegion region, int partitions, Consumer<ZonedRegion> before) {
     RegionCalls calls = new RegionCalls(region.simulator(), region);
     calls.region.partitions(partitions);
     before.accept(calls.region);

@@ -1,0 +1,66 @@
+package dev.evenkeel.simulation.campaign;
+
+import static dev.evenkeel.simulation.campaign.RegionCalls.SECOND;
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.engine.wal.LogOptions;
+import dev.evenkeel.platform.telemetry.Telemetry;
+import dev.evenkeel.replication.storagenode.StorageOptions;
+import dev.evenkeel.simulation.Simulator;
+import dev.evenkeel.simulation.ZonedNode;
+import dev.evenkeel.simulation.ZonedRegion;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/// A group elects a leader even if its open entries take longer to transfer than a campaign
+/// normally lasts. The protocol runs with its production timeouts.
+@ExtendWith(Silence.class)
+@Tag("extended")
+class SlowElectionTest {
+  /// Its records hold a batch of large items.
+  private static final LogOptions LOG =
+      new LogOptions("log", 4 << 20, 4 << 20, 3 << 20, 8 << 20, 4 << 20, 2, Duration.ofMillis(100));
+
+  private static final long BYTES_PER_SECOND = 400_000;
+  private static final int ITEMS = 5;
+  private static final String GET =
+      """
+      {"TableName":"large","Key":{"p":{"S":"%d"}},"ConsistentRead":true,"ProjectionExpression":"p"}\
+      """;
+  private static final String PUT =
+      """
+      {"PutRequest":{"Item":{"p":{"S":"%d"},"text":{"S":"%s"}}}}\
+      """;
+
+  private final RegionCalls calls =
+      RegionCalls.start(
+          new ZonedRegion(new Simulator(1), 3, LOG, new Telemetry()),
+          1,
+          region -> region.storage(new StorageOptions(Duration.ofMinutes(1), 100)));
+  private final ZonedRegion region = calls.region();
+  private final List<ZonedNode> nodes = List.copyOf(region.nodes());
+
+  @Test
+  void lastWriteIsReadableAfterAPowerFailure() {
+    calls.createTable("large");
+    String puts =
+        IntStream.range(0, ITEMS)
+            .mapToObj(i -> PUT.formatted(i, "x".repeat(390_000)))
+            .collect(joining(","));
+    calls.call("BatchWriteItem", "{\"RequestItems\":{\"large\":[" + puts + "]}}");
+    nodes.forEach(ZonedNode::stop);
+    region.network().everyWire(wire -> wire.fairBandwidth(BYTES_PER_SECOND));
+    nodes.forEach(node -> node.resume(false));
+
+    calls.sleep(60 * SECOND);
+
+    for (int i = 0; i < ITEMS; i++) {
+      assertThat(calls.once("GetItem", GET.formatted(i)).string("p")).isEqualTo("" + i);
+    }
+  }
+}
