@@ -57,6 +57,13 @@ record Executable(String name, int version, String classPath, List<String> optio
         name, version, classPath, List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
   }
 
+  /// Like [#shortLived], but with [FastTls].
+  Executable withFastTls(Path directory) throws IOException {
+    List<String> all = new ArrayList<>(FastTls.options(directory));
+    all.add("-XX:+UseSerialGC");
+    return new Executable(name, version, classPath, all);
+  }
+
   /// Returns the command line up to Evenkeel's own arguments.
   ///
   /// @param temporary the directory for temporary files

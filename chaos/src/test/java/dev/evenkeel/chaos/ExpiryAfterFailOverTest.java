@@ -32,6 +32,8 @@ class ExpiryAfterFailOverTest {
     try (SecureCluster east = new SecureCluster(directory, "east");
         SecureCluster west = new SecureCluster(directory, "west");
         LinkProxy toEast = new LinkProxy(east.port(0), this::delay, () -> false)) {
+      // The east receives all large items at once.
+      east.install(Executable.CURRENT.withFastTls(directory));
       east.startPairedWith(west, toEast.start(), west.port(0));
       east.run("create", "sessions", "id:S");
       call(

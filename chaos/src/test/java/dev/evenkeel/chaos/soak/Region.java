@@ -3,6 +3,7 @@ package dev.evenkeel.chaos.soak;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.chaos.FastTls;
 import dev.evenkeel.node.AccessClient;
 import dev.evenkeel.platform.runtime.BucketServer;
 import dev.evenkeel.tools.client.Credentials;
@@ -34,14 +35,6 @@ final class Region implements Site, AutoCloseable {
       new Credentials("AKIASOAKSOAKSOAKSOAK", "a-secret-of-the-soak-test", null);
   private static final List<String> BUCKET_KEY =
       variables(BucketServer.ACCESS_KEY, BucketServer.SECRET);
-
-  /// On a node that restarts, the optimizing compiler would never finish its work. Only that
-  /// compiler uses the CPU's instructions for TLS, which is over 50 times slower without them.
-  private static final String OPTIMIZE_ONLY_CRYPTOGRAPHY =
-      """
-      [{match: ["com/sun/crypto/provider/*.*", "sun/security/provider/*.*"], c2: {Exclude: false}},
-       {match: "*.*", c2: {Exclude: true}}]
-      """;
 
   final LocalCluster nodes;
   final LongAdder requests = new LongAdder();
@@ -80,9 +73,7 @@ final class Region implements Site, AutoCloseable {
     succeed(
         command(
             List.of(), "init", "--dir", "init", "127.0.0.1:1:2", "127.0.0.1:3:4", "127.0.0.1:5:6"));
-    String shortLived =
-        "-XX:+UnlockDiagnosticVMOptions -XX:-DisplayVMOutput -XX:CompilerDirectivesFile="
-            + Files.writeString(directory.resolve("compiler.json"), OPTIMIZE_ONLY_CRYPTOGRAPHY);
+    String shortLived = String.join(" ", FastTls.options(directory));
     IntFunction<List<String>> server =
         node -> launcher(BUCKET_KEY, longRunning.contains(node) ? "" : shortLived);
     nodes.start(NODES, library, new LocalCluster.Options("https", server, this::settings));
