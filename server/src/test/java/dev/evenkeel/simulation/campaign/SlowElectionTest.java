@@ -28,14 +28,6 @@ class SlowElectionTest {
 
   private static final long BYTES_PER_SECOND = 400_000;
   private static final int ITEMS = 5;
-  private static final String GET =
-      """
-      {"TableName":"large","Key":{"p":{"S":"%d"}},"ConsistentRead":true,"ProjectionExpression":"p"}\
-      """;
-  private static final String PUT =
-      """
-      {"PutRequest":{"Item":{"p":{"S":"%d"},"text":{"S":"%s"}}}}\
-      """;
 
   private final RegionCalls calls =
       RegionCalls.start(
@@ -48,10 +40,7 @@ class SlowElectionTest {
   @Test
   void lastWriteIsReadableAfterAPowerFailure() {
     calls.createTable("large");
-    String puts =
-        IntStream.range(0, ITEMS)
-            .mapToObj(i -> PUT.formatted(i, "x".repeat(390_000)))
-            .collect(joining(","));
+    String puts = IntStream.range(0, ITEMS).mapToObj(SlowElectionTest::put).collect(joining(","));
     calls.call("BatchWriteItem", "{\"RequestItems\":{\"large\":[" + puts + "]}}");
     nodes.forEach(ZonedNode::stop);
     region.network().everyWire(wire -> wire.fairBandwidth(BYTES_PER_SECOND));
@@ -60,7 +49,21 @@ class SlowElectionTest {
     calls.sleep(60 * SECOND);
 
     for (int i = 0; i < ITEMS; i++) {
-      assertThat(calls.once("GetItem", GET.formatted(i)).string("p")).isEqualTo("" + i);
+      assertThat(calls.once("GetItem", get(i)).string("p")).isEqualTo("" + i);
     }
+  }
+
+  private static String put(int key) {
+    return """
+    {"PutRequest":{"Item":{"p":{"S":"%d"},"text":{"S":"%s"}}}}
+    """
+        .formatted(key, "x".repeat(390_000));
+  }
+
+  private static String get(int key) {
+    return """
+    {"TableName":"large","Key":{"p":{"S":"%d"}},"ConsistentRead":true,"ProjectionExpression":"p"}
+    """
+        .formatted(key);
   }
 }
