@@ -168,7 +168,7 @@ clients: ## run sample applications with third-party clients; ENDPOINT=http://ho
 bench: ## run the benchmarks; see bench/README.md
 	./bench/run $(ARGS)
 
-SIMULATOR_JAVA = $$(./scripts/find-java)/bin/java -Xmx14g -XX:+UseParallelGC -XX:+UseCompactObjectHeaders \
+SIMULATOR_JAVA = $$(./scripts/find-java)/bin/java -Xmx14g -XX:+UseParallelGC \
   -Djdk.trackAllThreads=false --enable-native-access=ALL-UNNAMED \
   $(foreach package,lang util util.concurrent util.concurrent.atomic util.concurrent.locks, \
     --add-opens java.base/java.$(package)=ALL-UNNAMED) \

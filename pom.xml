@@ -74,7 +74,7 @@
     <tests.included/>
     <!-- One test JVM per core. -->
     <forkCount>1C</forkCount>
-    <test.jvm.arguments>-Xmx1g -XX:+UseCompactObjectHeaders -Djdk.trackAllThreads=false --add-opens java.base/java.lang=ALL-UNNAMED --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.arguments>
+    <test.jvm.arguments>-Xmx1g -Djdk.trackAllThreads=false --add-opens java.base/java.lang=ALL-UNNAMED --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.arguments>
     <test.jvm.tuning/>
   </properties>
 

@@ -77,7 +77,6 @@ record Executable(String name, int version, String classPath, List<String> optio
     command.addAll(
         List.of(
             "-Xmx512m",
-            "-XX:+UseCompactObjectHeaders",
             "--enable-native-access=ALL-UNNAMED",
             "--sun-misc-unsafe-memory-access=allow",
             "-Djava.io.tmpdir=" + temporary,
