@@ -31,7 +31,7 @@ record Executable(String name, int version, String classPath, List<String> optio
 
   /// Returns the release from which a rolling upgrade leads to the current build.
   static Executable previous() throws IOException, InterruptedException {
-    return release("0.3.0", 3);
+    return release("0.4.0", 4);
   }
 
   /// Returns the last release whose data directories have no cluster ID.

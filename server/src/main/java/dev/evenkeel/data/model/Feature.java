@@ -47,7 +47,7 @@ public enum Feature {
   public static final int OLDEST = 2;
 
   /// The highest version that this release supports. New formats belong to this version.
-  public static final int NEWEST = 4;
+  public static final int NEWEST = 5;
 
   private final int version;
   private final String description;
