@@ -29,16 +29,20 @@ public final class AllFeaturesScenario {
     this.all = new Deployment(plan.seed());
   }
 
-  /// @throws AssertionError if a check fails; the message explains how to reproduce the run
   public static Result run(long seed) {
-    AllFeaturesScenario scenario = new AllFeaturesScenario(Plan.of(seed));
+    return run(Plan.of(seed));
+  }
+
+  /// @throws AssertionError if a check fails; the message lists the operator's steps
+  public static Result run(Plan plan) {
+    AllFeaturesScenario scenario = new AllFeaturesScenario(plan);
     Deployment all = scenario.all;
     try {
       scenario.start();
       scenario.plan.steps().forEach(scenario::take);
       scenario.finish();
     } catch (AssertionError | RuntimeException e) {
-      all.note("failed; repeat with: make simulate FEATURES_SEED=" + seed);
+      all.note("failed");
       throw new AssertionError(e.getMessage() + "\n" + String.join("\n", all.log), e);
     }
     Set<String> events = new TreeSet<>();
