@@ -1,15 +1,12 @@
 # Development tasks. `make help` lists the targets, and .ci/run uses the same ones.
 MAVEN := ./scripts/maven --batch-mode --no-transfer-progress
-# Simulation: SEED is the first seed and SEEDS the number of seeds. A single seed reproduces a failure.
+# SEED=n repeats a randomized run, and TESTS=A,B selects test classes.
 SEED  ?=
-SEEDS ?=
-HOURS ?=
-# Non-empty when a single seed of a campaign is replayed.
-CAMPAIGN_SEED := $(SEED)$(REGION_SEED)$(TRANSACTION_SEED)$(ARCHIVE_SEED)$(CONTROL_SEED)$(FEATURES_SEED)$(PROTOCOL_SEED)
-# The scripted scenarios. The excluded classes have a campaign, or need their fixed seeds.
-SCENARIOS := dev/evenkeel/simulation/campaign/*Test,!*SimulationTest,!*CampaignTest,!*Bugs*Test,!ShrinkingTest,!PointInTimeTest,!ControlPlaneTest,!AllFeaturesTest
-# A comma-separated list of the fault classes to inject.
-FAULTS ?=
+TESTS ?=
+SELECTED := -Dtests.excluded=none -Dsurefire.failIfNoSpecifiedTests=false $(if $(TESTS),-Dtest='$(TESTS)')
+FRESH_SEED := $(or $(SEED),$(shell od -An -N3 -tu4 /dev/urandom | tr -d ' '))
+# The scripted scenarios. `make simulate` varies the seeds of the excluded classes, or they need their fixed seeds.
+SCRIPTED := dev/evenkeel/simulation/*/**/*Test,!**/model/*,!**/seeds/*,!*SimulationTest,!*Bugs*Test,!ShrinkingTest,!PointInTimeTest,!ControlPlaneTest,!AllFeaturesTest
 ARGS  ?=
 # Model checking: LONG=1 uses the large bounds, and JOBS=n runs n model checkers in parallel.
 # IF_CHANGED=1 omits the run if the specifications are unchanged since they last passed.
@@ -17,8 +14,6 @@ LONG  ?=
 JOBS  ?=
 # The output of the tests that inject bugs.
 CAUGHT := server/target/surefire-reports/*BugsTest-output.txt
-# The output of the simulation campaigns.
-SIMULATED := server/target/surefire-reports/*CampaignTest-output.txt
 # The output of the upgrade test, including the logs of all its processes.
 UPGRADED := chaos/target/surefire-reports/*.UpgradeTest-output.txt
 # With its defaults, the optimizing JIT compiler takes over a third of the CPU time of a run of a few minutes. These
@@ -26,17 +21,17 @@ UPGRADED := chaos/target/surefire-reports/*.UpgradeTest-output.txt
 SHORT_RUN := -XX:Tier4InvocationThreshold=30000 -XX:Tier4CompileThreshold=60000 -XX:FreqInlineSize=50 \
   -XX:MaxInlineLevel=5 -XX:InlineSmallCode=500 -XX:LoopOptsCount=5 -XX:-DoEscapeAnalysis \
   -XX:+UseSerialGC -Xms1g $(if $(filter Linux,$(shell uname)),-XX:+UseTransparentHugePages)
-CHAOS := $(MAVEN) test -pl chaos -am -Dtests.excluded=none $(if $(LONG),-Dchaos.long=true) \
+CHAOS := $(MAVEN) test -pl chaos -am $(SELECTED) $(if $(SEED),-Dchaos.seed=$(SEED)) $(if $(LONG),-Dchaos.long=true) \
   $(if $(PARTITIONS),-Dchaos.partitions=$(PARTITIONS)) $(if $(CORES),-Dchaos.cores=$(CORES)) \
   -Djunit.jupiter.tempdir.cleanup.mode.default=ON_SUCCESS
 # The build's own shell scripts.
-SCRIPTS := .ci/run spec/run evenkeel $(filter-out %.txt,$(wildcard scripts/*)) \
+SCRIPTS := .ci/run spec/run evenkeel $(filter-out %.txt %/release-check,$(wildcard scripts/*)) \
   $(addprefix packaging/,arm64-root dynamodb-local evenkeel image npm-package rehearse restore-times third-party variant) \
   $(addprefix conformance/src/test/packages/,arm64 project)
 # The npm and Python packages, with their tests.
 EXAMPLES := conformance/src/test/applications/examples
 JAVASCRIPT := clients/npm/src clients/npm/eslint.config.mjs $(EXAMPLES)/jest/*.js $(EXAMPLES)/vitest/*.js
-PYTHON := clients/python/evenkeel packaging/wheel.py
+PYTHON := clients/python/evenkeel packaging/wheel.py scripts/release-check
 RUFF := --no-cache --config clients/python/ruff.toml $(PYTHON) $(EXAMPLES)/pytest
 NPM_BIN := clients/npm/node_modules/.bin
 # The platforms that `make dist` builds in addition to Linux x64.
@@ -45,10 +40,10 @@ VARIANTS ?= portable linux-arm64
 SKIPPED := ./scripts/missing-clients | sed 's/^/not installed, so tests that need it are skipped: /'
 
 .DEFAULT_GOAL := help
-.PHONY: help build test test-extended test-long release-check format check check-scripts check-launchers simulate simulate-campaigns simulate-scenarios model mutants fuzz fuzz-parsers chaos soak upgrade-test conformance clients bench scale growth package dist dist-test deploy-test clean
+.PHONY: help build test test-extended test-long test-reseeded release-check deep-check format check check-scripts check-launchers simulate model mutants fuzz fuzz-parsers chaos soak upgrade-test conformance clients bench scale growth package dist dist-test deploy-test clean
 
 help: ## list the targets
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-14s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-15s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 build: ## compile all modules and their tests
 	$(MAVEN) test-compile
@@ -62,12 +57,19 @@ test-extended: ## run the longer tests: more fixed seeds, cluster scenarios, oth
 	$(MAVEN) test -Dtests.included=extended -Dtest.jvm.tuning='$(SHORT_RUN)' \
 	  -Djunit.jupiter.execution.timeout.default=15m
 
-test-long: ## run the fixed seeds and scenarios that take too long for CI
-	$(MAVEN) test -Dtests.included=long -Dtests.excluded=none
+test-long: ## run the scenarios that take too long for CI
+	$(MAVEN) test -Dtests.included=long $(SELECTED) -Dtest.jvm.tuning='$(SHORT_RUN)'
 
-release-check: ## run every tier, or resume at the same commit; requires root; see docs/internals/releasing.md
-	@./scripts/release-check check check-scripts check-launchers test test-extended test-long model simulate mutants fuzz \
-	  chaos upgrade-test clients dist dist-test deploy-test
+test-reseeded: ## run the scripted simulations and the randomized unit tests with a fresh seed, or with SEED=n
+	$(MAVEN) test -pl server -Dseed=$(FRESH_SEED) -Dtest='$(or $(TESTS),$(SCRIPTED))' -Dtest.jvm.tuning='$(SHORT_RUN)' \
+	  $(if $(TESTS),,&& $(MAVEN) test -pl server -Dseed=$(FRESH_SEED) -Dtests.included=seeded) || \
+	  { echo 'repeat with: make test-reseeded SEED=$(FRESH_SEED)'; exit 1; }
+
+release-check: ## run or resume CI, fresh seeds, chaos, the upgrade and the packages; requires root; see docs/internals/releasing.md
+	@./scripts/release-check $@ $(ARGS)
+
+deep-check: ## run or resume the mutants, the fuzzers, the remaining chaos tests and the soak; requires root
+	@./scripts/release-check $@ $(ARGS)
 
 format: ## format all Java sources
 	$(MAVEN) --quiet spotless:apply
@@ -90,53 +92,37 @@ check-launchers: ## check the npm and Python packages with Prettier, ESLint, Typ
 	ruff check $(RUFF)
 	mypy --strict --cache-dir target/mypy $(PYTHON)
 
-simulate: ## simulate every scenario with fresh seeds; SEEDS=n sets the number of seeds, HOURS=n the duration; SEED=n, REGION_SEED=n, TRANSACTION_SEED=n, ARCHIVE_SEED=n, CONTROL_SEED=n, FEATURES_SEED=n, PROTOCOL_SEED=n [FAULTS=A,B] [UNTIL=milliseconds] or TEST_SEED=n reproduces a failure
-	@end=$$(( $$(date +%s) + $(or $(HOURS),0) * 3600 )); \
-	while :; do \
-	  $(if $(TEST_SEED),,$(MAKE) --no-print-directory simulate-campaigns || exit;) \
-	  $(if $(CAMPAIGN_SEED),,$(MAKE) --no-print-directory simulate-scenarios \
-	    TEST_SEED=$(or $(TEST_SEED),$$(od -An -N4 -tu4 /dev/urandom | tr -d ' ')) || exit;) \
-	  [ $$(date +%s) -lt $$end ] || break; \
-	done
-
-# The campaigns choose their seeds and faults at random.
-simulate-campaigns:
-	@rm -f $(SIMULATED)
-	$(MAVEN) test -pl server -Dtests.included=simulation -Dtests.excluded=none \
-	  $(if $(ARCHIVE_SEED),-Dtest=ArchiveCampaignTest -Dsimulation.archive.seed=$(ARCHIVE_SEED)) \
-	  $(if $(CONTROL_SEED),-Dtest=ControlPlaneCampaignTest -Dsimulation.control.seed=$(CONTROL_SEED)) \
-	  $(if $(FEATURES_SEED),-Dtest=AllFeaturesCampaignTest -Dsimulation.features.seed=$(FEATURES_SEED)) \
-	  $(if $(SEED),-Dsimulation.seed=$(SEED)) $(if $(REGION_SEED),-Dsimulation.region.seed=$(REGION_SEED)) $(if $(TRANSACTION_SEED),-Dsimulation.transaction.seed=$(TRANSACTION_SEED)) $(if $(PROTOCOL_SEED),-Dsimulation.protocol.seed=$(PROTOCOL_SEED)) $(if $(SEEDS),-Dsimulation.runs=$(SEEDS)) $(if $(FAULTS),-Dsimulation.faults=$(FAULTS)) $(if $(UNTIL),-Dsimulation.strikes.until=$(UNTIL))
-	@grep -h '^[0-9]* runs ' $(SIMULATED) || true
-
-# The scripted scenarios and the randomized unit tests, with TEST_SEED added to their fixed seeds.
-simulate-scenarios:
-	$(MAVEN) test -pl server -Dseed=$(TEST_SEED) -Dtest='$(SCENARIOS)' -Dtests.excluded=none && \
-	  $(MAVEN) test -pl server -Dseed=$(TEST_SEED) -Dtests.included=seeded || \
-	  { echo 'reproduce with: make simulate TEST_SEED=$(TEST_SEED)'; exit 1; }
+simulate: ## simulate with fresh seeds for MINUTES=10; SCENARIO=name SEED=n repeats a failure; see docs/internals/testing.md
+	@$(MAVEN) --quiet -pl server test-compile dependency:build-classpath -Dmdep.outputFile=target/libraries
+	@cd server && "$$(../scripts/find-java)/bin/java" -ea -Xmx2g $(SHORT_RUN) -XX:+ExitOnOutOfMemoryError \
+	  -Djdk.trackAllThreads=false --add-opens java.base/java.lang=ALL-UNNAMED --enable-native-access=ALL-UNNAMED \
+	  --sun-misc-unsafe-memory-access=allow -cp "target/test-classes:target/classes:$$(cat target/libraries)" \
+	  $(foreach name,SCENARIO EXCEPT MINUTES COVER JOBS FROM SEED FAULTS UNTIL,'-Dsimulate.$(name)=$($(name))') \
+	  dev.evenkeel.simulation.seeds.SeedRunner ../checks/failing-seeds.txt
 
 model: ## model-check the TLA+ specification and its mutants; see spec/README.md
 	./spec/run --jobs $(or $(JOBS),1) $(if $(LONG),--long) $(if $(IF_CHANGED),--if-changed)
 
-mutants: ## inject known bugs one at a time; each must be caught, and the report shows by which check
+mutants: package ## inject known bugs one at a time; each must be caught, and the report shows by which check; SEARCH=1 searches for new seeds
 	@rm -f $(CAUGHT)
-	@$(MAVEN) test -pl server -Dtests.included=mutants -Dtests.excluded=none -Dtest.jvm.tuning='$(SHORT_RUN)'; \
+	@$(MAVEN) test -pl chaos -am -Dtests.included=mutants $(SELECTED) $(if $(SEARCH),-Dmutants.search=true) \
+	  -Dtest.jvm.tuning='$(SHORT_RUN)'; \
 	  status=$$?; \
 	  awk 'FNR == 1 { of = FILENAME; sub(/-output.txt/, "", of); sub(/.*\./, "", of); print "\n" of } 1' $(CAUGHT); \
 	  exit $$status
 
-fuzz: ## fuzz the API and the import readers for SECONDS=n each (SEED=n sets the first seed), then run Jazzer for five minutes
-	$(MAVEN) test -pl server -Dtest=RequestsTest,ImportFuzzTest -Dfuzz.seconds=$(or $(SECONDS),300) $(if $(SEED),-Dfuzz.seed=$(SEED))
+fuzz: ## fuzz the API and the import readers for SECONDS=120 (SEED=n sets the first seed), and then the API with Jazzer for as long
+	$(MAVEN) test -pl server -Dtest=RequestsTest,ImportFuzzTest -Dfuzz.seconds=$(or $(SECONDS),120) $(if $(SEED),-Dfuzz.seed=$(SEED))
 	JAZZER_FUZZ=1 $(MAVEN) test -pl fuzz -am -Dtest=CoverageTest -Dtests.excluded=none -DforkCount=1 \
-	  -Dsurefire.failIfNoSpecifiedTests=false
+	  -Djazzer.max_duration=$(or $(SECONDS),120)s -Dsurefire.failIfNoSpecifiedTests=false
 
 # Jazzer fuzzes one test per JVM.
-fuzz-parsers: ## run Jazzer on each parser for SECONDS=600, with one JVM per core
+fuzz-parsers: ## run Jazzer on each parser for SECONDS=60, with one JVM per core
 	JAZZER_FUZZ=1 $(MAVEN) test -pl fuzz -am -Dtest='*Fuzzer' -Dtests.excluded=none -DreuseForks=false \
-	  -Djazzer.max_duration=$(or $(SECONDS),600)s -Dsurefire.failIfNoSpecifiedTests=false
+	  -Djazzer.max_duration=$(or $(SECONDS),60)s -Dsurefire.failIfNoSpecifiedTests=false
 
 # Most chaos tests spend much of their time waiting, so two run at once. Those that limit latencies run alone.
-chaos: ## test real processes under load with kills, network partitions, pauses and power failures; PARTITIONS=n per table; CORES=n per server; JOBS=n tests at once; LONG=1 runs until 100,000 operations are acknowledged
+chaos: package ## test real processes under load with kills, network partitions, pauses and power failures; PARTITIONS=n per table; CORES=n per server; JOBS=n tests at once; LONG=1 runs until 100,000 operations are acknowledged
 	@command -v gcc >/dev/null || echo 'not installed, so power failure tests are skipped: gcc'
 	@rm -f chaos/target/surefire-reports/*-output.txt
 	@status=0; \
@@ -144,13 +130,13 @@ chaos: ## test real processes under load with kills, network partitions, pauses 
 	  $(CHAOS) -Dtests.included='chaos & timed' || status=1; \
 	  cd chaos/target/surefire-reports && grep '^chaos:' *-output.txt; exit $$status
 
-soak: ## run two secure regions with every feature and fault for MINUTES=120, and check the guarantees and that nothing grows; needs gcc
+soak: package ## run two secure regions with every feature and fault for MINUTES=60, and check the guarantees and that nothing grows; needs gcc
 	$(MAVEN) test -pl chaos -am -Dsurefire.failIfNoSpecifiedTests=false -Dtests.excluded=none -Dtest=SoakTest \
-	  -Dsoak.minutes=$(or $(MINUTES),120) $(if $(SEED),-Dsoak.seed=$(SEED))
+	  -Dsoak.minutes=$(or $(MINUTES),60) $(if $(SEED),-Dsoak.seed=$(SEED))
 
-upgrade-test: ## upgrade a cluster from the previous release under load, roll it back, upgrade it again and finalize; SHORT=1 only upgrades and finalizes
+upgrade-test: package ## upgrade a cluster from the previous release under load, roll it back, upgrade it again and finalize; LONG=1 adds load and kills
 	@rm -f $(UPGRADED)
-	@$(MAVEN) test -pl chaos -am -Dsurefire.failIfNoSpecifiedTests=false -Dtests.excluded=none -Dtest=UpgradeTest $(if $(SHORT),,-Dchaos.long=true); \
+	@$(CHAOS) -Dtest=UpgradeTest; \
 	  status=$$?; grep -h '^chaos:' $(UPGRADED); exit $$status
 
 conformance: ## test with the AWS SDKs and CLI; ENDPOINT=http://host:port tests a running server

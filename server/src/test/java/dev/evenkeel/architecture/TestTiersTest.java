@@ -15,13 +15,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TestTiersTest {
   private static final Pattern ADJACENT_TAGS = Pattern.compile("(?:@Tag\\(\"[a-z]+\"\\)\\s*)+");
 
-  /// `make simulate` and `make mutants` run only the server's tests.
-  private static final List<String> SERVER_TIERS = List.of("simulation", "mutants", "long");
+  private static final List<String> TIERS = List.of("mutants", "long");
 
   @ParameterizedTest
   @ValueSource(strings = {"server", "testing", "conformance", "chaos", "fuzz", "bench"})
   void everySlowTestHasATier(String module) {
-    List<String> tiers = module.equals("server") ? SERVER_TIERS : List.of("long");
+    // `make mutants` runs only two modules.
+    List<String> tiers = module.matches("server|chaos") ? TIERS : List.of("long");
     SourceRules sources = new SourceRules(Path.of("..", module, "src", "test", "java"));
     assertThat(sources.matching(source -> lacksTier(source, tiers)))
         .as("files in which the tag 'slow' has none of %s beside it", tiers)
@@ -31,8 +31,8 @@ class TestTiersTest {
   @Test
   void theTierOfAnotherTestDoesNotCount() {
     String tagged = "@Tag(\"slow\")\n@Tag(\"long\") void a() {}";
-    assertThat(lacksTier(tagged, SERVER_TIERS)).isFalse();
-    assertThat(lacksTier(tagged + "@Tag(\"slow\") void b() {}", SERVER_TIERS)).isTrue();
+    assertThat(lacksTier(tagged, TIERS)).isFalse();
+    assertThat(lacksTier(tagged + "@Tag(\"slow\") void b() {}", TIERS)).isTrue();
   }
 
   private static boolean lacksTier(String source, List<String> tiers) {

@@ -62,7 +62,7 @@ public final class Simulator {
     }
   }
 
-  /// @param seed added to [TestSeed], so that `make simulate` varies every scenario
+  /// @param seed added to [TestSeed], so that `make test-reseeded` varies every scenario
   public Simulator(long seed) {
     this.seed = TestSeed.VALUE + seed;
   }

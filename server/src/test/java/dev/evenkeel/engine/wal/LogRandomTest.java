@@ -15,11 +15,10 @@ import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Runs a log through random operations and every kind of crash, and checks it against [LogModel].
-class LogRandomTest {
+public class LogRandomTest {
   private static final int GROUPS = 5;
   private static final int RUNS = 12;
   private static final int STEPS = 400;
@@ -72,11 +71,9 @@ class LogRandomTest {
     assertThat(carried).isPositive();
   }
 
-  @Test
-  @Tag("slow")
-  @Tag("long")
-  void acknowledgedRecordsSurviveManyMoreCrashes() {
-    campaign(1_000, 4_000);
+  /// Runs a seed for `make simulate`.
+  public static void run(long seed) {
+    new LogRandomTest().campaign(seed, 1);
   }
 
   private void campaign(long firstSeed, int seeds) {

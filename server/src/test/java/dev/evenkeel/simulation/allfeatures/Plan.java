@@ -2,7 +2,9 @@ package dev.evenkeel.simulation.allfeatures;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -42,6 +44,23 @@ public record Plan(long seed, int regions, boolean isUpgraded, List<Step> steps)
     List<T> shuffled = new ArrayList<>(all);
     Collections.shuffle(shuffled, random);
     return shuffled.subList(0, count);
+  }
+
+  /// Returns the procedures and kinds of trouble that meet in a step, as `PROCEDURE+TROUBLE`.
+  public Set<String> pairs() {
+    Set<String> pairs = new HashSet<>();
+    steps.forEach(step -> step.trouble.forEach(each -> pairs.add(step.procedure + "+" + each)));
+    return pairs;
+  }
+
+  public static Set<String> allPairs() {
+    List<Trouble> trouble = List.of(Trouble.values());
+    return new Plan(
+            0,
+            0,
+            false,
+            Stream.of(Procedure.values()).map(each -> new Step(0, each, trouble)).toList())
+        .pairs();
   }
 
   /// Whether one step has all the named procedures and kinds of trouble.

@@ -2,8 +2,15 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.frontend.api.Dispatcher;
+import dev.evenkeel.frontend.api.Operation;
+import dev.evenkeel.frontend.api.admin.AdminOperations;
+import dev.evenkeel.frontend.api.wire.ServiceModel;
 import dev.evenkeel.platform.telemetry.Telemetry;
+import dev.evenkeel.simulation.allfeatures.Plan;
+import dev.evenkeel.simulation.control.ControlPlaneScenario;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
 
@@ -111,7 +118,54 @@ final class Coverage {
           "wal.disk-full",
           "wal.failed");
 
+  static final List<String> TRANSACTION_EVENTS =
+      List.of(
+          "simulation.bank-total",
+          "simulation.ledger-split",
+          "simulation.lists-appended",
+          "simulation.lists-read",
+          "simulation.money-moved",
+          "transaction.committed",
+          "transaction.canceled",
+          "transaction.given-up",
+          "transaction.read-again");
+
+  static final List<String> MOVE_EVENTS =
+      List.of(
+          "replica.moved-as-asked",
+          "simulation.split",
+          "simulation.zone-lost-power",
+          "simulation.region-lost-power");
+
   private Coverage() {}
+
+  /// Returns every variant of the control-plane scenario, and every control-plane operation.
+  static List<String> controlPlaneEvents() {
+    Dispatcher dispatcher =
+        Objects.requireNonNull(
+                RegionCalls.start(1, 1, 1).region().nodes().iterator().next().machine().service())
+            .dispatcher();
+    List<String> registered =
+        Stream.concat(
+                ServiceModel.load().operations().stream()
+                    .filter(name ->
+                        !name.matches(".*(Items?|Statement|Transaction|Query|Scan|SearchVectors)"))
+                    .map(name -> Operation.DYNAMODB + "." + name),
+                AdminOperations.PATHS.values().stream())
+            .map(dispatcher::operation)
+            .filter(name -> !name.isEmpty())
+            .toList();
+    assertThat(registered).contains("CreateBackup", "DrainNode");
+    return Stream.concat(registered.stream(), ControlPlaneScenario.allVariants().stream()).toList();
+  }
+
+  static List<String> allFeaturesEvents() {
+    return Stream.concat(
+            Plan.allPairs().stream(),
+            Stream.of(
+                "global.backlog-dropped", "global.parent-read", "global.tombstones-collected"))
+        .toList();
+  }
 
   /// Runs the seeds from `first`: at least `count`, and then more until every event has occurred.
   /// Any change to the database changes what a seed does, so no fixed set keeps covering the rare

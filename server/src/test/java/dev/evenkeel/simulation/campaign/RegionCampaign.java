@@ -20,7 +20,7 @@ final class RegionCampaign {
   /// @throws AssertionError if an invariant is violated
   static ZonedScenario.Result run(long seed, RegionFaults faults, Telemetry telemetry) {
     return run(
-        "REGION_SEED=" + seed,
+        "SCENARIO=region SEED=" + seed,
         faults,
         each -> ZonedScenario.run(seed, each, each.equals(faults) ? telemetry : new Telemetry()));
   }
@@ -28,7 +28,7 @@ final class RegionCampaign {
   /// Runs a seed of the single-node scenario.
   static Scenario.Result runNode(long seed, RegionFaults faults, Telemetry telemetry) {
     return run(
-        "SEED=" + seed,
+        "SCENARIO=node SEED=" + seed,
         faults,
         each -> Scenario.run(seed, each, each.equals(faults) ? telemetry : new Telemetry()));
   }
@@ -37,7 +37,7 @@ final class RegionCampaign {
   static TransactionScenario.Result runTransactions(
       long seed, RegionFaults faults, Telemetry telemetry) {
     return run(
-        "TRANSACTION_SEED=" + seed,
+        "SCENARIO=transactions SEED=" + seed,
         faults,
         each ->
             TransactionScenario.run(seed, each, each.equals(faults) ? telemetry : new Telemetry()));

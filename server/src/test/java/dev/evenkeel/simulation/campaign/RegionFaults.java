@@ -170,12 +170,4 @@ record RegionFaults(@Nullable Set<String> names, long untilMillis) {
   private static String name(Object fault) {
     return fault.getClass().getSimpleName();
   }
-
-  /// Returns the arguments that follow the seed in a `make simulate` command.
-  String arguments() {
-    return (names == null
-            ? ""
-            : " FAULTS=" + (names.isEmpty() ? Shrinking.NONE : String.join(",", names)))
-        + (untilMillis == Long.MAX_VALUE ? "" : " UNTIL=" + untilMillis);
-  }
 }

@@ -10,11 +10,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Simulates a cluster of three to five nodes under node, disk and network faults, with fixed
-/// seeds. [SimulationCampaignTest] is the long version, with new seeds.
+/// seeds.
 @ExtendWith(Silence.class)
 class RegionSimulationTest {
-  private static final int SEEDS = 28;
-
   private static final int SEEDS_RUN_TWICE = 2;
 
   @ParameterizedTest
@@ -22,24 +20,6 @@ class RegionSimulationTest {
   @Tag("extended")
   void nothingAcknowledgedIsLostWithMoreSeeds(long seed) {
     RegionCampaign.run(seed, RegionFaults.DRAWN, new Telemetry());
-  }
-
-  @Test
-  @Tag("slow")
-  @Tag("long")
-  void nothingAcknowledgedIsLostAndEveryGroupRecovers() {
-    Coverage.runSeeds(
-        0,
-        SEEDS,
-        Coverage.regionEvents(),
-        (telemetry, seed) -> RegionCampaign.run(seed, faults(seed), telemetry));
-  }
-
-  /// Every other additional seed has only faults whose effects are rare among the drawn ones.
-  private static RegionFaults faults(long seed) {
-    return seed < SEEDS || seed % 2 == 0
-        ? RegionFaults.DRAWN
-        : RegionFaults.of(seed % 4 == 1 ? "DamagedStores" : "ZonePartitions");
   }
 
   @Test

@@ -95,14 +95,9 @@ final class Scenario {
       return scenario.run();
     } catch (AssertionError e) {
       throw new FailedRun(
-          "seed %d, after %d steps: %s%nrepeat with: make simulate SEED=%d%s%nbefore:%n%s"
+          "seed %d, after %d steps: %s%nbefore:%n%s"
               .formatted(
-                  seed,
-                  scenario.simulator.steps(),
-                  e.getMessage(),
-                  seed,
-                  faults.arguments(),
-                  scenario.simulator.tail()),
+                  seed, scenario.simulator.steps(), e.getMessage(), scenario.simulator.tail()),
           scenario.faultSchedule(),
           e);
     }

@@ -69,13 +69,13 @@ class ShrinkingTest {
   /// Uses a cluster whose check fails once a process has been killed and a disk has been slow.
   @Test
   void reportsMinimalFaultsForACluster() {
-    assertReportsMinimalFaults("REGION_SEED", ShrinkingTest::watch);
+    assertReportsMinimalFaults("SCENARIO=region SEED", ShrinkingTest::watch);
   }
 
   /// Uses a single node whose check fails once it has been killed and its disk has been slow.
   @Test
   void reportsMinimalFaultsForASingleNode() {
-    assertReportsMinimalFaults("SEED", ShrinkingTest::watchNode);
+    assertReportsMinimalFaults("SCENARIO=node SEED", ShrinkingTest::watchNode);
   }
 
   private static void assertReportsMinimalFaults(String name, Watch watch) {

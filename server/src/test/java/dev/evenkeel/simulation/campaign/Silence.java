@@ -10,9 +10,13 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 public final class Silence implements BeforeAllCallback, AfterAllCallback {
   private static final Logger LOGGER = Logger.getLogger("dev.evenkeel");
 
+  public static void begin() {
+    LOGGER.setLevel(Level.OFF);
+  }
+
   @Override
   public void beforeAll(ExtensionContext context) {
-    LOGGER.setLevel(Level.OFF);
+    begin();
   }
 
   @Override

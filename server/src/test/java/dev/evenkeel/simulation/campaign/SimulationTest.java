@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Simulates a single node under all single-node faults, with fixed seeds and a few hundred
-/// crashes. [SimulationCampaignTest] is the long version, with new seeds.
+/// crashes.
 @ExtendWith(Silence.class)
 class SimulationTest {
 

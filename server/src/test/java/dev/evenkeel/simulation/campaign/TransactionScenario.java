@@ -75,14 +75,12 @@ final class TransactionScenario {
       return scenario.run();
     } catch (AssertionError e) {
       throw new FailedRun(
-          "transactions of seed %d, after %d steps, at %s: %s%nrepeat with: make simulate TRANSACTION_SEED=%d%s%nbefore:%n%s"
+          "transactions of seed %d, after %d steps, at %s: %s%nbefore:%n%s"
               .formatted(
                   seed,
                   scenario.simulator.steps(),
                   scenario.stage,
                   e.getMessage(),
-                  seed,
-                  faults.arguments(),
                   scenario.simulator.tail()),
           scenario.faultSchedule(),
           e);

@@ -153,14 +153,12 @@ final class ZonedScenario {
       return scenario.run();
     } catch (AssertionError e) {
       throw new FailedRun(
-          "region of seed %d, after %d steps, at %s: %s%nrepeat with: make simulate REGION_SEED=%d%s%nbefore:%n%s"
+          "region of seed %d, after %d steps, at %s: %s%nbefore:%n%s"
               .formatted(
                   seed,
                   scenario.simulator.steps(),
                   scenario.stage,
                   e.getMessage(),
-                  seed,
-                  faults.arguments(),
                   scenario.simulator.tail()),
           scenario.faultSchedule(),
           e);

@@ -14,7 +14,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.random.RandomGenerator;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /// One run of the control-plane scenario, fully determined by its seed.
@@ -63,7 +65,7 @@ public final class ControlPlaneScenario {
     this.seed = seed;
     Simulator simulator = new Simulator(seed);
     this.random = simulator.stream("scenario");
-    this.calls = new Calls(ZonedRegion.growing(simulator, startsWithOneNode() ? 1 : 3, LOG));
+    this.calls = new Calls(ZonedRegion.growing(simulator, startsWithOneNode(seed) ? 1 : 3, LOG));
   }
 
   /// @throws AssertionError if a check fails; the message explains how to reproduce the run
@@ -74,39 +76,58 @@ public final class ControlPlaneScenario {
       scenario.run();
     } catch (AssertionError e) {
       throw new AssertionError(
-          "%s%nat %d ms; repeat with: make simulate CONTROL_SEED=%d"
+          "%s%nat %d ms; repeat with: make simulate SCENARIO=control SEED=%d"
               .formatted(e.getMessage(), simulator.nowNanos() / Calls.MILLI, seed),
           e);
     }
     return new Result(simulator.traceHash(), scenario.calls.operations());
   }
 
-  private boolean startsWithOneNode() {
+  /// Describes what a seed does, so that a few seeds can be chosen to do everything.
+  public static Set<String> variants(long seed) {
+    return hasLargeCatalogue(seed)
+        ? Set.of("large-catalogue")
+        : Set.of(
+            "one-founder=" + startsWithOneNode(seed),
+            "version=" + initialVersion(seed),
+            "large-transactions=" + (seed % LARGE_TRANSACTIONS_ONE_IN == LARGE_TRANSACTIONS_SEED),
+            "often-split=" + (seed % OFTEN_SPLIT_ONE_IN == 1),
+            "other-region=" + (seed % OTHER_REGION_ONE_IN == OTHER_REGION_SEED));
+  }
+
+  /// Omits the large catalogue, which has a test with a fixed seed.
+  public static Set<String> allVariants() {
+    Set<String> all = new TreeSet<>();
+    LongStream.range(0, LARGE_CATALOGUE_SEED).forEach(seed -> all.addAll(variants(seed)));
+    return all;
+  }
+
+  private static boolean startsWithOneNode(long seed) {
     return seed % 2 == 0;
   }
 
   /// Whether the region starts at an earlier cluster version.
-  private boolean isUpgraded() {
-    return seed % 4 == 1 && !hasLargeCatalogue();
+  private static boolean isUpgraded(long seed) {
+    return seed % 4 == 1 && !hasLargeCatalogue(seed);
   }
 
-  /// Upgrades start alternately at the oldest cluster version and at the previous one.
-  private int initialVersion() {
-    if (!isUpgraded()) {
+  /// Upgrades start at each earlier cluster version in turn.
+  private static int initialVersion(long seed) {
+    if (!isUpgraded(seed)) {
       return Feature.NEWEST;
     }
-    return seed % 8 == 1 ? Feature.OLDEST : Feature.NEWEST - 1;
+    return Feature.OLDEST + Math.floorMod(seed / 4, Feature.NEWEST - Feature.OLDEST);
   }
 
-  private boolean hasLargeCatalogue() {
+  private static boolean hasLargeCatalogue(long seed) {
     return seed % LARGE_CATALOGUE_ONE_IN == LARGE_CATALOGUE_SEED;
   }
 
   private void run() {
     ZonedRegion region = calls.region;
-    int version = initialVersion();
+    int version = initialVersion(seed);
     region.nodes().forEach(node -> node.runVersion(version));
-    FormatsAreGated formats = isUpgraded() ? new FormatsAreGated(region, version) : null;
+    FormatsAreGated formats = isUpgraded(seed) ? new FormatsAreGated(region, version) : null;
     if (formats == null && seed % 3 == 0) {
       region.archiveAll(region.archive());
     }
@@ -118,7 +139,7 @@ public final class ControlPlaneScenario {
       routers.add(region.join("", version));
     }
     calls.await("all processes serve", region::serves);
-    if (hasLargeCatalogue()) {
+    if (hasLargeCatalogue(seed)) {
       new SizeLimits(calls).checkCatalogue(routers.getFirst(), routers.getLast());
       return;
     }
@@ -139,14 +160,14 @@ public final class ControlPlaneScenario {
     for (int round = 0; round < ROUNDS; round++) {
       routersLag = true;
       tables.start();
-      if (isUpgraded() && round == 0) {
+      if (isUpgraded(seed) && round == 0) {
         upgrade.rollOut(routers.getFirst());
         upgrade.upgradeAndRollBack();
         operator.actAmidUpgrade();
       } else if (formats != null) {
         upgrade.upgradeAndFinalize(formats);
         operator.act();
-      } else if (round == 0 && startsWithOneNode()) {
+      } else if (round == 0 && startsWithOneNode(seed)) {
         operator.outgrowFounder();
       } else {
         calls.sleep(2 * Calls.SECOND);

@@ -38,7 +38,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A cluster that loses nodes. Each transaction writes a new key to the tables `left` and `right`.
-final class LostQuorum {
+public final class LostQuorum {
   private static final List<String> TABLES = List.of("left", "right");
   private static final String STREAM =
       "'StreamSpecification':{'StreamEnabled':true,'StreamViewType':'KEYS_ONLY'}";
@@ -81,6 +81,23 @@ final class LostQuorum {
         "right",
         ",'GlobalSecondaryIndexes':[{'IndexName':'index','Projection':{'ProjectionType':'ALL'},'KeySchema':[{'AttributeName':'p','KeyType':'HASH'}]}]");
     admin.awaitHealthy();
+  }
+
+  /// Runs a seed in which splits, transactions and delays of single groups meet the loss of random
+  /// nodes.
+  public static void run(long seed) {
+    LostQuorum run = new LostQuorum(seed, 3 + Math.floorMod(seed, 4), seed % 5 < 2 ? 1 : 2);
+    try {
+      run.loseAtRandom();
+      run.checkPromises();
+      run.checkReturnOfLostNodes();
+      if (seed % 3 == 0) {
+        run.loseAtRandom();
+        run.checkPromises();
+      }
+    } catch (AssertionError | RuntimeException e) {
+      throw new AssertionError("failed after " + run, e);
+    }
   }
 
   ZonedNode node(int number) {

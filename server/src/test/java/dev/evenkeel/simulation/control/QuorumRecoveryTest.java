@@ -185,26 +185,4 @@ public class QuorumRecoveryTest {
     run.checkJobsEnd();
     assertThat(calls.scan("other1")).containsExactly("key-0", "new");
   }
-
-  /// Splits, transactions and delays of single groups meet the loss of random nodes.
-  @Test
-  @Tag("slow")
-  @Tag("long")
-  void randomLossesKeepThePromisesOfThePlan() {
-    int first = Integer.getInteger("recovery.seed", 0);
-    for (int seed = first; seed < first + Integer.getInteger("recovery.seeds", 30); seed++) {
-      LostQuorum run = new LostQuorum(seed, 3 + seed % 4, seed % 5 < 2 ? 1 : 2);
-      try {
-        run.loseAtRandom();
-        run.checkPromises();
-        run.checkReturnOfLostNodes();
-        if (seed % 3 == 0) {
-          run.loseAtRandom();
-          run.checkPromises();
-        }
-      } catch (AssertionError | RuntimeException e) {
-        throw new AssertionError("-Drecovery.seed=" + seed + " fails after " + run, e);
-      }
-    }
-  }
 }

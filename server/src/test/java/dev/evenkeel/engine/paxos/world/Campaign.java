@@ -1,7 +1,7 @@
 package dev.evenkeel.engine.paxos.world;
 
-import dev.evenkeel.simulation.campaign.Pace;
 import dev.evenkeel.simulation.campaign.Shrinking;
+import dev.evenkeel.simulation.seeds.Simulation;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Runs the simulation for a range of seeds. For a failing seed, reports how to reproduce it and
 /// which faults it needs.
-final class Campaign {
+public final class Campaign {
   /// Events that must occur within a few hundred seeds; otherwise the simulation's coverage is too
   /// low.
-  static final List<String> RARE_EVENTS =
+  public static final List<String> RARE_EVENTS =
       List.of(
           "paxos.candidacy-cancelled-by-hearsay",
           "paxos.candidate-lags-behind-a-log",
@@ -34,28 +34,25 @@ final class Campaign {
   /// @return the rare events that occurred
   /// @throws AssertionError for the first seed that fails
   static Set<String> run(long first, int seeds) {
-    return run(first, seeds, EnumSet.allOf(FaultKind.class), Long.MAX_VALUE, new Pace());
-  }
-
-  /// @param faults the kinds of fault that may be injected
-  /// @param untilMillis no faults are injected after this time
-  /// @param pace receives the simulated duration of each run
-  static Set<String> run(
-      long first, int seeds, Set<FaultKind> faults, long untilMillis, Pace pace) {
     Set<String> events = new TreeSet<>();
     for (long seed = first; seed < first + seeds; seed++) {
-      World world = new World(seed, faults, nanos(untilMillis));
-      Throwable cause = runAndCatch(world);
-      if (cause != null) {
-        long failedAt = world.timeline.now() / MILLI + 1;
-        Shrinking.FaultSchedule failing =
-            new Shrinking.FaultSchedule(names(faults), Math.min(failedAt, untilMillis));
-        throw new AssertionError(report(seed, failing, Campaign::fails), cause);
-      }
-      events.addAll(world.coverage);
-      pace.add(world.timeline.now());
+      events.addAll(run(seed, "", Long.MAX_VALUE).events());
     }
     return events;
+  }
+
+  /// @param faults the comma-separated kinds of fault that may be injected; empty for all
+  /// @param untilMillis no faults are injected after this time
+  public static Simulation.Outcome run(long seed, String faults, long untilMillis) {
+    World world = new World(seed, kinds(faults), nanos(untilMillis));
+    try {
+      return new Simulation.Outcome(world.run(), world.coverage);
+    } catch (AssertionError | RuntimeException cause) {
+      long failedAt = world.timeline.now() / MILLI + 1;
+      Shrinking.FaultSchedule failing =
+          new Shrinking.FaultSchedule(names(kinds(faults)), Math.min(failedAt, untilMillis));
+      throw new AssertionError(report(seed, failing, Campaign::fails), cause);
+    }
   }
 
   static @Nullable Throwable runAndCatch(World world) {
@@ -78,7 +75,7 @@ final class Campaign {
             failing,
             strikes ->
                 fails.test(new World(seed, kinds(strikes.names()), nanos(strikes.untilMillis()))));
-    return "seed %d; repeat with: make simulate PROTOCOL_SEED=%d %s"
+    return "seed %d; repeat with: make simulate SCENARIO=protocol SEED=%d %s"
         .formatted(seed, seed, minimal.arguments());
   }
 

@@ -12,24 +12,16 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Runs the Paxos simulation with all fault kinds and fixed seeds. [ProtocolCampaignTest] is the
-/// longer version with fresh seeds.
+/// Runs the Paxos simulation with all fault kinds and fixed seeds.
 class ProtocolTest {
-  private static final int FIXED_SEEDS = 200;
+  private static final int FIXED_SEEDS = 33;
   private static final int SEEDS_RUN_TWICE = 5;
   private static final long MILLI = 1_000_000;
 
   @Test
   @Tag("extended")
   void holdsWithSomeSeeds() {
-    assertThat(Campaign.run(1, FIXED_SEEDS / 6)).contains("world.wiped", "world.reconfigured");
-  }
-
-  @Test
-  @Tag("slow")
-  @Tag("long")
-  void holdsWithFixedSeeds() {
-    assertThat(Campaign.run(1, FIXED_SEEDS)).containsAll(Campaign.RARE_EVENTS);
+    assertThat(Campaign.run(1, FIXED_SEEDS)).contains("world.wiped", "world.reconfigured");
   }
 
   /// Regression test: a replica was removed, wiped and re-added without a node restart, and was
@@ -78,7 +70,7 @@ class ProtocolTest {
         Campaign.report(
             seed, new Shrinking.FaultSchedule(all, 80_000), world -> fails(world, needed));
     Matcher matcher =
-        Pattern.compile("PROTOCOL_SEED=" + seed + " FAULTS=CRASHES,PAUSES UNTIL=(\\d+)")
+        Pattern.compile("SCENARIO=protocol SEED=" + seed + " FAULTS=CRASHES,PAUSES UNTIL=(\\d+)")
             .matcher(report);
     assertThat(matcher.find()).as(report).isTrue();
     long until = Long.parseLong(matcher.group(1));
