@@ -5,18 +5,49 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.platform.runtime.ExternalCommand;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs `scripts/release-check` in a repository whose make targets are stubs.
+/// Runs `scripts/release-check` in a repository whose parts are stubs.
+@Tag("extended")
 class ReleaseCheckTest {
-  private static final String MAKEFILE =
+  private static final String PARTS =
       """
-      good: ; @echo ran good
-      flaky: ; @test -e target/repaired
-      editing: ; @echo >>report.xml
-      skipping: ; @mkdir -p m/target/surefire-reports && cp report.xml m/target/surefire-reports/TEST-a.xml
+      [DEFAULT]
+      check = release-check
+      inputs = src
+      reports = target/reports
+      [good]
+      command = echo good
+      [flaky]
+      command = echo {seed} >>target/seeds && test -e target/repaired
+      [editing]
+      command = echo >>src/Shared.java
+      [skipping]
+      command = mkdir target/reports && cp report.xml target/reports/TEST-a.xml
+      [classes]
+      command = sh classes.sh {classes} $$PPID
+      classes = tagged
+      [built]
+      command = mkdir -p built
+      [installing]
+      command = test -d built
+      needs = built
+      """;
+
+  /// Writes a report for each class, unless its source contains `crashes` or `interrupts`.
+  private static final String CLASSES =
+      """
+      mkdir target/reports
+      for name in $(echo "$1" | tr , ' '); do
+        grep -q interrupts src/$name.java && kill "$2" && sleep 60
+        grep -q crashes src/$name.java ||
+          echo "<testsuite time='7'><testcase>$(cat src/$name.java)</testcase></testsuite>" \
+            >target/reports/TEST-a.$name.xml
+      done
       """;
 
   private static final String REPORT =
@@ -43,51 +74,97 @@ class ReleaseCheckTest {
   @BeforeEach
   void createRepository() throws Exception {
     ExternalCommand.assumeInstalled("git");
-    Files.writeString(directory.resolve("Makefile"), MAKEFILE);
-    Files.writeString(directory.resolve("report.xml"), REPORT);
+    ExternalCommand.assumeInstalled("python3");
     String scripts = Path.of("..", "scripts").toAbsolutePath().toString();
-    ExternalCommand.run(directory, "cp -R \"$1\" . && git init", scripts).orFail();
-    commit("echo target/ >.gitignore");
+    ExternalCommand.run(directory, "cp -R \"$1\" . && git init && mkdir checks src", scripts)
+        .orFail();
+    Files.writeString(directory.resolve("checks/parts.ini"), PARTS);
+    Files.writeString(directory.resolve("classes.sh"), CLASSES);
+    Files.writeString(directory.resolve("report.xml"), REPORT);
+    shell("for name in ATest BTest CTest; do echo tagged $name >src/$name.java; done");
   }
 
   @Test
-  void resumesOnlyAtTheSameCommit() throws Exception {
-    ExternalCommand first = check("flaky good");
-    assertThat(first.status()).isOne();
-    assertThat(first.output()).contains("make flaky failed", "ran good");
-    assertThat(check("flaky good").status()).isOne();
+  void resumesElsewhereUntilAnInputChanges() throws Exception {
+    assertThat(check("good").orFail()).contains("running");
+    shell("git init other && cp -R checks scripts src other && touch other/README");
 
-    Files.createFile(directory.resolve("target/repaired"));
-    assertThat(check("flaky good").orFail()).doesNotContain("ran good");
-    commit("touch change");
-    assertThat(check("flaky good").orFail()).contains("ran good");
+    assertThat(shell("other/scripts/release-check good")).doesNotContain("running");
+    shell("touch src/new");
+    assertThat(check("--keep-outdated good").orFail()).contains("outdated");
+    assertThat(check("good").orFail()).contains("running");
+  }
+
+  @Test
+  void repeatsAFailureFirstWithItsSeed() throws Exception {
+    assertThat(check("flaky").status()).isOne();
+    shell("touch target/repaired src/fix");
+
+    assertThat(check("good flaky").orFail()).containsSubsequence("flaky passed", "good passed");
+    check("--again flaky").orFail();
+
+    List<String> seeds = Files.readAllLines(directory.resolve("target/seeds"));
+    assertThat(seeds.get(1)).isEqualTo(seeds.get(0)).isNotEqualTo(seeds.get(2));
+  }
+
+  @Test
+  void repeatsOnlyTheClassesThatFailedOrCrashed() throws Exception {
+    shell("echo '<failure/>' >>src/ATest.java && echo crashes >>src/CTest.java");
+    assertThat(check("classes").output()).contains("ATest FAILED", "BTest passed", "CTest FAILED");
+
+    shell("for name in ATest CTest; do echo tagged $name >src/$name.java; done");
+    assertThat(check("classes").orFail()).contains("sh ATest,CTest ");
+    shell("touch src/Shared.java");
+    assertThat(check("--status classes").output()).contains("0 of 3 passed");
+  }
+
+  @Test
+  void keepsTheClassesThatPassedBeforeAnInterruption() throws Exception {
+    shell("echo interrupts >>src/BTest.java");
+
+    assertThat(check("classes").status()).isEqualTo(130);
+
+    assertThat(check("--status classes").output())
+        .containsPattern("passed +7 s +classes/ATest\nnot run +classes/BTest");
+  }
+
+  @Test
+  void buildsWhatAPartNeedsOnThisMachine() throws Exception {
+    assertThat(check("built installing").orFail()).containsOnlyOnce("mkdir");
+    shell("rm -r built");
+    assertThat(check("--again installing").orFail()).contains("mkdir");
   }
 
   @Test
   void failsUntilEverySkipIsAllowed() throws Exception {
-    commit("echo Some.aborted: no gcc >>scripts/allowed-skips.txt");
-    ExternalCommand result = check("skipping good");
+    shell("echo Some.aborted: no gcc >>scripts/allowed-skips.txt");
+    ExternalCommand result = check("skipping");
     assertThat(result.status()).isOne();
-    assertThat(result.output())
-        .contains("make skipping skipped tests", "12 s  Some", "Some.disabled: only on Linux")
-        .contains("Tests run: 4, Failures: 0, Errors: 0, Skipped: 3");
+    assertThat(result.output()).contains("Some.disabled: only on Linux").doesNotContain("no gcc");
 
-    commit("echo Some.disabled: only on Linux >>scripts/allowed-skips.txt");
-    assertThat(check("skipping").orFail()).contains("Some.aborted: no gcc");
+    shell("echo Some.disabled: only on Linux >>scripts/allowed-skips.txt");
+    check("skipping").orFail();
   }
 
   @Test
-  void rejectsAChangedWorkingTree() throws Exception {
-    assertThat(check("editing").status()).isEqualTo(2);
-    assertThat(check("good").output()).contains("commit or stash").doesNotContain("ran good");
+  void aRunDoesNotCountIfItsInputsChangedMeanwhile() throws Exception {
+    assertThat(check("editing").status()).isOne();
+    shell("rm src/Shared.java");
+    assertThat(check("--status editing").output()).contains("outdated");
   }
 
-  private ExternalCommand check(String targets) throws Exception {
-    return ExternalCommand.run(directory, "scripts/release-check " + targets);
+  @Test
+  void theReportCountsTests() throws Exception {
+    shell("mkdir -p ci/step && touch ci/step/result && cp report.xml ci/step/TEST-a.xml");
+    assertThat(shell("scripts/test-report ci"))
+        .contains("12 s  Some", "Tests run: 4, Failures: 0, Errors: 0, Skipped: 3");
   }
 
-  private void commit(String change) throws Exception {
-    String commit = "git -c user.name=test -c user.email=test commit --no-gpg-sign -m test";
-    ExternalCommand.run(directory, change + " && git add . && " + commit).orFail();
+  private ExternalCommand check(String arguments) throws Exception {
+    return ExternalCommand.run(directory, "scripts/release-check " + arguments);
+  }
+
+  private String shell(String command) throws Exception {
+    return ExternalCommand.run(directory, command).orFail();
   }
 }
