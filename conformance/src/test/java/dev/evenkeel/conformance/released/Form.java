@@ -13,6 +13,8 @@ enum Form {
   NODES,
   /// Two regions in one process, with a global table and an IAM role instead of the usual tables.
   REGIONS,
+  /// One process, with a vector index and a trigger instead of the usual tables.
+  DERIVED,
   /// Never started; contains only access keys.
   KEYS
 }

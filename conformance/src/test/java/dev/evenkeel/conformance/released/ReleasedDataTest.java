@@ -100,7 +100,7 @@ final class ReleasedDataTest {
 
   private static void assertVersionCanBeKept(Path directory) throws Exception {
     String released = Files.readString(directory.resolve(MARKER));
-    try (ReleasedRegion region = ReleasedRegion.startKeepingVersion(directory);
+    try (ReleasedRegion region = ReleasedRegion.startWith(directory, "keep-version=true");
         DynamoDbClient ddb = client(region.endpoint(), "any", "any-secret")) {
       assertItems(ddb);
     }

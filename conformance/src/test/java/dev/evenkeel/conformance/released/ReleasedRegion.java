@@ -30,7 +30,7 @@ record ReleasedRegion(List<Launcher.Running> processes) implements AutoCloseable
   static ReleasedRegion start(Form form, Path directory) throws Exception {
     return new ReleasedRegion(
         switch (form) {
-          case REGION, KILLED -> List.of(start(settings(directory, false, 3)));
+          case REGION, KILLED, DERIVED -> List.of(start(settings(directory, false, 3)));
           case SINGLE -> List.of(start(settings(directory, false, 1)));
           case KEYS -> List.of(start(settings(directory, true, 1)));
           case NODES -> startNodes(directory);
@@ -39,9 +39,9 @@ record ReleasedRegion(List<Launcher.Running> processes) implements AutoCloseable
         });
   }
 
-  /// Starts a single process with `--keep-version`.
-  static ReleasedRegion startKeepingVersion(Path directory) throws Exception {
-    return new ReleasedRegion(List.of(start(SettingsFixture.of(directory, "keep-version=true"))));
+  /// Starts a single process with a setting, given as `NAME=VALUE`.
+  static ReleasedRegion startWith(Path directory, String setting) throws Exception {
+    return new ReleasedRegion(List.of(start(SettingsFixture.of(directory, setting))));
   }
 
   /// Starts a new cluster that shares a released version's archive.

@@ -7,7 +7,8 @@
 /// An archive's name identifies its contents ([Form]). All clusters of one region hold the same
 /// data, [WrittenData]. From release 0.2.0 on, they also hold the split table that
 /// [ReleasedPartitionsTest] describes. [ReleasedRegionsTest] checks the directories with two
-/// regions. To cover another release, add a directory of its archives; no code changes are needed.
+/// regions, and [ReleasedDerivedDataTest] those with a vector index and a trigger. To cover another
+/// release, add a directory of its archives; no code changes are needed.
 @NullMarked
 package dev.evenkeel.conformance.released;
 
