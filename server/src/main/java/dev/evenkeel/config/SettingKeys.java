@@ -519,6 +519,13 @@ public final class SettingKeys {
           "test-controls",
           "Allow 'evenkeel fault', and 'evenkeel reset', which deletes all data (default: on with --in-memory).");
 
+  public static final SettingKey<Boolean> SHORT_RETENTION =
+      toggle(
+          "short-retention",
+          "Delete stream records, recovery history and final backups after minutes, to test Evenkeel itself. Requires a --region that begins with '"
+              + TestSettings.DISPOSABLE
+              + "'.");
+
   public static final SettingKey<Integer> ROOT_STATUS =
       define(
           Kind.VALUE,

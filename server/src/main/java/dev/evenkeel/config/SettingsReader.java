@@ -65,6 +65,7 @@ import static dev.evenkeel.config.SettingKeys.ROLES;
 import static dev.evenkeel.config.SettingKeys.ROOT_STATUS;
 import static dev.evenkeel.config.SettingKeys.SCRUB_INTERVAL;
 import static dev.evenkeel.config.SettingKeys.SCRUB_MAX;
+import static dev.evenkeel.config.SettingKeys.SHORT_RETENTION;
 import static dev.evenkeel.config.SettingKeys.SLOW_REQUEST;
 import static dev.evenkeel.config.SettingKeys.STOP_WAIT;
 import static dev.evenkeel.config.SettingKeys.TABLES_MAX;
@@ -163,7 +164,7 @@ public final class SettingsReader {
         get(SCRUB_MAX),
         monitoring(),
         access(member),
-        testing(member),
+        testing(member, regions.isEmpty() ? List.of(get(REGION)) : regions),
         regions,
         shown());
   }
@@ -211,12 +212,27 @@ public final class SettingsReader {
         auditLog);
   }
 
-  private TestSettings testing(@Nullable MemberSettings member) throws CommandException {
+  private TestSettings testing(@Nullable MemberSettings member, List<String> regions)
+      throws CommandException {
     if (member != null) {
       rejectIfSet(List.of(INIT, TEST_CONTROLS), SINGLE_PROCESS_ONLY);
     }
+    for (String region : regions) {
+      if (get(SHORT_RETENTION) && !region.startsWith(TestSettings.DISPOSABLE)) {
+        throw error(
+            SHORT_RETENTION,
+            " deletes data early and cannot be used in region '"
+                + region
+                + "'; start a new cluster with a --region that begins with '"
+                + TestSettings.DISPOSABLE
+                + "'");
+      }
+    }
     return new TestSettings(
-        isSet(INIT) ? get(INIT) : null, getOr(TEST_CONTROLS, get(IN_MEMORY)), get(ROOT_STATUS));
+        isSet(INIT) ? get(INIT) : null,
+        getOr(TEST_CONTROLS, get(IN_MEMORY)),
+        get(ROOT_STATUS),
+        get(SHORT_RETENTION));
   }
 
   private String initialSecret() throws CommandException {

@@ -17,6 +17,7 @@ import dev.evenkeel.control.membership.RegionView;
 import dev.evenkeel.control.status.ArchiveStatus;
 import dev.evenkeel.control.trigger.Triggers;
 import dev.evenkeel.data.model.Feature;
+import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.engine.wal.LogOptions;
@@ -76,6 +77,7 @@ final class ArchiveWiring {
   private final Environment environment;
   private final RegionView region;
   private final Options options;
+  private final RetentionLimits retention;
   private final ClusterVersion version;
   private final SpaceMonitor objects;
   private final ArchiveRecords records;
@@ -96,6 +98,7 @@ final class ArchiveWiring {
       Environment environment,
       RegionView region,
       Options options,
+      RetentionLimits retention,
       ClusterVersion version,
       ArchiveRecords records,
       ScrubStore scrubs) {
@@ -103,6 +106,7 @@ final class ArchiveWiring {
     this.environment = environment;
     this.region = region;
     this.options = options;
+    this.retention = retention;
     this.version = version;
     this.records = records;
     this.objects = new SpaceMonitor(options.objects, environment.clock());
@@ -115,6 +119,7 @@ final class ArchiveWiring {
             objects,
             records,
             options.log,
+            retention,
             region.catalogue()::ledger);
     this.status = new ArchiveStatus(region.localNodes(), null);
   }
@@ -141,14 +146,30 @@ final class ArchiveWiring {
 
   /// Returns the storage options that the given settings imply.
   static StorageOptions storage(Settings settings) {
-    StorageOptions options = StorageOptions.DEFAULT.withCopiedPerSecond(settings.copiedPerSecond());
+    StorageOptions options =
+        StorageOptions.DEFAULT
+            .withCopiedPerSecond(settings.copiedPerSecond())
+            .withRetention(
+                settings.testing().hasShortRetention()
+                    ? RetentionLimits.SHORT
+                    : RetentionLimits.DEFAULT);
     return settings.archive() instanceof ArchiveLocation.None
         ? options
-        : options.withArchiveBacklog(backlog(settings.archiveLimits()));
+        : options.withArchiveBacklog(backlog(settings));
   }
 
-  private static ArchiveBacklog backlog(ArchiveLimits limits) {
-    long segments = limits.backlogBytesMax() / LogOptions.DEFAULT.segmentBytes();
+  /// Returns the log options that the given settings imply.
+  static LogOptions log(Settings settings) {
+    return settings.inMemory() ? LogOptions.DEFAULT.inMemory() : logOnDisk(settings);
+  }
+
+  private static LogOptions logOnDisk(Settings settings) {
+    return settings.testing().hasShortRetention() ? LogOptions.DEFAULT.small() : LogOptions.DEFAULT;
+  }
+
+  private static ArchiveBacklog backlog(Settings settings) {
+    ArchiveLimits limits = settings.archiveLimits();
+    long segments = limits.backlogBytesMax() / logOnDisk(settings).segmentBytes();
     return new ArchiveBacklog(
         Math.toIntExact(Math.min(segments, Integer.MAX_VALUE)), limits.rejectsWrites());
   }
@@ -200,16 +221,18 @@ final class ArchiveWiring {
   /// disk, so by default it covers only tables with point-in-time recovery.
   static Options options(Settings settings, ObjectStore objects, Bucket.Resolver buckets)
       throws IOException {
-    ArchiveOptions log =
+    ArchiveOptions base =
         settings.isArchiveConfigured()
             ? ArchiveOptions.DEFAULT
             : ArchiveOptions.DEFAULT.recoverableTablesOnly();
-    return new Options(
-        objects,
-        log.withIntervals(
+    ArchiveOptions log =
+        base.withIntervals(
                 settings.archiveLimits().archiveInterval(),
                 settings.archiveLimits().verifyInterval())
-            .withBackedUpPerSecond(settings.archiveLimits().backedUpPerSecond()),
+            .withBackedUpPerSecond(settings.archiveLimits().backedUpPerSecond());
+    return new Options(
+        objects,
+        settings.testing().hasShortRetention() ? log.shortened(RetentionLimits.SHORT) : log,
         settings.usesDisk()
             ? new ScratchDirectory(settings.dataDirectory().toAbsolutePath())
             : ScratchStore::inMemory,
@@ -247,6 +270,7 @@ final class ArchiveWiring {
         this::isFull,
         region.catalogue()::ledger,
         region.peers().time(),
+        retention,
         windows::of,
         () -> version.allowsNow(Feature.LOG_CUTS) ? latest : null);
   }
@@ -295,6 +319,7 @@ final class ArchiveWiring {
             records,
             readers,
             options.log,
+            retention,
             options.stores,
             scheduler,
             scheduler.newPace(

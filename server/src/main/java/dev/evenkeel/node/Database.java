@@ -15,6 +15,7 @@ import dev.evenkeel.control.status.ReplicationStatus;
 import dev.evenkeel.control.status.ScrubStatus;
 import dev.evenkeel.control.trigger.TriggerOptions;
 import dev.evenkeel.data.model.CapacityMode;
+import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.engine.rpc.Affiliation;
 import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.frontend.api.Dispatcher;
@@ -91,7 +92,11 @@ public final class Database implements AutoCloseable {
       GlobalWiring.Options global,
       TriggerOptions triggers,
       VectorMemory.Limits vectors,
-      boolean hasTestControls) {}
+      boolean hasTestControls) {
+    RetentionLimits retention() {
+      return storage.retention();
+    }
+  }
 
   Database(
       Lifecycle lifecycle,

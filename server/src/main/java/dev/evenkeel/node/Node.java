@@ -9,7 +9,7 @@ import dev.evenkeel.control.status.HealthMonitor;
 import dev.evenkeel.control.status.RegionStatus;
 import dev.evenkeel.control.trigger.TriggerOptions;
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.engine.wal.LogOptions;
+import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.frontend.api.table.TableOperations;
 import dev.evenkeel.frontend.auth.AccessKeys;
 import dev.evenkeel.frontend.auth.ArchivedKeys;
@@ -125,6 +125,13 @@ final class Node implements Launcher.Running {
       throws CommandException {
     Node node = new Node(settings, neighbours, resettable);
     stoppable.accept(node::close);
+    if (settings.testing().hasShortRetention()) {
+      LOGGER.log(
+          System.Logger.Level.WARNING,
+          "--short-retention is for tests only: stream records, recovery history and final backups are deleted after "
+              + RetentionLimits.SHORT.periodMax().toMinutes()
+              + " minutes");
+    }
     boolean opened = false;
     try {
       node.openComponents(new InetSocketAddress(address, settings.port()));
@@ -384,6 +391,7 @@ final class Node implements Launcher.Running {
     return member == null
         ? new SingleProcessTopology(
             settings,
+            ArchiveWiring.log(settings),
             ArchiveWiring.storage(settings),
             directory,
             telemetry,
@@ -391,7 +399,12 @@ final class Node implements Launcher.Running {
             lifecycle)
         : new MultiProcessTopology(
             new MultiProcessTopology.Setup(
-                settings.region(), member, directory, telemetry, ArchiveWiring.storage(settings)),
+                settings.region(),
+                member,
+                directory,
+                telemetry,
+                ArchiveWiring.log(settings),
+                ArchiveWiring.storage(settings)),
             stopHandlers,
             lifecycle);
   }
@@ -420,12 +433,12 @@ final class Node implements Launcher.Running {
       Iam.Options iam,
       TriggerOptions triggers)
       throws IOException {
-    LogOptions log = settings.inMemory() ? LogOptions.DEFAULT.inMemory() : LogOptions.DEFAULT;
+
     return new Database.Options(
         settings.region(),
         new TableOperations.Endpoint(this::hostAndPort, () -> accessKeys() > 0),
         telemetry,
-        log,
+        ArchiveWiring.log(settings),
         ArchiveWiring.storage(settings),
         settings.indexWait(),
         settings.partitions(),

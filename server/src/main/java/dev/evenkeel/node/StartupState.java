@@ -66,7 +66,11 @@ record StartupState(
     Catalogue catalogue = Catalogue.open(system);
     RegionHistory history =
         new RegionHistory(
-            system, catalogue, region, new RegionHistory.Run(random.nextLong(), time.wallMicros()));
+            system,
+            catalogue,
+            region,
+            new RegionHistory.Run(random.nextLong(), time.wallMicros()),
+            options.retention().counts().runs());
     return new StartupState(
         region,
         version,
@@ -74,7 +78,7 @@ record StartupState(
         tombstones,
         enforces,
         history,
-        new ArchiveRecords(system, history, time));
+        new ArchiveRecords(system, history, time, options.retention()));
   }
 
   /// Waits until the system partition exists and has a leader, then reads the startup state.

@@ -30,7 +30,6 @@ import dev.evenkeel.control.trigger.TriggerMeters;
 import dev.evenkeel.control.trigger.Triggers;
 import dev.evenkeel.control.trigger.api.TriggerOperations;
 import dev.evenkeel.control.upgrade.UpgradeService;
-import dev.evenkeel.data.model.TableStreams;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.frontend.api.Arns;
 import dev.evenkeel.frontend.api.AuditLog;
@@ -176,7 +175,7 @@ final class Wiring {
             () -> options.iam().home().get().map(Iam::authorizer));
     this.iam =
         new Iam(environment, time, options.iam(), identities, authorizer, Wiring::unexpected);
-    this.transfers = new TransferStore(system);
+    this.transfers = new TransferStore(system, options.retention().tokens());
     this.archiving =
         options.archive() == null
             ? null
@@ -184,6 +183,7 @@ final class Wiring {
                 environment,
                 region,
                 options.archive(),
+                options.retention(),
                 startupState.version(),
                 startupState.archiveRecords(),
                 scrubs);
@@ -199,6 +199,7 @@ final class Wiring {
                 system,
                 startupState.tombstones(),
                 options.partitionBytesMax(),
+                options.retention(),
                 isMultiProcess,
                 archiving == null ? null : archiving::awaitEnd,
                 testing::holdsCreation));
@@ -213,7 +214,12 @@ final class Wiring {
                 router,
                 system,
                 startupState.history(),
-                new StreamReader(catalogue, autoadmin.deleted(), router, environment.clock()),
+                new StreamReader(
+                    catalogue,
+                    autoadmin.deleted(),
+                    router,
+                    environment.clock(),
+                    options.retention().streams()),
                 arns,
                 archiving == null ? Bucket.Resolver.NONE : archiving.buckets()));
   }
@@ -373,7 +379,8 @@ final class Wiring {
     ChangeRetention retention = new ChangeRetention(nodes, environment);
     propagator.start(runner);
     retention.add(propagator);
-    StreamRetention streams = new StreamRetention(environment.clock(), TableStreams.RETENTION);
+    StreamRetention streams =
+        new StreamRetention(environment.clock(), options.retention().streams());
     retention.add(streams);
     runner.start(retention.task());
     if (storesReplicas()) {
@@ -529,6 +536,7 @@ final class Wiring {
                 environment,
                 options.telemetry(),
                 options.monitoring(),
+                options.retention(),
                 region,
                 replicas,
                 router,

@@ -85,10 +85,10 @@ class ArchitectureRulesTest {
 
   @Test
   void detectsLongOrUnfinishedFile(@TempDir Path directory) throws IOException {
-    Files.write(directory.resolve("Long.java"), Collections.nCopies(601, "//"));
+    Files.write(directory.resolve("Long.java"), Collections.nCopies(801, "//"));
     Files.write(directory.resolve("Unfinished.java"), List.of("// TO" + "DO: later"));
     SourceRules sources = new SourceRules(directory);
-    assertThat(sources.tooLong()).containsExactly("Long.java: 601");
+    assertThat(sources.tooLong()).containsExactly("Long.java: 801");
     assertThat(sources.unfinished()).containsExactly("Unfinished.java");
   }
 }

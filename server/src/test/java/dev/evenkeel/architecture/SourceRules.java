@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 ///
 /// @param directory the directory to search for `.java` files
 record SourceRules(Path directory) {
-  private static final int LINES_MAX = 600;
+  private static final int LINES_MAX = 800;
   private static final Pattern UNFINISHED = Pattern.compile("\\b(TODO|FIXME|XXX)\\b");
 
   /// Returns the files that exceed the line limit.

@@ -35,6 +35,7 @@ class DamagedZoneTest {
       List<StorageNode> nodes =
           new SingleProcessTopology(
                   settings,
+                  ArchiveWiring.log(settings),
                   ArchiveWiring.storage(settings),
                   directory,
                   new Telemetry(),

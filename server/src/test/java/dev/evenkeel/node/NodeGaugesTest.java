@@ -38,6 +38,7 @@ class NodeGaugesTest {
     nodes =
         new SingleProcessTopology(
                 settings,
+                ArchiveWiring.log(settings),
                 ArchiveWiring.storage(settings),
                 Path.of("unused"),
                 telemetry,

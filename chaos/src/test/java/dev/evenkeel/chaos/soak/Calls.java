@@ -11,16 +11,19 @@ import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.client.Target;
 import dev.evenkeel.tools.client.Transport;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /// Sends requests to the nodes of a region. JSON uses `'` for `"`. Thread-safe.
 final class Calls {
@@ -78,6 +81,18 @@ final class Calls {
       }
       Guarantee.JOBS_END.require(System.nanoTime() - start < LIMIT.toNanos(), result);
       Thread.sleep(RETRY_DELAY);
+    }
+  }
+
+  /// Returns nothing if a request of an `AccessClient` has no response.
+  static <T> Optional<T> attempt(Supplier<T> request) {
+    try {
+      return Optional.of(request.get());
+    } catch (AssertionError e) {
+      if (!(e.getCause() instanceof IOException)) {
+        throw e;
+      }
+      return Optional.empty();
     }
   }
 

@@ -299,7 +299,7 @@ final class CheckedTable {
   /// The clients must be paused.
   void checkStream() throws Exception {
     List<Map.Entry<String, String>> puts = puts(calls.streamRecords(name));
-    long retained = History.now() - TimeUnit.MICROSECONDS.convert(ShortPeriods.DAY.minusMinutes(1));
+    long retained = History.now() - TimeUnit.MICROSECONDS.convert(Soak.RETENTION.minusMinutes(1));
     history.run(() -> view.checkStream(puts, History.since(Math.max(since, retained))));
   }
 

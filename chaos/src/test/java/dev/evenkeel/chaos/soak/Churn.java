@@ -4,10 +4,8 @@ import dev.evenkeel.guarantees.Guarantee;
 import dev.evenkeel.node.AccessClient;
 import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.cluster.Member;
-import java.io.IOException;
 import java.net.URI;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -27,8 +25,8 @@ record Churn(Region region, Region peer) {
         table.named(),
         "ValidationException",
         "ResourceInUseException");
-    String replica = "'ReplicaUpdates':[{'%s':{'RegionName':'" + peer + "'}}]";
-    String listed = "\"RegionName\":\"" + peer;
+    String replica = "'ReplicaUpdates':[{'%s':{'RegionName':'" + peer.apiName() + "'}}]";
+    String listed = "\"RegionName\":\"" + peer.apiName();
     calls.update(TABLE, replica.formatted("Create"), text -> text.contains(listed));
     Guarantee.CONVERGENT.require(
         peer.calls().awaitSettled(TABLE).isPresent(), "an active replica is missing");
@@ -109,20 +107,8 @@ record Churn(Region region, Region peer) {
   private static AccessClient.Result await(Supplier<AccessClient.Result> request, Set<String> codes)
       throws Exception {
     return Calls.until(
-            () -> send(request),
+            () -> Calls.attempt(request),
             sent -> sent.filter(each -> codes.contains(each.code())).isPresent())
         .orElseThrow();
-  }
-
-  /// Returns nothing if there is no response.
-  private static Optional<AccessClient.Result> send(Supplier<AccessClient.Result> request) {
-    try {
-      return Optional.of(request.get());
-    } catch (AssertionError e) {
-      if (!(e.getCause() instanceof IOException)) {
-        throw e;
-      }
-      return Optional.empty();
-    }
   }
 }

@@ -68,7 +68,7 @@ record Copies(CheckedTable table, Path buckets) {
     long earliest =
         Math.max(
             window.micros("EarliestRestorableDateTime") / 1_000_000 + 1,
-            Instant.now().minus(ShortPeriods.DAY.minusMinutes(2)).getEpochSecond());
+            Instant.now().minus(Soak.RETENTION.minusMinutes(2)).getEpochSecond());
     if (earliest >= latest) {
       return restoreLatest();
     }

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -23,7 +24,6 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -36,6 +36,9 @@ final class Growth {
 
   private static final Pattern CLASS_ROW = Pattern.compile("(\\d+) +\\d+ +dev\\.evenkeel\\.(\\S+)");
 
+  private static final Pattern CATALOGUE_ROW =
+      Pattern.compile("evenkeel_catalogue_bytes\\{\\S* (\\S+)");
+
   private static final String CPU = "CPU time per request in the west, µs";
 
   private final Path directory;
@@ -46,67 +49,92 @@ final class Growth {
   /// The number of instances of each of Evenkeel's classes, by node and class.
   private final Map<String, List<Sample>> instances = new TreeMap<>();
 
-  private volatile String step = "";
   private long cpuMicros;
   private long requests;
 
   /// @param time on the clients' clock
-  /// @param step the step that is running or has just ended
-  /// @param weight its share in a mean
-  record Sample(long time, String step, double value, long weight) {}
+  record Sample(long time, double value) {}
 
   Growth(Path directory, Region east, Region west) {
     this.directory = directory;
     this.east = east;
     this.west = west;
+    // A series without samples fails.
+    List.of(east, west).forEach(each -> series.put(catalogue(each), new ArrayList<>()));
   }
 
-  void begin(String next) {
-    step = next;
-  }
-
-  /// Samples the files. They rise and fall with every cleanup, so a mean needs many samples.
-  void sampleFiles() throws IOException {
+  /// Samples what rises and falls with every job and cleanup, so that a mean needs many samples.
+  void sampleUsage() throws IOException {
+    sampleProcesses();
     for (Region region : List.of(east, west)) {
       long bytes = 0;
       for (Member member : region.members()) {
-        bytes += files(region.nodes.node(member.node()).data()).getSum();
+        // The other node of the west loses its files twice in each cycle.
+        if (region == east || Faults.LONG_RUNNING.contains(member.node())) {
+          bytes += files(region.nodes.node(member.node()).data()).getSum();
+        }
       }
-      add("Disk in the " + region + ", MB", bytes / 1e6, 1);
+      add("Disk in the " + region + ", MB", bytes / 1e6);
       LongSummaryStatistics archive = files(directory.resolve("buckets/" + region + "-archive"));
-      add("Archive objects in the " + region, (double) archive.getCount(), 1);
-      add("Archive in the " + region + ", MB", archive.getSum() / 1e6, 1);
+      add("Archive objects in the " + region, (double) archive.getCount());
+      add("Archive in the " + region + ", MB", archive.getSum() / 1e6);
     }
   }
 
-  /// Samples the processes after a step. All nodes must be running.
-  void sampleProcesses() throws Exception {
+  /// Samples the size of a region's catalogue, unless a fault keeps the chosen node from reporting
+  /// it.
+  void sampleCatalogue(Region region) throws IOException {
+    Matcher size =
+        CATALOGUE_ROW.matcher(
+            Calls.attempt(() -> region.access().http("GET", "/metrics", "").body()).orElse(""));
+    // A new replica is empty at first.
+    if (size.find() && Double.parseDouble(size.group(1)) > 0) {
+      add(catalogue(region), Double.parseDouble(size.group(1)) / 1e3);
+    }
+  }
+
+  private void sampleProcesses() throws IOException {
     long cpu = 0;
     for (int node : Faults.LONG_RUNNING) {
-      cpu += sampleProcess(west.nodes.node(node).pid(), " of node " + node + " in the west");
+      cpu += sampleProcess(west.nodes.node(node).pid(), of(node));
     }
     long served = west.requests.sum() - requests;
-    add(CPU, (double) (cpu - cpuMicros) / served, served);
-    cpuMicros = cpu;
-    requests += served;
-    for (Region region : List.of(east, west)) {
-      String metrics = region.access().http("GET", "/metrics", "").body();
-      add(
-          "Catalogue in the " + region + ", KB",
-          find("evenkeel_catalogue_bytes\\{\\S* (\\S+)", metrics) / 1e3,
-          1);
+    if (served > 0) {
+      add(CPU, (double) (cpu - cpuMicros) / served);
+      cpuMicros = cpu;
+      requests += served;
     }
+  }
+
+  private static String catalogue(Region region) {
+    return "Catalogue in the " + region + ", KB";
+  }
+
+  private static String of(int node) {
+    return " of node " + node + " in the west";
   }
 
   /// Returns the CPU time that the process has used, in µs.
-  private long sampleProcess(long pid, String of) throws Exception {
+  private long sampleProcess(long pid, String of) throws IOException {
     Path process = Path.of("/proc", Long.toString(pid));
     String status = Files.readString(process.resolve("status"));
-    add("Resident memory" + of + ", MB", find("VmRSS:\\s+(\\d+)", status) / 1e3, 1);
-    add("Threads" + of, find("Threads:\\s+(\\d+)", status), 1);
+    add("Resident memory" + of + ", MB", find("VmRSS:\\s+(\\d+)", status) / 1e3);
+    add("Threads" + of, find("Threads:\\s+(\\d+)", status));
     try (Stream<Path> descriptors = Files.list(process.resolve("fd"))) {
-      add("File descriptors" + of, (double) descriptors.count(), 1);
+      add("File descriptors" + of, (double) descriptors.count());
     }
+    return TimeUnit.MICROSECONDS.convert(
+        ProcessHandle.of(pid).orElseThrow().info().totalCpuDuration().orElseThrow());
+  }
+
+  /// Samples the heaps. That pauses the nodes, so no fault may be active.
+  void sampleHeaps() throws Exception {
+    for (int node : Faults.LONG_RUNNING) {
+      sampleHeap(west.nodes.node(node).pid(), of(node));
+    }
+  }
+
+  private void sampleHeap(long pid, String of) throws Exception {
     // The histogram follows a full collection. The files show which classes have grown.
     Path histogram =
         Files.createDirectories(directory.resolve("heaps"))
@@ -119,7 +147,7 @@ final class Growth {
         .start()
         .waitFor();
     String classes = Files.readString(histogram);
-    add("Heap" + of + ", MB", find("Total\\s+\\d+\\s+(\\d+)", classes) / 1e6, 1);
+    add("Heap" + of + ", MB", find("Total\\s+\\d+\\s+(\\d+)", classes) / 1e6);
     Map<String, Long> counts = new TreeMap<>();
     instances.keySet().stream().filter(key -> key.endsWith(of)).forEach(key -> counts.put(key, 0L));
     CLASS_ROW
@@ -129,9 +157,7 @@ final class Growth {
     counts.forEach((key, count) ->
         instances
             .computeIfAbsent(key, _ -> new ArrayList<>())
-            .add(new Sample(History.now(), step, count, 1)));
-    return TimeUnit.MICROSECONDS.convert(
-        ProcessHandle.of(pid).orElseThrow().info().totalCpuDuration().orElseThrow());
+            .add(new Sample(History.now(), count)));
   }
 
   private static double find(String pattern, String text) {
@@ -153,8 +179,8 @@ final class Growth {
     return sizes;
   }
 
-  private synchronized void add(String name, double value, long weight) throws IOException {
-    Sample sample = new Sample(History.now(), step, value, weight);
+  private synchronized void add(String name, double value) throws IOException {
+    Sample sample = new Sample(History.now(), value);
     series.computeIfAbsent(name, _ -> new ArrayList<>()).add(sample);
     Files.writeString(
         directory.resolve("growth.tsv"),
@@ -190,14 +216,15 @@ final class Growth {
   }
 
   static Result.Check check(String name, List<Sample> samples, Period run) {
-    double[] means = IntStream.range(0, 4).mapToDouble(i -> mean(in(i, samples, run))).toArray();
+    double[] means =
+        IntStream.range(0, 4).mapToDouble(i -> average(name, in(i, samples, run))).toArray();
     double ratio = means[3] / means[1];
     return new Result.Check(
         name,
         verdict(Double.isNaN(ratio) || ratio > GROWTH_MAX, run),
         String.format(
             Locale.ROOT,
-            "the last quarter has %.2f times the mean of the second (by quarter: %.0f, %.0f, %.0f, %.0f)",
+            "the last quarter has %.2f times the average of the second (by quarter: %.0f, %.0f, %.0f, %.0f)",
             ratio,
             means[0],
             means[1],
@@ -216,16 +243,12 @@ final class Growth {
     return samples.stream().filter(each -> 4 * (each.time - run.from()) / length == quarter);
   }
 
-  /// Each step counts once, however often it occurs in the quarter.
-  private static double mean(Stream<Sample> samples) {
-    double sum = 0;
-    double weight = 0;
-    for (List<Sample> ofStep : samples.collect(Collectors.groupingBy(Sample::step)).values()) {
-      for (Sample each : ofStep) {
-        sum += each.value * (double) each.weight / ofStep.size();
-        weight += (double) each.weight / ofStep.size();
-      }
-    }
-    return sum / weight;
+  /// A quarter may be shorter than a cycle of faults. Some faults change the cost of a request many
+  /// times over, so that series uses the median.
+  private static double average(String name, Stream<Sample> samples) {
+    double[] values = samples.mapToDouble(Sample::value).sorted().toArray();
+    return name.equals(CPU) && values.length > 0
+        ? values[values.length / 2]
+        : Arrays.stream(values).average().orElse(Double.NaN);
   }
 }

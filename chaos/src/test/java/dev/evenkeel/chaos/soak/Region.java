@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.chaos.FastTls;
+import dev.evenkeel.config.TestSettings;
 import dev.evenkeel.node.AccessClient;
 import dev.evenkeel.platform.runtime.BucketServer;
 import dev.evenkeel.tools.client.Credentials;
@@ -81,7 +82,7 @@ final class Region implements Site, AutoCloseable {
     this.calls =
         new Calls(
             members().stream()
-                .map(each -> new Target(URI.create(each.url()), name, KEY, trust))
+                .map(each -> new Target(URI.create(each.url()), apiName(), KEY, trust))
                 .toList(),
             requests);
   }
@@ -103,7 +104,8 @@ final class Region implements Site, AutoCloseable {
     List<String> settings = new ArrayList<>(archive);
     settings.addAll(
         List.of(
-            "--region=" + name,
+            "--region=" + apiName(),
+            "--short-retention",
             "--cert=" + tls.resolve("server.crt"),
             "--key=" + tls.resolve("server.key"),
             "--node-cert=" + tls.resolve("node.crt"),
@@ -114,10 +116,14 @@ final class Region implements Site, AutoCloseable {
             "--buckets=" + exports(),
             "--buckets-endpoint=" + setup.buckets().endpoint(),
             "--functions=" + Triggers.FUNCTION + "=" + setup.functionUrl(),
-            "--scrub-interval=" + ShortPeriods.DAY.toMinutes() + "m",
+            "--scrub-interval=" + Soak.RETENTION.toMinutes() + "m",
             // Six nodes share the machine.
             "--memory=600MB"));
     return settings;
+  }
+
+  String apiName() {
+    return TestSettings.DISPOSABLE + name;
   }
 
   Path authority() {
@@ -139,7 +145,8 @@ final class Region implements Site, AutoCloseable {
 
   /// Returns a client of IAM and Lambda on any node.
   AccessClient access() {
-    return new AccessClient(calls.anyNode().endpoint(), KEY.accessKey(), KEY.secretKey(), "", name);
+    return new AccessClient(
+        calls.anyNode().endpoint(), KEY.accessKey(), KEY.secretKey(), "", apiName());
   }
 
   void awaitHealthy() throws Exception {
@@ -170,7 +177,7 @@ final class Region implements Site, AutoCloseable {
 
   private ProcessBuilder clientCommand(String... arguments) {
     List<String> variables = new ArrayList<>(variables(KEY.accessKey(), KEY.secretKey()));
-    variables.add("AWS_REGION=" + name);
+    variables.add("AWS_REGION=" + apiName());
     variables.add("AWS_CA_BUNDLE=" + authority());
     variables.add("EVENKEEL_ENDPOINT=" + calls.anyNode().endpoint());
     return command(variables, arguments);

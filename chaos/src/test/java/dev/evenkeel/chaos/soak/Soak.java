@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.chaos.ServerLog;
 import dev.evenkeel.chaos.ServerProcess;
+import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.guarantees.Guarantee;
 import dev.evenkeel.guarantees.Period;
 import dev.evenkeel.platform.runtime.BucketServer;
@@ -48,6 +49,9 @@ final class Soak implements AutoCloseable {
   static final String PERMANENT = "permanent-";
 
   static final int PERMANENT_ITEMS = 100;
+
+  /// How long the servers keep streams and the archive.
+  static final Duration RETENTION = RetentionLimits.SHORT.periodMax();
 
   private static final int DOCUMENT_BYTES = 250_000;
 
@@ -109,7 +113,10 @@ final class Soak implements AutoCloseable {
     this.setup =
         new Setup(
             directory,
-            ShortPeriods.build(directory.resolve("program")),
+            List.of(
+                Path.of("../packaging/run").toRealPath().toString(),
+                System.getProperty("java.home"),
+                Path.of("../server/target/app").toRealPath().toString()),
             BucketServer.start(directory),
             triggers.url(),
             new Random(seed));
@@ -165,7 +172,7 @@ final class Soak implements AutoCloseable {
     setup.log("the regions are paired");
     History shared = new History();
     full.add(new CheckedTable(east, "global", shared).create(true));
-    east.run("replicas", "add", "global", "west");
+    east.run("replicas", "add", "global", west.apiName());
     full.add(new CheckedTable(west, "global", shared).enableRecovery());
     for (Region region : List.of(east, west)) {
       full.add(new CheckedTable(region, "orders", new History()).create(true));
@@ -253,12 +260,15 @@ final class Soak implements AutoCloseable {
     cycle.put("a check of everything", this::checkEverything);
     Deque<Map.Entry<String, Calls.Check>> steps = new ArrayDeque<>(cycle.entrySet());
     long start = History.now();
-    sampler.repeat("samples", Duration.ofSeconds(10), growth::sampleFiles);
+    sampler.repeat("samples", Duration.ofSeconds(10), growth::sampleUsage);
+    for (Region region : List.of(east, west)) {
+      sampler.repeat("catalogue", Duration.ofSeconds(20), () -> growth.sampleCatalogue(region));
+    }
     do {
       steps.add(steps.removeFirst());
-      growth.begin(steps.getLast().getKey());
+
       step(steps.getLast().getKey(), steps.getLast().getValue());
-      growth.sampleProcesses();
+      growth.sampleHeaps();
       sampler.check();
       run = History.since(start);
     } while (run.to() - start < TimeUnit.MICROSECONDS.convert(length));

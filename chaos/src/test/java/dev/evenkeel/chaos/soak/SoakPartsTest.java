@@ -4,25 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.guarantees.Period;
 import dev.evenkeel.tools.gameday.Result;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests the parts of the soak test that would otherwise fail only in a run of hours.
 class SoakPartsTest {
   private static final long MINUTE = 60_000_000;
-
-  @Test
-  void theShortPeriodsCompile(@TempDir Path directory) throws IOException {
-    ShortPeriods.sources().compile(directory);
-    assertThat(directory.resolve("dev/evenkeel/data/model/TableStreams.class")).exists();
-  }
 
   @ParameterizedTest
   @CsvSource({"120, 0.1, PASSED", "120, 0.3, FAILED", "120, -0.3, PASSED", "30, 3, INCOMPLETE"})
@@ -45,8 +36,7 @@ class SoakPartsTest {
 
   private static List<Growth.Sample> samples(int minutes, IntToDoubleFunction value) {
     return IntStream.rangeClosed(0, minutes)
-        .mapToObj(
-            at -> new Growth.Sample(at * MINUTE, "step " + at % 8, value.applyAsDouble(at), 1))
+        .mapToObj(at -> new Growth.Sample(at * MINUTE, value.applyAsDouble(at)))
         .toList();
   }
 }

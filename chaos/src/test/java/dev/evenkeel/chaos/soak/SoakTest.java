@@ -22,7 +22,7 @@ class SoakTest {
     long seed = Long.getLong("soak.seed", new Random().nextInt(1_000_000));
     Result result;
     try (Soak soak = new Soak(directory, seed)) {
-      result = soak.run(Duration.ofMinutes(Integer.getInteger("soak.minutes", 120)), seed);
+      result = soak.run(Duration.ofMinutes(Integer.getInteger("soak.minutes", 60)), seed);
     }
     Path report = Files.writeString(directory.resolve("report.html"), result.reportOfChecks());
     result

@@ -19,9 +19,6 @@ import org.jspecify.annotations.Nullable;
 public final class JobStore implements JobSource {
   private static final Codec<JobList> CODEC = new Codec<>(JobStore::encode, JobStore::decode);
 
-  /// Number of finished jobs that are retained for display.
-  private static final int ENDED_MAX = 30;
-
   /// The stored jobs, oldest first, and the number to assign to the next job.
   private record JobList(List<Job> jobs, long next) {
     static final JobList EMPTY = new JobList(List.of(), 1);
@@ -40,9 +37,12 @@ public final class JobStore implements JobSource {
 
   private final SystemRecord<JobList> record;
   private final Clock clock;
+  private final int endedMax;
   private volatile List<Job> latest = List.of();
 
-  public JobStore(SystemTable items, Clock clock) {
+  /// @param endedMax the number of finished jobs that are retained for display
+  public JobStore(SystemTable items, Clock clock, int endedMax) {
+    this.endedMax = endedMax;
     this.record = new SystemRecord<>(items, "jobs", CODEC);
     this.clock = clock;
   }
@@ -96,20 +96,26 @@ public final class JobStore implements JobSource {
     List<Job> after =
         before.jobs().stream().map(job -> job.state().isOpen() ? step.apply(job) : job).toList();
     if (!after.equals(before.jobs())
-        && record.replace(seen, new JobList(after, before.next())) != null) {
+        && record.replace(seen, new JobList(withoutSurplus(after), before.next())) != null) {
       latest = after;
     }
   }
 
-  private static ItemFields encode(JobList list) {
-    long surplus = list.jobs().stream().filter(job -> !job.state().isOpen()).count() - ENDED_MAX;
+  private List<Job> withoutSurplus(List<Job> jobs) {
+    long surplus = jobs.stream().filter(job -> !job.state().isOpen()).count() - endedMax;
     List<Job> kept = new ArrayList<>();
-    for (Job job : list.jobs()) {
+    for (Job job : jobs) {
       if (job.state().isOpen() || surplus-- <= 0) {
         kept.add(job);
       }
     }
-    return new ItemFields().put("next", list.next()).putList("list", kept, JobStore::encodeJob);
+    return kept;
+  }
+
+  private static ItemFields encode(JobList list) {
+    return new ItemFields()
+        .put("next", list.next())
+        .putList("list", list.jobs(), JobStore::encodeJob);
   }
 
   private static AttributeValue encodeJob(Job job) {

@@ -2,6 +2,7 @@ package dev.evenkeel.cluster.catalogue;
 
 import dev.evenkeel.cluster.catalogue.SystemRecord.Codec;
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.RetentionLimits;
 import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
@@ -19,8 +20,8 @@ import java.util.stream.Stream;
 /// is another, and has the [#runs]. A region that drops both lists and restarts its processes
 /// therefore begins a new history for all witnesses.
 public final class RegionHistory {
-  /// A peer that has missed more runs than this is treated like a witness of another history.
-  public static final int RUNS_MAX = 1_000;
+  /// The most runs that any region keeps.
+  public static final int RUNS_MAX = RetentionLimits.DEFAULT.counts().runs();
 
   private static final int ABANDONED_MAX = 100;
   private static final String KEY = "history";
@@ -73,12 +74,15 @@ public final class RegionHistory {
   private final SystemRecord<Timeline> timeline;
   private final Timeline first;
   private final Run own;
+  private final int runsMax;
 
-  public RegionHistory(SystemTable items, Catalogue catalogue, String regionId, Run own) {
+  public RegionHistory(
+      SystemTable items, Catalogue catalogue, String regionId, Run own, int runsMax) {
     this.record = new CachedRecord<>(items, catalogue, KEY, CODEC, State.NONE);
     this.timeline = timelineIn(items);
     this.first = new Timeline(regionId, 0, List.of());
     this.own = own;
+    this.runsMax = runsMax;
   }
 
   public static SystemRecord<Timeline> timelineIn(SystemTable items) {
@@ -149,7 +153,7 @@ public final class RegionHistory {
   }
 
   private State latest() {
-    return record.update(it -> new State(plus(it.runs, own, RUNS_MAX), it.abandoned));
+    return record.update(it -> new State(plus(it.runs, own, runsMax), it.abandoned));
   }
 
   private static <T> List<T> plus(List<T> list, T element, int max) {

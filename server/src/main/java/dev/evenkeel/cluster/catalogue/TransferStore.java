@@ -16,20 +16,20 @@ public final class TransferStore implements JobSource {
   private static final String TOKEN_PREFIX = "transfer-token/";
   private static final SystemRecord.Codec<String> TOKEN = SystemRecord.Codec.text("id", id -> id);
 
-  /// How long after a transfer's end its token still refers to it.
-  private static final Duration TOKEN_LIFETIME = Duration.ofHours(8);
-
   /// How long a token waits for its transfer to be added.
   private static final Duration RESERVATION = Duration.ofSeconds(15);
 
   private final SystemTable items;
+  private final Duration tokenLifetime;
   private final PrefixCache<Transfer> cache;
   private final PrefixCache<String> tokens;
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
   private volatile List<Transfer> running = List.of();
 
-  public TransferStore(SystemTable items) {
+  /// @param tokenLifetime how long after a transfer's end its token still refers to it
+  public TransferStore(SystemTable items, Duration tokenLifetime) {
     this.items = items;
+    this.tokenLifetime = tokenLifetime;
     this.cache = new PrefixCache<>(items, List.of(PREFIX), TransferItem.CODEC::decode, _ -> {});
     this.tokens = new PrefixCache<>(items, List.of(TOKEN_PREFIX), TOKEN::decode, _ -> {});
   }
@@ -84,7 +84,7 @@ public final class TransferStore implements JobSource {
       return id.compareTo(Backup.newId(nowMillis - RESERVATION.toMillis(), 0)) < 0;
     }
     TransferState.@Nullable End end = transfer.state().end();
-    return end != null && nowMillis - end.millis() > TOKEN_LIFETIME.toMillis();
+    return end != null && nowMillis - end.millis() > tokenLifetime.toMillis();
   }
 
   public void removeExpiredTokens(long nowMillis) {

@@ -1,6 +1,7 @@
 package dev.evenkeel.cluster.catalogue;
 
 import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.platform.task.BackgroundTask;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,17 +21,20 @@ public final class UnusedPages {
 
   private final SystemTable items;
   private final LongSupplier monotonicNanos;
+  private final RetentionLimits retention;
 
   /// When each unused chain was first seen, on the monotonic clock.
   private Map<Long, Long> unusedSince = Map.of();
 
-  public UnusedPages(SystemTable items, LongSupplier monotonicNanos) {
+  public UnusedPages(SystemTable items, LongSupplier monotonicNanos, RetentionLimits retention) {
     this.items = items;
     this.monotonicNanos = monotonicNanos;
+    this.retention = retention;
   }
 
   public BackgroundTask task() {
-    return BackgroundTask.every("page-cleaner", INTERVAL, this::runOnce).onSystemLeader();
+    return BackgroundTask.every("page-cleaner", retention.interval(INTERVAL), this::runOnce)
+        .onSystemLeader();
   }
 
   void runOnce() {
@@ -50,7 +54,7 @@ public final class UnusedPages {
     Map<Long, Long> remaining = new HashMap<>();
     chains.forEach((chain, pages) -> {
       long since = unusedSince.getOrDefault(chain, monotonicNanos.getAsLong());
-      if (start - since > UNUSED_MIN.toNanos()) {
+      if (start - since > retention.period(UNUSED_MIN).toNanos()) {
         pages.forEach(items::deleteIf);
       } else {
         remaining.put(chain, since);

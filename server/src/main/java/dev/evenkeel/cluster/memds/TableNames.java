@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class TableNames {
   /// Maximum number of retained changes. A node that needs older ones queries the system partition
   /// instead.
-  static final int RETAINED_MAX = 256;
+  private final int retainedMax;
 
   private final ReentrantLock lock = new ReentrantLock();
 
@@ -32,6 +32,10 @@ public final class TableNames {
   /// @param slot the change was made at or before this slot
   /// @param item the catalogue item, or null if it was deleted
   private record Change(long slot, @Nullable BinaryItem item) {}
+
+  public TableNames(int retainedMax) {
+    this.retainedMax = retainedMax;
+  }
 
   /// Records the changes after slot `since` that this node received from the system partition.
   public void learn(long since, MultiReadOutcome.Updates updates) {
@@ -49,7 +53,7 @@ public final class TableNames {
       for (int i = 0; i < updates.keys().size(); i++) {
         changes.putLast(updates.keys().get(i), new Change(position, updates.items().get(i)));
       }
-      while (changes.size() > RETAINED_MAX) {
+      while (changes.size() > retainedMax) {
         floor = changes.pollFirstEntry().getValue().slot;
       }
     } finally {

@@ -1,5 +1,6 @@
 package dev.evenkeel.control.activity;
 
+import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.data.monitoring.Activity;
 import dev.evenkeel.data.monitoring.ActivityView;
 import dev.evenkeel.data.monitoring.ProcessReport;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The activity and the events of the last hour, as one monitor has seen them. Thread-safe.
 public final class Timeline {
-  public static final Duration KEPT = Duration.ofHours(1);
+  private static final Duration KEPT = Duration.ofHours(1);
 
   /// The resource that selects all rates.
   public static final long EVERYTHING = -1;
@@ -24,6 +25,7 @@ public final class Timeline {
   private static final int EVENTS_MAX = 500;
 
   private final Clock time;
+  private final Duration kept;
   private final ConcurrentSkipListMap<Long, Activity> intervals = new ConcurrentSkipListMap<>();
   private final NavigableSet<ActivityView.Event> events =
       new ConcurrentSkipListSet<>(
@@ -32,14 +34,15 @@ public final class Timeline {
   private final Map<String, String> releases = new ConcurrentSkipListMap<>();
 
   /// @param time the region clock
-  public Timeline(Clock time) {
+  public Timeline(Clock time, RetentionLimits retention) {
     this.time = time;
+    this.kept = retention.period(KEPT);
   }
 
   public void add(ProcessReport report) {
     report.activity().forEach(each -> intervals.merge(each.interval(), each, Activity::plus));
     long current = time.wallMillis() / Activity.INTERVAL_MILLIS;
-    intervals.headMap(current - KEPT.toMillis() / Activity.INTERVAL_MILLIS).clear();
+    intervals.headMap(current - kept.toMillis() / Activity.INTERVAL_MILLIS).clear();
     // After the clock has been set back, these intervals would be counted twice.
     intervals.tailMap(current, false).clear();
 

@@ -25,12 +25,14 @@ public final class AlarmBook {
   private static final Codec<AlarmState> CODEC = new Codec<>(AlarmBook::encode, AlarmBook::decode);
 
   private final SystemRecord<AlarmState> record;
+  private final int resolvedMax;
   private final AtomicReference<AlarmState> state = new AtomicReference<>(AlarmState.EMPTY);
 
   /// The stored state as last read; null before the first read. Accessed only by [#store].
   private @Nullable AlarmState stored;
 
-  public AlarmBook(SystemTable items) {
+  public AlarmBook(SystemTable items, int resolvedMax) {
+    this.resolvedMax = resolvedMax;
     this.record = new SystemRecord<>(items, "alarms", CODEC);
   }
 
@@ -40,17 +42,21 @@ public final class AlarmBook {
 
   /// @param change may be called several times
   public AlarmState update(UnaryOperator<AlarmState> change) {
-    return state.updateAndGet(change);
+    return state.updateAndGet(own -> change.apply(own).withResolvedMax(resolvedMax));
   }
 
   /// Merges this copy and the stored one, if this copy has changed. A new description alone is not
   /// a change. Blocks, and must be called by one thread at a time.
   public void store() {
-    if (stored == null || !stored.merge(get()).equals(stored)) {
-      AlarmState merged = record.update(AlarmState.EMPTY, last -> last.merge(get()));
+    if (stored == null || !withOwn(stored).equals(stored)) {
+      AlarmState merged = record.update(AlarmState.EMPTY, this::withOwn);
       stored = merged;
       update(own -> own.merge(merged));
     }
+  }
+
+  private AlarmState withOwn(AlarmState other) {
+    return other.merge(get()).withResolvedMax(resolvedMax);
   }
 
   private static ItemFields encode(AlarmState state) {

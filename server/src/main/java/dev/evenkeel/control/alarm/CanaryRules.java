@@ -22,7 +22,6 @@ public final class CanaryRules {
   /// Longer than a restart of the canary's machine.
   private static final long SILENT_MILLIS = Duration.ofMinutes(3).toMillis();
 
-  private static final long FORGOTTEN_MILLIS = Duration.ofDays(1).toMillis();
   private static final String CANARY = "canary ";
 
   private static final String WRONG_VALUE =
@@ -91,11 +90,11 @@ public final class CanaryRules {
   /// Returns a symptom for each canary that has stopped reporting without shutting down. A monitor
   /// that has never received a report from it keeps the existing alarm.
   public static List<Symptom> silent(
-      List<CanaryStatus> canaries, AlarmState alarms, long nowMillis) {
+      List<CanaryStatus> canaries, AlarmState alarms, long nowMillis, long forgottenMillis) {
     SortedMap<String, Symptom> symptoms = new TreeMap<>();
     for (Alarm alarm : alarms.firing()) {
       if (alarm.symptom().is(AlarmKind.CANARY_SILENT)
-          && nowMillis - alarm.sinceMillis() < FORGOTTEN_MILLIS) {
+          && nowMillis - alarm.sinceMillis() < forgottenMillis) {
         symptoms.put(alarm.symptom().subject(), alarm.symptom());
       }
     }

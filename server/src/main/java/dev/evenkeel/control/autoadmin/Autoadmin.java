@@ -27,6 +27,7 @@ import dev.evenkeel.control.membership.NodeRegistry;
 import dev.evenkeel.control.membership.RegionView;
 import dev.evenkeel.control.membership.Surveyor;
 import dev.evenkeel.data.model.Backup;
+import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Environment;
@@ -73,6 +74,7 @@ public final class Autoadmin {
       SystemTable items,
       Tombstones tombstones,
       long partitionBytesMax,
+      RetentionLimits retention,
       boolean rebalances,
       @Nullable BiPredicate<Table, Long> archive,
       Predicate<Table> staysCreating) {}
@@ -93,7 +95,8 @@ public final class Autoadmin {
     this.splits =
         new SplitCoordinator(
             setup.region.peers().time(), setup.region.catalogue(), partitions, setup.tombstones);
-    this.jobs = new JobStore(setup.items, setup.environment.clock());
+    this.jobs =
+        new JobStore(setup.items, setup.environment.clock(), setup.retention.counts().endedJobs());
     this.surveyor = new Surveyor(setup.region, deleted, setup.tombstones);
   }
 
@@ -178,8 +181,8 @@ public final class Autoadmin {
     new TableLifecycle(
             regionTime, catalogue, deleted, partitions, this::isBeingBackedUp, setup.staysCreating)
         .start(setup.environment, runner);
-    runner.start(new DeletedTableCleaner(regionTime, deleted, partitions).task());
-    runner.start(new UnusedPages(setup.items, clock::monotonicNanos).task());
+    runner.start(new DeletedTableCleaner(regionTime, deleted, partitions, setup.retention).task());
+    runner.start(new UnusedPages(setup.items, clock::monotonicNanos, setup.retention).task());
     runner.start(new LedgerBootstrap(region, partitions).task());
     runner.start(new OrphanReplicaCleaner(nodes, catalogue, setup.tombstones).task());
     splits.start(setup.environment, runner);

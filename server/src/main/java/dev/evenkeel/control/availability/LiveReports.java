@@ -1,5 +1,6 @@
 package dev.evenkeel.control.availability;
 
+import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.data.monitoring.CanaryStatus;
 import dev.evenkeel.data.monitoring.ClientEndpoint;
 import dev.evenkeel.data.monitoring.PathCounts;
@@ -42,9 +43,10 @@ public final class LiveReports {
   private static final int WINDOWS_KEPT = 3;
 
   /// How long a canary is missed, and how long a dead process's segments wait to be stored.
-  private static final long FORGOTTEN_MILLIS = Duration.ofDays(1).toMillis();
+  private static final Duration FORGOTTEN_AFTER = Duration.ofDays(1);
 
   private final Clock time;
+  private final long forgottenMillis;
 
   /// The latest report of each run of a process.
   private final SortedMap<Long, Received> reports = new ConcurrentSkipListMap<>();
@@ -75,8 +77,14 @@ public final class LiveReports {
   }
 
   /// @param time the region clock
-  public LiveReports(Clock time) {
+  public LiveReports(Clock time, RetentionLimits retention) {
     this.time = time;
+    this.forgottenMillis = retention.period(FORGOTTEN_AFTER).toMillis();
+  }
+
+  /// Returns the time after which a silent canary is forgotten.
+  public long forgottenMillis() {
+    return forgottenMillis;
   }
 
   /// Records a report, and returns the IDs of its final segments that have been stored.
@@ -117,7 +125,7 @@ public final class LiveReports {
     long now = time.monotonicMillis();
     reports.values().removeIf(each -> now - each.millis > STALE_MILLIS && isDone(each, now));
     announced.values().removeIf(millis -> now - millis > WITHDRAWN_MILLIS);
-    canaries.values().removeIf(each -> now - each.millis > FORGOTTEN_MILLIS);
+    canaries.values().removeIf(each -> now - each.millis > forgottenMillis);
     // A process stops sending a segment once any monitor has stored it.
     Set<Long> reported = new HashSet<>();
     reports
@@ -135,7 +143,7 @@ public final class LiveReports {
   }
 
   private boolean isDone(Received received, long now) {
-    return now - received.millis > FORGOTTEN_MILLIS
+    return now - received.millis > forgottenMillis
         || received.report.segments().stream()
             .map(segment -> segments.get(segment.id()))
             .allMatch(held -> held == null || held.isStored());

@@ -78,7 +78,8 @@ record Evaluation(List<Symptom> symptoms, boolean isComplete, @Nullable Blame bl
               .filter(each -> each.hasWrongValue() || !live.isWithdrawn(each.key().endpoint()))
               .toList();
       symptoms.addAll(CanaryRules.failing(served, suspicion));
-      symptoms.addAll(CanaryRules.silent(live.canaries(), alarms, nowMillis));
+      symptoms.addAll(
+          CanaryRules.silent(live.canaries(), alarms, nowMillis, live.forgottenMillis()));
       symptoms.addAll(live.symptoms());
       symptoms.addAll(ofAbsentNodes(alarms, live, history));
     }

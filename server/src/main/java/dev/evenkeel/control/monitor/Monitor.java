@@ -9,6 +9,7 @@ import dev.evenkeel.control.alarm.BudgetRules;
 import dev.evenkeel.control.alarm.OperationalRules;
 import dev.evenkeel.control.availability.LiveReports;
 import dev.evenkeel.control.membership.RegionView;
+import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.data.monitoring.Alarm;
 import dev.evenkeel.data.monitoring.AlarmState;
 import dev.evenkeel.data.monitoring.MonitorView;
@@ -75,7 +76,8 @@ final class Monitor {
       MonitoringOptions options,
       LiveReports live,
       HistoryKeeper history,
-      AlarmBook book) {
+      AlarmBook book,
+      RetentionLimits retention) {
     this.nodes = region.localNodes();
     this.monitors = monitors;
     this.options = options;
@@ -85,7 +87,7 @@ final class Monitor {
     this.time = region.peers().time();
     this.standbyNanos = time.monotonicNanos();
     this.transitions = new AlarmTransitions(time);
-    this.timeline = new Timeline(time);
+    this.timeline = new Timeline(time, retention);
   }
 
   Timeline timeline() {

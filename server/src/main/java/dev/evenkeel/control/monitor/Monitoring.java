@@ -25,6 +25,7 @@ import dev.evenkeel.control.slow.RequestRecorder;
 import dev.evenkeel.control.slow.SlowRequestCollector;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Feature;
+import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.monitoring.ActivityCounters;
 import dev.evenkeel.data.monitoring.AlarmKind;
@@ -81,6 +82,7 @@ public final class Monitoring implements AutoCloseable {
       Environment environment,
       Telemetry telemetry,
       MonitoringOptions options,
+      RetentionLimits retention,
       RegionView region,
       RegionReplicas replicas,
       RequestRouter router,
@@ -97,16 +99,16 @@ public final class Monitoring implements AutoCloseable {
     Clock time = region.peers().time();
     InternalTables tables = new InternalTables(region.catalogue(), setup.arns, time);
     this.monitors = new Monitors(region.localNodes(), region.zones(), this::respondLocally);
-    this.live = new LiveReports(time);
+    this.live = new LiveReports(time, setup.retention);
     this.history =
         new History(
             tables,
             setup.router,
             setup.environment.tasks(),
             setup.telemetry.bugs(),
-            setup.options.retention());
+            setup.retention.period(setup.options.retention()));
     this.keeper = new HistoryKeeper(region, setup.version, history, live, setup.isMultiProcess);
-    this.book = new AlarmBook(setup.items);
+    this.book = new AlarmBook(setup.items, setup.retention.counts().resolvedAlarms());
     this.metrics = new TableMetrics(setup.options.tableLabelsMax());
     this.canaryTable = new CanaryTable(tables, region.zones(), setup.replicas);
     this.reporter =
@@ -117,7 +119,8 @@ public final class Monitoring implements AutoCloseable {
             metrics,
             new ActivitySampler(region, setup.activity),
             setup.environment.entropy().stream("availability"));
-    this.monitor = new Monitor(region, monitors, setup.options, live, keeper, book);
+    this.monitor =
+        new Monitor(region, monitors, setup.options, live, keeper, book, setup.retention);
     this.reporting = task("availability-reporter", reporter::report);
     this.slowRequests =
         new SlowRequestCollector(
@@ -126,7 +129,8 @@ public final class Monitoring implements AutoCloseable {
                 region.localNodes(),
                 setup.environment.clock(),
                 setup.telemetry,
-                setup.options.slowRequest()),
+                setup.options.slowRequest(),
+                setup.retention.counts().slowRequests()),
             setup.environment.tasks());
   }
 

@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 /// A request is diagnosed shortly after it has finished, when heartbeats have brought the other
 /// nodes' measurements of that time.
 final class RecentRequests {
-  static final int KEPT_MAX = 1_000;
 
   /// Further requests are only counted, which bounds the cost of a flood.
   static final int WAITING_MAX = 300;
@@ -21,6 +20,7 @@ final class RecentRequests {
   private static final long WAIT_NANOS = Duration.ofMillis(2_500).toNanos();
 
   private final Function<SlowRequest, Cause> diagnosis;
+  private final int keptMax;
 
   /// Guards the two queues, which are ordered by time.
   private final ReentrantLock lock = new ReentrantLock();
@@ -37,8 +37,9 @@ final class RecentRequests {
     }
   }
 
-  RecentRequests(Function<SlowRequest, Cause> diagnosis) {
+  RecentRequests(Function<SlowRequest, Cause> diagnosis, int keptMax) {
     this.diagnosis = diagnosis;
+    this.keptMax = keptMax;
   }
 
   /// Whether a request should be added. In a flood, it must be the longest.
@@ -74,7 +75,7 @@ final class RecentRequests {
         waiting.remove(each.slow);
         barNanos = -1;
         kept.add(each);
-        if (kept.size() > KEPT_MAX) {
+        if (kept.size() > keptMax) {
           kept.removeFirst();
         }
       }

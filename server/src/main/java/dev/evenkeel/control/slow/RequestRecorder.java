@@ -64,7 +64,9 @@ public final class RequestRecorder implements RequestTrace.Listener, AutoCloseab
   private record Channel(RecentRequests recent, RequestLog log, Counter total, LongAdder dropped) {}
 
   /// @param threshold a data request that takes this long is slow
-  public RequestRecorder(LocalNodes nodes, Clock clock, Telemetry telemetry, Duration threshold) {
+  /// @param keptMax the number of requests that are kept of each kind
+  public RequestRecorder(
+      LocalNodes nodes, Clock clock, Telemetry telemetry, Duration threshold, int keptMax) {
     this.nodes = nodes;
     this.clock = clock::monotonicNanos;
     this.slowNanos = threshold.toNanos();
@@ -81,7 +83,7 @@ public final class RequestRecorder implements RequestTrace.Listener, AutoCloseab
       channels.put(
           kind,
           new Channel(
-              new RecentRequests(this::diagnose),
+              new RecentRequests(this::diagnose, keptMax),
               new RequestLog(clock.monotonicNanos()),
               telemetry.counter(
                   "slow.requests",

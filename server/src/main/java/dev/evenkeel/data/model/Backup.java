@@ -1,6 +1,5 @@
 package dev.evenkeel.data.model;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -26,8 +25,6 @@ public record Backup(
     State state,
     List<Part> parts,
     String problem) {
-  /// How long the final backup of a deleted table is retained.
-  private static final Duration DELETED_TABLE_RETENTION = Duration.ofDays(35);
 
   /// What initiated the backup. `name()` is the value used in the API.
   public enum Type {
@@ -117,8 +114,11 @@ public record Backup(
   }
 
   /// Returns the expiry time in epoch milliseconds. Meaningful only if [#isFinal] or [#hasFailed].
-  public long expiresMillis() {
-    return createdMillis + DELETED_TABLE_RETENTION.toMillis();
+  public long expiresMillis(RetentionLimits retention) {
+    // An inherited backup shares its objects with a region that may have the default limits.
+    boolean isInherited = isFinal() && table.settings().recovery() == null;
+    return createdMillis
+        + (isInherited ? RetentionLimits.DEFAULT : retention).recovery().toMillis();
   }
 
   /// Whether the deleted table can still be restored to a point in time before its deletion.

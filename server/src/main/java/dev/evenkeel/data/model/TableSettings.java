@@ -40,8 +40,8 @@ public record TableSettings(
     public static final int DAYS = 35;
 
     /// Returns the earliest time to which the table can be restored.
-    public long earliestMillis(long nowMillis) {
-      return Math.max(sinceMillis, nowMillis - days * DAY_MILLIS);
+    public long earliestMillis(long nowMillis, RetentionLimits retention) {
+      return Math.max(sinceMillis, nowMillis - retention.window(this).toMillis());
     }
   }
 

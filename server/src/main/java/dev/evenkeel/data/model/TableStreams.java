@@ -22,7 +22,8 @@ public record TableStreams(
     @Nullable StreamSettings current, List<Ended> ended, Map<String, ResourceMetadata> metadata) {
   public static final TableStreams NONE = new TableStreams(null, List.of());
 
-  /// How long a stream record remains readable.
+  /// How long a stream record remains readable by default, and how long a disabled stream is
+  /// listed.
   public static final Duration RETENTION = Duration.ofHours(24);
 
   private static final DateTimeFormatter LABEL =
@@ -58,7 +59,7 @@ public record TableStreams(
   /// @param view the view type of the new stream, or null for no stream
   /// @param nowMillis the current time in epoch milliseconds
   public TableStreams with(StreamSettings.@Nullable View view, long nowMillis) {
-    List<Ended> kept = new ArrayList<>(readable(nowMillis));
+    List<Ended> kept = new ArrayList<>(readable(nowMillis, RETENTION));
     if (current != null) {
       kept.add(new Ended(current, nowMillis));
     }
@@ -76,8 +77,13 @@ public record TableStreams(
 
   /// Returns the streams that are readable at the given time, oldest first.
   public List<StreamSettings> all(long nowMillis) {
+    return all(nowMillis, RETENTION);
+  }
+
+  /// Like [#all(long)], for a cluster that may have a shorter retention period.
+  public List<StreamSettings> all(long nowMillis, Duration retention) {
     List<StreamSettings> all = new ArrayList<>();
-    readable(nowMillis).forEach(former -> all.add(former.settings));
+    readable(nowMillis, retention).forEach(former -> all.add(former.settings));
     if (current != null) {
       all.add(current);
     }
@@ -94,8 +100,8 @@ public record TableStreams(
     return LocalDateTime.parse(label).toInstant(ZoneOffset.UTC).toEpochMilli();
   }
 
-  private List<Ended> readable(long nowMillis) {
-    long since = nowMillis - RETENTION.toMillis();
+  private List<Ended> readable(long nowMillis, Duration retention) {
+    long since = nowMillis - retention.toMillis();
     return ended.stream().filter(former -> former.endedMillis >= since).toList();
   }
 }

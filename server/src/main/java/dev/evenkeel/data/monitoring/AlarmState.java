@@ -16,7 +16,6 @@ import java.util.function.BinaryOperator;
 /// @param mitigatedMillis when the last mitigation began; 0 if there was none
 public record AlarmState(
     SortedMap<String, Alarm> alarms, SortedMap<String, Silence> silences, long mitigatedMillis) {
-  public static final AlarmState EMPTY = new AlarmState(new TreeMap<>(), new TreeMap<>(), 0);
 
   public static final int SILENCES_MAX = 50;
 
@@ -25,6 +24,13 @@ public record AlarmState(
 
   /// Firing alarms are kept in preference to resolved ones, and pages to tickets.
   private static final int ALARMS_MAX = 200;
+
+  private static final Comparator<Alarm> IMPORTANCE =
+      Comparator.comparing(Alarm::isFiring)
+          .thenComparingLong(Alarm::resolvedMillis)
+          .thenComparing(each -> each.symptom().severity().equals("page"));
+
+  public static final AlarmState EMPTY = new AlarmState(new TreeMap<>(), new TreeMap<>(), 0);
 
   /// Suppresses the delivery of the alarms whose ID is `prefix`, or begins with it and a slash.
   ///
@@ -36,13 +42,7 @@ public record AlarmState(
   }
 
   public AlarmState {
-    alarms =
-        limited(
-            alarms,
-            ALARMS_MAX,
-            Comparator.comparing(Alarm::isFiring)
-                .thenComparingLong(Alarm::resolvedMillis)
-                .thenComparing(each -> each.symptom().severity().equals("page")));
+    alarms = limited(alarms, ALARMS_MAX, IMPORTANCE);
     silences =
         limited(
             silences,
@@ -83,6 +83,14 @@ public record AlarmState(
     SortedMap<String, Silence> all = new TreeMap<>(silences);
     all.put(silence.prefix, silence);
     return new AlarmState(alarms, all, mitigatedMillis);
+  }
+
+  /// Returns this state with at most the given number of resolved alarms, which are the latest.
+  public AlarmState withResolvedMax(int max) {
+    return alarms.size() <= max
+        ? this
+        : new AlarmState(
+            limited(alarms, firing().size() + max, IMPORTANCE), silences, mitigatedMillis);
   }
 
   public List<Alarm> firing() {

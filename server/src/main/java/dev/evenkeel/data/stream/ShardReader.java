@@ -1,7 +1,6 @@
 package dev.evenkeel.data.stream;
 
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.TableStreams;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -11,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /// Reads one shard in order, and replaces its iterator when that expires. Not thread-safe.
 public final class ShardReader<R> {
   /// `TRIM_HORIZON` skips trimmed records silently, so it is safe only within the retention period.
-  /// The hour allows for clocks that differ.
-  private static final long SAFE_MILLIS = TableStreams.RETENTION.minusHours(1).toMillis();
+  /// The period divided by this number, usually an hour, allows for clocks that differ.
+  private static final int MARGIN_DIVISOR = 24;
 
   /// A shard that has returned only empty pages for this long has had no record to return.
   private static final long QUIET_MILLIS = Duration.ofMinutes(10).toMillis();
@@ -92,7 +91,9 @@ public final class ShardReader<R> {
 
   private void open() throws IOException, InterruptedException {
     long now = wallMillis.getAsLong();
-    if (position instanceof Position.Oldest(long since) && now - since > SAFE_MILLIS) {
+    long retained = source.retention().toMillis();
+    if (position instanceof Position.Oldest(long since)
+        && now - since > retained - retained / MARGIN_DIVISOR) {
       skipTo(new Position.Oldest(now), "may have been trimmed");
     }
     iterator = source.iterator(shardId, position);

@@ -1,6 +1,8 @@
 package dev.evenkeel.data.stream;
 
+import dev.evenkeel.data.model.TableStreams;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +33,11 @@ public interface StreamSource<R> {
   Page<R> records(String iterator, int limit) throws IOException, InterruptedException;
 
   String sequenceNumber(R record);
+
+  /// Returns how long a record remains readable.
+  default Duration retention() {
+    return TableStreams.RETENTION;
+  }
 
   /// Returns the position of an iterator, or null if iterators are opaque, as they are to clients.
   default @Nullable Position position(String iterator) {

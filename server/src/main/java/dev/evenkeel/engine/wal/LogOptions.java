@@ -55,6 +55,19 @@ public record LogOptions(
         spaceCheckInterval);
   }
 
+  /// Returns these options with small segments and few spares, so that the log soon stops growing.
+  public LogOptions small() {
+    return new LogOptions(
+        directory,
+        firstSegmentBytes,
+        firstSegmentBytes,
+        batchBytesMax,
+        queueBytesMax,
+        reserveBytes,
+        2,
+        spaceCheckInterval);
+  }
+
   /// Returns the maximum payload size of a record.
   public int payloadBytesMax() {
     return batchBytesMax - RecordFormat.HEADER_BYTES;

@@ -46,6 +46,7 @@ public final class EmbeddedNode implements AutoCloseable {
       String region,
       Affiliation affiliation,
       Zones zones,
+      LogOptions log,
       StorageOptions storage,
       @Nullable StoreMemory memory,
       LocalExchange<NodeMessage> exchange,
@@ -132,7 +133,7 @@ public final class EmbeddedNode implements AutoCloseable {
                     shared.exchange, current, telemetry, RpcLimits.DEFAULT, file.identity()),
                 file,
                 shared.zones,
-                memory == null ? LogOptions.DEFAULT.inMemory() : LogOptions.DEFAULT,
+                shared.log,
                 shared.storage));
     return memory == null ? node : quarantine.watch(node, stopped);
   }

@@ -91,6 +91,7 @@ public final class MultiProcessTopology implements Topology {
       MemberSettings member,
       Path directory,
       Telemetry telemetry,
+      LogOptions log,
       StorageOptions storage) {}
 
   /// Creates the topology without opening the node.
@@ -162,7 +163,7 @@ public final class MultiProcessTopology implements Topology {
         () -> {
           RealEnvironment environment =
               lifecycle.add(RealEnvironment.open(setup.directory, network(), stopHandlers.fatal()));
-          StorageNode node = open(environment, affiliation, stores, LogOptions.DEFAULT);
+          StorageNode node = open(environment, affiliation, stores, setup.log);
           return opened(
               environment,
               quarantine.watch(node, this::onStoreStopped),

@@ -5,6 +5,7 @@ import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.engine.rpc.Affiliation;
 import dev.evenkeel.engine.rpc.LocalExchange;
+import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.node.directory.MissingZones;
 import dev.evenkeel.node.directory.Quarantine;
 import dev.evenkeel.node.directory.StoreDirectory;
@@ -36,6 +37,7 @@ public final class SingleProcessTopology implements Topology {
   private static final int ZONES_MAX = 3;
 
   private final Settings settings;
+  private final LogOptions log;
   private final StorageOptions storage;
   private final Path directory;
   private final Telemetry telemetry;
@@ -52,12 +54,14 @@ public final class SingleProcessTopology implements Topology {
   /// @param lifecycle takes ownership of the environments, which outlive the nodes
   public SingleProcessTopology(
       Settings settings,
+      LogOptions log,
       StorageOptions storage,
       Path directory,
       Telemetry telemetry,
       StopHandlers stopHandlers,
       Lifecycle lifecycle) {
     this.settings = settings;
+    this.log = log;
     this.storage = storage;
     this.directory = directory;
     this.telemetry = telemetry;
@@ -105,6 +109,7 @@ public final class SingleProcessTopology implements Topology {
             settings.region(),
             affiliation,
             zones(),
+            log,
             storage,
             settings.inMemory() ? null : lifecycle.add(StoreDirectory.memory()),
             new LocalExchange<>(),

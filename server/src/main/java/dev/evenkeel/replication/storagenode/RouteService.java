@@ -11,6 +11,7 @@ import dev.evenkeel.cluster.message.Route;
 import dev.evenkeel.cluster.message.RouteQuery;
 import dev.evenkeel.cluster.message.RoutingMessage;
 import dev.evenkeel.cluster.routing.RouteMap;
+import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.replica.ReplicaContext;
@@ -34,7 +35,7 @@ public final class RouteService implements MessageHandler<RoutingMessage> {
   private final FailureDetector failureDetector;
   private final RoutePublisher routePublisher;
   private final MemDs memds;
-  private final TableNames names = new TableNames();
+  private final TableNames names;
   private volatile LongSupplier catalogue = () -> -1;
 
   RouteService(
@@ -42,7 +43,9 @@ public final class RouteService implements MessageHandler<RoutingMessage> {
       Telemetry telemetry,
       ReplicaRegistry replicas,
       RouteMap routes,
-      FailureDetector failureDetector) {
+      FailureDetector failureDetector,
+      RetentionLimits retention) {
+    this.names = new TableNames(retention.counts().catalogueChanges());
     this.node = node;
     this.replicas = replicas;
     this.routes = routes;

@@ -1,5 +1,6 @@
 package dev.evenkeel.replication.storagenode;
 
+import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.engine.storage.StoreGauges;
 import dev.evenkeel.replication.replica.ReplicaContext;
 import java.io.IOException;
@@ -25,6 +26,7 @@ final class SpaceReclaimer {
 
   private final ReplicaContext node;
   private final Checkpointer checkpointer;
+  private final Duration interval;
 
   /// Compactions block in native code.
   private @Nullable Executor compactions;
@@ -43,9 +45,10 @@ final class SpaceReclaimer {
   private volatile boolean isRunning;
   private volatile long dueAt;
 
-  SpaceReclaimer(ReplicaContext node, Checkpointer checkpointer) {
+  SpaceReclaimer(ReplicaContext node, Checkpointer checkpointer, RetentionLimits retention) {
     this.node = node;
     this.checkpointer = checkpointer;
+    this.interval = retention.interval(INTERVAL);
     this.dueAt = node.environment().clock().monotonicNanos();
     this.checkedAt = dueAt;
   }
@@ -119,7 +122,7 @@ final class SpaceReclaimer {
   }
 
   private void compact() {
-    Duration delay = INTERVAL;
+    Duration delay = interval;
     try {
       node.store().compact();
     } catch (IOException e) {

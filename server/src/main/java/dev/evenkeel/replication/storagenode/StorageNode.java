@@ -219,7 +219,13 @@ public final class StorageNode implements AutoCloseable {
             });
     this.peers = new Peers(context, healer, reporter);
     this.routeService =
-        new RouteService(context, setup.telemetry, replicas, routes, healer.failureDetector());
+        new RouteService(
+            context,
+            setup.telemetry,
+            replicas,
+            routes,
+            healer.failureDetector(),
+            setup.storage.retention());
     if (!setup.storage.queriesRoutes()) {
       routeService.keepMap();
     }
@@ -230,7 +236,7 @@ public final class StorageNode implements AutoCloseable {
             healer,
             reporter,
             routeService.routePublisher(),
-            new SpaceReclaimer(context, checkpointer));
+            new SpaceReclaimer(context, checkpointer, setup.storage.retention()));
     this.dispatcher = new MessageDispatcher(new ReplicaHandler(this, context));
   }
 

@@ -1,5 +1,6 @@
 package dev.evenkeel.replication.storagenode;
 
+import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.engine.paxos.Options;
 import java.time.Duration;
 
@@ -14,6 +15,7 @@ import java.time.Duration;
 /// @param admits whether the node is a global admission control server
 /// @param backlog how much unarchived log the node may retain
 /// @param protocol the Paxos timeouts and limits
+/// @param retention the same for all nodes of a cluster
 public record StorageOptions(
     Duration checkpointInterval,
     int logSegmentsMax,
@@ -22,7 +24,8 @@ public record StorageOptions(
     boolean queriesRoutes,
     boolean admits,
     ArchiveBacklog backlog,
-    Options protocol) {
+    Options protocol,
+    RetentionLimits retention) {
   private static final long COPIED_PER_SECOND = 16L << 20;
 
   public static final StorageOptions DEFAULT =
@@ -38,7 +41,8 @@ public record StorageOptions(
         false,
         true,
         ArchiveBacklog.NONE,
-        protocol);
+        protocol,
+        RetentionLimits.DEFAULT);
   }
 
   public StorageOptions(Duration checkpointInterval, int logSegmentsMax) {
@@ -54,7 +58,8 @@ public record StorageOptions(
         queriesRoutes,
         admits,
         backlog,
-        protocol);
+        protocol,
+        retention);
   }
 
   /// Returns a copy with the given MemDS and global admission control roles.
@@ -67,7 +72,8 @@ public record StorageOptions(
         !memds,
         admission,
         backlog,
-        protocol);
+        protocol,
+        retention);
   }
 
   /// Returns a copy for a node whose log is archived.
@@ -80,6 +86,20 @@ public record StorageOptions(
         queriesRoutes,
         admits,
         next,
-        protocol);
+        protocol,
+        retention);
+  }
+
+  public StorageOptions withRetention(RetentionLimits next) {
+    return new StorageOptions(
+        checkpointInterval,
+        logSegmentsMax,
+        failedAfter,
+        copiedPerSecond,
+        queriesRoutes,
+        admits,
+        backlog,
+        protocol,
+        next);
   }
 }

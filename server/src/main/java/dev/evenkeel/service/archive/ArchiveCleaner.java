@@ -119,7 +119,7 @@ public final class ArchiveCleaner {
         (backup.moment() == null || backup.hasFailed())
             ? (backup.isFinal() || backup.hasFailed())
                 && TimeUnit.MICROSECONDS.toMillis(trustedMicros.getAsLong())
-                    > backup.expiresMillis()
+                    > backup.expiresMillis(context.retention())
             : Math.abs(now - backup.createdMillis()) > TARGET_TABLE_GRACE.toMillis();
     return hasExpired
         && context.catalogue().tables().stream()
@@ -219,9 +219,12 @@ public final class ArchiveCleaner {
     return retentions;
   }
 
-  private static Retention retention(Table table, long now, long cutoff) {
+  private Retention retention(Table table, long now, long cutoff) {
     TableSettings.@Nullable Recovery recovery = table.settings().recovery();
-    long since = recovery == null ? cutoff : now - TimeUnit.DAYS.toMicros(recovery.days());
+    long since =
+        recovery == null
+            ? cutoff
+            : now - TimeUnit.MICROSECONDS.convert(context.retention().window(recovery));
     return new Retention(table.schema().partitioning(), Math.min(cutoff, since));
   }
 

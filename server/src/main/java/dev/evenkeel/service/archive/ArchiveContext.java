@@ -9,6 +9,7 @@ import dev.evenkeel.cluster.catalogue.Transfer;
 import dev.evenkeel.cluster.catalogue.TransferStore;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.RestoreState;
+import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Environment;
@@ -47,6 +48,7 @@ public record ArchiveContext(
     ArchiveRecords records,
     ArchiveReaders readers,
     ArchiveOptions options,
+    RetentionLimits retention,
     ScratchStore.Opener stores,
     BackgroundScheduler scheduler,
     Pace backupPace,

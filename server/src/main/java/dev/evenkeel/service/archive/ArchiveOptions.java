@@ -1,5 +1,6 @@
 package dev.evenkeel.service.archive;
 
+import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.data.model.Table;
 import java.time.Duration;
 import java.util.Collections;
@@ -69,6 +70,20 @@ public record ArchiveOptions(
             timing.cleanupInterval,
             verifyInterval);
     return new ArchiveOptions(archivesAll, next, snapshotBytes, backedUpPerSecond);
+  }
+
+  /// Returns a copy with frequent snapshots, and with periods that are within the limits.
+  public ArchiveOptions shortened(RetentionLimits limits) {
+    Timing next =
+        new Timing(
+            timing.archiveInterval,
+            limits.interval(timing.compactionInterval),
+            timing.takeoverDelay,
+            limits.period(timing.retention),
+            limits.interval(timing.cleanupInterval),
+            limits.period(timing.verifyInterval));
+    return new ArchiveOptions(
+        archivesAll, next, Math.min(snapshotBytes, 1L << 20), backedUpPerSecond);
   }
 
   public ArchiveOptions withBackedUpPerSecond(long bytes) {

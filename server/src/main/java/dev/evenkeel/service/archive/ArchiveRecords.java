@@ -7,6 +7,7 @@ import dev.evenkeel.cluster.catalogue.SystemRecord.Codec;
 import dev.evenkeel.cluster.catalogue.SystemTable;
 import dev.evenkeel.cluster.catalogue.Timeline;
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.platform.environment.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -46,6 +47,7 @@ public final class ArchiveRecords {
   private final SystemRecord<Audit> audit;
   private final SystemRecord<Long> snapshots;
   private final Clock time;
+  private final Duration alarmDuration;
   private volatile State cached;
 
   /// The latest finding.
@@ -69,12 +71,14 @@ public final class ArchiveRecords {
   /// Reads the state.
   ///
   /// @param time the region clock
-  public ArchiveRecords(SystemTable items, RegionHistory history, Clock time) {
+  public ArchiveRecords(
+      SystemTable items, RegionHistory history, Clock time, RetentionLimits retention) {
     this.history = history;
     this.alarm = new SystemRecord<>(items, "archive-alarm", ALARM);
     this.audit = new SystemRecord<>(items, "archive-audit", AUDIT);
     this.snapshots = new SystemRecord<>(items, "archive-snapshots", SNAPSHOTS);
     this.time = time;
+    this.alarmDuration = retention.period(ALARM_DURATION);
     this.cached = read();
   }
 
@@ -113,7 +117,7 @@ public final class ArchiveRecords {
   }
 
   private String message(Alarm known) {
-    return time.wallMillis() - known.millis < ALARM_DURATION.toMillis() ? known.message : "";
+    return time.wallMillis() - known.millis < alarmDuration.toMillis() ? known.message : "";
   }
 
   public void raiseAlarm(String message) {

@@ -125,9 +125,12 @@ final class AuditRound {
         .collect(Collectors.toMap(each -> each.table.table(), each -> each, (one, _) -> one));
   }
 
-  private static Promise promise(Table table, long now, long cutoff, long deletedMicros) {
+  private Promise promise(Table table, long now, long cutoff, long deletedMicros) {
     TableSettings.@Nullable Recovery recovery = table.settings().recovery();
-    long since = recovery == null ? cutoff : Math.min(cutoff, recovery.earliestMillis(now));
+    long since =
+        recovery == null
+            ? cutoff
+            : Math.min(cutoff, recovery.earliestMillis(now, context.retention()));
     return new Promise(
         "table " + table.name(),
         table.schema().partitioning(),

@@ -16,11 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// Tracks how far one group is archived, and extends its archived log. Methods block unless noted
 /// otherwise. Not thread-safe, except for [#durable].
 final class GroupPosition {
-  /// Number of log objects that triggers a snapshot of a small partition regardless of their size,
-  /// because a restore must fetch each one.
-  private static final int OBJECTS_MAX = 256;
-
-  /// The same number for cluster version 2, which writes an object per interval.
+  /// Number of log objects that triggers a snapshot at cluster version 2, which writes an object
+  /// per interval.
   private static final int UNCOMPACTED_OBJECTS_MAX = 4_096;
 
   private final ArchiveSession session;
@@ -177,7 +174,8 @@ final class GroupPosition {
     long elapsed = batch.micros() - get().micros();
     // A batch without a commit, as after an election, may be the only one of its interval.
     double share = elapsed > 0 ? Math.min(1, (double) elapsed / interval) : 1;
-    return (long) (share * options.snapshotBytes() / OBJECTS_MAX);
+    return (long)
+        (share * options.snapshotBytes() / session.context().retention().counts().logObjects());
   }
 
   void onSnapshot(PartitionSnapshot snapshot) {

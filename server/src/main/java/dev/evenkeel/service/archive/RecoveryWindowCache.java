@@ -3,6 +3,7 @@ package dev.evenkeel.service.archive;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.RecoveryWindow;
+import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.ObjectStore;
@@ -43,6 +44,7 @@ public final class RecoveryWindowCache {
   private final ObjectStore objects;
   private final ArchiveRecords records;
   private final ArchiveOptions options;
+  private final int deletionsMax;
   private final Supplier<Partitioning> ledger;
   private final Semaphore lookups = new Semaphore(LOOKUPS_MAX);
 
@@ -67,12 +69,14 @@ public final class RecoveryWindowCache {
       ObjectStore objects,
       ArchiveRecords records,
       ArchiveOptions options,
+      RetentionLimits retention,
       Supplier<Partitioning> ledger) {
     this.tasks = tasks;
     this.time = time;
     this.objects = objects;
     this.records = records;
     this.options = options;
+    this.deletionsMax = retention.counts().deletions();
     this.ledger = ledger;
   }
 
@@ -127,7 +131,7 @@ public final class RecoveryWindowCache {
     if (neededMicros == 0 && (!options.covers(table) || table.restoreState() != null)) {
       return true;
     }
-    if (deletions.size() > CACHED_MAX) {
+    if (deletions.size() > deletionsMax) {
       deletions.clear();
     }
     Partitioning partitions = table.schema().partitioning();

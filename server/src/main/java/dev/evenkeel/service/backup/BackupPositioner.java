@@ -106,8 +106,9 @@ public final class BackupPositioner {
 
   private boolean hasEnded(String id) {
     @Nullable Backup backup = backups.find(id);
+    Duration orphanAge = context.retention().period(ORPHAN_AGE);
     return backup == null
-        ? id.compareTo(Backup.newId(context.time().wallMillis() - ORPHAN_AGE.toMillis(), 0)) < 0
+        ? id.compareTo(Backup.newId(context.time().wallMillis() - orphanAge.toMillis(), 0)) < 0
         : backup.state() != Backup.State.CREATING;
   }
 

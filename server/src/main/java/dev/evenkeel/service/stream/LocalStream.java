@@ -8,6 +8,7 @@ import dev.evenkeel.data.stream.Position;
 import dev.evenkeel.data.stream.StreamSource;
 import dev.evenkeel.platform.environment.Clock;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -98,6 +99,11 @@ public final class LocalStream implements StreamSource<LocalStream.Change> {
     return new Page<>(
         page.records().stream().map(record -> new Change(page, record)).toList(),
         next == null ? null : next.encode());
+  }
+
+  @Override
+  public Duration retention() {
+    return reader.retention();
   }
 
   @Override

@@ -19,6 +19,7 @@ import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableStreams;
 import dev.evenkeel.platform.environment.Clock;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
@@ -46,17 +47,27 @@ public final class StreamReader {
   private final DeletedTables deleted;
   private final RequestRouter router;
   private final Clock clock;
+  private final Duration retention;
 
   /// The position of the last record of closed shards, by stream ARN and shard ID.
   private final Cache<String, ChangePosition> lastRecords =
       Caffeine.newBuilder().maximumSize(CACHED_SHARDS_MAX).executor(Runnable::run).build();
 
   public StreamReader(
-      Catalogue catalogue, DeletedTables deleted, RequestRouter router, Clock clock) {
+      Catalogue catalogue,
+      DeletedTables deleted,
+      RequestRouter router,
+      Clock clock,
+      Duration retention) {
     this.catalogue = catalogue;
     this.deleted = deleted;
     this.router = router;
     this.clock = clock;
+    this.retention = retention;
+  }
+
+  Duration retention() {
+    return retention;
   }
 
   /// A shard as described by the API.
@@ -132,7 +143,7 @@ public final class StreamReader {
     // Authorization sees only existing tables, so a stream with a policy ends with its table.
     boolean exists = catalogue.owner(table.id()) != null;
     TableStreams streams = table.derivedState().streams();
-    return streams.all(clock.wallMillis()).stream()
+    return streams.all(clock.wallMillis(), retention).stream()
         .filter(settings -> exists || streams.metadata(settings.label()).policy() == null)
         .map(settings -> new TableStream(table, settings))
         .toList();

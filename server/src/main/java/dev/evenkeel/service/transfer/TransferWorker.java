@@ -25,7 +25,6 @@ public final class TransferWorker {
   private static final Duration CLAIM = Duration.ofSeconds(20);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
   private static final Duration CLEANUP_INTERVAL = Duration.ofHours(1);
-  private static final Duration RETENTION = Duration.ofDays(90);
   private static final int RETAINED_MAX = 1_000;
 
   private final ArchiveContext archive;
@@ -35,8 +34,7 @@ public final class TransferWorker {
   private final RandomGenerator random;
 
   private final BackgroundTask task = BackgroundTask.onDemand("transfer-worker", this::runOnce);
-  private final BackgroundTask cleaner =
-      BackgroundTask.every("transfer-cleaner", CLEANUP_INTERVAL, this::clean).onSystemLeader();
+  private final BackgroundTask cleaner;
 
   /// The shares that are running in this process.
   private final List<Attempt> attempts = new CopyOnWriteArrayList<>();
@@ -51,6 +49,10 @@ public final class TransferWorker {
     this.archive = archive;
     this.runner = new ShareRunner(archive, buckets, formats);
     this.random = archive.environment().entropy().stream("transfers");
+    this.cleaner =
+        BackgroundTask.every(
+                "transfer-cleaner", archive.retention().interval(CLEANUP_INTERVAL), this::clean)
+            .onSystemLeader();
   }
 
   public void start(TaskRunner tasks) {
@@ -164,7 +166,7 @@ public final class TransferWorker {
           archive.transfers().all().stream().filter(each -> !each.isRunning()).toList();
       for (int i = 0; i < ended.size(); i++) {
         if (i < ended.size() - RETAINED_MAX
-            || now - ended.get(i).startMillis() > RETENTION.toMillis()) {
+            || now - ended.get(i).startMillis() > archive.retention().transfers().toMillis()) {
           archive.objects().deleteAll(ImportErrors.directory(ended.get(i).id()));
           archive.transfers().remove(ended.get(i).id());
         }

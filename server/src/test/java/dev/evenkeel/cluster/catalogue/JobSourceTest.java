@@ -18,8 +18,8 @@ class JobSourceTest {
   @Test
   void jobFromAnotherNodeIsCachedAfterRead() {
     Clock clock = new ManualEnvironment().clock();
-    JobSource source = new JobStore(items, clock);
-    new JobStore(items, clock).add(Job.Kind.DRAIN, Subject.node(4), 9, "why");
+    JobSource source = new JobStore(items, clock, 30);
+    new JobStore(items, clock, 30).add(Job.Kind.DRAIN, Subject.node(4), 9, "why");
     JobStatus expected =
         new JobStatus(1, "drain", Subject.node(4), State.RUNNING, 0, 9, clock.wallMillis(), "why");
 

@@ -11,6 +11,7 @@ import dev.evenkeel.data.model.AttributeValue.Bytes;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Partitioning;
+import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.data.model.Split;
 import dev.evenkeel.data.model.Table;
 import java.nio.ByteBuffer;
@@ -30,7 +31,7 @@ class LargeRecordsTest {
   private final Catalogue catalogue = Catalogue.open(items);
   private final BackupStore backups = new BackupStore(items);
   private long nanos;
-  private final UnusedPages cleaner = new UnusedPages(items, () -> nanos);
+  private final UnusedPages cleaner = new UnusedPages(items, () -> nanos, RetentionLimits.DEFAULT);
   private long nextGroup = 100;
 
   LargeRecordsTest() {

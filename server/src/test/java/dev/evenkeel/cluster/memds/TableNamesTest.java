@@ -15,10 +15,12 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class TableNamesTest {
+  private static final int RETAINED_MAX = 256;
+
   private static final BinaryItem TABLE =
       BinaryItem.of(Map.of("key", new AttributeValue.S("table")));
 
-  private final TableNames names = new TableNames();
+  private final TableNames names = new TableNames(RETAINED_MAX);
 
   private static Bytes key(String name) {
     return new Bytes(name.getBytes(UTF_8));
@@ -61,11 +63,11 @@ class TableNamesTest {
 
   @Test
   void returnsNullForEvictedSlots() {
-    for (int slot = 1; slot <= TableNames.RETAINED_MAX + 1; slot++) {
+    for (int slot = 1; slot <= RETAINED_MAX + 1; slot++) {
       names.learn(slot, news(slot + 1L, "t" + slot, TABLE));
     }
 
     assertThat(names.since(1)).isNull();
-    assertThat(Objects.requireNonNull(names.since(2)).keys()).hasSize(TableNames.RETAINED_MAX);
+    assertThat(Objects.requireNonNull(names.since(2)).keys()).hasSize(RETAINED_MAX);
   }
 }

@@ -17,7 +17,7 @@ class FloodTest {
 
   @Test
   void theLongestRequestIsKeptAndLogged() {
-    RecentRequests recent = new RecentRequests(_ -> new Cause(Cause.Kind.QUEUE, 1, "busy"));
+    RecentRequests recent = new RecentRequests(_ -> new Cause(Cause.Kind.QUEUE, 1, "busy"), 1_000);
     RequestLog log = new RequestLog(0);
     List<LogRecord> lines = new ArrayList<>();
     Logger logger = Logger.getLogger(RequestLog.class.getName());

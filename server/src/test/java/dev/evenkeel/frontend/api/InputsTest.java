@@ -9,6 +9,7 @@ import dev.evenkeel.cluster.catalogue.ScalingStore;
 import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.control.membership.RegionReplicas;
 import dev.evenkeel.data.model.Partitioning;
+import dev.evenkeel.data.model.TableStreams;
 import dev.evenkeel.frontend.api.capacity.TableAdmission;
 import dev.evenkeel.frontend.api.item.ItemOperations;
 import dev.evenkeel.frontend.api.item.ItemService;
@@ -73,7 +74,8 @@ final class InputsTest {
                 tables.catalogue,
                 new DeletedTables(tables.items),
                 router,
-                tables.environment.clock()),
+                tables.environment.clock(),
+                TableStreams.RETENTION),
             new Arns("local"),
             tables.environment.tasks()));
     operations.addAll(

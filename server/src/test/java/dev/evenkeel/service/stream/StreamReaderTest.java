@@ -80,7 +80,8 @@ final class StreamReaderTest {
             catalogue,
             new DeletedTables(items),
             new RequestRouter(partition.environment(), replicas),
-            clock);
+            clock,
+            TableStreams.RETENTION);
     retention = new StreamRetention(clock, TableStreams.RETENTION);
     stream = reader.streams("tab", null).getFirst();
   }

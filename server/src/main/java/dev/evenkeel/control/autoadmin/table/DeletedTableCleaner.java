@@ -1,6 +1,7 @@
 package dev.evenkeel.control.autoadmin.table;
 
 import dev.evenkeel.cluster.catalogue.DeletedTables;
+import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.task.BackgroundTask;
@@ -20,16 +21,21 @@ public final class DeletedTableCleaner {
   private final Clock clock;
   private final DeletedTables deleted;
   private final PartitionAdmin partitions;
+  private final Duration streamRetention;
   private final BackgroundTask task;
 
   /// Creates the cleaner.
   ///
   /// @param clock the region clock, because a single node's clock could be a day ahead
-  public DeletedTableCleaner(Clock clock, DeletedTables deleted, PartitionAdmin partitions) {
+  public DeletedTableCleaner(
+      Clock clock, DeletedTables deleted, PartitionAdmin partitions, RetentionLimits retention) {
     this.clock = clock;
     this.deleted = deleted;
     this.partitions = partitions;
-    this.task = BackgroundTask.every("deleted-table-cleaner", POLL_INTERVAL, this::runOnce);
+    this.streamRetention = retention.streams();
+    this.task =
+        BackgroundTask.every(
+            "deleted-table-cleaner", retention.interval(POLL_INTERVAL), this::runOnce);
   }
 
   public BackgroundTask task() {
@@ -44,7 +50,7 @@ public final class DeletedTableCleaner {
             .toList();
     for (int i = 0; i < newestFirst.size() && !task.isStopped(); i++) {
       Table table = newestFirst.get(i);
-      if (i >= RETAINED_MAX || table.derivedState().streams().all(now).isEmpty()) {
+      if (i >= RETAINED_MAX || table.derivedState().streams().all(now, streamRetention).isEmpty()) {
         partitions.drop(table.schema().partitioning());
         deleted.remove(table);
       }

@@ -4,6 +4,7 @@ import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.Expiry;
 import dev.evenkeel.data.model.GlobalIndex;
 import dev.evenkeel.data.model.LocalIndex;
+import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.data.model.StreamSettings;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableCapacity;
@@ -15,13 +16,13 @@ import dev.evenkeel.frontend.api.wire.JsonOut;
 final class BackupJson {
   private BackupJson() {}
 
-  static void details(Backup backup, JsonOut out) {
+  static void details(Backup backup, RetentionLimits retention, JsonOut out) {
     out.object("BackupDetails");
-    members(backup, out);
+    members(backup, retention, out);
     out.end();
   }
 
-  private static void members(Backup backup, JsonOut out) {
+  private static void members(Backup backup, RetentionLimits retention, JsonOut out) {
     out.string("BackupArn", backup.arn())
         .string("BackupName", backup.name())
         .number("BackupSizeBytes", backup.bytes())
@@ -29,24 +30,24 @@ final class BackupJson {
         .string("BackupType", backup.type().name())
         .seconds("BackupCreationDateTime", backup.createdMillis());
     if (backup.isFinal()) {
-      out.seconds("BackupExpiryDateTime", backup.expiresMillis());
+      out.seconds("BackupExpiryDateTime", backup.expiresMillis(retention));
     }
   }
 
   /// Writes one element of `BackupSummaries`.
-  static void summary(Backup backup, JsonOut out) {
+  static void summary(Backup backup, RetentionLimits retention, JsonOut out) {
     out.object();
     Table table = backup.table();
     out.string("TableName", table.name())
         .string("TableId", table.identity().uuid())
         .string("TableArn", table.arn());
-    members(backup, out);
+    members(backup, retention, out);
     out.end();
   }
 
-  static void description(Backup backup, JsonOut out) {
+  static void description(Backup backup, RetentionLimits retention, JsonOut out) {
     out.object("BackupDescription");
-    details(backup, out);
+    details(backup, retention, out);
     source(backup, out);
     features(backup.table(), out);
     out.end();

@@ -4,6 +4,7 @@ import dev.evenkeel.cluster.catalogue.BackupStore;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.RecoveryWindow;
+import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.table.TableResolver;
@@ -36,6 +37,7 @@ public final class BackupOperations {
       BooleanSupplier isFull,
       Supplier<Partitioning> ledger,
       Clock time,
+      RetentionLimits retention,
       Function<Table, RecoveryWindow> windows,
       Supplier<@Nullable Latest> latest) {
     public Backup.Moment at(long micros) {

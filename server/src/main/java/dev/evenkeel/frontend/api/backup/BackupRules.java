@@ -2,6 +2,7 @@ package dev.evenkeel.frontend.api.backup;
 
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Backup;
+import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableSettings;
 import dev.evenkeel.frontend.api.Arns;
@@ -35,6 +36,10 @@ record BackupRules(BackupOperations.@Nullable Archive archive, Arns arns) {
   /// has no archive.
   TableSettings.@Nullable Recovery recovery(Table table) {
     return archive == null ? null : table.settings().recovery();
+  }
+
+  RetentionLimits retention() {
+    return requireArchive().retention();
   }
 
   /// Returns all current backups, oldest first.

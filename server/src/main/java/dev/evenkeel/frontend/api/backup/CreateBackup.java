@@ -91,7 +91,7 @@ final class CreateBackup implements Operation.Blocking {
     long createdMillis = await(backups, backup).createdMillis();
     JsonOut out = JsonOut.start();
     // Report the initial state, as AWS does, even if the backup is already available.
-    BackupJson.details(backup.createdAt(createdMillis), out);
+    BackupJson.details(backup.createdAt(createdMillis), rules.retention(), out);
     return Response.ok(out);
   }
 

@@ -55,7 +55,8 @@ final class DeleteBackup implements Operation.Blocking {
     @Nullable Backup deleted =
         rules.requireArchive().backups().change(backup.id(), this::deleteIfUnused);
     JsonOut out = JsonOut.start();
-    BackupJson.description(deleted == null ? backup.with(Backup.State.DELETED) : deleted, out);
+    BackupJson.description(
+        deleted == null ? backup.with(Backup.State.DELETED) : deleted, rules.retention(), out);
     return Response.ok(out);
   }
 

@@ -62,7 +62,9 @@ final class ListBackups implements Operation.Blocking {
     List<Backup> found = found(request);
     int limit = request.get(LIMIT, LIMIT_MAX);
     JsonOut out = JsonOut.start().array("BackupSummaries");
-    found.stream().limit(limit).forEach(backup -> BackupJson.summary(backup, out));
+    found.stream()
+        .limit(limit)
+        .forEach(backup -> BackupJson.summary(backup, rules.retention(), out));
     out.endArray();
     if (found.size() > limit) {
       out.string("LastEvaluatedBackupArn", found.get(limit - 1).arn());

@@ -32,7 +32,7 @@ public record RestorableTimes(
       Table table, TableSettings.Recovery recovery, BackupOperations.Archive archive) {
     RecoveryWindow window = archive.windows().apply(table);
     long now = archive.time().wallMicros();
-    long configured = recovery.earliestMillis(now / MILLI) * MILLI;
+    long configured = recovery.earliestMillis(now / MILLI, archive.retention()) * MILLI;
     return new RestorableTimes(
         window,
         Math.clamp(window.from(configured), configured, Math.max(configured, now + SECOND)),

@@ -82,11 +82,11 @@ final class UpdateContinuousBackups implements Operation.Blocking {
 
   /// Enables recovery, keeping the earliest restorable time if it was already enabled. A longer
   /// period does not bring back expired history.
-  private static TableSettings withRecoveryEnabled(
-      TableSettings settings, int days, long nowMillis) {
+  private TableSettings withRecoveryEnabled(TableSettings settings, int days, long nowMillis) {
     TableSettings.@Nullable Recovery before = settings.recovery();
     return settings.withRecovery(
         new TableSettings.Recovery(
-            days, before == null ? nowMillis : before.earliestMillis(nowMillis)));
+            days,
+            before == null ? nowMillis : before.earliestMillis(nowMillis, rules.retention())));
   }
 }

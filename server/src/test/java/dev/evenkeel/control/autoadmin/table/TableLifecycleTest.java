@@ -10,6 +10,7 @@ import dev.evenkeel.data.model.DerivedState;
 import dev.evenkeel.data.model.GlobalIndex;
 import dev.evenkeel.data.model.PartitionSchema;
 import dev.evenkeel.data.model.Partitioning;
+import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.data.model.Split;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableCapacity;
@@ -322,7 +323,8 @@ final class TableLifecycleTest {
   @Test
   void dropsRetiredPartitionsAfterStreamRetention() throws Exception {
     DeletedTables deleted = new DeletedTables(items);
-    DeletedTableCleaner retired = new DeletedTableCleaner(environment.clock(), deleted, partitions);
+    DeletedTableCleaner retired =
+        new DeletedTableCleaner(environment.clock(), deleted, partitions, RetentionLimits.DEFAULT);
     Table table = Tables.rich(2, "abc", Table.Status.DELETING);
     deleted.retain(table, environment.wallMillis);
     long deadline = environment.wallMillis + TableStreams.RETENTION.toMillis();
@@ -343,7 +345,8 @@ final class TableLifecycleTest {
           Tables.rich(1_000 - i, "abc" + i, Table.Status.DELETING), 1_800_000_000_000L + i);
     }
     environment.wallMillis = 1_800_000_001_000L;
-    new DeletedTableCleaner(environment.clock(), deleted, partitions).runOnce();
+    new DeletedTableCleaner(environment.clock(), deleted, partitions, RetentionLimits.DEFAULT)
+        .runOnce();
     assertThat(calls).containsExactly("drop 999", "drop 1000");
     assertThat(deleted.all()).hasSize(DeletedTableCleaner.RETAINED_MAX);
   }
