@@ -11,7 +11,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Tests that a chaos test fails if one replica is wrong, although no client reads the wrong item
 /// and scrub repairs it.
-@Tag("chaos")
+@Tag("slow")
+@Tag("mutants")
 class AlteredReplicaTest {
   private static final String FINDING = "of table chaos had a wrong replica on node 2";
 

@@ -7,14 +7,13 @@ import dev.evenkeel.tools.client.Responses;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Tests restores and exports after a wrong clock, with a slow archive, and after an archive
-/// outage.
+/// Tests restores and exports after a wrong clock. `LatestStateTest` and `ArchiveOutageTest`
+/// simulate slow archives and outages.
 @Tag("chaos")
 class ArchivePromisesTest {
   private static final Duration LIMIT = Duration.ofMinutes(2);
@@ -22,18 +21,12 @@ class ArchivePromisesTest {
 
   @TempDir private Path directory;
 
-  private SecureCluster cluster(String name, int nodes) throws Exception {
-    SecureCluster cluster = new SecureCluster(directory.resolve(name), "east", nodes);
+  private SecureCluster cluster(String name) throws Exception {
+    SecureCluster cluster = new SecureCluster(directory.resolve(name), "east");
     cluster.configure(
         "archive=file:" + directory.resolve("archive"),
         "buckets=exports=file:" + Files.createDirectories(directory.resolve("exports")));
     return cluster;
-  }
-
-  /// Returns a build whose archive directory runs a statement before each request of some kind.
-  private Executable before(String method, String statement) throws Exception {
-    return new BadBuild("archive", "service/archive/SpaceMonitor.java", method, statement + method)
-        .compile(directory);
   }
 
   /// Sends a request, and returns a nested member of the response.
@@ -63,12 +56,11 @@ class ArchivePromisesTest {
     }
   }
 
-  private static void assertRestores(SecureCluster cluster, String time, int count)
-      throws Exception {
+  private static void assertRestores(SecureCluster cluster, int count) throws Exception {
     cluster.call(
         1,
         "RestoreTableToPointInTime",
-        "'SourceTableName':'orders','TargetTableName':'copy'," + time);
+        "'SourceTableName':'orders','TargetTableName':'copy','UseLatestRestorableTime':true");
     cluster.awaitActive("copy");
     assertThat(cluster.count("copy")).isEqualTo(count);
   }
@@ -87,7 +79,7 @@ class ArchivePromisesTest {
                         request,
                         "ExportDescription",
                         "ExportArn")));
-    assertRestores(cluster, "'UseLatestRestorableTime':true", count);
+    assertRestores(cluster, count);
     Await.until(
         LIMIT,
         "the export",
@@ -108,7 +100,7 @@ class ArchivePromisesTest {
                 "Instant now = Instant.now();",
                 "Instant now = Instant.now().plusSeconds(840);")
             .compile(directory);
-    try (SecureCluster cluster = cluster("lost", 3)) {
+    try (SecureCluster cluster = cluster("lost")) {
       cluster.install(ahead);
       startWithOneItem(cluster);
       cluster.stop();
@@ -119,66 +111,11 @@ class ArchivePromisesTest {
       put(cluster, "last", 10);
       cluster.stop();
     }
-    try (SecureCluster cluster = cluster("new", 3)) {
+    try (SecureCluster cluster = cluster("new")) {
       cluster.start();
       cluster.run("restore", "tables");
       cluster.awaitActive("orders");
       assertThat(cluster.count("orders")).isEqualTo(111);
-    }
-  }
-
-  @Test
-  void slowArchiveWithALongIntervalLosesNoWrite() throws Exception {
-    try (SecureCluster cluster = cluster("slow", 3)) {
-      cluster.install(
-          before(
-              "return objects.list(prefix, after);",
-              "java.util.concurrent.locks.LockSupport.parkNanos(600_000_000);"));
-      cluster.configure("archive-interval=120");
-      startWithOneItem(cluster);
-      put(cluster, "later", 100);
-      Await.sleep(Duration.ofSeconds(35));
-      assertLatest(cluster, 101);
-    }
-  }
-
-  @Test
-  void movesDuringAnOutageLeaveNoGap() throws Exception {
-    Path outage = directory.resolve("outage");
-    try (SecureCluster cluster = cluster("moving", 4)) {
-      cluster.install(
-          before(
-              "objects.put(name, content);",
-              "if (new java.io.File(\"%s\").exists()) throw new IOException(\"read-only\");"
-                  .formatted(outage)));
-      startWithOneItem(cluster);
-      Files.createFile(outage);
-      put(cluster, "during", 100);
-      Await.sleep(Duration.ofSeconds(3));
-      long time = Instant.now().getEpochSecond() - 1;
-      put(cluster, "after", 10);
-
-      cluster.run("drain", "1");
-      cluster.run("drain", "1", "--undo");
-      cluster.run("drain", "4");
-      // Longer than a leader waits for an unreachable member.
-      Await.sleep(Duration.ofSeconds(125));
-      Files.delete(outage);
-
-      Await.until(
-          LIMIT,
-          "the backlog's upload",
-          () ->
-              Responses.number(
-                      call(
-                          cluster,
-                          "DescribeContinuousBackups",
-                          TABLE,
-                          "ContinuousBackupsDescription",
-                          "PointInTimeRecoveryDescription",
-                          "LatestRestorableDateTime"))
-                  > time);
-      assertRestores(cluster, "'RestoreDateTime':" + time, 101);
     }
   }
 }

@@ -26,15 +26,14 @@ class ArchiveRoleTest {
         SecureCluster cluster = new SecureCluster(directory, "east", 1)) {
       s3.createBucket("archive");
       Path token = Files.writeString(directory.resolve("token"), "first-token");
-      Executable build = Executable.CURRENT;
-      List<String> options = new ArrayList<>(build.options());
+      List<String> options = new ArrayList<>();
       sts.properties().forEach((name, value) -> options.add("-D" + name + "=" + value));
       options.addAll(
           List.of(
               "-Daws.accessKeyId=",
               "-Daws.roleArn=" + MockSts.ROLE,
               "-Daws.webIdentityTokenFile=" + token));
-      cluster.install(new Executable(build.name(), build.version(), build.classPath(), options));
+      cluster.install(Executable.CURRENT.with(options));
       cluster.configure("archive=s3://archive", "archive-endpoint=" + s3.endpoint());
       cluster.start();
       cluster.run("create", "orders", "id:S");

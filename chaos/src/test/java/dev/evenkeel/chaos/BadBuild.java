@@ -79,7 +79,7 @@ record BadBuild(String name, String file, String original, String replacement) {
   Executable compile(Path directory) throws IOException {
     Path classes = directory.resolve(name);
     new ChangedSources().replace(file, original, replacement).compile(classes);
-    Executable current = Executable.CURRENT.shortLived();
+    Executable current = Executable.UNPACKAGED;
     return new Executable(
         name,
         current.version(),

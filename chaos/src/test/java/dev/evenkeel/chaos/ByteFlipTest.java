@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Flips random bytes in the store files and logs of a running cluster, under a checked load.
 @Tag("chaos")
+@Tag("deep")
 class ByteFlipTest {
   private static final int FLIPS = Boolean.getBoolean("chaos.long") ? 100 : 8;
   private static final int ITEMS = 3_000;

@@ -44,16 +44,8 @@ final class CheckedLoad implements RegionLoad {
     return new CheckedLoad(seed, pause, traffic -> new RegisterWorkload(traffic, Table.NAME));
   }
 
-  static CheckedLoad bank(long seed) {
-    return bank(seed, PAUSE);
-  }
-
   static CheckedLoad bank(long seed, Duration pause) {
     return new CheckedLoad(seed, pause, traffic -> new BankWorkload(traffic, BANK_TABLES));
-  }
-
-  static CheckedLoad stream(long seed) {
-    return stream(seed, PAUSE);
   }
 
   static CheckedLoad stream(long seed, Duration pause) {

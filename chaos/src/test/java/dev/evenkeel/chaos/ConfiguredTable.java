@@ -10,7 +10,7 @@ import java.util.TreeMap;
 
 /// A table on which every optional setting differs from its default, so that a lost setting shows.
 record ConfiguredTable(String name) {
-  private static final int BACKUP_ATTEMPTS = 3;
+
   private static final Duration LIMIT = Duration.ofSeconds(90);
   private static final String IN_USE = "ResourceInUseException";
   private static final String NOT_FOUND = "ResourceNotFoundException";
@@ -124,29 +124,18 @@ record ConfiguredTable(String name) {
   }
 
   /// Creates a backup, waits until it is available and returns its ARN.
-  ///
-  /// Release 0.3.0 responds before the backup's state is captured. Such a backup fails if that
-  /// takes over a second, and the manual says to repeat it.
   String backUp(RetryingClient client) throws Exception {
-    for (int attempt = 1; ; attempt++) {
-      boolean mayFail = client.mayReachEarlierRelease() && attempt < BACKUP_ATTEMPTS;
-      Map<?, ?> created = client.call("CreateBackup", request("\"BackupName\": \"test\""));
-      String arn = (String) at(created, "BackupDetails", "BackupArn");
-      Response[] last = new Response[1];
-      Await.until(
-          LIMIT,
-          "a backup of " + name,
-          () -> {
-            last[0] = client.send("DescribeBackup", "{\"BackupArn\": \"" + arn + "\"}");
-            return !last[0].isSuccess()
-                || at(last[0].json(), "BackupDescription", "BackupDetails", "BackupStatus")
-                    .equals("AVAILABLE");
-          });
-      if (last[0].isSuccess()) {
-        return arn;
-      }
-      assertThat(mayFail && last[0].isError("BackupNotFoundException")).as("%s", last[0]).isTrue();
-    }
+    Map<?, ?> created = client.call("CreateBackup", request("\"BackupName\": \"test\""));
+    String arn = (String) at(created, "BackupDetails", "BackupArn");
+    Await.until(
+        LIMIT,
+        "a backup of " + name,
+        () -> {
+          Map<?, ?> backup = client.call("DescribeBackup", "{\"BackupArn\": \"" + arn + "\"}");
+          return at(backup, "BackupDescription", "BackupDetails", "BackupStatus")
+              .equals("AVAILABLE");
+        });
+    return arn;
   }
 
   /// Starts restoring a backup under this table's name.

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Starts a copy of a region with a global table, first as a clone and then in the region's place.
 @Tag("chaos")
+@Tag("deep")
 class CopiedRegionTest {
   private static final Duration LIMIT = Duration.ofMinutes(2);
 

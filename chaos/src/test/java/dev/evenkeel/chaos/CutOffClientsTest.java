@@ -21,10 +21,11 @@ import org.junit.jupiter.api.io.TempDir;
 /// Cuts the clients of zone a off from a router. No server sees an error, but the canary and an
 /// instrumented application do, and a real Alertmanager receives one page.
 @Tag("chaos")
+@Tag("deep")
 class CutOffClientsTest {
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final Path ALERTMANAGER = Path.of("/usr/bin/prometheus-alertmanager");
-  private static final Executable BUILD = Executable.CURRENT.shortLived();
+  private static final Executable BUILD = Executable.CURRENT;
   private static final Map<String, String> CREDENTIALS =
       Map.of(
           "AWS_ACCESS_KEY_ID",

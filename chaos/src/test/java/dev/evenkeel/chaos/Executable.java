@@ -10,18 +10,32 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// A build of Evenkeel.
 ///
 /// @param version the newest cluster version that the build supports
+/// @param classPath null for the result of `make package`, which runs through `packaging/run`
 /// @param options additional JVM options
-record Executable(String name, int version, String classPath, List<String> options) {
-  /// The current build with the JIT compilers of production.
-  static final Executable OPTIMIZED =
-      new Executable("the current build", Feature.NEWEST, ServerProcess.classPath(), List.of());
+record Executable(String name, int version, @Nullable String classPath, List<String> options) {
+  private static final String QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
+  private static final String SMALL_HEAP = "-Xmx512m";
+
+  /// The optimizing JIT compiler costs a short-lived process more CPU time than it saves.
+  private static final List<String> SHORT_LIVED =
+      List.of(QUICK_COMPILER, "-XX:+UseSerialGC", SMALL_HEAP);
+
+  /// The current build exactly as users run it.
+  static final Executable SHIPPED =
+      new Executable("the current build", Feature.NEWEST, null, List.of());
 
   static final Executable CURRENT =
-      Boolean.getBoolean("chaos.long") ? OPTIMIZED : OPTIMIZED.shortLived();
+      SHIPPED.with(Boolean.getBoolean("chaos.long") ? List.of(SMALL_HEAP) : SHORT_LIVED);
+
+  /// The current build for tests that run without `make package`.
+  static final Executable UNPACKAGED =
+      new Executable(SHIPPED.name, Feature.NEWEST, ServerProcess.classPath(), SHORT_LIVED);
 
   /// The exit status of `scripts/build-release` if the Git history does not contain the commit.
   private static final int NO_HISTORY = 3;
@@ -39,6 +53,11 @@ record Executable(String name, int version, String classPath, List<String> optio
     return release("0.2.0", 2);
   }
 
+  /// Returns the last release whose cluster version must rise for `evenkeel recover`.
+  static Executable withoutQuorumRecovery() throws IOException, InterruptedException {
+    return release("0.3.0", 3);
+  }
+
   /// Builds a release from the Git history. Skips the test if the history does not contain it.
   private static Executable release(String number, int version)
       throws IOException, InterruptedException {
@@ -47,49 +66,60 @@ record Executable(String name, int version, String classPath, List<String> optio
     assertThat(build.status()).as("cannot build the release: %s", build.output()).isZero();
     // Even a quiet Maven may print terminal codes before the path.
     String line = build.output().lines().toList().getLast();
-    return new Executable(number, version, line.substring(line.indexOf('/')), List.of());
+    return new Executable(number, version, line.substring(line.indexOf('/')), SHORT_LIVED);
   }
 
-  /// Returns this build without the optimizing JIT compiler, which costs a short-lived process more
-  /// CPU time than it saves.
-  Executable shortLived() {
+  /// Returns this build with more JVM options.
+  Executable with(List<String> more) {
     return new Executable(
-        name, version, classPath, List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+        name, version, classPath, Stream.concat(options.stream(), more.stream()).toList());
   }
 
-  /// Like [#shortLived], but with [FastTls].
+  /// Returns this build with [FastTls], unless it already has the optimizing compiler.
   Executable withFastTls(Path directory) throws IOException {
-    List<String> all = new ArrayList<>(FastTls.options(directory));
-    all.add("-XX:+UseSerialGC");
-    return new Executable(name, version, classPath, all);
+    List<String> others = new ArrayList<>(options);
+    return others.remove(QUICK_COMPILER)
+        ? new Executable(name, version, classPath, others).with(FastTls.options(directory))
+        : this;
   }
 
   /// Returns the command line up to Evenkeel's own arguments.
   ///
   /// @param temporary the directory for temporary files
   List<String> command(Path temporary) {
-    List<String> command = new ArrayList<>(List.of(ServerProcess.java()));
-    command.addAll(options);
+    List<String> all = new ArrayList<>(options);
+    all.add("-Djava.io.tmpdir=" + temporary);
     Integer cores = Integer.getInteger("chaos.cores");
     if (cores != null) {
-      command.add("-XX:ActiveProcessorCount=" + cores);
+      all.add("-XX:ActiveProcessorCount=" + cores);
     }
-    command.addAll(
+    if (classPath == null) {
+      Path root = Path.of("..").toAbsolutePath().normalize();
+      Path program = root.resolve("server/target/app");
+      assertThat(program.resolve("evenkeel.aot")).as("the result of 'make package'").exists();
+      return new ArrayList<>(
+          List.of(
+              "env",
+              "EVENKEEL_JAVA_OPTIONS=" + String.join(" ", all),
+              root.resolve("packaging/run").toString(),
+              System.getProperty("java.home"),
+              program.toString()));
+    }
+    all.addFirst(ServerProcess.java());
+    all.addAll(
         List.of(
-            "-Xmx512m",
             "--enable-native-access=ALL-UNNAMED",
             "--sun-misc-unsafe-memory-access=allow",
-            "-Djava.io.tmpdir=" + temporary,
             "-cp",
             classPath,
             ServerProcess.MAIN));
-    return command;
+    return all;
   }
 
   /// Runs a CLI command and waits for it to exit.
   Result run(Map<String, String> environment, String... arguments)
       throws IOException, InterruptedException {
-    List<String> command = shortLived().command(Path.of(System.getProperty("java.io.tmpdir")));
+    List<String> command = command(Path.of(System.getProperty("java.io.tmpdir")));
     command.addAll(List.of(arguments));
     return run(command, environment);
   }

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Lets items expire while the coordinator of their global table is stopped, and writes them again
 /// in the other region. The coordinator returns and sweeps before those writes reach it.
 @Tag("chaos")
+@Tag("deep")
 class ExpiryAfterFailOverTest {
   private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final int ITEMS = 50;
@@ -32,8 +33,7 @@ class ExpiryAfterFailOverTest {
     try (SecureCluster east = new SecureCluster(directory, "east");
         SecureCluster west = new SecureCluster(directory, "west");
         LinkProxy toEast = new LinkProxy(east.port(0), this::delay, () -> false)) {
-      // The east receives all large items at once.
-      east.install(Executable.CURRENT.withFastTls(directory));
+
       east.startPairedWith(west, toEast.start(), west.port(0));
       east.run("create", "sessions", "id:S");
       call(

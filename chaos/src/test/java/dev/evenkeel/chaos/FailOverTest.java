@@ -6,7 +6,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests that a cluster under load resumes writes within two lease durations each time its leader
-/// is killed or paused. `-Dchaos.long=true` runs more rounds.
+/// is killed or paused, and that no request fails during graceful restarts. `-Dchaos.long=true`
+/// runs more rounds.
 @Tag("chaos")
 @Tag("timed")
 class FailOverTest {
@@ -17,12 +18,13 @@ class FailOverTest {
   @TempDir private Path directory;
 
   @Test
-  void writesResumeWithinTwoLeasesEachTime() throws Exception {
+  void plannedStopsFailNoRequestAndOutagesEndWithinTwoLeases() throws Exception {
     RegionRun.of(
         FailOverTest.class,
         new RegionProcesses(directory),
         CheckedLoad::registers,
         faults -> {
+          faults.stopEachGracefully();
           for (int i = 0; i < KILLS; i++) {
             faults.killLeader();
           }

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// is killed and restarted. With `-Dchaos.long=true`, the test runs until 200,000 operations have
 /// been acknowledged and checked, and measures a longer fault-free baseline.
 @Tag("chaos")
+@Tag("deep")
 class FleetTest {
   private static final boolean LONG = Boolean.getBoolean("chaos.long");
   private static final long ACKNOWLEDGED = LONG ? 200_000 : 0;
@@ -40,7 +41,13 @@ class FleetTest {
     RegionRun.of(
         FleetTest.class,
         region,
-        seed -> new SplittingLoad(seed, CheckedLoad.registers(seed), List.of(TABLE)),
+        seed ->
+            new SplittingLoad(
+                seed,
+                CheckedLoad.registers(seed),
+                List.of(TABLE),
+                Duration.ofMillis(LONG ? 500 : 2_000),
+                LONG ? 100 : 25),
         faults -> {
           Await.sleep(BASELINE);
           double baseline = faults.counts().availability();

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Starts a node on the volume of the node with the same number in another cluster.
 @Tag("chaos")
+@Tag("deep")
 class ForeignVolumeTest {
   private static final int[] OURS = {1, 2, 3};
   private static final int[] THEIRS = {4, 5, 6};

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Fills the disks of a cluster from `evenkeel init`.
 @Tag("chaos")
+@Tag("deep")
 class FullClusterTest {
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final int DISK_MEGABYTES = 660;
@@ -96,7 +97,7 @@ class FullClusterTest {
         zone + "@localhost:" + ServerProcess.freePort() + ":" + ServerProcess.freePort());
     Process process =
         Executable.CURRENT
-            .shortLived()
+            .withFastTls(home)
             .start(
                 home, List.of("start", "--config", "evenkeel.properties", "--capacity", "count"));
     AutoCloseable kill = () -> process.destroyForcibly().waitFor();

@@ -20,7 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests that lost writes are detected on a disk that ignores some or all syncs. Without this
 /// check, [PowerCutTest] would prove nothing.
-@Tag("chaos")
+@Tag("slow")
+@Tag("mutants")
 class LyingDiskTest {
   private static final int CLIENTS = 32;
   private static final Duration CHECKPOINT_LIMIT = Duration.ofSeconds(60);

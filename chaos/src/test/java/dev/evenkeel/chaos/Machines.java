@@ -80,7 +80,7 @@ final class Machines implements AutoCloseable {
       throws IOException {
     ServerProcess process =
         ServerProcess.launch(
-            executable.shortLived(),
+            executable,
             ProcessNetwork.LOCAL,
             directory(directory),
             ServerProcess.freePort(),

@@ -2,24 +2,33 @@ package dev.evenkeel.chaos;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
 
+import dev.evenkeel.tools.workload.StreamWorkload;
 import java.time.Duration;
 import java.util.List;
 
 /// Runs the stream, linearizability, bank and application workloads together. The first two share
 /// the table that the stream workload creates.
 final class MixedLoad implements RegionLoad {
+  /// The `SplitPartition` requests for the shared table, its index and a table of the bank.
+  static final List<String> SPLITS =
+      List.of(
+          "{\"TableName\": \"" + Table.NAME + "\"}",
+          "{\"TableName\": \"%s\", \"IndexName\": \"%s\"}"
+              .formatted(Table.NAME, StreamWorkload.INDEX),
+          "{\"TableName\": \"" + CheckedLoad.BANK_TABLES.getFirst() + "\"}");
+
   private final RegionLoad registers;
   private final List<RegionLoad> all;
 
   /// @param pause how long a client waits before each operation
-  MixedLoad(long seed, Duration pause) {
+  MixedLoad(long seed, Duration pause, ApplicationLoad application) {
     this.registers = CheckedLoad.registers(seed, pause);
     this.all =
         List.of(
             CheckedLoad.stream(seed, pause),
             registers,
             CheckedLoad.bank(seed, pause.multipliedBy(2)),
-            new ApplicationLoad(pause));
+            application);
   }
 
   @Override

@@ -17,7 +17,6 @@ import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
@@ -70,10 +69,10 @@ final class PublicWebhook implements AutoCloseable {
   }
 
   Executable trustedBy(Executable build) {
-    List<String> options = new ArrayList<>(build.options());
-    options.add("-Djavax.net.ssl.trustStore=" + trustStore);
-    options.add("-Djavax.net.ssl.trustStorePassword=" + PASSWORD);
-    return new Executable(build.name(), build.version(), build.classPath(), options);
+    return build.with(
+        List.of(
+            "-Djavax.net.ssl.trustStore=" + trustStore,
+            "-Djavax.net.ssl.trustStorePassword=" + PASSWORD));
   }
 
   /// Waits for a request whose body contains all the texts.

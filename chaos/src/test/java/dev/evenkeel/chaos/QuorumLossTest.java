@@ -101,10 +101,10 @@ class QuorumLossTest {
   }
 
   @Test
-  void directoryOfThePreviousReleaseRecovers() throws Exception {
+  void directoryOfAnEarlierReleaseRecovers() throws Exception {
     try (SecureCluster cluster = new SecureCluster(directory, "east")) {
       cluster.configure("archive=file:" + directory.resolve("archive"));
-      cluster.install(Executable.previous().shortLived());
+      cluster.install(Executable.withoutQuorumRecovery());
       start(cluster);
       cluster.run("status", "--wait");
       List.of(1, 2, 0, SecureCluster.ROUTER).forEach(cluster::kill);

@@ -18,10 +18,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Runs `evenkeel gameday` through a router, against a cluster that it has not started.
 @Tag("chaos")
+@Tag("deep")
 class RealGameDayTest {
   private static final int ROUTER = RegionProcesses.NODES;
   private static final Duration LIMIT = Duration.ofMinutes(3);
-  private static final Executable CURRENT = Executable.CURRENT.shortLived();
+  private static final Executable CURRENT = Executable.CURRENT;
 
   /// Records its call, and freezes or resumes the nodes in `$FROZEN`.
   private static final String FREEZE =
@@ -39,9 +40,7 @@ class RealGameDayTest {
   @BeforeEach
   void startCluster() throws Exception {
     region = new RegionProcesses(directory, RegionSetup.plain(), 1);
-    for (int process = 0; process < region.processes(); process++) {
-      region.install(process, CURRENT);
-    }
+
     region.start();
     for (int node = 0; node < RegionProcesses.NODES; node++) {
       Files.writeString(

@@ -6,6 +6,7 @@ import dev.evenkeel.tools.gameday.disk.VolatileDisk;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
@@ -56,6 +57,9 @@ final class RegionFaults {
 
   /// The number of processes killed.
   private int killed;
+
+  /// The highest latency of an error while a node was killed or paused.
+  private long errorMillisMax;
 
   private int cuts;
   private VolatileDisk.Cut undone = VolatileDisk.Cut.NOTHING;
@@ -111,25 +115,40 @@ final class RegionFaults {
     return killed;
   }
 
-  /// Returns how many of the killed processes were leaders.
-  int leadersKilled() {
-    return kills.size();
+  /// Injects the faults one after another, in a random order.
+  void shuffled(RegionRun.Scenario... faults) throws Exception {
+    List<RegionRun.Scenario> order = new ArrayList<>(List.of(faults));
+    Collections.shuffle(order, random);
+    for (RegionRun.Scenario fault : order) {
+      fault.run(this);
+    }
   }
 
   /// Kills and restarts each node in turn, as soon as the previous one accepts requests again.
   void killEach() throws Exception {
     for (int i = 0; i < region.count(); i++) {
-      kill(i);
+      kill(i, region.leads(i));
     }
   }
 
   void killLeader() throws Exception {
     awaitFullyReplicated();
-    kill(region.leader());
+    kill(region.leader(), true);
   }
 
-  private void kill(int node) throws Exception {
-    boolean wasLeader = region.leads(node);
+  /// Kills a random node just after it or another node has received a request for a split.
+  void killDuringSplit(String request) throws Exception {
+    awaitFullyReplicated();
+    int node = random.nextInt(region.count());
+    boolean leads = region.leads(node);
+    try (Connection connection = region.connect(random.nextInt(region.count()))) {
+      connection.send("SplitPartition", request);
+      Await.sleep(Duration.ofMillis(random.nextInt(300)));
+      kill(node, leads);
+    }
+  }
+
+  private void kill(int node, boolean wasLeader) throws Exception {
     counts.gapMillis();
     counts.slowestErrorMillis();
     killNow(node);
@@ -144,7 +163,7 @@ final class RegionFaults {
     if (wasLeader) {
       kills.add(gap);
     }
-    assertInTime(slowest);
+    errorMillisMax = Math.max(errorMillisMax, slowest);
   }
 
   private void killNow(int node) throws IOException {
@@ -193,12 +212,13 @@ final class RegionFaults {
     awaitWrites();
     report("leader stands still: " + gap + " ms without writes, slowest error " + slowest + " ms");
     pauses.add(gap);
-    assertInTime(slowest);
+    errorMillisMax = Math.max(errorMillisMax, slowest);
   }
 
   /// Checks that writes resumed in time whenever the leader was killed or paused.
   void verifyGaps() {
     report("milliseconds without writes: leaders killed " + kills + ", standing still " + pauses);
+    assertInTime(errorMillisMax);
     assertThat(kills).allMatch(gap -> gap < 2 * LEASE.toMillis());
     assertThat(pauses).allMatch(gap -> gap < 2 * LEASE.toMillis());
   }

@@ -1,6 +1,7 @@
 package dev.evenkeel.chaos;
 
 import dev.evenkeel.platform.runtime.DirectoryTrees;
+import dev.evenkeel.tools.gameday.disk.CrashLoss;
 import dev.evenkeel.tools.gameday.disk.VolatileDisk;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -107,6 +108,10 @@ final class RegionProcesses implements AutoCloseable {
     executables[process] = executable;
   }
 
+  void installEverywhere(Executable executable) {
+    Arrays.fill(executables, executable);
+  }
+
   Executable executable(int process) {
     return executables[process];
   }
@@ -168,7 +173,8 @@ final class RegionProcesses implements AutoCloseable {
             directory(node),
             ports[node],
             more,
-            disks.isEmpty() ? Map.of() : disks.get(node).environment());
+            // A volatile disk ends a process that moves damaged files aside.
+            disks.isEmpty() || damaged.contains(node) ? Map.of() : disks.get(node).environment());
     nodes[node] = process;
     return track(damaged.contains(node) ? process.expectDamagedFiles() : process);
   }
@@ -207,20 +213,20 @@ final class RegionProcesses implements AutoCloseable {
             .skip(Math.max(0, count() - 2))
             .mapToObj(port -> host + port)
             .collect(Collectors.joining(","));
+    List<String> arguments = new ArrayList<>(setup.arguments().getFirst());
+    arguments.addAll(
+        List.of(
+            "--node=" + number,
+            "--zone=" + zone,
+            "--listen=" + host + ServerProcess.freePort(),
+            "--join=" + seeds));
     return track(
         ServerProcess.launch(
-            setup.networks().getFirst(),
+            executables[0],
+            network(0),
             directory.resolve("node-" + number),
             ServerProcess.freePort(),
-            List.of(
-                "--node",
-                Integer.toString(number),
-                "--zone",
-                String.valueOf(zone),
-                "--listen",
-                host + ServerProcess.freePort(),
-                "--join",
-                seeds),
+            arguments,
             Map.of()));
   }
 
@@ -284,6 +290,11 @@ final class RegionProcesses implements AutoCloseable {
   }
 
   void wipe(int node) throws IOException {
+
+    if (!disks.isEmpty()) {
+      // A later power cut must not undo changes to the deleted files.
+      disks.get(node).cut(CrashLoss.NOTHING, new Random(0));
+    }
     DirectoryTrees.delete(directory(node));
   }
 
@@ -302,6 +313,7 @@ final class RegionProcesses implements AutoCloseable {
   /// Flips a bit near the start of several blocks of a node's log. Batches are zero-padded to a
   /// block boundary, so at least one of these blocks begins with a batch header.
   void damageLog(int node) throws IOException {
+
     expectDamagedFiles(node);
     try (Stream<Path> files = Files.list(directory(node).resolve("log"))) {
       Path oldest =

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Random;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 
 /// Starts a cluster, runs a workload and a fault scenario against it, and verifies the result.
 final class RegionRun {
@@ -15,7 +17,8 @@ final class RegionRun {
     void run(RegionFaults faults) throws Exception;
   }
 
-  /// @param test the test class, used in the command that reproduces a failure
+  /// @param test the test class, used in the command that reproduces a failure. Outages are limited
+  ///   only if it has the tag `timed`, because other classes share the machine.
   /// @param workload creates the workload from a seed
   static void of(
       Class<?> test,
@@ -25,6 +28,7 @@ final class RegionRun {
       throws Exception {
     long seed = Seed.choose();
     RegionLoad load = workload.apply(seed);
+    Phases phases = new Phases(test.getSimpleName() + " with seed " + seed);
     try (region) {
       region.start();
       load.prepare(region);
@@ -32,7 +36,9 @@ final class RegionRun {
       RegionFaults faults = new RegionFaults(region, load.counts(), new Random(seed));
       try {
         faults.awaitWrites();
+        phases.end("start");
         scenario.run(faults);
+        phases.end("faults");
       } catch (Exception | AssertionError e) {
         stopAfter(e, load);
         throw e;
@@ -43,10 +49,15 @@ final class RegionRun {
               "%s; %d kills; %d cuts of the power: %s",
               load.counts(), faults.kills(), faults.cuts(), faults.undone());
       load.verify(region);
-      faults.verifyGaps();
+      phases.end("recovery and verification");
+      if (Stream.of(test.getAnnotationsByType(Tag.class))
+          .anyMatch(tag -> tag.value().equals("timed"))) {
+        faults.verifyGaps();
+      }
       assertThat(Scrubs.awaitClean(() -> region.connect(0)))
           .as("the findings of the final scrub")
           .allMatch(region::isExpected);
+      phases.end("final scrub");
     } catch (Exception | AssertionError e) {
       throw new AssertionError(Seed.repeat(test, seed) + "; " + e.getMessage(), e);
     }

@@ -1,37 +1,83 @@
 package dev.evenkeel.chaos;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Kills each node of a three-node cluster in turn, and kills and pauses its leader, all under
-/// load. With `-Dchaos.long=true`, the test runs until it has checked 100,000 acknowledged
-/// operations and performed 40 kills.
+/// Runs all workloads and repeated splits on three nodes of the shipped build, under shuffled lists
+/// of faults. `-Dchaos.long=true` runs a heavier load and ten rounds of each list.
 @Tag("chaos")
 class RegionTest {
   private static final boolean LONG = Boolean.getBoolean("chaos.long");
-  private static final long ACKNOWLEDGED_LONG = 100_000;
-  private static final int KILLS_LONG = 40;
-
-  @TempDir private Path directory;
+  private static final int ROUNDS = LONG ? 10 : 1;
+  private static final Duration CLIENT_PAUSE = Duration.ofMillis(LONG ? 10 : 150);
+  private static final Duration SPLIT_PAUSE = Duration.ofSeconds(20);
+  private static final List<Integer> ALL = List.of(0, 1, 2);
 
   @Test
-  void acknowledgedOperationsSurviveKillsOfEachProcess() throws Exception {
+  void acknowledgedOperationsSurviveEveryFault(@TempDir Path directory) throws Exception {
+    String archive = "--archive=file:" + Files.createDirectory(directory.resolve("archive"));
+    RegionSetup setup =
+        RegionSetup.plain()
+            .withTables(3)
+            .withEach(List.of(archive, "--scrub-interval=2m"))
+            .onVolatileDisks();
+    RegionProcesses region = new RegionProcesses(directory, setup);
+    region.installEverywhere(Executable.SHIPPED);
+    ApplicationLoad application = new ApplicationLoad(CLIENT_PAUSE.multipliedBy(4));
     RegionRun.of(
         RegionTest.class,
-        new RegionProcesses(directory),
-        CheckedLoad::registers,
+        region,
+        seed ->
+            new SplittingLoad(
+                seed,
+                new MixedLoad(seed, CLIENT_PAUSE, application),
+                MixedLoad.SPLITS,
+                SPLIT_PAUSE,
+                LONG ? 100 : 20),
         faults -> {
-          do {
-            faults.killEach();
-            faults.killLeader();
-            faults.pauseLeader();
-          } while (LONG && isShort(faults));
+          for (int round = 0; round < ROUNDS; round++) {
+            keepQuorum(faults);
+          }
+          // An application's retries do not outlast the loss of a quorum.
+          application.stop();
+          for (int round = 0; round < ROUNDS; round++) {
+            loseQuorum(faults);
+          }
+          assertThat(faults.undone().writes()).as("writes to files at risk").isPositive();
+          // Damage is tolerated from here on, so no power cut may follow.
+          faults.damageLog();
+          NodeReplacement.run(faults);
         });
   }
 
-  private static boolean isShort(RegionFaults faults) {
-    return faults.counts().checked() < ACKNOWLEDGED_LONG || faults.kills() < KILLS_LONG;
+  private static void keepQuorum(RegionFaults faults) throws Exception {
+    faults.shuffled(
+        RegionFaults::killEach,
+        RegionFaults::killLeader,
+        RegionFaults::pauseLeader,
+        RegionFaults::loseDirectory,
+        _ -> faults.cutPower(List.of(faults.random().nextInt(RegionProcesses.NODES))),
+        _ -> {
+          for (String split : MixedLoad.SPLITS) {
+            faults.killDuringSplit(split);
+          }
+        });
+  }
+
+  private static void loseQuorum(RegionFaults faults) throws Exception {
+    faults.shuffled(
+        RegionFaults::loseTwo,
+        _ -> faults.cutPower(List.of(0, 1)),
+        _ -> faults.cutPower(List.of(1, 2)),
+        _ -> faults.cutPower(ALL),
+        _ -> faults.cutPower(ALL),
+        _ -> faults.cutPower(ALL));
   }
 }

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Compares the reported availability with the load generator's own count, while processes are
 /// killed.
 @Tag("chaos")
+@Tag("deep")
 class ReportedAvailabilityTest {
   private static final Duration LIMIT = Duration.ofSeconds(90);
   private static final int ROUTER = 3;
@@ -83,9 +84,7 @@ class ReportedAvailabilityTest {
   @Test
   void theCountsMatchOrTheWindowIsIncomplete() throws Exception {
     try (RegionProcesses region = new RegionProcesses(directory, RegionSetup.plain(), 1)) {
-      for (int i = 0; i < region.processes(); i++) {
-        region.install(i, Executable.CURRENT.shortLived());
-      }
+
       region.start();
       try (Connection connection = region.connect(ROUTER)) {
         Table.create(connection);

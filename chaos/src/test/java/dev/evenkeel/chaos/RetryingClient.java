@@ -6,7 +6,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -79,11 +78,6 @@ final class RetryingClient implements AutoCloseable {
     } catch (IOException unreachable) {
       return false;
     }
-  }
-
-  boolean mayReachEarlierRelease() {
-    return IntStream.range(0, region.processes())
-        .anyMatch(process -> region.executable(process).version() < Executable.CURRENT.version());
   }
 
   /// Returns the highest number of attempts that a request has needed.

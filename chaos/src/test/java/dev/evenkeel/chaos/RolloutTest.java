@@ -21,11 +21,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Runs `evenkeel rollout` against three nodes and a router under load.
 @Tag("chaos")
+@Tag("deep")
 @Tag("timed")
 class RolloutTest {
   private static final int ROUTER = RegionProcesses.NODES;
   private static final Duration LIMIT = Duration.ofMinutes(5);
-  private static final Executable CURRENT = Executable.CURRENT.shortLived();
+  private static final Executable CURRENT = Executable.CURRENT;
 
   /// Leaves a request for the test, which owns the processes, and waits until it is carried out.
   private static final String RESTART =
@@ -50,7 +51,7 @@ class RolloutTest {
   /// The rollout is killed during the second restart, and paused during a later stage.
   @Test
   void aGoodBuildReplacesThePreviousReleaseWithoutAFailedRequest() throws Exception {
-    builds.putAll(Map.of("old", Executable.previous().shortLived(), "new", CURRENT));
+    builds.putAll(Map.of("old", Executable.previous(), "new", CURRENT));
     run(() -> {
       try (SdkLoad application = new SdkLoad(region.node(ROUTER))) {
         assertEnds(start("--dry-run"), 0, "stage 3 of 3: node 3 (zone c)", "Nothing was changed");
@@ -79,18 +80,9 @@ class RolloutTest {
     });
   }
 
+  /// The failing build comes last, because its errors raise an alarm.
   @Test
-  void aBuildThatFailsSomeWritesIsRolledBackAtTheFirstStage() throws Exception {
-    assertRolledBack(BadBuild.FAILS_WRITES, "failed (");
-  }
-
-  @Test
-  void aSlowBuildIsRolledBackAtTheFirstStage() throws Exception {
-    assertRolledBack(BadBuild.TEN_TIMES_SLOWER, "latency of");
-  }
-
-  @Test
-  void anAbortRollsBackNodesAndRouters() throws Exception {
+  void anAbortASlowBuildAndAFailingBuildAreRolledBack() throws Exception {
     builds.putAll(Map.of("old", CURRENT, "new", CURRENT));
     run(() -> {
       Process rollout = start("--bake", "10s", "--router", region.node(ROUTER).endpoint());
@@ -99,15 +91,30 @@ class RolloutTest {
       assertEnds(rollout, 1, "rolled back to old: the operator aborted the rollout");
       assertThat(restarts)
           .containsExactly("1 new", "2 new", "3 new", "4 new", "4 old", "3 old", "2 old", "1 old");
+      assertRolledBack(BadBuild.TEN_TIMES_SLOWER, "latency of");
+      assertRolledBack(BadBuild.FAILS_WRITES, "failed (");
     });
   }
 
   private void assertRolledBack(BadBuild build, String reason) throws Exception {
-    builds.putAll(Map.of("old", CURRENT, "new", build.compile(directory)));
-    run(() -> {
-      assertEnds(start("--bake", "40s"), 1, "rolled back to old: ", reason);
-      assertThat(restarts).containsExactly("1 new", "1 old");
-    });
+    builds.put("new", build.compile(directory));
+    awaitCleanup();
+    restarts.clear();
+    drainOutput();
+    assertEnds(start("--bake", "40s"), 1, "rolled back to old: ", reason);
+    assertThat(restarts).containsExactly("1 new", "1 old");
+  }
+
+  private void awaitCleanup() throws Exception {
+    Await.until(
+        LIMIT,
+        "the rollout's table is gone",
+        () -> !call("ListTables").contains("evenkeel-rollout"));
+  }
+
+  private void drainOutput() throws IOException {
+    output().lines().forEach(line -> System.out.println("chaos: " + line));
+    Files.deleteIfExists(directory.resolve("output"));
   }
 
   private void run(ClientThreads.Step scenario) throws Exception {
@@ -131,12 +138,9 @@ class RolloutTest {
           } finally {
             processes.forEach(Process::destroyForcibly);
             operator.stop();
-            output().lines().forEach(line -> System.out.println("chaos: " + line));
+            drainOutput();
           }
-          Await.until(
-              LIMIT,
-              "the rollout's table is gone",
-              () -> !call("ListTables").contains("evenkeel-rollout"));
+          awaitCleanup();
         });
   }
 

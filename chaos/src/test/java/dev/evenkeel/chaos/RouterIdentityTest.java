@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests that a router carries neither members nor access keys from one cluster into another.
 @Tag("chaos")
+@Tag("deep")
 class RouterIdentityTest {
   private static final String SECRET = "0123456789abcdef";
 

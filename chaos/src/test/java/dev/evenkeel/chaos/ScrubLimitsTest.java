@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Scrubs items and keys of the maximum size through a router-only process, while the table is
 /// deleted and created again.
 @Tag("chaos")
+@Tag("deep")
 class ScrubLimitsTest {
   private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final int ROUTER = 3;

@@ -45,7 +45,7 @@ final class SecureCluster implements AutoCloseable {
   private final Map<Integer, Process> processes = new HashMap<>();
   private final Map<Integer, DynamoClient> clients = new ConcurrentHashMap<>();
   private boolean hasDamagedFiles;
-  private Executable build = Executable.CURRENT.shortLived();
+  private Executable build = Executable.CURRENT;
 
   SecureCluster(Path parent, String region) throws Exception {
     this(parent, region, NODES);
@@ -96,8 +96,10 @@ final class SecureCluster implements AutoCloseable {
 
   /// Starts all processes, and waits until each of them serves requests.
   void start() throws Exception {
+    Phases phases = new Phases("cluster " + region);
     launch();
     awaitReady();
+    phases.end("start");
   }
 
   void launch() throws IOException {
@@ -116,7 +118,7 @@ final class SecureCluster implements AutoCloseable {
     List<String> arguments =
         new ArrayList<>(List.of("start", "--config", "evenkeel.properties", "--partitions", "3"));
     arguments.addAll(List.of(more));
-    Process process = build.start(home(node), arguments, variables);
+    Process process = build.withFastTls(home(node)).start(home(node), arguments, variables);
     processes.put(node, process);
     return process;
   }
@@ -298,7 +300,9 @@ final class SecureCluster implements AutoCloseable {
 
   /// Repeats a scrub until it has compared everything. [#close] reports its findings.
   void scrub() throws Exception {
+    Phases phases = new Phases("cluster " + region);
     Await.until(LIMIT, "a complete scrub", () -> attempt("scrub").status() == 0);
+    phases.end("scrub");
   }
 
   /// Allows scrub to report damaged files.

@@ -13,11 +13,6 @@ final class Seed {
 
   /// Returns the command that reruns a test with this seed, for use in failure messages.
   static String repeat(Class<?> test, long seed) {
-    return "to repeat: mvn test -pl chaos -am -Dtests.excluded=none -Dtest="
-        + test.getSimpleName()
-        + " -Dsurefire.failIfNoSpecifiedTests=false -D"
-        + PROPERTY
-        + "="
-        + seed;
+    return "to repeat: make chaos TESTS=" + test.getSimpleName() + " SEED=" + seed;
   }
 }

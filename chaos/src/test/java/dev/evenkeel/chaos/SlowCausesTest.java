@@ -38,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// the node of most slow requests. Each fault has its own table, which clients reach through node
 /// 1.
 @Tag("chaos")
+@Tag("deep")
 @Tag("timed")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SlowCausesTest {

@@ -10,11 +10,6 @@ import java.util.Random;
 /// Wraps a workload with a client that repeatedly splits the largest partition of the table or its
 /// index.
 final class SplittingLoad implements RegionLoad {
-  private static final Duration PAUSE =
-      Duration.ofMillis(Boolean.getBoolean("chaos.long") ? 500 : 2_000);
-
-  /// The maximum number of splits, since each one adds a replication group.
-  static final int SPLITS_MAX = Boolean.getBoolean("chaos.long") ? 100 : 25;
 
   private static final int SPLITS_MIN = 3;
 
@@ -23,14 +18,13 @@ final class SplittingLoad implements RegionLoad {
   private final ClientThreads threads = new ClientThreads(Duration.ZERO);
   private final Random random;
   private final Duration pause;
+  private final int splitsMax;
 
   /// @param targets request bodies that name the table or index to split
-  SplittingLoad(long seed, RegionLoad load, List<String> targets) {
-    this(seed, load, targets, PAUSE);
-  }
-
   /// @param pause the time between splits
-  SplittingLoad(long seed, RegionLoad load, List<String> targets, Duration pause) {
+  /// @param splitsMax limits the splits, since each one adds a replication group
+  SplittingLoad(long seed, RegionLoad load, List<String> targets, Duration pause, int splitsMax) {
+    this.splitsMax = splitsMax;
     this.pause = pause;
     this.load = load;
     this.targets = targets;
@@ -48,8 +42,8 @@ final class SplittingLoad implements RegionLoad {
     threads.repeat("splits", () -> split(region));
   }
 
-  private void split(RegionProcesses region) {
-    if (counts().splits.get() < SPLITS_MAX) {
+  private void split(RegionProcesses region) throws InterruptedException {
+    if (counts().splits.get() < splitsMax) {
       int node = random.nextInt(region.processes());
       try (Session session = new Session(() -> region.connect(node))) {
         Response response =
@@ -61,7 +55,7 @@ final class SplittingLoad implements RegionLoad {
         }
       }
     }
-    Await.sleep(pause);
+    Thread.sleep(pause);
   }
 
   @Override
@@ -71,6 +65,8 @@ final class SplittingLoad implements RegionLoad {
 
   @Override
   public void stop() throws Exception {
+    // The interrupt ends the pause, but not a request.
+    threads.abandon();
     threads.stop();
     load.stop();
   }

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// gracefully restarted, its partitions are split, and the consumer itself is killed.
 /// `-Dchaos.long=true` runs more rounds.
 @Tag("chaos")
+@Tag("deep")
 class StreamConsumerTest {
   private static final int ROUNDS = Boolean.getBoolean("chaos.long") ? 5 : 1;
   private static final int SPLITS = ROUNDS == 1 ? 2 : 5;
@@ -22,45 +23,8 @@ class StreamConsumerTest {
 
   @TempDir private Path directory;
 
-  /// The faults to inject while the stream is being read.
-  private interface Scenario {
-    void run(RegionProcesses region, FollowedVersions followed, Random random) throws Exception;
-  }
-
   @Test
-  void aConsumerOfAStreamMissesNothingWhileLeadersChange() throws Exception {
-    follow((region, followed, random) -> {
-      String group = region.groupOfTable();
-      for (int i = 0; i < ROUNDS; i++) {
-        kill(region, leader(region, group), random);
-        followed.awaitProgress();
-        restartGracefully(region, leader(region, group));
-        followed.awaitProgress();
-        pause(region, leader(region, group));
-        followed.awaitProgress();
-        kill(region, 0, random);
-        followed.awaitProgress();
-        followed.replaceConsumer("bob-" + i);
-        followed.awaitProgress();
-      }
-    });
-  }
-
-  @Test
-  void aConsumerOfAStreamMissesNothingWhilePartitionsSplit() throws Exception {
-    follow((region, followed, random) -> {
-      for (int i = 0; i < ROUNDS * SPLITS; i++) {
-        split(region, random);
-        followed.awaitProgress();
-      }
-      split(region, random);
-      kill(region, leader(region, region.groupOfTable()), random);
-      followed.replaceConsumer("bob");
-      followed.awaitProgress();
-    });
-  }
-
-  private void follow(Scenario scenario) throws Exception {
+  void aConsumerMissesNothingWhileLeadersChangeAndPartitionsSplit() throws Exception {
     StreamConsumer.fetch(directory);
     long seed = Seed.choose();
     try (RegionProcesses region =
@@ -70,13 +34,44 @@ class StreamConsumerTest {
       String arn = createFollowedTable(region);
       try (FollowedVersions followed = new FollowedVersions(directory, region.ports(), arn)) {
         followed.awaitProgress();
-        scenario.run(region, followed, new Random(seed));
+        Random random = new Random(seed);
+        changeLeaders(region, followed, random);
+        splitPartitions(region, followed, random);
         followed.finish();
       }
     } catch (Exception | AssertionError e) {
       throw new AssertionError(
           Seed.repeat(StreamConsumerTest.class, seed) + "; " + e.getMessage(), e);
     }
+  }
+
+  private static void changeLeaders(
+      RegionProcesses region, FollowedVersions followed, Random random) throws Exception {
+    String group = region.groupOfTable();
+    for (int i = 0; i < ROUNDS; i++) {
+      kill(region, leader(region, group), random);
+      followed.awaitProgress();
+      restartGracefully(region, leader(region, group));
+      followed.awaitProgress();
+      pause(region, leader(region, group));
+      followed.awaitProgress();
+      kill(region, 0, random);
+      followed.awaitProgress();
+      followed.replaceConsumer("bob-" + i);
+      followed.awaitProgress();
+    }
+  }
+
+  private static void splitPartitions(
+      RegionProcesses region, FollowedVersions followed, Random random) throws Exception {
+    for (int i = 0; i < ROUNDS * SPLITS; i++) {
+      split(region, random);
+      followed.awaitProgress();
+    }
+    split(region, random);
+    kill(region, leader(region, region.groupOfTable()), random);
+    followed.replaceConsumer("bob");
+    followed.awaitProgress();
   }
 
   private static String createFollowedTable(RegionProcesses region) throws Exception {

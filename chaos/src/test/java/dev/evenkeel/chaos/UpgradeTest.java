@@ -4,7 +4,6 @@ import static dev.evenkeel.chaos.RollingRestart.Signal.SIGKILL;
 import static dev.evenkeel.chaos.RollingRestart.Signal.SIGTERM;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.tools.workload.StreamWorkload;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,30 +16,25 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Upgrades three nodes and a router from the previous release under load, and finalizes the
-/// upgrade. In each pass, one node is killed instead of shut down.
+/// Upgrades three nodes and a router from the previous release under load, rolls them back,
+/// upgrades them again and finalizes the upgrade. In each pass, one node is killed instead of shut
+/// down.
 ///
-/// With `-Dchaos.long=true`, the cluster is first upgraded and rolled back. The load is heavier,
-/// every mix of versions runs for a while, and a random process is also killed in every mix.
+/// With `-Dchaos.long=true`, the load is heavier, every mix of versions runs for a while, and a
+/// random process is also killed in every mix.
 @Tag("upgrade")
 class UpgradeTest {
   private static final boolean LONG = Boolean.getBoolean("chaos.long");
   private static final Duration CLIENT_PAUSE = Duration.ofMillis(LONG ? 50 : 400);
-  private static final Duration SPLIT_PAUSE = Duration.ofSeconds(LONG ? 10 : 20);
+  private static final Duration SPLIT_PAUSE = Duration.ofSeconds(LONG ? 10 : 30);
   private static final Duration SOAK = Duration.ofSeconds(10);
   private static final int ROUTER = RegionProcesses.NODES;
-  private static final List<String> SPLIT =
-      List.of(
-          "{\"TableName\": \"" + Table.NAME + "\"}",
-          "{\"TableName\": \"%s\", \"IndexName\": \"%s\"}"
-              .formatted(Table.NAME, StreamWorkload.INDEX),
-          "{\"TableName\": \"" + CheckedLoad.BANK_TABLES.getFirst() + "\"}");
 
   @TempDir private Path directory;
 
   @Test
   void anUpgradeLosesNothing() throws Exception {
-    Executable previous = Executable.previous().shortLived();
+    Executable previous = Executable.previous();
     String archive = "--archive=file:" + Files.createDirectory(directory.resolve("archive"));
     Path bucket = Files.createDirectory(directory.resolve("bucket"));
     String buckets = "--buckets=" + Transfers.BUCKET + "=file:" + bucket;
@@ -48,13 +42,17 @@ class UpgradeTest {
         RegionSetup.plain()
             .withEach(List.of(archive, buckets, "--scrub-interval=2m", "--partitions", "2"));
     RegionProcesses region = new RegionProcesses(directory, setup, 1);
-    for (int process = 0; process < region.processes(); process++) {
-      region.install(process, previous);
-    }
+    region.installEverywhere(previous);
     RegionRun.of(
         UpgradeTest.class,
         region,
-        seed -> new SplittingLoad(seed, new MixedLoad(seed, CLIENT_PAUSE), SPLIT, SPLIT_PAUSE),
+        seed ->
+            new SplittingLoad(
+                seed,
+                new MixedLoad(seed, CLIENT_PAUSE, new ApplicationLoad(CLIENT_PAUSE)),
+                MixedLoad.SPLITS,
+                SPLIT_PAUSE,
+                LONG ? 100 : 10),
         faults -> new Scenario(faults, previous).run());
   }
 
@@ -62,7 +60,7 @@ class UpgradeTest {
   private record Backup(String arn, Map<String, String> items) {}
 
   private final class Scenario {
-    private final Executable current = Executable.CURRENT.shortLived();
+    private final Executable current = Executable.CURRENT;
     private final Executable previous;
     private final RegionFaults faults;
     private final RegionProcesses region;
@@ -91,14 +89,12 @@ class UpgradeTest {
         Backup byPrevious = backUp(client);
 
         int killed = random.nextInt(RegionProcesses.NODES);
-        if (LONG) {
-          replace(List.of(ROUTER, 0, 1, 2), current, killed);
-          assertRestores(client, byPrevious);
-          Backup byCurrent = backUp(client);
+        replace(List.of(ROUTER, 0, 1, 2), current, killed);
+        assertRestores(client, byPrevious);
+        Backup byCurrent = backUp(client);
 
-          replace(List.of(2, 1, 0, ROUTER), previous, (killed + 1) % RegionProcesses.NODES);
-          assertRestores(client, byCurrent);
-        }
+        replace(List.of(2, 1, 0, ROUTER), previous, (killed + 1) % RegionProcesses.NODES);
+        assertRestores(client, byCurrent);
         Map<String, String> exported = Map.copyOf(items);
         long exportTime = Instant.now().getEpochSecond() + 1;
         Await.sleep(Duration.ofSeconds(1));

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tests that the disk loses exactly the unsynced changes, using small programs in separate
 /// processes.
 @Tag("chaos")
+@Tag("deep")
 class VolatileDiskTest {
   private static final Random RANDOM = new Random(1);
 

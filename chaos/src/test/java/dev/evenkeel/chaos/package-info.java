@@ -19,12 +19,8 @@
 ///   discard them. [VolatileDiskTest] verifies this with a [DiskProgram], and [LyingDiskTest]
 ///   verifies that a missing sync is detected.
 /// - [RolloutTest], [GameDayTest] and [RealGameDayTest] run those commands, also with a [BadBuild].
-/// - Single-server tests: [KillTest], [PowerCutTest], [TerminationTest], [RefusedStartTest],
-///   [FullDiskTest], [DamagedLogTest].
-/// - Cluster tests: [RegionTest], [RegionPowerCutTest], [FailOverTest], [PlannedStopTest],
-///   [LossTest], [CopiedDirectoryTest], [SplitTest], [MutualTlsTest], [BankTest], [StreamTest],
-///   [StreamConsumerTest].
-/// - Membership changes: [JoiningTest], [GrowingRegionTest] and the nine-node [FleetTest].
+/// - [RegionTest] runs all workloads under a list of faults, and [SecureFeaturesTest] shares one
+///   [SecureCluster] among scenarios. Extend these before you add a class.
 /// - Cluster identity: [EmptyFounderTest], [ForeignVolumeTest] and [RouterIdentityTest] start the
 ///   processes of several clusters on [Machines].
 /// - [UpgradeTest] switches each process between two [Executable]s with a [RollingRestart]. Its

@@ -18,9 +18,6 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.stream.IntStream;
 import javax.net.ssl.TrustManagerFactory;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.http.apache5.Apache5HttpClient;
@@ -32,23 +29,17 @@ import software.amazon.awssdk.services.dynamodb.model.WriteRequest;
 
 /// Uses a vector index with the AWS SDK, on a secure cluster that splits it, loses a node and
 /// restores it.
-@Tag("chaos")
-class VectorTest {
+final class VectorScenario {
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final int ITEMS = 8_000;
   private static final int DIMENSIONS = 24;
   private static final int SEARCHES = 40;
 
-  @TempDir private Path directory;
   private final Neighbours written = new Neighbours("COSINE");
   private final Random random = new Random(1);
 
-  @Test
-  void searchesAgreeWithBruteForceThroughASplitALostNodeAndARestore() throws Exception {
-    try (SecureCluster cluster = new SecureCluster(directory, "east");
-        DynamoDbClient client = client(cluster)) {
-      cluster.configure("archive=file:" + directory.resolve("archive"));
-      cluster.start();
+  void run(SecureCluster cluster) throws Exception {
+    try (DynamoDbClient client = client(cluster)) {
       createTable(client);
       cluster.awaitActive("things");
       put(client, 0, ITEMS);
@@ -81,7 +72,6 @@ class VectorTest {
       client.restoreTableFromBackup(it -> it.backupArn(arn).targetTableName("restored"));
       cluster.awaitActive("restored");
       check(client, "restored");
-      cluster.scrub();
     }
   }
 

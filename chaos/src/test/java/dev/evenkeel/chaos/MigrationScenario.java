@@ -1,6 +1,7 @@
 package dev.evenkeel.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.evenkeel.data.model.AttributeValue;
@@ -23,25 +24,28 @@ import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// Moves a table that receives writes from Dynoxide to a secure cluster and back, while partitions
 /// split and `evenkeel migrate` is killed.
-@Tag("chaos")
-class MigrationTest {
+final class MigrationScenario implements AutoCloseable {
   private static final String PACKAGE = "@dynoxide/linux-x64";
   private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final int ITEMS = 1_500;
   private static final int SHARD_RECORDS = 150;
 
-  @TempDir private Path directory;
+  private final Path directory;
+  private final boolean isProxied;
+  private final String name;
   private final List<AutoCloseable> resources = new ArrayList<>();
   private final Map<String, String> variables = new HashMap<>();
   private int commands;
+
+  /// @param isProxied whether both servers are behind proxies that imitate AWS
+  MigrationScenario(Path directory, boolean isProxied) {
+    this.directory = directory;
+    this.isProxied = isProxied;
+    this.name = isProxied ? "proxied" : "direct";
+  }
 
   /// A server as `evenkeel migrate` reaches it, and its table as the application does.
   private record Side(String url, String profile, SampleTable table) {}
@@ -102,27 +106,20 @@ class MigrationTest {
     }
   }
 
-  @AfterEach
-  void closeResources() throws Exception {
-    for (AutoCloseable resource : resources.reversed()) {
-      resource.close();
-    }
+  @Override
+  public void close() {
+    assertAll(resources.reversed().stream().map(resource -> resource::close));
   }
 
-  @ParameterizedTest(name = "through a proxy: {0}")
-  @ValueSource(booleans = {false, true})
-  void aTableMovesToAClusterAndBack(boolean isProxied) throws Exception {
+  void run(SecureCluster cluster) throws Exception {
     DynamoClient dynoxide = startDynoxide();
-    SecureCluster cluster = new SecureCluster(directory, "east");
-    resources.add(cluster);
-    cluster.start();
     writeProfiles(cluster);
-    Side peer = side(dynoxide, "peer", isProxied);
-    Side ours = side(cluster.client(SecureCluster.ROUTER), "ours", isProxied);
+    Side peer = side(dynoxide, "peer");
+    Side ours = side(cluster.client(SecureCluster.ROUTER), "ours");
     peer.table.create("").fill(0, ITEMS, 0);
     peer.table.enableTtl();
 
-    Migrator forward = copyUnderWrites(peer, ours, () -> cluster.run("split", "orders"));
+    Migrator forward = copyUnderWrites(peer, ours, () -> cluster.run("split", name));
     Migrator back = cutover(peer, ours, "--reverse");
     back.await("ready: ");
     forward.awaitSuccess();
@@ -131,9 +128,9 @@ class MigrationTest {
 
     try (Application application = new Application(ours.table)) {
       application.awaitWrites(200);
-      cluster.run("split", "orders");
+      cluster.run("split", name);
       back.kill();
-      cluster.run("split", "orders");
+      cluster.run("split", name);
       back = migrate(ours, peer, List.of("migrate"));
       application.awaitWrites(400);
     }
@@ -142,7 +139,7 @@ class MigrationTest {
     assertEqual(ours, peer);
 
     Side fresh = new Side(peer.url, peer.profile, new SampleTable(dynoxide, "returned"));
-    Migrator returning = copyUnderWrites(ours, fresh, () -> cluster.run("split", "orders"));
+    Migrator returning = copyUnderWrites(ours, fresh, () -> cluster.run("split", name));
     cutover(ours, fresh).awaitSuccess();
     returning.awaitSuccess();
     assertEqual(ours, fresh);
@@ -197,14 +194,14 @@ class MigrationTest {
     return new Migrator(process, home.resolve("output"));
   }
 
-  private Side side(DynamoClient client, String profile, boolean isProxied) throws IOException {
+  private Side side(DynamoClient client, String profile) throws IOException {
     String url = client.target().endpoint().toString();
     if (isProxied) {
       AwsLikeProxy proxy = new AwsLikeProxy(client, SHARD_RECORDS);
       resources.add(proxy);
       url = proxy.url();
     }
-    return new Side(url, profile, new SampleTable(client, "orders"));
+    return new Side(url, profile, new SampleTable(client, name));
   }
 
   private void writeProfiles(SecureCluster cluster) throws IOException {

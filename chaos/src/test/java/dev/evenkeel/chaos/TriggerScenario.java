@@ -18,19 +18,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /// Runs a Powertools handler under serverless-offline, while the nodes of a secure cluster are
 /// killed. The handler rejects any event that AWS's schema does not describe.
-@Tag("chaos")
-class TriggerTest {
+final class TriggerScenario implements AutoCloseable {
   private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final int KEYS = 20;
 
-  @TempDir private Path directory;
+  private final Path directory;
   private @Nullable Process runner;
 
   /// The number of the last acknowledged increment of each key.
@@ -38,22 +33,26 @@ class TriggerTest {
 
   private volatile boolean isWriting = true;
 
-  @AfterEach
-  void stopRunner() {
+  TriggerScenario(Path directory) {
+    this.directory = directory;
+  }
+
+  @Override
+  public void close() {
     if (runner != null) {
       runner.destroyForcibly().onExit().join();
     }
   }
 
-  @Test
-  void handlerReceivesEveryChangeInOrderWhileNodesAreKilled() throws Exception {
-    int port = startRunner();
-    try (SecureCluster cluster = new SecureCluster(directory, "east");
-        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      cluster.configure(
-          "functions=audit=http://127.0.0.1:%d/2015-03-31/functions/shop-dev-audit/invocations"
-              .formatted(port));
-      cluster.start();
+  /// Returns the setting that the cluster needs to reach the handler on a port.
+  static String setting(int port) {
+    return "functions=audit=http://127.0.0.1:%d/2015-03-31/functions/shop-dev-audit/invocations"
+        .formatted(port);
+  }
+
+  void run(SecureCluster cluster, int port) throws Exception {
+    startRunner(port);
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       createTable(cluster);
       cluster.run("trigger", "add", "orders", "audit", "--partial", "--parallel", "2");
       Future<?> writer = threads.submit(() -> write(cluster));
@@ -75,11 +74,10 @@ class TriggerTest {
       Await.until(LIMIT, "no lag", () -> cluster.attempt("trigger").output().contains(" 0.0 s "));
       assertThat(cluster.run("trigger")).contains("last failed at", "reported a record as failed");
       assertThat(Files.readString(directory.resolve("runner.log"))).doesNotContain("ParseError");
-      cluster.scrub();
     }
   }
 
-  private int startRunner() throws Exception {
+  private void startRunner(int port) throws Exception {
     Path project = directory.resolve("function");
     SecureCluster.copy(Path.of("src/test/function"), project);
     Executable.Result installed =
@@ -88,7 +86,7 @@ class TriggerTest {
                 "sh", "-c", "cd \"$0\" && npm ci --ignore-scripts --no-audit", project.toString()),
             Map.of());
     assumeTrue(installed.status() == 0, "npm cannot install the handler: " + installed.output());
-    int port = ServerProcess.freePort();
+
     ProcessBuilder builder =
         new ProcessBuilder(
                 "node_modules/.bin/sls",
@@ -107,7 +105,6 @@ class TriggerTest {
     builder.environment().put("RECEIVED", directory.resolve("received").toString());
     Files.createFile(directory.resolve("received"));
     runner = builder.start();
-    return port;
   }
 
   private static void createTable(SecureCluster cluster) throws Exception {
