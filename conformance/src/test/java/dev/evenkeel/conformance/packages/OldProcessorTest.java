@@ -30,7 +30,8 @@ class OldProcessorTest {
     emulate(home.resolve("runtime/bin/java"));
     String launcher = home.resolve("evenkeel").toString();
 
-    ProcessBuilder start = new ProcessBuilder(launcher, "start", "--port=0", "--zones=1");
+    // A Container stops the child of the process that it has started.
+    ProcessBuilder start = new ProcessBuilder("timeout", "--foreground", "600", launcher, "start", "--port=0", "--zones=1");
     start.directory(directory.toFile()).environment().put(OPTIONS, REQUIRE_CACHE);
     try (Container server = Container.start(start);
         Places places = new Places(server.endpoint())) {
