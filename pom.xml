@@ -161,13 +161,6 @@
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.16.0</version>
-        <configuration>
-          <showWarnings>true</showWarnings>
-          <compilerArgs>
-            <arg>-Xlint:all,-processing,-classfile,-requires-automatic</arg>
-            <arg>-Werror</arg>
-          </compilerArgs>
-        </configuration>
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
@@ -197,7 +190,7 @@
   </build>
 
   <profiles>
-    <!-- `make check`: the formatter, Error Prone and NullAway. -->
+    <!-- `make check`: the formatter, compiler warnings, Error Prone and NullAway. -->
     <profile>
       <id>check</id>
       <build>
@@ -205,7 +198,10 @@
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <compilerArgs combine.children="append">
+              <showWarnings>true</showWarnings>
+              <compilerArgs>
+                <arg>-Xlint:all,-processing,-classfile,-requires-automatic</arg>
+                <arg>-Werror</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -Xep:MissingSummary:OFF -Xep:InvalidBlockTag:OFF -Xep:InvalidParam:OFF -Xep:EscapedEntity:OFF -Xep:UnescapedEntity:OFF -Xep:NotJavadoc:OFF -Xep:ThreadPriorityCheck:OFF -Xep:StatementSwitchToExpressionSwitch:OFF</arg>

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -20,10 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class ArchitectureTest {
   private static final Path SOURCES = Path.of("src", "main", "java");
   private static final Path COMPILED = Path.of("target", "classes");
-  private static final JavaClasses CLASSES =
-      new ClassFileImporter()
-          .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-          .importPackages("dev.evenkeel");
+  private static final JavaClasses CLASSES = new ClassFileImporter().importPath(COMPILED);
   private static final HouseRules HOUSE = new HouseRules("dev.evenkeel", CLASSES);
 
   @Test

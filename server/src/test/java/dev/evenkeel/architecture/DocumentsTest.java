@@ -64,12 +64,13 @@ class DocumentsTest {
     return tests;
   }
 
-  @ParameterizedTest
-  @MethodSource("pages")
-  void referencedTestsExist(Path page) throws IOException {
-    assertThat(tests())
-        .containsAll(
-            TEST.matcher(Files.readString(page)).results().map(test -> test.group(1)).toList());
+  @Test
+  void referencedTestsExist() throws IOException {
+    Set<String> tests = tests();
+    assertThat(pages())
+        .allSatisfy(page ->
+            assertThat(TEST.matcher(Files.readString(page)).results().map(test -> test.group(1)))
+                .allMatch(tests::contains));
   }
 
   @ParameterizedTest

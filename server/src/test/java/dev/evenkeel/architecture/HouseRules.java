@@ -151,7 +151,8 @@ record HouseRules(String root, JavaClasses classes) {
   }
 
   private static boolean within(String parent, String name) {
-    return name.equals(parent) || name.startsWith(parent + ".");
+    return name.startsWith(parent)
+        && (name.length() == parent.length() || name.charAt(parent.length()) == '.');
   }
 
   private static String brief(Dependency dependency) {

@@ -3,11 +3,11 @@ package dev.evenkeel.simulation.campaign;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// Runs the point-in-time recovery scenario with fixed seeds.
+/// Runs the point-in-time recovery scenario under a light load. `make simulate` runs the full one.
 @ExtendWith(Silence.class)
 class PointInTimeTest {
   @Test
   void transactionIsRestoredAtomically() {
-    RecoveryScenario.run(1);
+    RecoveryScenario.runLight(1);
   }
 }

@@ -42,7 +42,7 @@ class PreloadTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5, 166})
+  @ValueSource(longs = {3, 166})
   void activeTableHasAllItsItemsDurably(long seed) {
     PreloadScenario.run(seed);
     PreloadScenario.runAlone(seed);

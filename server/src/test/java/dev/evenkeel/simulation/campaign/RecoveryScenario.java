@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 final class RecoveryScenario {
   private static final List<String> TABLES = List.of("left", "right");
   private static final int KEYS = 8;
-  private static final long PAUSE_NANOS = RegionCalls.SECOND / 50;
+  private static final long BUSY_PAUSE_NANOS = RegionCalls.SECOND / 50;
 
   /// The maximum offset between the nodes' clocks.
   private static final long CLOCK_OFFSET_NANOS_MAX = 2 * RegionCalls.SECOND;
@@ -51,8 +51,15 @@ final class RecoveryScenario {
   /// Whether writers pause once their last write has been acknowledged.
   private boolean pauses;
 
+  /// The pause between a writer's transactions.
+  private final long pauseNanos;
+
   /// A point in time, with the range of values that each key may have had then.
   private record Moment(long time, List<Integer> min, List<Integer> max) {}
+
+  private RecoveryScenario(long pauseNanos) {
+    this.pauseNanos = pauseNanos;
+  }
 
   /// Atomically writes the key's next number to both tables.
   private void write(RegionCalls region, int key) {
@@ -60,7 +67,7 @@ final class RecoveryScenario {
       return;
     }
     if (pauses && acknowledged[key] == sent[key]) {
-      region.simulator().after(PAUSE_NANOS, "write", () -> write(region, key));
+      region.simulator().after(pauseNanos, "write", () -> write(region, key));
       return;
     }
     int number = ++sent[key];
@@ -80,7 +87,7 @@ final class RecoveryScenario {
                 acknowledged[key] = number;
                 acknowledgedMillis = Math.max(acknowledgedMillis, region.millis());
               }
-              region.simulator().after(PAUSE_NANOS, "write", () -> write(region, key));
+              region.simulator().after(pauseNanos, "write", () -> write(region, key));
             });
   }
 
@@ -134,12 +141,17 @@ final class RecoveryScenario {
   /// @throws AssertionError if a restored table has contents that it could not have had at that
   ///   time
   static void run(long seed) {
-    new RecoveryScenario().play(seed);
+    new RecoveryScenario(BUSY_PAUSE_NANOS).play(seed);
+  }
+
+  /// Like [#run], with about a tenth of the transactions.
+  static void runLight(long seed) {
+    new RecoveryScenario(RegionCalls.SECOND / 3).play(seed);
   }
 
   /// Loses all nodes mid-run and restores the tables from the archive into a new region.
   static void runLost(long seed) {
-    new RecoveryScenario().lose(seed);
+    new RecoveryScenario(BUSY_PAUSE_NANOS).lose(seed);
   }
 
   private void lose(long seed) {

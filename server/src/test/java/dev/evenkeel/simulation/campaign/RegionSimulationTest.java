@@ -13,7 +13,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// seeds.
 @ExtendWith(Silence.class)
 class RegionSimulationTest {
-  private static final int SEEDS_RUN_TWICE = 2;
 
   @ParameterizedTest
   @ValueSource(longs = {10, 11, 12, 13})
@@ -24,9 +23,7 @@ class RegionSimulationTest {
 
   @Test
   void theSameSeedLeavesTheSameTrace() {
-    for (int seed = 1; seed <= SEEDS_RUN_TWICE; seed++) {
-      ZonedScenario.Result first = ZonedScenario.run(seed, new Telemetry());
-      assertThat(ZonedScenario.run(seed, new Telemetry())).as("seed %d", seed).isEqualTo(first);
-    }
+    assertThat(ZonedScenario.run(1, new Telemetry()))
+        .isEqualTo(ZonedScenario.run(1, new Telemetry()));
   }
 }

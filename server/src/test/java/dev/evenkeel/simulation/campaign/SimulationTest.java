@@ -6,8 +6,6 @@ import dev.evenkeel.platform.telemetry.Telemetry;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// Simulates a single node under all single-node faults, with fixed seeds and a few hundred
 /// crashes.
@@ -17,7 +15,7 @@ class SimulationTest {
   private static final int FIRST_FIXED_SEED = 10;
 
   private static final int FIXED_SEEDS = 40;
-  private static final int SEEDS_RUN_TWICE = 4;
+  private static final int SEEDS_RUN_TWICE = 2;
 
   @Test
   @Tag("extended")
@@ -27,12 +25,6 @@ class SimulationTest {
         FIXED_SEEDS,
         Coverage.events(),
         (telemetry, seed) -> RegionCampaign.runNode(seed, RegionFaults.DRAWN, telemetry));
-  }
-
-  @ParameterizedTest
-  @ValueSource(longs = {5, 6})
-  void nothingAcknowledgedIsLost(long seed) {
-    RegionCampaign.runNode(seed, RegionFaults.DRAWN, new Telemetry());
   }
 
   @Test

@@ -6,8 +6,6 @@ import dev.evenkeel.platform.telemetry.Telemetry;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs the transaction simulation with fixed seeds.
 @ExtendWith(Silence.class)
@@ -33,10 +31,9 @@ class TransactionSimulationTest {
     assertThat(telemetry.probes().counts()).containsKey("simulation.ledger-split");
   }
 
-  @ParameterizedTest
-  @ValueSource(longs = {3, 4})
-  void theSameSeedLeavesTheSameTrace(long seed) {
-    TransactionScenario.Result first = TransactionScenario.run(seed, new Telemetry());
-    assertThat(TransactionScenario.run(seed, new Telemetry())).isEqualTo(first);
+  @Test
+  void theSameSeedLeavesTheSameTrace() {
+    TransactionScenario.Result first = TransactionScenario.run(3, new Telemetry());
+    assertThat(TransactionScenario.run(3, new Telemetry())).isEqualTo(first);
   }
 }

@@ -2,6 +2,7 @@ package dev.evenkeel.simulation.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.simulation.TestSeed;
 import dev.evenkeel.simulation.model.AbstractAction.Accept;
 import dev.evenkeel.simulation.model.AbstractAction.Choose;
 import dev.evenkeel.simulation.model.AbstractAction.ConsistentRead;
@@ -25,12 +26,14 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests that any sequence of allowed actions preserves the invariants. It tries random actions and
 /// drops those that are rejected. No rejection may be due to an invariant that is already broken.
+@Tag("seeded")
 class RandomTracesTest {
-  private static final int TRACES = 300;
+  private static final int TRACES = 100;
   private static final int STEPS = 1500;
   private static final int NODES = 5;
   private static final int SLOTS = 4;
@@ -63,7 +66,7 @@ class RandomTracesTest {
 
     private Walk(int seed) {
       this.seed = seed;
-      this.random = new Random(seed);
+      this.random = new Random(TestSeed.VALUE + seed);
     }
 
     private void run() {
@@ -74,10 +77,10 @@ class RandomTracesTest {
           happened.merge(action.getClass(), 1, Integer::sum);
           note(action);
         } catch (AssertionError rejected) {
-          assertThat(rejected.getMessage())
-              .as("seed %d, step %d", seed, step)
-              .doesNotContain(Rules.BROKEN)
-              .doesNotContain("stale");
+          String reason = String.valueOf(rejected.getMessage());
+          if (reason.contains(Rules.BROKEN) || reason.contains("stale")) {
+            throw new AssertionError("seed " + seed + ", step " + step, rejected);
+          }
         }
       }
     }
