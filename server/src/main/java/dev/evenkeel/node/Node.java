@@ -165,12 +165,8 @@ final class Node implements Launcher.Running {
     AutoCloseable flushLog = Logs::flush;
     lifecycle.add(flushLog);
     boolean isNew = DataDirectory.isNew(settings.dataDirectory());
-    @Nullable DataDirectory locked =
-        settings.usesDisk() ? lifecycle.add(DataDirectory.open(settings.dataDirectory())) : null;
+    @Nullable DataDirectory locked = settings.usesDisk() ? lockDirectory() : null;
     Path directory = locked == null ? settings.dataDirectory().toAbsolutePath() : locked.path();
-    if (locked != null) {
-      new CloneGuard(locked).check(settings);
-    }
     @Nullable PendingRestore pending = locked == null ? null : PendingRestore.read(locked);
     MemberSettings member = settings.member();
     AccessRules access = AccessRules.check(settings, bind.getAddress(), keyDirectory(directory));
@@ -218,16 +214,7 @@ final class Node implements Launcher.Running {
     }
     NodeState state = startHealthMonitor(database, topology, environment, runner);
     tuneProcess(database, runner);
-    Clock time = agreedTime(opened);
-    Backend started =
-        new Backend(
-            diagnostics.addTo(database.dispatcher(), database.iam().authorizer(), state::status),
-            access.gate(accessKeys, database, time),
-            telemetry,
-            state,
-            time,
-            environment.tasks()::registerEventLoop,
-            new PeerGate(database.globalTables(), time, neighbours));
+    Backend started = newBackend(database, opened, diagnostics, access, state);
     boolean warmsUp = member != null && database.monitoring().needsWarmUp();
     database.nodes().peers().setWarmingUp(warmsUp);
     begunRestore = pending == null ? null : pending.complete(this::restore);
@@ -238,6 +225,43 @@ final class Node implements Launcher.Running {
     database.announceServing();
     watch.started();
     keyTasks.start(runner, archivedKeys);
+    finishStart(database, opened, runner, objects, warmsUp);
+  }
+
+  private DataDirectory lockDirectory() throws CommandException {
+    DataDirectory locked = lifecycle.add(DataDirectory.open(settings.dataDirectory()));
+    new CloneGuard(locked).check(settings);
+    return locked;
+  }
+
+  private Backend newBackend(
+      Database database,
+      Topology.Opened opened,
+      Diagnostics diagnostics,
+      AccessRules access,
+      NodeState state) {
+    Clock time = agreedTime(opened);
+    return new Backend(
+        diagnostics.addTo(database.dispatcher(), database.iam().authorizer(), state::status),
+        access.gate(Objects.requireNonNull(keys), database, time),
+        telemetry,
+        state,
+        time,
+        opened.environment().tasks()::registerEventLoop,
+        new PeerGate(database.globalTables(), time, neighbours));
+  }
+
+  /// Starts the tasks that need a serving node, and registers the first steps of its shutdown.
+  private void finishStart(
+      Database database,
+      Topology.Opened opened,
+      TaskRunner runner,
+      @Nullable ObjectStore objects,
+      boolean warmsUp)
+      throws IOException {
+    RealEnvironment environment = opened.environment();
+    AccessKeys accessKeys = Objects.requireNonNull(keys);
+    Clock time = agreedTime(opened);
     MonitoringWiring monitoring = startMonitoring(database, environment, runner);
     if (objects instanceof S3ObjectStore bucket) {
       environment.tasks().fork("archive-check", () -> ArchiveWiring.probe(bucket, environment));

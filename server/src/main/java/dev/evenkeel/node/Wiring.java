@@ -165,16 +165,7 @@ final class Wiring {
     this.refresher = new CatalogueRefresher(environment, catalogue);
     this.scrubs = new ScrubStore(system, catalogue);
     this.identities = new IamStore(system, catalogue.iam(), refresher, startupState.version());
-    Clock time = nodes.peers().agreedTime();
-    Authorizer authorizer =
-        new Authorizer(
-            catalogue,
-            arns,
-            time,
-            new AuditLog(environment, options.iam().audit()),
-            () -> options.iam().home().get().map(Iam::authorizer));
-    this.iam =
-        new Iam(environment, time, options.iam(), identities, authorizer, Wiring::unexpected);
+    this.iam = newIam();
     this.transfers = new TransferStore(system, options.retention().tokens());
     this.archiving =
         options.archive() == null
@@ -203,80 +194,56 @@ final class Wiring {
                 isMultiProcess,
                 archiving == null ? null : archiving::awaitEnd,
                 testing::holdsCreation));
-    this.triggers =
-        new Triggers(
-            new TriggerContext(
-                environment,
-                options.telemetry(),
-                new TriggerMeters(options.telemetry()),
-                options.triggers(),
-                region,
+    this.triggers = newTriggers();
+  }
+
+  private Iam newIam() {
+    Clock time = nodes.peers().agreedTime();
+    Authorizer authorizer =
+        new Authorizer(
+            catalogue,
+            arns,
+            time,
+            new AuditLog(environment, options.iam().audit()),
+            () -> options.iam().home().get().map(Iam::authorizer));
+    return new Iam(environment, time, options.iam(), identities, authorizer, Wiring::unexpected);
+  }
+
+  private Triggers newTriggers() {
+    return new Triggers(
+        new TriggerContext(
+            environment,
+            options.telemetry(),
+            new TriggerMeters(options.telemetry()),
+            options.triggers(),
+            region,
+            router,
+            system,
+            startupState.history(),
+            new StreamReader(
+                catalogue,
+                autoadmin.deleted(),
                 router,
-                system,
-                startupState.history(),
-                new StreamReader(
-                    catalogue,
-                    autoadmin.deleted(),
-                    router,
-                    environment.clock(),
-                    options.retention().streams()),
-                arns,
-                archiving == null ? Bucket.Resolver.NONE : archiving.buckets()));
+                environment.clock(),
+                options.retention().streams()),
+            arns,
+            archiving == null ? Bucket.Resolver.NONE : archiving.buckets()));
   }
 
   Database start() {
-    TransactionService transactions =
-        TransactionService.of(
-            environment,
-            options.telemetry(),
-            () -> nodes.stream().flatMap(node -> node.needingMaintenance().stream()),
-            router,
-            catalogue::ledger,
-            refresher::isGroup);
-    transactions.start(runner);
+    TransactionService transactions = startTransactions();
     NodeRegistry nodeRegistry = followRegion();
     Upgrades upgrades = followVersion(nodeRegistry);
     PolicyWarnings.of(catalogue).forEach(each -> LOGGER.log(System.Logger.Level.WARNING, each));
-    Propagator propagator =
-        new Propagator(
-            environment,
-            scheduler,
-            nodes,
-            router,
-            catalogue,
-            startupState.version(),
-            IndexOptions.DEFAULT.within(options.log().batchBytesMax()),
-            options.telemetry());
+    Propagator propagator = newPropagator();
     IndexReadBarrier readBarrier =
         new IndexReadBarrier(nodes, propagator, environment.tasks(), options.indexWait());
     startPartitionTasks(propagator, nodeRegistry);
     TableAdmission admission =
         new AdmissionWiring(environment, nodes, catalogue)
             .start(runner, startupState.enforces(), options.telemetry());
-    TableService tables =
-        new TableService(
-            environment,
-            new TableResolver(catalogue, arns, options.tablesMax()),
-            replicas,
-            testing.around(
-                TableWaiter.of(
-                    environment.tasks(),
-                    catalogue,
-                    isMultiProcess ? refresher::latestPosition : () -> {})),
-            options.partitions());
-    GlobalWiring global =
-        new GlobalWiring(
-            options,
-            scheduler,
-            tables,
-            startupState,
-            system,
-            refresher,
-            router,
-            nodes.peers().time(),
-            autoadmin.scalingStore(),
-            admission);
-    global.start(nodes, runner, lifecycle);
+    TableService tables = newTableService();
+    GlobalWiring global = startGlobalTables(tables, admission);
     ScrubStatus scrub =
         new ScrubStatus(
             scrubs,
@@ -285,23 +252,7 @@ final class Wiring {
             zones,
             nodes.peers().time(),
             options.scrub().interval());
-    RegionFleet fleet =
-        new RegionFleet(
-            environment,
-            region,
-            router,
-            replicas,
-            system,
-            nodeRegistry,
-            autoadmin,
-            List.of(
-                autoadmin.jobs(),
-                new RestoreJobs(catalogue),
-                autoadmin.splits(),
-                autoadmin.backups(),
-                transfers,
-                scrub),
-            archiving == null ? null : archiving.restorer(autoadmin, arns, identities, triggers));
+    RegionFleet fleet = newFleet(nodeRegistry, scrub);
     ItemService items =
         new ItemService(
             catalogue,
@@ -343,6 +294,80 @@ final class Wiring {
         monitoring,
         iam,
         global.tables());
+  }
+
+  private TransactionService startTransactions() {
+    TransactionService transactions =
+        TransactionService.of(
+            environment,
+            options.telemetry(),
+            () -> nodes.stream().flatMap(node -> node.needingMaintenance().stream()),
+            router,
+            catalogue::ledger,
+            refresher::isGroup);
+    transactions.start(runner);
+    return transactions;
+  }
+
+  private Propagator newPropagator() {
+    return new Propagator(
+        environment,
+        scheduler,
+        nodes,
+        router,
+        catalogue,
+        startupState.version(),
+        IndexOptions.DEFAULT.within(options.log().batchBytesMax()),
+        options.telemetry());
+  }
+
+  private TableService newTableService() {
+    return new TableService(
+        environment,
+        new TableResolver(catalogue, arns, options.tablesMax()),
+        replicas,
+        testing.around(
+            TableWaiter.of(
+                environment.tasks(),
+                catalogue,
+                isMultiProcess ? refresher::latestPosition : () -> {})),
+        options.partitions());
+  }
+
+  private GlobalWiring startGlobalTables(TableService tables, TableAdmission admission) {
+    GlobalWiring global =
+        new GlobalWiring(
+            options,
+            scheduler,
+            tables,
+            startupState,
+            system,
+            refresher,
+            router,
+            nodes.peers().time(),
+            autoadmin.scalingStore(),
+            admission);
+    global.start(nodes, runner, lifecycle);
+    return global;
+  }
+
+  private RegionFleet newFleet(NodeRegistry nodeRegistry, ScrubStatus scrub) {
+    return new RegionFleet(
+        environment,
+        region,
+        router,
+        replicas,
+        system,
+        nodeRegistry,
+        autoadmin,
+        List.of(
+            autoadmin.jobs(),
+            new RestoreJobs(catalogue),
+            autoadmin.splits(),
+            autoadmin.backups(),
+            transfers,
+            scrub),
+        archiving == null ? null : archiving.restorer(autoadmin, arns, identities, triggers));
   }
 
   /// Starts tracking catalogue changes made by other processes and the region's node list.

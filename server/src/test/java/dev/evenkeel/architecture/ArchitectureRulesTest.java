@@ -91,4 +91,17 @@ class ArchitectureRulesTest {
     assertThat(sources.tooLong()).containsExactly("Long.java: 801");
     assertThat(sources.unfinished()).containsExactly("Unfinished.java");
   }
+
+  @Test
+  void detectsLongMethodUnlessItIsTheSwitchOfACodec(@TempDir Path directory) throws IOException {
+    String source = "class A {\n  static class B {\n    B(\n        int a) {\n%s    }\n  }\n}\n";
+    String call = "      run();\n";
+    String choice = "      switch (a) {}\n";
+    Files.writeString(directory.resolve("Fits.java"), source.formatted(call.repeat(67)));
+    Files.writeString(directory.resolve("Long.java"), source.formatted(choice.repeat(68)));
+    Files.writeString(directory.resolve("LongCodec.java"), source.formatted(call.repeat(68)));
+    Files.writeString(directory.resolve("SwitchCodec.java"), source.formatted(choice.repeat(68)));
+    assertThat(new SourceRules(directory).longMethods())
+        .containsExactly("Long.java:3: 71", "LongCodec.java:3: 71");
+  }
 }

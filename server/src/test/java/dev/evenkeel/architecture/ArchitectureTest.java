@@ -74,6 +74,7 @@ class ArchitectureTest {
   void sourceFilesAreShortAndFinished() {
     SourceRules sources = new SourceRules(SOURCES);
     assertThat(sources.tooLong()).isEmpty();
+    assertThat(sources.longMethods()).isEmpty();
     assertThat(sources.unfinished()).isEmpty();
   }
 }

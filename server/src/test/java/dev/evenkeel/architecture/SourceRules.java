@@ -5,7 +5,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -15,11 +17,43 @@ import java.util.stream.Stream;
 /// @param directory the directory to search for `.java` files
 record SourceRules(Path directory) {
   private static final int LINES_MAX = 800;
+  private static final int METHOD_LINES_MAX = 70;
+  private static final Pattern TYPE =
+      Pattern.compile(" *([a-z-]+ )*(class|record|enum|@?interface) .*");
   private static final Pattern UNFINISHED = Pattern.compile("\\b(TODO|FIXME|XXX)\\b");
 
   /// Returns the files that exceed the line limit.
   List<String> tooLong() {
     return violations((file, lines) -> lines.size() > LINES_MAX ? file + ": " + lines.size() : "");
+  }
+
+  /// Returns the methods and constructors that exceed their line limit, except for the switches of
+  /// codecs. The formatter aligns each closing brace with the first line of its declaration.
+  List<String> longMethods() {
+    return violations(SourceRules::longMethods);
+  }
+
+  private static String longMethods(String file, List<String> lines) {
+    List<String> found = new ArrayList<>();
+    Map<Integer, Integer> lastLineByIndent = new HashMap<>();
+    for (int end = 0; end < lines.size(); end++) {
+      String text = lines.get(end).stripLeading();
+      Integer start = lastLineByIndent.put(lines.get(end).length() - text.length(), end);
+      if (start != null
+          && text.equals("}")
+          && lines.get(end).startsWith(" ")
+          && isTooLong(file, lines.subList(start, end + 1))) {
+        found.add(file + ":" + (start + 1) + ": " + (end + 1 - start));
+      }
+    }
+    return String.join(", ", found);
+  }
+
+  private static boolean isTooLong(String file, List<String> block) {
+    return block.size() > METHOD_LINES_MAX
+        && !TYPE.matcher(block.getFirst()).matches()
+        && !(file.endsWith("Codec.java")
+            && block.stream().anyMatch(line -> line.contains("switch (")));
   }
 
   /// Returns the files that contain markers for unfinished work.

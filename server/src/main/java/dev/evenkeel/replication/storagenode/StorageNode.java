@@ -108,38 +108,7 @@ public final class StorageNode implements AutoCloseable {
       StorageOptions storage) {}
 
   private StorageNode(Setup setup, Log log) {
-    Support support =
-        new Support(
-            setup.storage.protocol(),
-            setup.file.startCount(),
-            setup.file.awaitsEarlierSupport(),
-            setup.environment.clock().monotonicNanos());
-    this.context =
-        new ReplicaContext(
-            setup.environment,
-            setup.store,
-            PagePools.of(setup.environment.tasks()),
-            log,
-            setup.messenger,
-            support,
-            new ClockOffsets(setup.environment.clock()),
-            setup.storage.protocol(),
-            setup.telemetry.probes(),
-            setup.telemetry.bugs(),
-            setup.telemetry.counter(
-                "store.tombstones.skipped", "Deleted entries that queries and scans stepped over."),
-            new ReplicaJobs(setup.environment, setup.storage.copiedPerSecond()),
-            new ReplicaVectors(setup.store),
-            setup.storage.backlog().isEnabled(),
-            new NodeLimits(setup.environment.clock()::monotonicNanos, this::pressure),
-            new DiskReserve(
-                setup.environment,
-                log,
-                setup.store,
-                support,
-                setup.messenger.self(),
-                setup.log.reserveBytes()),
-            new NodeReplicaHost(this, conditions, changes));
+    this.context = newContext(setup, log);
     setup.telemetry.gauge(
         "clock.ahead.seconds",
         "How far this node's wall clock is ahead of the median of all nodes.",
@@ -167,56 +136,11 @@ public final class StorageNode implements AutoCloseable {
     this.splitChildOpener = new SplitChildOpener(context, this::register);
     this.replicaLifecycle =
         new ReplicaLifecycle(
-            context,
-            replicas,
-            splitChildOpener,
-            dropped,
-            new ReplicaLifecycle.Callbacks() {
-              @Override
-              public void onOpened(StorageReplica replica) {
-                register(replica);
-              }
-
-              @Override
-              public void onDropped(long group) {
-                conditions.onDropped(group);
-                changes.incrementAndGet();
-              }
-
-              @Override
-              public void checkpoint() {
-                checkpointer.request();
-              }
-
-              @Override
-              public boolean flush() {
-                return checkpointer.flushUnlessClosed();
-              }
-            });
+            context, replicas, splitChildOpener, dropped, new LifecycleCallbacks());
     this.splitParentCopier = new SplitParentCopier(context, replicaLifecycle);
     this.replicaRemover = new ReplicaRemover(this, context);
     this.healer =
-        new Healer(
-            context,
-            replicas.view(),
-            setup.zones,
-            setup.storage,
-            new Healer.Delegate() {
-              @Override
-              public void checkpoint() {
-                checkpointer.request();
-              }
-
-              @Override
-              public void removeNonMembers(List<StorageReplica> all) {
-                replicaRemover.poll(all);
-              }
-
-              @Override
-              public void copy(StorageReplica parent, long to) {
-                splitParentCopier.offer(parent, to);
-              }
-            });
+        new Healer(context, replicas.view(), setup.zones, setup.storage, new HealerDelegate());
     this.peers = new Peers(context, healer, reporter);
     this.routeService =
         new RouteService(
@@ -238,6 +162,80 @@ public final class StorageNode implements AutoCloseable {
             routeService.routePublisher(),
             new SpaceReclaimer(context, checkpointer, setup.storage.retention()));
     this.dispatcher = new MessageDispatcher(new ReplicaHandler(this, context));
+  }
+
+  private ReplicaContext newContext(Setup setup, Log log) {
+    Support support =
+        new Support(
+            setup.storage.protocol(),
+            setup.file.startCount(),
+            setup.file.awaitsEarlierSupport(),
+            setup.environment.clock().monotonicNanos());
+    return new ReplicaContext(
+        setup.environment,
+        setup.store,
+        PagePools.of(setup.environment.tasks()),
+        log,
+        setup.messenger,
+        support,
+        new ClockOffsets(setup.environment.clock()),
+        setup.storage.protocol(),
+        setup.telemetry.probes(),
+        setup.telemetry.bugs(),
+        setup.telemetry.counter(
+            "store.tombstones.skipped", "Deleted entries that queries and scans stepped over."),
+        new ReplicaJobs(setup.environment, setup.storage.copiedPerSecond()),
+        new ReplicaVectors(setup.store),
+        setup.storage.backlog().isEnabled(),
+        new NodeLimits(setup.environment.clock()::monotonicNanos, this::pressure),
+        new DiskReserve(
+            setup.environment,
+            log,
+            setup.store,
+            support,
+            setup.messenger.self(),
+            setup.log.reserveBytes()),
+        new NodeReplicaHost(this, conditions, changes));
+  }
+
+  private final class LifecycleCallbacks implements ReplicaLifecycle.Callbacks {
+    @Override
+    public void onOpened(StorageReplica replica) {
+      register(replica);
+    }
+
+    @Override
+    public void onDropped(long group) {
+      conditions.onDropped(group);
+      changes.incrementAndGet();
+    }
+
+    @Override
+    public void checkpoint() {
+      checkpointer.request();
+    }
+
+    @Override
+    public boolean flush() {
+      return checkpointer.flushUnlessClosed();
+    }
+  }
+
+  private final class HealerDelegate implements Healer.Delegate {
+    @Override
+    public void checkpoint() {
+      checkpointer.request();
+    }
+
+    @Override
+    public void removeNonMembers(List<StorageReplica> all) {
+      replicaRemover.poll(all);
+    }
+
+    @Override
+    public void copy(StorageReplica parent, long to) {
+      splitParentCopier.offer(parent, to);
+    }
   }
 
   /// Opens the log, replays it into the store, and reopens and starts the node's replicas.

@@ -146,17 +146,8 @@ final class UpdateTable implements Operation.Blocking {
     StreamRules stream = StreamRules.ofUpdate(request, STREAM);
     boolean usesKmsKey = EncryptionRules.requestsKmsKey(request, ENCRYPTION, tables.arns());
     parts.checkCombination();
-    if (request.has(REPLICA_UPDATES)) {
-      return json.respond(
-          "TableDescription",
-          replicas.update(
-              request.need(TABLE_NAME),
-              ReplicaUpdate.only(request.need(REPLICA_UPDATES), tables.arns().region())));
-    }
-    if (request.has(DISASSOCIATION_PROTECTION)) {
-      return json.respond(
-          "TableDescription",
-          replicas.protect(request.need(TABLE_NAME), request.need(DISASSOCIATION_PROTECTION)));
+    if (request.has(REPLICA_UPDATES) || request.has(DISASSOCIATION_PROTECTION)) {
+      return json.respond("TableDescription", changeReplicas(request));
     }
     capacity.checkQuota(tables.arns().region());
     long nowMillis = clock.wallMillis();
@@ -194,6 +185,14 @@ final class UpdateTable implements Operation.Blocking {
             });
     waiter.await(updated, now -> isInProgress(now, newIndex));
     return json.respond("TableDescription", updated);
+  }
+
+  private Table changeReplicas(Members request) {
+    String name = request.need(TABLE_NAME);
+    return request.has(REPLICA_UPDATES)
+        ? replicas.update(
+            name, ReplicaUpdate.only(request.need(REPLICA_UPDATES), tables.arns().region()))
+        : replicas.protect(name, request.need(DISASSOCIATION_PROTECTION));
   }
 
   private static RequestedChanges parts(

@@ -90,7 +90,7 @@ public final class AvailabilityCommand extends ClientCommand {
     return ExitCodes.OK;
   }
 
-  private void printReport(Map<String, AttributeValue> report) {
+  private void printHeading(Map<String, AttributeValue> report) {
     print(
         (table == null ? "The region" : "Table " + text(report, "table"))
             + " from "
@@ -112,6 +112,10 @@ public final class AvailabilityCommand extends ClientCommand {
           print("Only the last minutes are known until you run 'evenkeel upgrade finalize'.");
       default -> {}
     }
+  }
+
+  private void printReport(Map<String, AttributeValue> report) {
+    printHeading(report);
     List<Map<String, AttributeValue>> series = Responses.objects(report.get("series"));
     printTable(
         "",
