@@ -13,7 +13,8 @@ import java.util.Arrays;
 @SuppressWarnings("ArrayRecordComponent")
 public record Code(
     int[] words, double scale, double length, double error, double offset, boolean isZero) {
-  private static final int OVERHEAD_BYTES = 64;
+  /// The record, and the header and padding of its array.
+  private static final int OVERHEAD_BYTES = 76;
 
   /// Returns the dot product of the decoded vectors. The JIT compiler turns each loop into SIMD
   /// instructions, but not one loop that handles all four bytes. The Vector API would need a flag

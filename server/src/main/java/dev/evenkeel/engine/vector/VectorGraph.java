@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// remove one. Searches may run concurrently with each other, but not with [#addNext].
 public final class VectorGraph {
   /// The heap memory for each code's links.
-  public static final int NODE_BYTES = 400;
+  public static final int NODE_BYTES = 464;
 
   private static final int LINKS = 16;
   private static final int BUILD_BEAM_WIDTH = 100;

@@ -16,11 +16,11 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Adds up the heap that one node of a simulation uses, assuming compact object headers and
-/// compressed references. It stops at the simulator, which holds the disk and the store, and at
-/// what the nodes share. The JDK's collection packages must be open.
+/// Adds up the heap that one node of a simulation uses, assuming compressed references. It stops at
+/// the simulator, which holds the disk and the store, and at what the nodes share. The JDK's
+/// collection packages must be open.
 final class ReachableBytes {
-  private static final int HEADER_BYTES = 8;
+  private static final int HEADER_BYTES = 12;
   private static final int ALIGNMENT = 8;
   private static final List<Class<?>> SHARED =
       List.of(Class.class, ClassLoader.class, Thread.class, Telemetry.class, ObjectStore.class);
