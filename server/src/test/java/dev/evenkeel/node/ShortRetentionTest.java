@@ -3,11 +3,16 @@ package dev.evenkeel.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.evenkeel.cluster.router.Tables;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.config.SettingsFixture;
+import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.RetentionLimits;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.data.model.TableSettings;
 import dev.evenkeel.engine.wal.LogOptions;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +35,16 @@ class ShortRetentionTest {
     new KeyedNode(data, "zones=1").close();
     assertThatThrownBy(() -> new KeyedNode(data, "zones=1", SHORT, DISPOSABLE).close())
         .hasMessageContaining("belongs to region local");
+  }
+
+  @Test
+  void aFinalBackupOfAnotherRegionKeepsItsLifetime() {
+    Table table =
+        Tables.rich(2, "tab", Table.Status.ACTIVE)
+            .withSettings(each -> each.withRecovery(new TableSettings.Recovery(1, 0)));
+    Backup own = Backup.started("id", "final", table, 0, Backup.Type.SYSTEM);
+    assertThat(Duration.ofMillis(own.expiresMillis(RetentionLimits.SHORT))).hasMinutes(6);
+    assertThat(Duration.ofMillis(own.inherited().expiresMillis(RetentionLimits.SHORT))).hasDays(35);
   }
 
   @Test

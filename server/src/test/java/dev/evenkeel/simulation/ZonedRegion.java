@@ -6,6 +6,7 @@ import dev.evenkeel.control.monitor.MonitoringOptions;
 import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.model.CapacityMode;
 import dev.evenkeel.data.model.Feature;
+import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.engine.paxos.Options;
 import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.frontend.auth.AccessKeys;
@@ -333,6 +334,10 @@ public final class ZonedRegion implements FaultTarget {
   /// Sets the storage options. They take effect when a node next starts.
   public void storage(StorageOptions options) {
     storage = options;
+  }
+
+  public void retention(RetentionLimits limits) {
+    storage = storage.withRetention(limits);
   }
 
   int mapServers() {

@@ -4,6 +4,7 @@ import static dev.evenkeel.simulation.control.Calls.MILLI;
 import static dev.evenkeel.simulation.control.Calls.SECOND;
 
 import dev.evenkeel.data.model.Feature;
+import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.guarantees.Dataset;
 import dev.evenkeel.guarantees.Guarantee;
 import dev.evenkeel.simulation.ClientResponse;
@@ -24,9 +25,9 @@ public final class AllFeaturesScenario {
   /// @param events the probes that have fired in any region
   public record Result(long traceHash, Set<String> events) {}
 
-  private AllFeaturesScenario(Plan plan) {
+  private AllFeaturesScenario(Plan plan, RetentionLimits retention) {
     this.plan = plan;
-    this.all = new Deployment(plan.seed());
+    this.all = new Deployment(plan.seed(), retention);
   }
 
   public static Result run(long seed) {
@@ -35,7 +36,11 @@ public final class AllFeaturesScenario {
 
   /// @throws AssertionError if a check fails; the message lists the operator's steps
   public static Result run(Plan plan) {
-    AllFeaturesScenario scenario = new AllFeaturesScenario(plan);
+    return run(plan, RetentionLimits.DEFAULT);
+  }
+
+  public static Result run(Plan plan, RetentionLimits retention) {
+    AllFeaturesScenario scenario = new AllFeaturesScenario(plan, retention);
     Deployment all = scenario.all;
     try {
       scenario.start();

@@ -93,6 +93,7 @@ final class Cluster {
     this.resources = new Resources(this);
     this.triggers = new CheckedTriggers(this);
     region.clockError(deployment.advancedMicros());
+    region.retention(deployment.retention);
     region.archiveAll(bucket.link);
     region.archiveOptions(
         archiveOptions(Duration.ofMillis(deployment.any(List.of(500, 500, 3_000)))));

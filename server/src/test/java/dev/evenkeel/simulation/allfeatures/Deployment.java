@@ -3,6 +3,7 @@ package dev.evenkeel.simulation.allfeatures;
 import static dev.evenkeel.simulation.control.Calls.MILLI;
 import static dev.evenkeel.simulation.control.Calls.SECOND;
 
+import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.guarantees.Dataset;
 import dev.evenkeel.guarantees.Guarantee;
 import dev.evenkeel.guarantees.Period;
@@ -25,6 +26,7 @@ final class Deployment {
   final Simulator simulator;
   final RandomGenerator random;
   final World world;
+  final RetentionLimits retention;
   final List<Cluster> clusters = new ArrayList<>();
   final Dataset global = new Dataset();
 
@@ -47,7 +49,8 @@ final class Deployment {
   private int troubles;
   private boolean hasWrongClock;
 
-  Deployment(long seed) {
+  Deployment(long seed, RetentionLimits retention) {
+    this.retention = retention;
     this.simulator = new Simulator(seed);
     this.random = simulator.stream("all features");
     this.world = new World(simulator);

@@ -3,6 +3,7 @@ package dev.evenkeel.simulation.campaign;
 import dev.evenkeel.engine.paxos.world.Campaign;
 import dev.evenkeel.engine.wal.LogRandomTest;
 import dev.evenkeel.platform.telemetry.Telemetry;
+import dev.evenkeel.simulation.SmallLimits;
 import dev.evenkeel.simulation.allfeatures.AllFeaturesScenario;
 import dev.evenkeel.simulation.allfeatures.Plan;
 import dev.evenkeel.simulation.control.ControlPlaneScenario;
@@ -97,12 +98,13 @@ public final class Simulations {
   }
 
   private static Outcome control(long seed) {
-    ControlPlaneScenario.Result result = ControlPlaneScenario.run(seed);
+    ControlPlaneScenario.Result result = ControlPlaneScenario.run(seed, SmallLimits.draw(seed));
     return new Outcome(result.traceHash(), result.operations());
   }
 
   private static Outcome features(long seed) {
-    AllFeaturesScenario.Result result = AllFeaturesScenario.run(seed);
+    AllFeaturesScenario.Result result =
+        AllFeaturesScenario.run(Plan.of(seed), SmallLimits.draw(seed));
     return new Outcome(result.traceHash(), result.events());
   }
 

@@ -3,6 +3,7 @@ package dev.evenkeel.simulation.control;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.data.model.Feature;
+import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.node.DatabaseBuilder;
 import dev.evenkeel.simulation.Canaries;
@@ -68,15 +69,20 @@ public final class ControlPlaneScenario {
     this.calls = new Calls(ZonedRegion.growing(simulator, startsWithOneNode(seed) ? 1 : 3, LOG));
   }
 
-  /// @throws AssertionError if a check fails; the message explains how to reproduce the run
+  /// @throws AssertionError if a check fails
   public static Result run(long seed) {
+    return run(seed, RetentionLimits.DEFAULT);
+  }
+
+  public static Result run(long seed, RetentionLimits retention) {
     ControlPlaneScenario scenario = new ControlPlaneScenario(seed);
+    scenario.calls.region.retention(retention);
     Simulator simulator = scenario.calls.simulator;
     try {
       scenario.run();
     } catch (AssertionError e) {
       throw new AssertionError(
-          "%s%nat %d ms; repeat with: make simulate SCENARIO=control SEED=%d"
+          "%s%nat %d ms of seed %d"
               .formatted(e.getMessage(), simulator.nowNanos() / Calls.MILLI, seed),
           e);
     }

@@ -40,7 +40,11 @@ public record ExportedTables(Calls calls) {
   }
 
   public void createRecoverable(String table) {
-    calls.create(table, "");
+    createRecoverable(table, "");
+  }
+
+  void createRecoverable(String table, String more) {
+    calls.create(table, more);
     calls.ok(
         "UpdateContinuousBackups",
         "{'TableName':'%s','PointInTimeRecoverySpecification':{'PointInTimeRecoveryEnabled':true}}"
