@@ -63,6 +63,7 @@ class ReopeningUnderLoadTest {
             "local",
             Affiliation.inMemory(),
             zones,
+            LogOptions.DEFAULT,
             StorageOptions.DEFAULT,
             memory,
             new LocalExchange<>(),

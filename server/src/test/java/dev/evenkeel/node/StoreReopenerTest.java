@@ -26,6 +26,7 @@ import dev.evenkeel.engine.rpc.RpcLimits;
 import dev.evenkeel.engine.storage.Batch;
 import dev.evenkeel.engine.storage.StoppedStoreException;
 import dev.evenkeel.engine.storage.StoreMemory;
+import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.node.directory.Quarantine;
 import dev.evenkeel.node.topology.EmbeddedNode;
 import dev.evenkeel.node.topology.StoreReopener;
@@ -89,6 +90,7 @@ public class StoreReopenerTest {
             "local",
             Affiliation.inMemory(),
             new Zones(Map.of(1, "a")),
+            LogOptions.DEFAULT,
             StorageOptions.DEFAULT,
             memory,
             exchange,

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.cluster.router.Tables;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.Expiry;
+import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,8 @@ class BackupJsonTest {
         Tables.rich(7, "tab", Table.Status.ACTIVE)
             .withDerivedState(state -> state.withExpiry(new Expiry("ttl", status)));
     JsonOut out = JsonOut.start();
-    BackupJson.description(Backup.started("id", "name", table, 1, Backup.Type.USER), out);
+    BackupJson.description(
+        Backup.started("id", "name", table, 1, Backup.Type.USER), RetentionLimits.DEFAULT, out);
     return out.toText();
   }
 }
