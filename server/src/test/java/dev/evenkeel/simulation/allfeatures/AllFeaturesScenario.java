@@ -27,7 +27,7 @@ public final class AllFeaturesScenario {
 
   private AllFeaturesScenario(Plan plan, RetentionLimits retention) {
     this.plan = plan;
-    this.all = new Deployment(plan.seed(), retention);
+    this.all = new Deployment(plan, retention);
   }
 
   public static Result run(long seed) {

@@ -27,6 +27,9 @@ final class CheckedTable {
 
   private static final long YEAR_SECONDS = 365 * 86_400;
 
+  /// An item and its entry in the local index may have 400 KB together.
+  private static final String LARGE_ATTRIBUTE = ",'large':{'S':'" + "x".repeat(200_000) + "'}";
+
   final String name;
   final ReplicaView view;
   final long since;
@@ -49,6 +52,7 @@ final class CheckedTable {
 
   private boolean isRunning;
   private boolean isIdle = true;
+  private boolean hasLargeItemsDue;
   private int transactions;
 
   CheckedTable(Cluster cluster, String name, ReplicaView view) {
@@ -120,6 +124,11 @@ final class CheckedTable {
     calls.await("the client's last request ends", () -> isIdle);
   }
 
+  /// Makes the client's next request a large one. A scan still fits in one page.
+  void writeLargeItems() {
+    hasLargeItemsDue = true;
+  }
+
   private void next() {
     all.simulator.after(all.random.nextLong(200 * MILLI), "client", this::act);
   }
@@ -127,6 +136,13 @@ final class CheckedTable {
   private void act() {
     isIdle = !isRunning;
     if (isIdle) {
+      return;
+    }
+    if (hasLargeItemsDue) {
+      hasLargeItemsDue = false;
+      transact(
+          put("shared0", YEAR_SECONDS, LARGE_ATTRIBUTE),
+          put("shared1", YEAR_SECONDS, LARGE_ATTRIBUTE));
       return;
     }
     if (!hasRecovery() && all.random.nextInt(20) > 0) {
@@ -140,7 +156,7 @@ final class CheckedTable {
       case 0, 1, 2 -> send("PutItem", put(key, YEAR_SECONDS));
       case 3, 4 -> send("PutItem", put(key, all.random.nextInt(-2, 2)));
       case 5 -> send("DeleteItem", delete(key));
-      case 6, 7 -> transact(put(key, YEAR_SECONDS), prefix + (number + 1) % KEYS);
+      case 6, 7 -> transact(put(key, YEAR_SECONDS), putOrDelete(prefix + (number + 1) % KEYS));
       case 8 -> changeLastingItem();
       case 9 -> search(key);
       default -> read(key);
@@ -148,21 +164,28 @@ final class CheckedTable {
   }
 
   /// A write, and its part of a request.
-  private record Change(Write write, String body) {}
+  private record Change(String action, Write write, String body) {}
 
   private Change put(String key, long lifeSeconds) {
+    return put(key, lifeSeconds, "");
+  }
+
+  /// @param more further attributes, each preceded by a comma
+  private Change put(String key, long lifeSeconds, String more) {
     String value = all.unique(cluster.name());
     long expires = cluster.seconds() + lifeSeconds;
     Write write = view.write(key, value, all.now());
     write.expireAt(expires * 1_000_000);
     return new Change(
+        "Put",
         write,
         "{'TableName':'%s','Item':{%s,'v':{'S':'%s'},'ttl':{'N':'%d'},%s}}"
-            .formatted(name, key(key), value, expires, CheckedVectors.attribute(value)));
+            .formatted(name, key(key), value, expires, CheckedVectors.attribute(value) + more));
   }
 
   private Change delete(String key) {
     return new Change(
+        "Delete",
         view.write(key, null, all.now()),
         "{'TableName':'%s','Key':{%s}}".formatted(name, key(key)));
   }
@@ -180,13 +203,15 @@ final class CheckedTable {
     }
   }
 
-  private void transact(Change first, String key) {
-    boolean deletes = all.random.nextInt(3) == 0;
-    Change second = deletes ? delete(key) : put(key, YEAR_SECONDS);
+  private Change putOrDelete(String key) {
+    return all.random.nextInt(3) == 0 ? delete(key) : put(key, YEAR_SECONDS);
+  }
+
+  private void transact(Change first, Change second) {
     send(
         "TransactWriteItems",
         "{'TransactItems':[{'Put':%s},{'%s':%s}]}"
-            .formatted(first.body, deletes ? "Delete" : "Put", second.body),
+            .formatted(first.body, second.action, second.body),
         Write.transaction(first.write, second.write));
   }
 

@@ -1,6 +1,5 @@
 package dev.evenkeel.simulation.allfeatures;
 
-import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.guarantees.Dataset;
 import dev.evenkeel.guarantees.Guarantee;
 import dev.evenkeel.guarantees.Period;
@@ -35,11 +34,6 @@ final class Cluster {
 
   /// A regional table that is rarely written, and has no point-in-time recovery.
   static final String PLAIN = "plain";
-
-  /// Small segments are reused within a run, so a replica keeps only the log that it must.
-  static final LogOptions LOG =
-      new LogOptions(
-          "log", 256 << 10, 128 << 10, 64 << 10, 1 << 20, 1 << 20, 2, Duration.ofMillis(100));
 
   final Deployment deployment;
   final ZonedRegion region;
@@ -117,7 +111,8 @@ final class Cluster {
   /// Starts an empty cluster.
   static Cluster start(
       Deployment deployment, String name, int nodes, ArchiveBucket bucket, int version) {
-    ZonedRegion region = ZonedRegion.growing(name, deployment.simulator, nodes, LOG);
+    ZonedRegion region =
+        ZonedRegion.growing(name, deployment.simulator, nodes, deployment.logOptions);
     Cluster cluster = new Cluster(deployment, region, bucket, true);
     region.partitions(1 + deployment.random.nextInt(2));
     region.nodes().forEach(node -> node.runVersion(version));

@@ -4,6 +4,7 @@ import static dev.evenkeel.simulation.control.Calls.MILLI;
 import static dev.evenkeel.simulation.control.Calls.SECOND;
 
 import dev.evenkeel.data.model.RetentionLimits;
+import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.guarantees.Dataset;
 import dev.evenkeel.guarantees.Guarantee;
 import dev.evenkeel.guarantees.Period;
@@ -12,6 +13,7 @@ import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.simulation.global.Site;
 import dev.evenkeel.simulation.global.World;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -23,6 +25,12 @@ import java.util.random.RandomGenerator;
 /// The regions of a run, their global table, and the trouble that is under way.
 final class Deployment {
 
+  /// Small segments are reused within a run, so a replica keeps only the log that it must.
+  private static final LogOptions SMALL_LOG =
+      new LogOptions(
+          "log", 256 << 10, 128 << 10, 64 << 10, 1 << 20, 1 << 20, 2, Duration.ofMillis(100));
+
+  final LogOptions logOptions;
   final Simulator simulator;
   final RandomGenerator random;
   final World world;
@@ -49,9 +57,10 @@ final class Deployment {
   private int troubles;
   private boolean hasWrongClock;
 
-  Deployment(long seed, RetentionLimits retention) {
+  Deployment(Plan plan, RetentionLimits retention) {
     this.retention = retention;
-    this.simulator = new Simulator(seed);
+    this.logOptions = plan.has(Trouble.LARGE_ITEMS) ? World.LOG : SMALL_LOG;
+    this.simulator = new Simulator(plan.seed());
     this.random = simulator.stream("all features");
     this.world = new World(simulator);
   }

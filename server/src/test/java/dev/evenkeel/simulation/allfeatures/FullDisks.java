@@ -17,13 +17,14 @@ final class FullDisks {
     calls.create(table, "");
     calls.ok("PutItem", put.formatted(table, "old"));
 
+    long freeBytes = 7 * cluster.deployment.logOptions.reserveBytes() / 2;
     List<ZonedNode> nodes = cluster.storageNodes();
     calls.until(
         "PutItem",
         put.formatted(table, "new"),
         response -> {
           // Freed log segments would otherwise end the outage.
-          nodes.forEach(node -> node.machine().disk().fillUpTo(7 * Cluster.LOG.reserveBytes() / 2));
+          nodes.forEach(node -> node.machine().disk().fillUpTo(freeBytes));
           return response.body().contains("are nearly full");
         });
     calls.ok("DeleteItem", "{'TableName':'%s','Key':{'p':{'S':'old'}}}".formatted(table));

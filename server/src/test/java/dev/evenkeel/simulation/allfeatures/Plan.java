@@ -46,6 +46,10 @@ public record Plan(long seed, int regions, boolean isUpgraded, List<Step> steps)
     return shuffled.subList(0, count);
   }
 
+  boolean has(Trouble trouble) {
+    return steps.stream().anyMatch(step -> step.trouble.contains(trouble));
+  }
+
   /// Returns the procedures and kinds of trouble that meet in a step, as `PROCEDURE+TROUBLE`.
   public Set<String> pairs() {
     Set<String> pairs = new HashSet<>();

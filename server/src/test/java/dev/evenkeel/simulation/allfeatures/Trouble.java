@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/// The faults, and the background events, that interrupt a procedure. Each ends by itself.
+/// The faults, and the background events, that interrupt a procedure.
 public enum Trouble {
   CLOCKS_AHEAD,
   CLOCKS_BEHIND,
@@ -30,7 +30,15 @@ public enum Trouble {
   CUT_LINK,
   LOSSY_LINKS,
   /// One node's round trips within its region approach the lease duration.
-  SLOW_LINKS;
+  SLOW_LINKS,
+  /// The links within the region have little bandwidth from now on, so waiting does not help a
+  /// protocol that cannot make progress on them.
+  NARROW_LINKS,
+  /// Each client writes a transaction of items that are close to the size limit.
+  LARGE_ITEMS;
+
+  /// A transaction of large items then takes longer to transfer than a campaign normally lasts.
+  private static final long NARROW_BYTES_PER_SECOND = 3_000_000;
 
   private static final long HOUR_MICROS = 3_600_000_000L;
 
@@ -67,6 +75,14 @@ public enum Trouble {
       case CUT_LINK -> all.cutLink(cluster);
       case LOSSY_LINKS -> toggle(all.world::setUnreliable);
       case SLOW_LINKS -> slowLinks(cluster, node, random.nextLong(300 * MILLI, SECOND));
+      case NARROW_LINKS ->
+          once(() ->
+              cluster
+                  .region
+                  .network()
+                  .everyWire(wire -> wire.fairBandwidth(NARROW_BYTES_PER_SECOND)));
+      case LARGE_ITEMS ->
+          once(() -> cluster.tables.values().forEach(CheckedTable::writeLargeItems));
     };
   }
 

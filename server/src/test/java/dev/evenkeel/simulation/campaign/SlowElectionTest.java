@@ -4,12 +4,12 @@ import static dev.evenkeel.simulation.campaign.RegionCalls.SECOND;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.StorageOptions;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
+import dev.evenkeel.simulation.global.World;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -22,16 +22,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(Silence.class)
 @Tag("extended")
 class SlowElectionTest {
-  /// Its records hold a batch of large items.
-  private static final LogOptions LOG =
-      new LogOptions("log", 4 << 20, 4 << 20, 3 << 20, 8 << 20, 4 << 20, 2, Duration.ofMillis(100));
-
   private static final long BYTES_PER_SECOND = 400_000;
   private static final int ITEMS = 5;
 
   private final RegionCalls calls =
       RegionCalls.start(
-          new ZonedRegion(new Simulator(1), 3, LOG, new Telemetry()),
+          new ZonedRegion(new Simulator(1), 3, World.LOG, new Telemetry()),
           1,
           region -> region.storage(new StorageOptions(Duration.ofMinutes(1), 100)));
   private final ZonedRegion region = calls.region();

@@ -31,7 +31,7 @@ import java.util.random.RandomGenerator;
 /// Several simulated regions, and the unreliable network between them.
 public final class World {
   /// Entries with items of the maximum size fit in this log.
-  private static final LogOptions LOG =
+  public static final LogOptions LOG =
       new LogOptions("log", 4 << 20, 4 << 20, 3 << 20, 8 << 20, 4 << 20, 2, Duration.ofMillis(100));
 
   private static final GlobalTables.Timing TIMING =
