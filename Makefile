@@ -48,7 +48,7 @@ help: ## list the targets
 build: ## compile all modules and their tests
 	$(MAVEN) test-compile
 
-test: ## run the unit, architecture, API and Java SDK tests, and two seeds of each simulation
+test: ## run the unit, architecture, API and Java SDK tests, and a short run of each simulation
 	$(MAVEN) test -Dtests.included='!extended' -Dtest.jvm.tuning='$(SHORT_RUN)' \
 	  -Djunit.jupiter.execution.timeout.default=5m
 

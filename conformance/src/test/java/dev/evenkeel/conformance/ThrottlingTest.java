@@ -77,8 +77,10 @@ class ThrottlingTest {
     }
   }
 
+  /// The first item uses most of the burst capacity.
   private static void put(DynamoDbClient ddb, int number) {
-    ddb.putItem(r -> r.tableName(TABLE).item(item("p", "k" + number)));
+    String text = "x".repeat(number == 0 ? 280_000 : 1);
+    ddb.putItem(r -> r.tableName(TABLE).item(item("p", "k" + number, "text", text)));
   }
 
   @Test
