@@ -53,13 +53,15 @@ final class Deployment {
   /// Until when trouble delays each region's archive, by the region's name.
   private final Map<String, Long> delayedUntil = new TreeMap<>();
 
+  private final boolean hasLargeItems;
   private long advancedMicros;
   private int troubles;
   private boolean hasWrongClock;
 
   Deployment(Plan plan, RetentionLimits retention) {
     this.retention = retention;
-    this.logOptions = plan.has(Trouble.LARGE_ITEMS) ? World.LOG : SMALL_LOG;
+    this.hasLargeItems = plan.has(Trouble.NARROW_LINKS);
+    this.logOptions = hasLargeItems ? World.LOG : SMALL_LOG;
     this.simulator = new Simulator(plan.seed());
     this.random = simulator.stream("all features");
     this.world = new World(simulator);
@@ -119,6 +121,12 @@ final class Deployment {
   void schedule(Trouble trouble, int region, long delayNanos, long durationNanos) {
     troubles++;
     hasUnreliableClocks |= trouble == Trouble.CLOCKS_AHEAD || trouble == Trouble.CLOCKS_BEHIND;
+    if (hasLargeItems) {
+      simulator.after(
+          Math.max(0, delayNanos - random.nextLong(SECOND)),
+          "large items",
+          () -> clusters.get(region).tables.values().forEach(CheckedTable::writeLargeItems));
+    }
     simulator.after(
         delayNanos,
         "trouble",

@@ -32,10 +32,9 @@ public enum Trouble {
   /// One node's round trips within its region approach the lease duration.
   SLOW_LINKS,
   /// The links within the region have little bandwidth from now on, so waiting does not help a
-  /// protocol that cannot make progress on them.
-  NARROW_LINKS,
-  /// Each client writes a transaction of items that are close to the size limit.
-  LARGE_ITEMS;
+  /// protocol that cannot make progress on them. In such a plan, clients write items of nearly the
+  /// maximum size just before each trouble.
+  NARROW_LINKS;
 
   /// A transaction of large items then takes longer to transfer than a campaign normally lasts.
   private static final long NARROW_BYTES_PER_SECOND = 3_000_000;
@@ -81,8 +80,6 @@ public enum Trouble {
                   .region
                   .network()
                   .everyWire(wire -> wire.fairBandwidth(NARROW_BYTES_PER_SECOND)));
-      case LARGE_ITEMS ->
-          once(() -> cluster.tables.values().forEach(CheckedTable::writeLargeItems));
     };
   }
 
