@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RegionTest {
   private static final boolean LONG = Boolean.getBoolean("chaos.long");
   private static final int ROUNDS = LONG ? 10 : 1;
-  private static final Duration CLIENT_PAUSE = Duration.ofMillis(LONG ? 10 : 150);
+  private static final Duration CLIENT_PAUSE = Duration.ofMillis(LONG ? 10 : 300);
   private static final Duration SPLIT_PAUSE = Duration.ofSeconds(20);
   private static final List<Integer> ALL = List.of(0, 1, 2);
 

@@ -13,6 +13,8 @@ final class Seed {
 
   /// Returns the command that reruns a test with this seed, for use in failure messages.
   static String repeat(Class<?> test, long seed) {
-    return "to repeat: make chaos TESTS=" + test.getSimpleName() + " SEED=" + seed;
+    String target =
+        test == UpgradeTest.class ? "upgrade-test" : "chaos TESTS=" + test.getSimpleName();
+    return "to repeat: make " + target + " SEED=" + seed;
   }
 }
