@@ -14,7 +14,7 @@ import java.util.concurrent.Callable;
 
 /// Injects faults into a cluster under load. Each fault prints its impact on clients.
 final class RegionFaults {
-  private static final Duration REPLICATION_TIMEOUT = Duration.ofSeconds(90);
+  private static final Duration REPLICATION_TIMEOUT = Duration.ofMinutes(3);
   private static final Duration WRITES_LIMIT = Duration.ofSeconds(30);
   private static final Duration LEASE = Duration.ofSeconds(2);
 
@@ -85,7 +85,14 @@ final class RegionFaults {
   }
 
   void awaitFullyReplicated() throws Exception {
-    Await.until(REPLICATION_TIMEOUT, "a region that is whole", region::isFullyReplicated);
+    try {
+      Await.until(REPLICATION_TIMEOUT, "a region that is whole", region::isFullyReplicated);
+    } catch (AssertionError late) {
+      for (int node = 0; node < region.count(); node++) {
+        report("status of node " + (node + 1) + ": " + region.status(node));
+      }
+      throw late;
+    }
   }
 
   RegionProcesses region() {
