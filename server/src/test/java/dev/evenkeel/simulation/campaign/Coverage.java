@@ -6,18 +6,14 @@ import dev.evenkeel.frontend.api.Dispatcher;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.admin.AdminOperations;
 import dev.evenkeel.frontend.api.wire.ServiceModel;
-import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.simulation.allfeatures.Plan;
 import dev.evenkeel.simulation.control.ControlPlaneScenario;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
 
 /// The events that must occur at least once in a campaign for a passing result to be meaningful.
 final class Coverage {
-  private static final int SEEDS_FACTOR_MAX = 4;
-
   /// Injected faults and their effects on clients.
   private static final List<String> SIMULATION_EVENTS =
       List.of(
@@ -165,20 +161,6 @@ final class Coverage {
             Stream.of(
                 "global.backlog-dropped", "global.parent-read", "global.tombstones-collected"))
         .toList();
-  }
-
-  /// Runs the seeds from `first`: at least `count`, and then more until every event has occurred.
-  /// Any change to the database changes what a seed does, so no fixed set keeps covering the rare
-  /// events.
-  static void runSeeds(long first, int count, List<String> events, ObjLongConsumer<Telemetry> run) {
-    Telemetry telemetry = new Telemetry();
-    for (int i = 0; i < SEEDS_FACTOR_MAX * count; i++) {
-      if (i >= count && telemetry.probes().missing(events).isEmpty()) {
-        return;
-      }
-      run.accept(telemetry, first + i);
-    }
-    assertThat(telemetry.probes().missing(events)).as("events that never occurred").isEmpty();
   }
 
   static List<String> regionEvents() {

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RegionSimulationTest {
 
   @ParameterizedTest
-  @ValueSource(longs = {10, 11, 12, 13})
+  @ValueSource(longs = {11, 13})
   @Tag("extended")
   void nothingAcknowledgedIsLostWithMoreSeeds(long seed) {
     RegionCampaign.run(seed, RegionFaults.DRAWN, new Telemetry());

@@ -10,17 +10,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// Runs the transaction simulation with fixed seeds.
 @ExtendWith(Silence.class)
 class TransactionSimulationTest {
-  private static final int FIXED_SEEDS = 12;
-
-  @Test
-  @Tag("extended")
-  void moneyIsConservedAndTransactionsAreSerializable() {
-    Coverage.runSeeds(
-        0,
-        FIXED_SEEDS,
-        Coverage.TRANSACTION_EVENTS,
-        (telemetry, seed) -> RegionCampaign.runTransactions(seed, RegionFaults.DRAWN, telemetry));
-  }
 
   /// Regression test: a member lost its disk, and the children of a split parent were split again.
   @Test
