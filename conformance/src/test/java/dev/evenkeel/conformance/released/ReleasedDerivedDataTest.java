@@ -53,7 +53,9 @@ final class ReleasedDerivedDataTest {
       AccessClient.await(
           "the trigger is disabled",
           () -> client.lambda("GET", MAPPINGS, "").get("State").equals("Disabled"));
-      client.lambda("PUT", MAPPINGS + triggers.get("UUID"), "{\"Enabled\":true}").ok();
+      assertThat(
+              client.lambda("PUT", MAPPINGS + triggers.get("UUID"), "{\"Enabled\":true}").status())
+          .isEqualTo(202);
       String point = "{'id':{'N':'500'},'at':{'L':[{'N':'500'},{'N':'1'}]}}";
       client.call("PutItem", "{'TableName':'points','Item':" + point + "}").ok();
 
