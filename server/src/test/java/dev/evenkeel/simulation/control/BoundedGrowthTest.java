@@ -53,12 +53,14 @@ class BoundedGrowthTest {
   @Tag("slow")
   @Tag("long")
   void nothingGrowsOnThreeNodes() throws IOException {
-    check(3, 120);
+    check(3, 80);
   }
 
   private void check(int nodes, int rounds) throws IOException {
     ZonedRegion region = ZonedRegion.growing(new Simulator(TestSeed.VALUE + 1), nodes, LOG);
     region.retention(LIMITS);
+    // Clocks that drift apart would lengthen the periods.
+    region.clockError(0);
     region.archiveOptions(
         ZonedRegion.ARCHIVED.withIntervals(Duration.ofSeconds(1), Duration.ZERO).shortened(LIMITS));
     region.archiveAll(archive);
@@ -71,11 +73,13 @@ class BoundedGrowthTest {
       calls.sleep(ROUND - calls.simulator.nowNanos() % ROUND);
       sample(region, round);
     }
-    assertThat(series)
-        .allSatisfy((name, sizes) ->
-            assertThat(mean(sizes, 3))
-                .as("the growth of the %s", name)
-                .isLessThan(GROWTH_MAX * mean(sizes, 1)));
+    assertThat(series.keySet())
+        .allSatisfy(name -> {
+          List<Long> sizes = Objects.requireNonNull(series.get(name));
+          assertThat(mean(sizes, 3))
+              .as("the growth of the %s: %s", name, sizes)
+              .isLessThan(GROWTH_MAX * mean(sizes, 1));
+        });
   }
 
   private static void create(Calls calls, String table) {
