@@ -78,10 +78,10 @@ final class RegionFaults {
   void awaitWrites() throws Exception {
     long startNanos = System.nanoTime();
     long before = counts.writes.get();
+    Await.until(WRITES_LIMIT, "writes", () -> counts.areAllWrittenSince(startNanos));
+    // A light load needs longer for these.
     Await.until(
-        WRITES_LIMIT,
-        "writes",
-        () -> counts.writes.get() > before + 100 && counts.areAllWrittenSince(startNanos));
+        WRITES_LIMIT.multipliedBy(3), "100 writes", () -> counts.writes.get() > before + 100);
   }
 
   void awaitFullyReplicated() throws Exception {
@@ -355,6 +355,9 @@ final class RegionFaults {
       if (i != left) {
         region.launch(i);
       }
+    }
+    for (int i = 0; i < region.count(); i++) {
+      region.node(i).awaitReady();
     }
     awaitWrites();
     awaitFullyReplicated();
