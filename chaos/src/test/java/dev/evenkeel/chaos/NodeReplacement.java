@@ -46,11 +46,14 @@ final class NodeReplacement {
         () -> !Fleet.of(connection, 4, "replicas").equals("0"));
     assertThat(connection.call("DecommissionNode", "{\"Node\":3}").isSuccess()).isFalse();
     long failed = failed(faults);
+    faults.counts().report("before the drain: %s", faults.counts());
     assertThat(connection.call("DrainNode", "{\"Node\":3}").isSuccess()).isTrue();
     // A drained node may still hold split parents, of which other nodes have made copies.
     Await.until(TIMEOUT, "the end of the drain", () -> Fleet.isDrained(connection));
     faults.awaitWrites();
-    assertThat(failed(faults)).as("requests that failed during the join").isEqualTo(failed);
+    assertThat(failed(faults))
+        .as("failed requests after the drain: %s", faults.counts())
+        .isEqualTo(failed);
     region.stopGracefully(2);
     assertThat(connection.call("DecommissionNode", "{\"Node\":3}").isSuccess()).isTrue();
     assertThat(Fleet.of(connection, 3, "state")).isEmpty();
