@@ -122,7 +122,7 @@ fuzz-parsers: ## run Jazzer on each parser for SECONDS=60, with one JVM per core
 	  -Djazzer.max_duration=$(or $(SECONDS),60)s -Dsurefire.failIfNoSpecifiedTests=false
 
 # Most chaos tests spend much of their time waiting, so two run at once. Those that limit latencies run alone.
-chaos: package ## test real processes under load with kills, network partitions, pauses and power failures; PARTITIONS=n per table; CORES=n per server; JOBS=n tests at once; LONG=1 runs until 100,000 operations are acknowledged
+chaos: package ## test real processes under load with kills, network partitions, pauses and power failures; PARTITIONS=n per table; CORES=n per server; JOBS=n tests at once; LONG=1 adds load and rounds; TESTS=A,B selects classes
 	@command -v gcc >/dev/null || echo 'not installed, so power failure tests are skipped: gcc'
 	@rm -f chaos/target/surefire-reports/*-output.txt
 	@status=0; \
