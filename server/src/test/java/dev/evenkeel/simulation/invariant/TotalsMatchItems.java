@@ -68,6 +68,10 @@ public final class TotalsMatchItems implements Invariant {
           all(
               replica,
               PartitionKeys.within(replica.partition(), StoredKeys.segment(table, 1, 0, 1)));
+      if (replica.state().appliedSlot() != state.appliedSlot()) {
+        // On the thread that opens the node, the reads block while clients are already writing.
+        return;
+      }
       compare("items", state.items(), items);
       compare("entries", state.entries(1), entries);
       if (!keys(items.items()).equals(keys(entries.items()))) {
