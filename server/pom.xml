@@ -154,6 +154,12 @@
       <version>${protobuf.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- Runs the tests that catch mutants. -->
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>

@@ -37,7 +37,6 @@ import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.replication.storagenode.StorageOptions;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +53,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests a storage node whose store has stopped accepting writes.
-public class StoreReopenerTest {
+class StoreReopenerTest {
   private static final byte[] KEY = StoredKeys.item(7, new AttributeValue.S("k"), null);
 
   @TempDir private Path directory;
@@ -66,22 +65,6 @@ public class StoreReopenerTest {
   private final LocalExchange<NodeMessage> exchange = new LocalExchange<>();
   private EmbeddedNode local;
   private StoreReopener reopener;
-
-  /// Entry point for mutation tests, called in the mutant's own classes. Returns the failure
-  /// message, or an empty string if the check passes.
-  public static String verdict(long ignored) throws Exception {
-    StoreReopenerTest test = new StoreReopenerTest();
-    test.directory = Files.createTempDirectory(Path.of("target"), "reopening");
-    test.open();
-    try {
-      test.checkElectionAfterReopen();
-      return "";
-    } catch (AssertionError e) {
-      return String.valueOf(e.getMessage());
-    } finally {
-      test.close();
-    }
-  }
 
   @BeforeEach
   void open() throws IOException {
@@ -168,10 +151,6 @@ public class StoreReopenerTest {
   /// reopened (R1).
   @Test
   void reopenedNodeRejectsOtherCandidatesForAWhile() throws Exception {
-    checkElectionAfterReopen();
-  }
-
-  private void checkElectionAfterReopen() throws Exception {
     long group = 11;
     long two = NodeIdentity.of(2, 7);
     long three = NodeIdentity.of(3, 7);

@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /// A stub that resolves every group to the same local replica.
 public record OnlyReplica(Supplier<StorageReplica> replica) implements ReplicaLocator {
@@ -30,7 +29,7 @@ public record OnlyReplica(Supplier<StorageReplica> replica) implements ReplicaLo
 
   @Override
   public List<Long> nodes(long group, boolean consistent) {
-    return List.of();
+    return List.of(1L);
   }
 
   @Override
@@ -39,8 +38,8 @@ public record OnlyReplica(Supplier<StorageReplica> replica) implements ReplicaLo
   }
 
   @Override
-  public @Nullable StorageReplica local(long node, long group) {
-    return null;
+  public StorageReplica local(long node, long group) {
+    return replica.get();
   }
 
   @Override

@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /// Checks that a page has the same contents regardless of how many partitions it spans.
-public class PageScannerTest {
+class PageScannerTest {
   private static final long TABLE = 100;
   private static final Partitioning DIVIDED = new Partitioning(TABLE, 7);
   private static final NavigableMap<byte[], BinaryItem> ITEMS = items();

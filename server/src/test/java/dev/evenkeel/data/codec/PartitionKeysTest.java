@@ -13,7 +13,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /// Checks that every stored key belongs to exactly one partition, however the table is partitioned.
-public class PartitionKeysTest {
+class PartitionKeysTest {
   private static final long TABLE = 100;
   private static final AttributeValue SORT = AttributeValue.N.of(5);
 

@@ -146,6 +146,29 @@ class AcceptorTest {
   }
 
   @Test
+  void keepsAnOlderEntryUnchosenUntilTheLeaderReplacesIt() {
+    Entry old = new Entry(2, new Ballot(1, C), command("old"));
+    Entry first = new Entry(1, old.ballot(), command("first"));
+    Subject subject = new Subject(Subject.recovered(old.ballot(), 0, first, old), false);
+    subject.receive(
+        B, new Message.Accept(new Ballot(2, B), 1, List.of(first.value()), 2, 0, 0, true));
+    assertThat(subject.chosen).extracting(Entry::value).containsExactly(first.value());
+  }
+
+  @Test
+  void acknowledgesOnlyTheEntriesThatASyncCovers() {
+    Ballot ballot = new Ballot(2, B);
+    Subject subject = new Subject(Subject.recovered(ballot, 0), false);
+    subject.receive(B, new Message.Accept(ballot, 1, List.of(command("a")), 0, 0, 0, true));
+    int synced = subject.records.size();
+    subject.receive(B, new Message.Accept(ballot, 2, List.of(command("b")), 0, 0, 0, true));
+    subject.participant.durable(synced, subject.now);
+    assertThat(subject.take(B, Message.Accepted.class))
+        .extracting(Message.Accepted::upTo)
+        .containsExactly(1L);
+  }
+
+  @Test
   void respondsOnceAfterAcceptIsDurable() {
     Subject subject = new Subject(Subject.recovered(new Ballot(2, B), 0), false);
     subject.receive(

@@ -26,6 +26,21 @@ class LeaderTest {
   }
 
   @Test
+  void sendsTheTruncationPointAsBase() {
+    Subject subject = Subject.leader();
+    propose(subject, 2);
+    subject.sync();
+    subject.receive(B, subject.accepted(2, 2));
+    subject.participant.stored(2);
+    subject.participant.truncate(2);
+    subject.receive(C, gap(subject, 0));
+    subject.participant.flush(subject.now);
+    assertThat(subject.take(C, Message.Base.class))
+        .extracting(Message.Base::slot)
+        .containsExactly(2L);
+  }
+
+  @Test
   void ignoresAcknowledgementsForOtherBallots() {
     Subject subject = Subject.leader();
     propose(subject, 1);

@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// Tests rule R9: how a split ends a group and starts its two children.
-public class SplitTest {
+class SplitTest {
   private static final byte[] CHILDREN = {1, 2, 3};
   private static final long END = 2;
 

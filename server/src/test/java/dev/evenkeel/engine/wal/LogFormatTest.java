@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
 import org.junit.jupiter.api.Test;
 
 /// Tests that the checksums of the on-disk format detect damaged and misplaced data.
-public class LogFormatTest {
+class LogFormatTest {
   private static final SegmentFormat.Identity SEGMENT =
       new SegmentFormat.Identity(0x1a2bL, 0x0123456789abcdefL, 64 << 20);
 

@@ -22,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-public class PendingEvaluationTest {
+class PendingEvaluationTest {
   /// Enough tasks to saturate the read pool.
   private static final int READ_TASKS = 64;
 

@@ -29,6 +29,7 @@ import dev.evenkeel.replication.storagenode.StorageOptions;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -182,6 +183,11 @@ class TransactionsTest {
     assertThat(List.of(transact(null, checks), prepare(FIRST, checks), transact(null, returning)))
         .allSatisfy(
             outcome -> assertThat(outcome).asString().contains("Rejected", "cannot exceed 4 MB"));
+    List<byte[]> keys = IntStream.range(0, count).mapToObj(i -> stored("k" + i)).toList();
+    assertThat(partition.multiRead(new Request.ReadItems(GROUP, keys)))
+        .as("the outcome of a read")
+        .asString()
+        .contains("cannot exceed 4 MB");
     assertThat(transact(null, failing)).isInstanceOf(WriteOutcome.Canceled.class);
     assertThat(partition.pendingTransactions()).isEmpty();
   }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /// Tests the state that remains after a replica is removed.
-public class DroppedReplicaTest {
+class DroppedReplicaTest {
   private static final long GROUP = OnePartition.TABLE.id() + 1;
 
   private final OnePartition partition;
@@ -36,21 +36,6 @@ public class DroppedReplicaTest {
   @AfterEach
   void close() throws IOException {
     partition.close();
-  }
-
-  /// The entry point for mutation testing. Returns the failure message, or an empty string if the
-  /// checks pass.
-  public static String verdict(long ignored) throws IOException {
-    DroppedReplicaTest test = new DroppedReplicaTest();
-    try {
-      test.dropAndCheckPromise();
-      test.dropWhileTheStoreRejectsWrites();
-      return "";
-    } catch (AssertionError e) {
-      return String.valueOf(e.getMessage());
-    } finally {
-      test.close();
-    }
   }
 
   private ReplicaState stored() throws IOException {
@@ -71,10 +56,6 @@ public class DroppedReplicaTest {
   /// A later replica of the group must not reuse a ballot.
   @Test
   void keepsThePromiseWithoutACheckpoint() throws IOException {
-    dropAndCheckPromise();
-  }
-
-  private void dropAndCheckPromise() throws IOException {
     unsavePromise();
     Ballot promised = replica.participant().ballot();
     assertThat(stored().promised()).isNotEqualTo(promised);
@@ -86,10 +67,6 @@ public class DroppedReplicaTest {
   /// Otherwise the log would drop the records of a replica that the store still lists as a member.
   @Test
   void staysRegisteredUntilTheStoreRecordsTheRemoval() throws IOException {
-    dropWhileTheStoreRejectsWrites();
-  }
-
-  private void dropWhileTheStoreRejectsWrites() throws IOException {
     long group = OnePartition.TABLE.id();
     StorageReplica local = partition.replica();
     partition.store().writes(Writes.STOPPED);

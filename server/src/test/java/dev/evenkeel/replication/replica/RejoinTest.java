@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /// Tests recovery from a crash while the log still holds records of a removed replica.
-public class RejoinTest {
+class RejoinTest {
   private static final long GROUP = OnePartition.TABLE.id() + 1;
   private static final long BASE = 3;
   private static final Ballot BALLOT = new Ballot(1, 2);

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 
 /// Tests that two partitions of one table on the same node each serve and modify only their own
 /// keys.
-public class SiblingPartitionsTest {
+class SiblingPartitionsTest {
   private static final Partitioning TABLE = new Partitioning(100, 2);
   private static final TableSchema SCHEMA =
       new TableSchema(TABLE.table(), "divided", OnePartition.TABLE.keys(), List.of(), TABLE);

@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /// Tests splitting a partition into two children on a single node.
-public class SplitReplicaTest {
+class SplitReplicaTest {
   private static final long PARENT = OnePartition.TABLE.id();
   private static final long LEFT = 20;
   private static final long RIGHT = 21;

@@ -9,13 +9,12 @@ import dev.evenkeel.engine.paxos.Value;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /// Tests the state that a checkpoint saves.
-public class StoreProgressTest {
+class StoreProgressTest {
   /// A task that runs on the replica's serial executor.
   private interface Work<T> {
     T run() throws IOException;
@@ -32,18 +31,6 @@ public class StoreProgressTest {
   @AfterEach
   void close() throws IOException {
     partition.close();
-  }
-
-  /// The entry point for mutation testing. Returns the failure message, or an empty string if the
-  /// check passes. The replica is not closed, because one that the bug has crashed no longer
-  /// responds.
-  public static String verdict(long ignored) throws IOException {
-    try {
-      new StoreProgressTest().applyBeforeTheCheckpointRuns();
-      return "";
-    } catch (AssertionError | CompletionException e) {
-      return String.valueOf(e.getMessage());
-    }
   }
 
   private <T> T onSerial(Work<T> work) {
@@ -68,10 +55,6 @@ public class StoreProgressTest {
   /// state would lose that entry.
   @Test
   void checkpointSavesTheStateAtTheTimeItRuns() {
-    applyBeforeTheCheckpointRuns();
-  }
-
-  private void applyBeforeTheCheckpointRuns() {
     long next = replica.state().appliedSlot() + 1;
     CompletableFuture<StoreProgress.Saved> requested =
         onSerial(() -> {

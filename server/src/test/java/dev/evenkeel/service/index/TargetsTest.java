@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /// Lets several leaders of one table partition feed an index at once, while batches are lost,
 /// repeated and delayed. [IndexModel] checks each index partition after every batch.
-public class TargetsTest {
+class TargetsTest {
   private static final int RUNS = 400;
   private static final int STEPS = 120;
 

@@ -67,6 +67,14 @@ class LedgerTest {
   }
 
   @Test
+  void countsAsCommittedOnlyFromItsCommitTime() {
+    WriteOutcome.Applied committed =
+        (WriteOutcome.Applied) ledger.commit(begin(one), COMMIT_MICROS);
+    assertThat(LedgerOutcome.isCommittedBy(COMMIT_MICROS - 1, one, committed.after())).isFalse();
+    assertThat(LedgerOutcome.isCommittedBy(COMMIT_MICROS, one, committed.after())).isTrue();
+  }
+
+  @Test
   void commitRecordsTime() {
     LedgerEntry entry = begin(one);
     assertThat(ledger.commit(entry, COMMIT_MICROS)).isInstanceOf(WriteOutcome.Applied.class);

@@ -66,14 +66,4 @@ public record Plan(long seed, int regions, boolean isUpgraded, List<Step> steps)
             Stream.of(Procedure.values()).map(each -> new Step(0, each, trouble)).toList())
         .pairs();
   }
-
-  /// Whether one step has all the named procedures and kinds of trouble.
-  public boolean hasStepWith(String... names) {
-    return steps.stream()
-        .anyMatch(step ->
-            Stream.concat(
-                    Stream.of(step.procedure.name()), step.trouble.stream().map(Trouble::name))
-                .toList()
-                .containsAll(List.of(names)));
-  }
 }

@@ -2,11 +2,14 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.PlacementMessage;
 import dev.evenkeel.cluster.message.ReplicaMessage;
 import dev.evenkeel.cluster.message.Route;
 import dev.evenkeel.control.membership.RegionReplicas;
+import dev.evenkeel.engine.paxos.Ballot;
 import dev.evenkeel.engine.paxos.Configuration;
+import dev.evenkeel.engine.paxos.Message;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.storagenode.LocalNodes;
@@ -16,6 +19,7 @@ import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.simulation.invariant.ReplicasAgree;
 import dev.evenkeel.simulation.workload.Session;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
@@ -32,22 +36,8 @@ class FormerMemberTest {
   private static final long SECOND = 1_000_000_000;
   private static final long GROUP = 2;
 
-  private Simulator simulator = new Simulator(1);
-  private ZonedRegion region = new ZonedRegion(simulator, 4);
-
-  /// Returns the failure message for one seed, or an empty string if it passed. Invoked through the
-  /// class loader that contains the injected bug.
-  static String verdict(long seed) {
-    FormerMemberTest test = new FormerMemberTest();
-    test.simulator = new Simulator(seed);
-    test.region = new ZonedRegion(test.simulator, 4);
-    try {
-      test.adoptBallotOfRemovedReplica();
-      return "";
-    } catch (AssertionError e) {
-      return String.valueOf(e.getMessage());
-    }
-  }
+  private final Simulator simulator = new Simulator(1);
+  private final ZonedRegion region = new ZonedRegion(simulator, 4);
 
   private void await(BooleanSupplier condition) {
     simulator.runUntil(condition, 30 * SECOND);
@@ -82,6 +72,32 @@ class FormerMemberTest {
 
   private static StorageNode storage(ZonedNode node) {
     return Objects.requireNonNull(node.storage());
+  }
+
+  @Test
+  void nodeResignsItsBallotInAGroupOfWhichItHasNoReplica() {
+    ZonedNode member = followers().getFirst();
+    long absent =
+        storage(
+                region.nodes().stream()
+                    .filter(node -> replica(node) == null)
+                    .findFirst()
+                    .orElseThrow())
+            .self();
+    Ballot ballot = new Ballot(9, absent);
+    List<NodeMessage> received = new ArrayList<>();
+    member.whenReceived(message -> {
+      received.add(message);
+      return message;
+    });
+    storage(member)
+        .messenger()
+        .send(absent, new ReplicaMessage.Protocol(GROUP, new Message.LeaderProbe(ballot)));
+    long end = simulator.nowNanos() + SECOND;
+    await(() -> simulator.nowNanos() >= end);
+    assertThat(received)
+        .as("the response to the probe")
+        .contains(new ReplicaMessage.Protocol(GROUP, new Message.Resign(ballot, 0)));
   }
 
   @Test
@@ -131,10 +147,6 @@ class FormerMemberTest {
   /// deleted without releasing it. That ballot has no owner any more, although its node is healthy.
   @Test
   void ballotOfARemovedReplicaDoesNotBlockTheGroup() {
-    adoptBallotOfRemovedReplica();
-  }
-
-  private void adoptBallotOfRemovedReplica() {
     ReplicasAgree agreement = new ReplicasAgree(region);
     List<ZonedNode> followers = followers();
     ZonedNode former = followers.getFirst();

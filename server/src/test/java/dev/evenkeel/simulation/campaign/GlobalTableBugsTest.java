@@ -1,254 +1,272 @@
 package dev.evenkeel.simulation.campaign;
 
-import dev.evenkeel.simulation.global.GlobalExpiryTest;
-import dev.evenkeel.simulation.global.GlobalTableRulesTest;
-import dev.evenkeel.simulation.global.RegionHistoryTest;
-import dev.evenkeel.simulation.global.ReplicaRemovalTest;
-import java.lang.reflect.Method;
+import dev.evenkeel.simulation.mutant.Mutant;
+import dev.evenkeel.simulation.mutant.MutantSuite;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/// Injects bugs into global tables, one at a time, and checks that the test of the broken rule
-/// catches each.
-class GlobalTableBugsTest {
-  private static final List<Class<?>> HISTORIES =
-      List.of(
-          GlobalTableRulesTest.class,
-          ReplicaRemovalTest.class,
-          GlobalExpiryTest.class,
-          RegionHistoryTest.class);
-
-  /// @param test a method of one of the [#HISTORIES]
-  record Mutant(InjectedBug bug, String test) {
-    Class<?> testClass() {
-      return HISTORIES.stream()
-          .filter(each ->
-              Stream.of(each.getDeclaredMethods()).map(Method::getName).anyMatch(test::equals))
-          .findFirst()
-          .orElseThrow();
-    }
-
-    @Override
-    public String toString() {
-      return bug.toString();
-    }
+/// Bugs in global tables. The test of the broken rule catches each.
+@Tag("slow")
+@Tag("mutants")
+class GlobalTableBugsTest extends MutantSuite {
+  @Override
+  protected List<Mutant> mutants() {
+    return Stream.of(writes(), expiry(), floors(), passes(), removals(), copies())
+        .flatMap(List::stream)
+        .toList();
   }
 
-  static Stream<Mutant> bugs() {
-    return Stream.of(
-        new Mutant(
-            new InjectedBug(
-                "sends replicated writes back",
+  private static List<Mutant> writes() {
+    return List.of(
+        mutant("sends replicated writes back")
+            .patch(
                 "replication/partition/CommandBuilder.java",
                 "if (!(write.change() instanceof ItemWrite.Change.Replicate)) {",
-                "if (version != null) {"),
-            "aRegionDoesNotSendBackWhatItHasReceived"),
-        new Mutant(
-            new InjectedBug(
-                "skips a write that changes nothing",
+                "if (version != null) {")
+            .caughtBy(
+                "GlobalTableRulesTest.aRegionDoesNotSendBackWhatItHasReceived",
+                "assertThat(echoes).isEmpty()"),
+        mutant("skips a write that changes nothing")
+            .patch(
                 "replication/partition/CommandBuilder.java",
                 "if (state.versioning != null) {",
-                "if (state.versioning != null && !isUnchanged) {"),
-            "theLastWriterWinsEvenIfItsWriteChangesNothing"),
-        new Mutant(
-            new InjectedBug(
-                "expires items by the wall clock",
-                "replication/partition/ItemExpiry.java",
-                "Math.min(now, TimeUnit.MICROSECONDS.toSeconds(floor))",
-                "now"),
-            "aRenewalThatIsStillInFlightKeepsAnItemFromExpiring"),
-        new Mutant(
-            new InjectedBug(
-                "gives an expiry the version of a new write",
-                "replication/partition/Versioning.java",
-                "change instanceof ItemWrite.Change.Expire",
-                "false"),
-            "aWriteAfterTheExpiryTimeSurvivesTheExpiry"),
-        new Mutant(
-            new InjectedBug(
-                "expires a version above the floor",
-                "replication/partition/Versioning.java",
-                "current().micros() <= floor",
-                "true"),
-            "aWriteWithTheSameTimeAsTheExpiredVersionSurvives"),
-        new Mutant(
-            new InjectedBug(
-                "collects an expiry that a third region needs",
-                "replication/partition/ReplicationChanges.java",
-                "checked.containsAll(schema.replication().peers())",
-                "true"),
-            "aLostCoordinatorsExpiryReachesAllSurvivors"),
-        new Mutant(
-            new InjectedBug(
-                "omits expiries from a pass",
-                "service/globaltable/send/PageComparison.java",
-                "entry.version().isExpiry() || ",
-                ""),
-            "anExpiryOutlastsASplitADroppedBacklogAndLateRequests"),
-        new Mutant(
-            new InjectedBug(
-                "reports an expiry in flight as damage",
-                "service/globaltable/send/PageComparison.java",
-                " && !own.version().isExpiry()",
-                ""),
-            "anExpiredItemDoesNotReturnThroughAFill"),
-        new Mutant(
-            new InjectedBug(
-                "applies a replicated write under a lock",
+                "if (state.versioning != null && !isUnchanged) {")
+            .caughtBy(
+                "GlobalTableRulesTest.theLastWriterWinsEvenIfItsWriteChangesNothing",
+                "east.awaitValue(\"old\", \"original\")"),
+        mutant("applies a replicated write under a lock")
+            .patch(
                 "replication/partition/WriteEvaluator.java",
                 "if (locks.isLocked(known.key())) {",
-                "if (locks.isLocked(known.key()) && !isReplicated) {"),
-            "aReplicatedWriteWaitsForATransactionThatHasCheckedTheItem"),
-        new Mutant(
-            new InjectedBug(
-                "puts any number of replaced items into one entry",
+                "if (locks.isLocked(known.key()) && !isReplicated) {")
+            .caughtBy(
+                "GlobalTableRulesTest.aReplicatedWriteWaitsForATransactionThatHasCheckedTheItem",
+                "TransactWriteItems"),
+        mutant("puts any number of replaced items into one entry")
+            .patch(
                 "replication/partition/Entries.java",
                 "builder.bytes() >= room",
-                "builder.bytes() < 0"),
-            "itemsOfTheMaximumSizeAreReplicatedAndFilled"),
-        new Mutant(
-            new InjectedBug(
-                "ignores the version that a write replaces",
+                "builder.bytes() < 0")
+            .caughtBy(
+                "GlobalTableRulesTest.itemsOfTheMaximumSizeAreReplicatedAndFilled",
+                "cannot write to partition"),
+        mutant("ignores the version that a write replaces")
+            .patch(
                 "replication/partition/Versioning.java",
                 "Math.max(replaced, floor) + 1",
-                "floor + 1"),
-            "aWriteBeatsTheValueThatItReplacesDespiteASlowClock"),
-        new Mutant(
-            new InjectedBug(
-                "writes below the floor",
-                "replication/partition/Versioning.java",
-                "Math.max(replaced, floor) + 1",
-                "replaced + 1"),
-            "aNewReplicaWithASlowClockWritesAboveEveryFloor"),
-        new Mutant(
-            new InjectedBug(
-                "accepts a version below the floor",
-                "replication/partition/Versioning.java",
-                "item.version().micros() > floor",
-                "true"),
-            "aLateRequestDoesNotReviveAnItemWhoseTombstoneIsGone"),
-        new Mutant(
-            new InjectedBug(
-                "delivers a late request to the next replica",
-                "service/globaltable/PeerServer.java",
-                "|| global.self().number() != link.receiver()",
-                ""),
-            "aLateRequestForAFormerReplicaDoesNotReachItsSuccessor"),
-        new Mutant(
-            new InjectedBug(
-                "stores versions with the data of a group",
-                "data/codec/StoredKeys.java",
-                "ITEM_VERSION(0)",
-                "ITEM_VERSION(30)"),
-            "droppingASplitParentKeepsTheVersionsOfItsChildren"),
-        new Mutant(
-            new InjectedBug(
-                "forgets a split parent",
-                "cluster/message/ReplicationState.java",
-                "Stream.concat(ancestors.stream(), Stream.of(parent)).toList()",
-                "ancestors"),
-            "aSplitParentsWritesAreSentAndHoldBackTheFloor"),
-        new Mutant(
-            new InjectedBug(
-                "raises the floor without the slowest region",
-                "service/globaltable/SyncRound.java",
-                "RegionReport::confirmedMicros).min().orElseThrow()",
-                "RegionReport::confirmedMicros).max().orElseThrow()"),
-            "aSplitParentsWritesAreSentAndHoldBackTheFloor"),
-        new Mutant(
-            new InjectedBug(
-                "collects tombstones above the floor",
-                "replication/partition/ReplicationEvaluator.java",
-                "floor = Math.max(state.floor(), request.floor());",
-                "floor = Math.max(state.floor(), micros - 5_000_000);"),
-            "tombstonesStayWhileARegionIsAway"),
-        new Mutant(
-            new InjectedBug(
-                "owes no pass after dropping a backlog",
-                "cluster/message/LinkState.java",
-                "pass.stage == Stage.WAITING ? Stage.WAITING : Stage.OWED",
-                "pass.stage == Stage.WAITING ? Stage.WAITING : sent == null ? Stage.OWED : Stage.DONE"),
-            "aBacklogThatTheStreamHasDroppedIsSentByAPass"),
-        new Mutant(
-            new InjectedBug(
-                "starts a pass before every region knows the new replica",
-                "service/globaltable/SyncRound.java",
-                "boolean mayPass = mayPass(reports);",
-                "boolean mayPass = true;"),
-            "aPassWaitsUntilEveryRegionKnowsTheNewReplica"),
-        new Mutant(
-            new InjectedBug(
-                "owes no pass after a region is removed",
-                "replication/partition/ReplicationEvaluator.java",
-                "isSameMembership ? link :",
-                "isSameMembership || (isSameTable && to.peers().size() < from.peers().size()) ? link :"),
-            "survivorsAgreeOnALostRegionsLastWritesAndFenceIt"),
-        new Mutant(
-            new InjectedBug(
-                "removes a replica before its last writes are sent",
-                "cluster/message/ReplicationState.java",
-                "stoppedMicros > 0 && confirmedMicros() >= stoppedMicros",
-                "stoppedMicros > 0"),
-            "aPlannedRemovalWaitsForTheLastWrites"),
-        new Mutant(
-            new InjectedBug(
-                "compares only the versions of items",
-                "service/globaltable/send/PageComparison.java",
-                "&& !own.equals(theirs)",
-                "&& own.isDeleted() != theirs.isDeleted()"),
-            "verificationNamesAlteredRemovedAndRevivedItemsAndARepairFixesThem"),
-        new Mutant(
-            new InjectedBug(
-                "admits a clone",
-                "service/globaltable/HistoryGate.java",
-                "!callBack(sender).contains(request.run())",
-                "callBack(sender).isEmpty()"),
-            "aCloneChangesNothingAndCanBecomeRegional"),
-        new Mutant(
-            new InjectedBug(
-                "admits a copy from cluster version 3",
-                "service/globaltable/PeerServer.java",
-                "gate.checkUnstamped(sender);",
-                ""),
-            "aCopyFromVersion3IsRejectedOnceTheRegionsHaveBeenUpgraded"),
-        new Mutant(
-            new InjectedBug(
-                "never fences a replica",
-                "service/globaltable/Fencing.java",
-                "fences.add(tables,",
-                "fences.add(List.of(),"),
-            "aRegionThatIsPutBackIsRefilledAndKeepsItsNewWrites"),
-        new Mutant(
-            new InjectedBug(
-                "ignores the runs that a peer has witnessed",
-                "service/globaltable/HistoryGate.java",
-                "fencing::fenceAll",
-                "_ -> {}"),
-            "aCopyThatIsOnlyOneWriteOldIsRefilled"),
-        new Mutant(
-            new InjectedBug(
-                "keeps the deleted items of a copy",
-                "service/globaltable/send/PageComparison.java",
-                "new StaleItems(sender).discard(deletedThere);",
-                ""),
-            "regionsThatAreBothPutBackEndWithTheLaterCopy"),
-        new Mutant(
-            new InjectedBug(
-                "deletes a new write that is below the floor of a peer",
-                "service/globaltable/send/StaleItems.java",
-                ".filter(isStale)",
-                ""),
-            "aWriteWithASlowClockIsReportedInsteadOfDeleted"));
+                "floor + 1")
+            .caughtBy(
+                "GlobalTableRulesTest.aWriteBeatsTheValueThatItReplacesDespiteASlowClock",
+                "west.awaitValue(\"k\", \"slow clock\")"));
   }
 
-  @ParameterizedTest
-  @MethodSource("bugs")
-  @Tag("slow")
-  @Tag("mutants")
-  void isCaughtByTheTestOfItsRule(Mutant mutant) throws Exception {
-    BugHunt.requireCaughtByTests(mutant.bug(), mutant.testClass(), mutant.test()::equals);
+  private static List<Mutant> expiry() {
+    return List.of(
+        mutant("expires items by the wall clock")
+            .patch(
+                "replication/partition/ItemExpiry.java",
+                "Math.min(now, TimeUnit.MICROSECONDS.toSeconds(floor))",
+                "now")
+            .caughtBy(
+                "GlobalExpiryTest.aRenewalThatIsStillInFlightKeepsAnItemFromExpiring",
+                "assertThat(east.get(\"k\")).isEqualTo(\"expiring\")"),
+        mutant("gives an expiry the version of a new write")
+            .patch(
+                "replication/partition/Versioning.java",
+                "change instanceof ItemWrite.Change.Expire",
+                "false")
+            .caughtBy(
+                "GlobalExpiryTest.aWriteAfterTheExpiryTimeSurvivesTheExpiry",
+                "assertThat(west.get(\"k\")).isEqualTo(\"written again\")"),
+        mutant("expires a version above the floor")
+            .patch("replication/partition/Versioning.java", "current().micros() <= floor", "true")
+            .caughtBy(
+                "GlobalExpiryTest.aWriteWithTheSameTimeAsTheExpiredVersionSurvives",
+                "assertThat(north.get(\"k\")).isEqualTo(\"wins the tie\")"),
+        mutant("collects an expiry that a third region needs")
+            .patch(
+                "replication/partition/ReplicationChanges.java",
+                "checked.containsAll(schema.replication().peers())",
+                "true")
+            .caughtBy(
+                "GlobalExpiryTest.aLostCoordinatorsExpiryReachesAllSurvivors",
+                "north.awaitValue(\"k\", null)"),
+        mutant("omits expiries from a pass")
+            .patch(
+                "service/globaltable/send/PageComparison.java", "entry.version().isExpiry() ||", "")
+            .caughtBy(
+                "GlobalExpiryTest.anExpiryOutlastsASplitADroppedBacklogAndLateRequests",
+                "west.awaitValue(\"k\", null)"),
+        mutant("reports an expiry in flight as damage")
+            .patch(
+                "service/globaltable/send/PageComparison.java", "&& !own.version().isExpiry()", "")
+            .caughtBy(
+                "GlobalExpiryTest.anExpiredItemDoesNotReturnThroughAFill",
+                "assertThat(world.sites())"));
+  }
+
+  private static List<Mutant> floors() {
+    return List.of(
+        mutant("writes below the floor")
+            .patch(
+                "replication/partition/Versioning.java",
+                "Math.max(replaced, floor) + 1",
+                "replaced + 1")
+            .caughtBy(
+                "GlobalTableRulesTest.aNewReplicaWithASlowClockWritesAboveEveryFloor",
+                "east.awaitValue(\"k\", \"slow clock\")"),
+        mutant("accepts a version below the floor")
+            .patch(
+                "replication/partition/Versioning.java", "item.version().micros() > floor", "true")
+            .caughtBy(
+                "GlobalTableRulesTest.aLateRequestDoesNotReviveAnItemWhoseTombstoneIsGone",
+                "assertThat(west.get(\"k\")).isNull()"),
+        mutant("stores versions with the data of a group")
+            .patch("data/codec/StoredKeys.java", "ITEM_VERSION(0)", "ITEM_VERSION(30)")
+            .caughtBy(
+                "GlobalTableRulesTest.droppingASplitParentKeepsTheVersionsOfItsChildren",
+                "assertThat(west.hits(\"global.damage-found\")).isZero()"),
+        mutant("forgets a split parent")
+            .patch(
+                "cluster/message/ReplicationState.java",
+                "Stream.concat(ancestors.stream(), Stream.of(parent)).toList()",
+                "ancestors")
+            .caughtBy(
+                "GlobalTableRulesTest.aSplitParentsWritesAreSentAndHoldBackTheFloor",
+                "west.awaitValue(\"k\" + key"),
+        mutant("raises the floor without the slowest region")
+            .patch(
+                "service/globaltable/SyncRound.java",
+                "RegionReport::confirmedMicros).min().orElseThrow()",
+                "RegionReport::confirmedMicros).max().orElseThrow()")
+            .caughtBy(
+                "GlobalTableRulesTest.aSplitParentsWritesAreSentAndHoldBackTheFloor",
+                "west.awaitValue(\"k\" + key"),
+        mutant("collects tombstones above the floor")
+            .patch(
+                "replication/partition/ReplicationEvaluator.java",
+                "floor = Math.max(state.floor(), request.floor());",
+                "floor = Math.max(state.floor(), micros - 5_000_000);")
+            .caughtBy(
+                "GlobalTableRulesTest.tombstonesStayWhileARegionIsAway",
+                "assertThat(List.of(east, west)).allMatch(Site::hasTombstones)"));
+  }
+
+  private static List<Mutant> passes() {
+    return List.of(
+        mutant("owes no pass after dropping a backlog")
+            .patch(
+                "cluster/message/LinkState.java",
+                "pass.stage == Stage.WAITING ? Stage.WAITING : Stage.OWED",
+                "pass.stage == Stage.WAITING ? Stage.WAITING : sent == null ? Stage.OWED : "
+                    + "Stage.DONE")
+            .caughtBy(
+                "GlobalTableRulesTest.aBacklogThatTheStreamHasDroppedIsSentByAPass",
+                "west.awaitValue(\"k\", \"v\")"),
+        mutant("starts a pass before every region knows the new replica")
+            .patch(
+                "service/globaltable/SyncRound.java",
+                "boolean mayPass = mayPass(reports);",
+                "boolean mayPass = true;")
+            .caughtBy(
+                "GlobalTableRulesTest.aPassWaitsUntilEveryRegionKnowsTheNewReplica",
+                "assertThat(pages).isEmpty()"),
+        mutant("owes no pass after a region is removed")
+            .patch(
+                "replication/partition/ReplicationEvaluator.java",
+                "isSameMembership ? link :",
+                "isSameMembership || (isSameTable && to.peers().size() < "
+                    + "from.peers().size()) ? link :")
+            .caughtBy(
+                "ReplicaRemovalTest.survivorsAgreeOnALostRegionsLastWritesAndFenceIt",
+                "north.awaitValue(\"k\", \"reached one survivor\")"),
+        mutant("compares only the versions of items")
+            .patch(
+                "service/globaltable/send/PageComparison.java",
+                "&& !own.equals(theirs)",
+                "&& own.isDeleted() != theirs.isDeleted()")
+            .caughtBy(
+                "GlobalTableRulesTest.verificationNamesAlteredRemovedAndRevivedItemsAndARepairFixesThem",
+                "assertThat(east.verify().body()).contains("));
+  }
+
+  private static List<Mutant> removals() {
+    return List.of(
+        mutant("delivers a late request to the next replica")
+            .patch(
+                "service/globaltable/PeerServer.java",
+                "|| global.self().number() != link.receiver()",
+                "")
+            .caughtBy(
+                "ReplicaRemovalTest.aLateRequestForAFormerReplicaDoesNotReachItsSuccessor",
+                "assertThat(west.items()).containsOnlyKeys(\"old\")"),
+        mutant("removes a replica before its last writes are sent")
+            .patch(
+                "cluster/message/ReplicationState.java",
+                "stoppedMicros > 0 && confirmedMicros() >= stoppedMicros",
+                "stoppedMicros > 0")
+            .caughtBy(
+                "ReplicaRemovalTest.aPlannedRemovalWaitsForTheLastWrites",
+                "assertThat(Calls.member(west.describe(), \"TableStatus\"))"),
+        mutant("remove-lost deletes the last copy")
+            .patch(
+                "service/globaltable/Definitions.java",
+                "table.withGlobal(removed)",
+                "table.with(Table.Status.DELETING)")
+            .caughtBy(
+                "ReplicaRemovalTest.anUnfilledReplicaThatIsTheLastCopyKeepsItsItems",
+                "assertThat(north.calls.ok(\"ListTables\", \"{}\").body()).contains(Site.TABLE)"),
+        mutant("a replica that was lost while leaving stays DELETING")
+            .patch("data/model/GlobalTable.java", "&& (isMember() || phase == Phase.DRAINED)", "")
+            .caughtBy(
+                "ReplicaRemovalTest.aRegionLostDuringItsPlannedRemovalReturnsWithItsUnsentWrites",
+                "assertThat(Calls.member(west.describe(), \"TableStatus\")).isEqualTo(\"ACTIVE\")"),
+        mutant("a region claims writes up to a future time")
+            .patch("service/globaltable/ReplicaStatus.java", "> reportedAt", "< -reportedAt")
+            .caughtBy(
+                "ReplicaRemovalTest.aClockThatWasAheadDoesNotHideTheWritesAtRisk",
+                "receivedUpTo\\\":\\\"\\\""));
+  }
+
+  private static List<Mutant> copies() {
+    return List.of(
+        mutant("admits a clone")
+            .patch(
+                "service/globaltable/HistoryGate.java",
+                "!callBack(sender).contains(request.run())",
+                "callBack(sender).isEmpty()")
+            .caughtBy(
+                "RegionHistoryTest.aCloneChangesNothingAndCanBecomeRegional",
+                "assertThat(clone.once(\"DeleteTable\", Site.NAMED).body())"),
+        mutant("admits a copy from cluster version 3")
+            .patch("service/globaltable/PeerServer.java", "gate.checkUnstamped(sender);", "")
+            .caughtBy(
+                "RegionHistoryTest.aCopyFromVersion3IsRejectedOnceTheRegionsHaveBeenUpgraded",
+                "awaitStatus(clone, \"from before cluster version 4\")"),
+        mutant("never fences a replica")
+            .patch(
+                "service/globaltable/Fencing.java", "fences.add(tables,", "fences.add(List.of(),")
+            .caughtBy(
+                "RegionHistoryTest.aRegionThatIsPutBackIsRefilledAndKeepsItsNewWrites",
+                "assertComplete(east, west)"),
+        mutant("ignores the runs that a peer has witnessed")
+            .patch("service/globaltable/HistoryGate.java", "fencing::fenceAll", "_ -> {}")
+            .caughtBy(
+                "RegionHistoryTest.aCopyThatIsOnlyOneWriteOldIsRefilled",
+                "assertComplete(east, west)"),
+        mutant("keeps the deleted items of a copy")
+            .patch(
+                "service/globaltable/send/PageComparison.java",
+                "new StaleItems(sender).discard(deletedThere);",
+                "")
+            .caughtBy(
+                "RegionHistoryTest.regionsThatAreBothPutBackEndWithTheLaterCopy",
+                "assertComplete(east, west)"),
+        mutant("deletes a new write that is below the floor of a peer")
+            .patch("service/globaltable/send/StaleItems.java", ".filter(isStale)", "")
+            .caughtBy(
+                "RegionHistoryTest.aWriteWithASlowClockIsReportedInsteadOfDeleted",
+                "awaitStatus(east, \"slow\")"));
   }
 }

@@ -1,186 +1,197 @@
 package dev.evenkeel.simulation.campaign;
 
-import dev.evenkeel.platform.telemetry.Telemetry;
-import dev.evenkeel.service.index.TargetsTest;
+import dev.evenkeel.simulation.mutant.Mutant;
+import dev.evenkeel.simulation.mutant.MutantSuite;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/// Injects global index bugs one at a time, and checks that simulations with indexes and random
-/// faults catch each within a limited number of runs.
-@ExtendWith(Silence.class)
-class IndexBugsTest {
-  private static final int RUNS_MAX = 100;
-
-  static Stream<InjectedBug> bugs() {
-    return Stream.of(
-        new InjectedBug(
-            "keeps the old entry when an item's index key changes",
-            "service/index/BatchBuilder.java",
-            "    if (before != null && !before.equals(after)) {",
-            "    if (before != null && after == null) {"),
-        new InjectedBug(
-            "keeps the entry of an item that leaves the index",
-            "service/index/BatchBuilder.java",
-            "    if (before != null && !before.equals(after)) {",
-            "    if (before != null && after != null && !before.equals(after)) {"),
-        new InjectedBug(
-            "does not propagate changes to non-key attributes",
-            "service/index/BatchBuilder.java",
-            "    if (after != null && !after.equals(before)) {",
-            "    if (after != null && (before == null || !after.key().equals(before.key()))) {"),
-        new InjectedBug(
-            "accepts a batch regardless of the index position",
-            "replication/partition/IndexBatches.java",
-            "    if (IndexPosition.of(item).exceeds(batch.from())) {",
-            "    if (batch.base() < 0) {"),
-        new InjectedBug(
-            "accepts a batch that starts before the index position",
-            "replication/partition/IndexBatches.java",
-            "    if (IndexPosition.of(item).exceeds(batch.from())) {",
-            "    if (IndexPosition.of(item).exceeds(batch.to())) {"),
-        new InjectedBug(
-            "applies the same batch twice",
-            "replication/partition/IndexBatches.java",
-            "    if (IndexPosition.of(item).exceeds(batch.from())) {",
-            "    if (IndexPosition.of(item).exceeds(batch.from())\n"
-                + "        && !IndexPosition.of(item).equals(batch.to())) {"),
-        new InjectedBug(
-            "double-counts an item that changes before it is backfilled",
-            "service/index/BatchBuilder.java",
-            "    if (from.covers(key.array())) {",
-            "    if (from.covers(key.array()) || key.compareTo(backfilledTo) >= 0) {"),
-        new InjectedBug(
-            "backfills a stale version of an item",
-            "service/index/BatchBuilder.java",
-            "      backfillItems.put(key, after);",
-            "      backfillItems.put(key, before == null ? after : before);"),
-        new InjectedBug(
-            "loses the last item of a page",
-            "service/index/RoundReader.java",
-            "new Round.Backfill(page.items(), end(page));",
-            "new Round.Backfill(\n"
-                + "page.items().subList(0, Math.max(0, page.items().size() - 1)), end(page));"),
-        new InjectedBug(
-            "treats an index as backfilled once its position is known",
-            "service/index/RoundReader.java",
-            "hasItems && !from.isBackfilled(base.partition()) ? page(from) : null;",
-            "new Round.Backfill(List.of(), IndexPosition.end(base.partition()));"),
-        new InjectedBug(
-            "stores a checkpoint before finalization",
-            "service/index/IndexFollower.java",
-            "if (floor != null && isSparse && split == null) {",
-            "if (floor != null && split == null) {"),
-        new InjectedBug(
-            "a table update overwrites a concurrent index change",
-            "cluster/catalogue/Catalogue.java",
-            "      return entry != null && entry.value().equals(seen) && put(next, entry);",
-            "      return entry != null && put(next, entry);"));
+/// Bugs in global secondary indexes.
+@Tag("slow")
+@Tag("mutants")
+class IndexBugsTest extends MutantSuite {
+  @Override
+  protected List<Mutant> mutants() {
+    return Stream.of(batches(), backfills(), checkpoints(), targets())
+        .flatMap(List::stream)
+        .toList();
   }
 
-  /// Returns the bugs that need an outage of the index, which [IndexPropagationTest] scripts.
-  static Stream<InjectedBug> bugsOfOutages() {
-    return Stream.of(
-        new InjectedBug(
-            "releases records before a new leader has the index position",
-            "service/index/Propagator.java",
-            "      if (done == null) {\n        return null;\n      }",
-            "      if (done == null) {\n        continue;\n      }"),
-        new InjectedBug(
-            "a checkpoint runs ahead of undelivered changes",
-            "service/index/IndexFollower.java",
-            "      checkpoint(current.checkpoint, floor);",
-            "      checkpoint(current.checkpoint,\n"
-                + "floor.max(new IndexPosition(ChangePosition.endOf(applied), floor.filled())));"),
-        new InjectedBug(
-            "a split child resumes from its parent's checkpoint",
-            "service/index/Checkpoint.java",
-            "(parent == null || stored.upTo().slot() >= parent.slot());",
-            "(parent == null || parent.slot() > 0);"));
+  private static List<Mutant> batches() {
+    return List.of(
+        mutant("keeps the old entry when an item's index key changes")
+            .patch(
+                "service/index/BatchBuilder.java",
+                "if (before != null && !before.equals(after)) {",
+                "if (before != null && after == null) {")
+            .caughtBy("BatchBuilderTest.indexAlwaysMatchesItsPosition", "{g=S[value=g"),
+        mutant("keeps the entry of an item that leaves the index")
+            .patch(
+                "service/index/BatchBuilder.java",
+                "if (before != null && !before.equals(after)) {",
+                "if (before != null && after != null && !before.equals(after)) {")
+            .caughtBy("BatchBuilderTest.indexAlwaysMatchesItsPosition", "{g=S[value=g"),
+        mutant("does not propagate changes to non-key attributes")
+            .patch(
+                "service/index/BatchBuilder.java",
+                "if (after != null && !after.equals(before)) {",
+                "if (after != null && (before == null || !after.key().equals(before.key()))) {")
+            .caughtBy("BatchBuilderTest.indexAlwaysMatchesItsPosition", "{g=S[value=g"),
+        mutant("accepts a batch regardless of the index position")
+            .patch(
+                "replication/partition/IndexBatches.java",
+                "if (IndexPosition.of(item).exceeds(batch.from())) {",
+                "if (batch.base() < 0) {")
+            .caughtBy(
+                "IndexBatchesTest.duplicateOrLateBatchOnlyReturnsThePosition",
+                "the batch was not refused"),
+        mutant("accepts a batch that starts before the index position")
+            .patch(
+                "replication/partition/IndexBatches.java",
+                "if (IndexPosition.of(item).exceeds(batch.from())) {",
+                "if (IndexPosition.of(item).exceeds(batch.to())) {")
+            .caughtBy(
+                "IndexBatchesTest.duplicateOrLateBatchOnlyReturnsThePosition",
+                "the batch was not refused"),
+        mutant("applies the same batch twice")
+            .patch(
+                "replication/partition/IndexBatches.java",
+                "if (IndexPosition.of(item).exceeds(batch.from())) {",
+                "if (IndexPosition.of(item).exceeds(batch.from()) && "
+                    + "!IndexPosition.of(item).equals(batch.to())) {")
+            .caughtBy(
+                "IndexBatchesTest.duplicateOrLateBatchOnlyReturnsThePosition",
+                "the batch was not refused"));
   }
 
-  @ParameterizedTest
-  @MethodSource("bugsOfOutages")
-  @Tag("slow")
-  @Tag("mutants")
-  void isCaughtByAScenario(InjectedBug bug) throws Exception {
-    BugHunt.requireCaughtByTests(bug, IndexPropagationTest.class);
+  private static List<Mutant> backfills() {
+    return List.of(
+        mutant("double-counts an item that changes before it is backfilled")
+            .patch(
+                "service/index/BatchBuilder.java",
+                "if (from.covers(key.array())) {",
+                "if (from.covers(key.array()) || key.compareTo(backfilledTo) >= 0) {")
+            .caughtBy("BatchBuilderTest.indexAlwaysMatchesItsPosition", "{g=S[value=g"),
+        mutant("backfills a stale version of an item")
+            .patch(
+                "service/index/BatchBuilder.java",
+                "backfillItems.put(key, after);",
+                "backfillItems.put(key, before == null ? after : before);")
+            .caughtBy("BatchBuilderTest.indexAlwaysMatchesItsPosition", "{g=S[value=g"),
+        mutant("loses the last item of a page")
+            .patch(
+                "service/index/RoundReader.java",
+                "new Round.Backfill(page.items(), end(page));",
+                "new Round.Backfill( page.items().subList(0, Math.max(0, "
+                    + "page.items().size() - 1)), end(page));")
+            .caughtBy(
+                "IndexPropagationTest.newIndexIsBackfilledWithEveryItem",
+                "index late has [] and lacks"),
+        mutant("treats an index as backfilled once its position is known")
+            .patch(
+                "service/index/RoundReader.java",
+                "hasItems && !from.isBackfilled(base.partition()) ? page(from) : null;",
+                "new Round.Backfill(List.of(), IndexPosition.end(base.partition()));")
+            .caughtBy(
+                "IndexPropagationTest.newIndexIsBackfilledWithEveryItem",
+                "index late has [] and lacks"),
+        mutant("a table update overwrites a concurrent index change")
+            .patch(
+                "cluster/catalogue/Catalogue.java",
+                "return entry != null && entry.value().equals(seen) && put(next, entry);",
+                "return entry != null && put(next, entry);")
+            .caughtBy(
+                "CatalogueTest.rejectsReplacementOfStaleState",
+                "assertThat(catalogue.replace(seen, seen.with(Table.Status.ACTIVE)))"));
   }
 
-  /// Returns the bugs that need an unlucky order of batches, which [TargetsTest] produces.
-  static Stream<InjectedBug> bugsOfTargets() {
-    String targets = "service/index/Targets.java";
-    return Stream.of(
-        new InjectedBug(
-            "does not fence a former leader's page",
-            targets,
-            "!share.records.isEmpty() || !share.items.isEmpty() ||",
-            "!batch.changes().isEmpty() ||"),
-        new InjectedBug(
-            "keeps its backfill cursor at another leader's later position",
-            "service/index/Target.java",
-            "> 0 ? reported : position.max(reported);",
-            "> 0 ? position.max(reported) : position.max(reported);"),
-        new InjectedBug(
-            "notifies only the index partition that an entry moves to",
-            targets,
-            "      add(change, left, shares);",
-            "      add(change, entered == null ? left : entered, shares);\n      entered = left;\n"),
-        new InjectedBug(
-            "forgets an index partition that is behind the rest",
-            targets,
-            "    tracked.values().removeIf(this::isLevel);",
-            "    tracked.values().removeIf(each -> isLevel(each) || each.state == Target.State.READY);"),
-        new InjectedBug(
-            "leaves busy index partitions out of the checkpoint",
-            targets,
-            "floor == null ? target.position : floor.min(target.position);",
-            "floor == null ? target.position : floor;"),
-        new InjectedBug(
-            "the children of an index partition skip its undelivered changes",
-            targets,
-            "new Target(child, parent.position, needsProbe)",
-            "new Target(child, rest.position, needsProbe)"),
-        new InjectedBug(
-            "hands over only the index partitions that had changes",
-            targets,
-            "      trackAll(false);",
-            "      isSparse |= mayBeSparse;"),
-        new InjectedBug(
-            "skips index partitions before finalization",
-            targets,
-            "    isSparse |= mayBeSparse;",
-            "    isSparse = true;"));
+  private static List<Mutant> checkpoints() {
+    return List.of(
+        mutant("stores a checkpoint before finalization")
+            .patch(
+                "service/index/IndexFollower.java",
+                "if (floor != null && isSparse && split == null) {",
+                "if (floor != null && split == null) {")
+            .caughtBy(
+                "IndexPropagationTest.storesNoCheckpointBeforeFinalization",
+                "has a checkpoint before finalization"),
+        mutant("releases records before a new leader has the index position")
+            .patch(
+                "service/index/Propagator.java",
+                "if (done == null) { return null; }",
+                "if (done == null) { continue; }")
+            .caughtBy(
+                "IndexPropagationTest.splitChildrenWaitUntilTheIndexHasFinishedTheirParent",
+                "scrub has a finding"),
+        mutant("a checkpoint runs ahead of undelivered changes")
+            .patch(
+                "service/index/IndexFollower.java",
+                "checkpoint(current.checkpoint, floor);",
+                "checkpoint(current.checkpoint, floor.max(new "
+                    + "IndexPosition(ChangePosition.endOf(applied), floor.filled())));")
+            .caughtBy(
+                "IndexPropagationTest.nextLeaderDeliversWhatAnUnavailableIndexMissed",
+                "scrub has a finding"),
+        mutant("a split child resumes from its parent's checkpoint")
+            .patch(
+                "service/index/Checkpoint.java",
+                "(parent == null || stored.upTo().slot() >= parent.slot());",
+                "(parent == null || parent.slot() > 0);")
+            .caughtBy(
+                "IndexPropagationTest.splitChildrenWaitUntilTheIndexHasFinishedTheirParent",
+                "scrub has a finding"));
   }
 
-  @ParameterizedTest
-  @MethodSource("bugsOfTargets")
-  @Tag("slow")
-  @Tag("mutants")
-  void isCaughtByTheModel(InjectedBug bug) throws Exception {
-    BugHunt.requireCaughtByTests(bug, TargetsTest.class);
-  }
-
-  /// Runs the scenario for one seed. Invoked through the class loader that contains the injected
-  /// bug.
-  ///
-  /// @return the failure message, or an empty string if the run passed
-  static String verdict(long run) {
-    try {
-      ZonedScenario.run(ZonedScenario.indexed(run), new Telemetry());
-      return "";
-    } catch (AssertionError e) {
-      return String.valueOf(e.getMessage());
-    }
-  }
-
-  @ParameterizedTest
-  @MethodSource("bugs")
-  @Tag("slow")
-  @Tag("mutants")
-  void isCaughtWithinSomeRuns(InjectedBug bug) throws Exception {
-    BugHunt.requireCaught(bug, IndexBugsTest.class, RUNS_MAX);
+  private static List<Mutant> targets() {
+    return List.of(
+        mutant("does not fence a former leader's page")
+            .patch(
+                "service/index/Targets.java",
+                "!share.records.isEmpty() || !share.items.isEmpty() ||",
+                "!batch.changes().isEmpty() ||")
+            .caughtBy("TargetsTest.indexConvergesWithCheckpoints", "{g=S[value=g"),
+        mutant("keeps its backfill cursor at another leader's later position")
+            .patch(
+                "service/index/Target.java",
+                "> 0 ? reported : position.max(reported);",
+                "> 0 ? position.max(reported) : position.max(reported);")
+            .caughtBy("TargetsTest.indexConvergesWithCheckpoints", "{g=S[value=g"),
+        mutant("notifies only the index partition that an entry moves to")
+            .patch(
+                "service/index/Targets.java",
+                "add(change, left, shares);",
+                "add(change, entered == null ? left : entered, shares); entered = left;")
+            .caughtBy(
+                "TargetsTest.onlyAffectedPartitionsCostMessagesAndMemory",
+                "after moving its entry"),
+        mutant("forgets an index partition that is behind the rest")
+            .patch(
+                "service/index/Targets.java",
+                "tracked.values().removeIf(this::isLevel);",
+                "tracked.values().removeIf(each -> isLevel(each) || each.state == "
+                    + "Target.State.READY);")
+            .caughtBy("TargetsTest.indexConvergesWithCheckpoints", "{g=S[value=g"),
+        mutant("leaves busy index partitions out of the checkpoint")
+            .patch(
+                "service/index/Targets.java",
+                "floor == null ? target.position : floor.min(target.position);",
+                "floor == null ? target.position : floor;")
+            .caughtBy("TargetsTest.indexConvergesWithCheckpoints", "{g=S[value=g"),
+        mutant("the children of an index partition skip its undelivered changes")
+            .patch(
+                "service/index/Targets.java",
+                "new Target(child, parent.position, needsProbe)",
+                "new Target(child, rest.position, needsProbe)")
+            .caughtBy("TargetsTest.indexConvergesWithCheckpoints", "{g=S[value=g"),
+        mutant("hands over only the index partitions that had changes")
+            .patch("service/index/Targets.java", "trackAll(false);", "isSparse |= mayBeSparse;")
+            .caughtBy(
+                "TargetsTest.indexConvergesWithCheckpoints",
+                "could not find the following element"),
+        mutant("skips index partitions before finalization")
+            .patch("service/index/Targets.java", "isSparse |= mayBeSparse;", "isSparse = true;")
+            .caughtBy(
+                "TargetsTest.indexConvergesOnTheOldestClusterVersion",
+                "the leader never finishes"));
   }
 }

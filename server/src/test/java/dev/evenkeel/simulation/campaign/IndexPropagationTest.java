@@ -3,6 +3,7 @@ package dev.evenkeel.simulation.campaign;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.cluster.message.ChangePosition;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.simulation.ClientResponse;
@@ -62,6 +63,33 @@ class IndexPropagationTest {
     pass(63 * SECOND);
 
     assertThat(changeRecords()).as("of a quiet partition").isZero();
+  }
+
+  @Test
+  void storesNoCheckpointBeforeFinalization() {
+    region.nodes().forEach(node -> node.runVersion(Feature.OLDEST));
+    start(1);
+    putAll("a", 0);
+    pass(3 * SECOND);
+    assertThat(new IndexesMatch(region, true).problem()).isEmpty();
+  }
+
+  @Test
+  void newIndexIsBackfilledWithEveryItem() {
+    region.scrubOptions(ZonedRegion.DAILY_SCRUB);
+    start(1);
+    putAll("a", 0);
+    ok(
+        "UpdateTable",
+        """
+        {%s,"AttributeDefinitions":[{"AttributeName":"g","AttributeType":"S"}],
+         "GlobalSecondaryIndexUpdates":[{"Create":{"IndexName":"late",
+           "KeySchema":[{"AttributeName":"g","KeyType":"HASH"}],
+           "Projection":{"ProjectionType":"KEYS_ONLY"}}}]}
+        """
+            .formatted(TABLE));
+    pass(2 * SECOND);
+    awaitMatch();
   }
 
   @Test

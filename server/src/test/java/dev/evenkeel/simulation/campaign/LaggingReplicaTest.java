@@ -31,28 +31,10 @@ class LaggingReplicaTest {
   /// The items written during the rebuild, which the replica must apply after the snapshot.
   private static final int ITEMS_MEANWHILE = 60;
 
-  private OneGroup group = new OneGroup(LIMIT);
-  private ZonedRegion region = group.region;
+  private final OneGroup group = new OneGroup(LIMIT);
+  private final ZonedRegion region = group.region;
   private int wanted;
   private int written;
-
-  /// Returns the failure message for one seed, or an empty string if it passed. Invoked through the
-  /// class loader that contains the injected bug.
-  static String verdict(long seed) {
-    try {
-      new LaggingReplicaTest().of(seed).rebuildOnceSpaceIsFree();
-      new LaggingReplicaTest().of(seed).rebuildWithFailingWrites();
-      return "";
-    } catch (AssertionError e) {
-      return String.valueOf(e.getMessage());
-    }
-  }
-
-  private LaggingReplicaTest of(long seed) {
-    group = new OneGroup(seed, LIMIT);
-    region = group.region;
-    return this;
-  }
 
   private void await(BooleanSupplier condition) {
     group.await(condition);
@@ -113,16 +95,6 @@ class LaggingReplicaTest {
   /// The store's disk is temporarily full when the replica learns that it must be rebuilt.
   @Test
   void replicaWithAFullStoreIsRebuiltOnceSpaceIsFree() {
-    rebuildOnceSpaceIsFree();
-  }
-
-  /// After each write that the store rejects, the replica resumes where it left off.
-  @Test
-  void replicaIsRebuiltAlthoughHalfOfItsStoreWritesFail() {
-    rebuildWithFailingWrites();
-  }
-
-  private void rebuildOnceSpaceIsFree() {
     ZonedNode laggard = fallBehind();
     laggard.machine().store().full(true);
     region.network().heal();
@@ -131,7 +103,9 @@ class LaggingReplicaTest {
     requireRebuilt(laggard);
   }
 
-  private void rebuildWithFailingWrites() {
+  /// After each write that the store rejects, the replica resumes where it left off.
+  @Test
+  void replicaIsRebuiltAlthoughHalfOfItsStoreWritesFail() {
     ZonedNode laggard = fallBehind();
     laggard.machine().store().writeFailures(0.5);
     region.network().heal();

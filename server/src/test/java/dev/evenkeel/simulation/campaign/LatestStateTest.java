@@ -237,6 +237,14 @@ class LatestStateTest {
   }
 
   @Test
+  void exportEndsAtAWholeSecond() {
+    ExportedTables exports = new ExportedTables(new RecoverableRegion(1).calls);
+    assertThat(exports.awaitExport(exports.startExport("tab", "export", "")).body())
+        .as("the AWS CLI drops the fraction of ExportTime")
+        .containsPattern("\"ExportTime\":\\d+(\\.0+)?[,}]");
+  }
+
+  @Test
   void gracefulStopArchivesEveryAcknowledgedWrite() {
     RecoverableRegion region = new RecoverableRegion(4, Duration.ofMinutes(2));
     region.startTransactions();

@@ -60,6 +60,19 @@ class LeaseReadTest {
   }
 
   @Test
+  void readAfterTheLeaseHasExpiredIsRejected() {
+    ZonedNode leader = start();
+    StorageReplica replica =
+        Objects.requireNonNull(Objects.requireNonNull(leader.storage()).replica(GROUP));
+    region.network().isolate(leader.number());
+    await(() -> !replica.serves());
+    read(leader);
+    leader.machine().hangReads(false);
+    await(() -> !outcomes.isEmpty());
+    assertThat(outcomes).singleElement().isInstanceOf(NotLeader.class);
+  }
+
+  @Test
   void readThatEndsWithinItsLeaseSucceeds() {
     ZonedNode leader = start();
     read(leader);

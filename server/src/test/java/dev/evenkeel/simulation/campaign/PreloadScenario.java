@@ -79,7 +79,7 @@ final class PreloadScenario {
   }
 
   void assertRestored() {
-    assertThat(content("copy")).isEqualTo(expected);
+    assertThat(content("copy")).as("the restored items").isEqualTo(expected);
   }
 
   /// Returns a hash of each item collection in the table and the index, followed by the table's

@@ -29,17 +29,6 @@ class RecreatedTableTest {
       """
           .formatted(Session.TABLE);
 
-  /// Returns the failure message for one seed, or an empty string if it passed. Invoked through the
-  /// class loader that contains the injected bug.
-  static String verdict(long seed) {
-    try {
-      callStaleNode(seed, true);
-      return "";
-    } catch (AssertionError e) {
-      return String.valueOf(e.getMessage());
-    }
-  }
-
   @RepeatedTest(SEEDS)
   void staleNodeNeitherReadsNorWritesTheOldTable(RepetitionInfo seed) {
     callStaleNode(seed.getCurrentRepetition(), false);

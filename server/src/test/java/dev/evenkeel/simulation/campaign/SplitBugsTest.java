@@ -1,79 +1,92 @@
 package dev.evenkeel.simulation.campaign;
 
-import dev.evenkeel.engine.paxos.SplitTest;
-import dev.evenkeel.replication.replica.SplitReplicaTest;
+import dev.evenkeel.simulation.mutant.Mutant;
+import dev.evenkeel.simulation.mutant.MutantSuite;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/// Injects bugs into partition splits (rule R9), one at a time, and checks that a test catches
-/// each.
-class SplitBugsTest {
-  static Stream<ReplicaBugsTest.BugWithTest> bugs() {
-    return Stream.concat(protocolBugs(), replicaBugs());
+/// Bugs in partition splits (rule R9).
+@Tag("slow")
+@Tag("mutants")
+class SplitBugsTest extends MutantSuite {
+  @Override
+  protected List<Mutant> mutants() {
+    return Stream.of(protocol(), replicas()).flatMap(List::stream).toList();
   }
 
-  private static Stream<ReplicaBugsTest.BugWithTest> protocolBugs() {
-    return Stream.of(
-            new InjectedBug(
-                "keeps the lease of a group that has ended",
+  private static List<Mutant> protocol() {
+    return List.of(
+        mutant("keeps the lease of a group that has ended")
+            .patch(
                 "engine/paxos/Leader.java",
-                "      participant.endLease();\n    }\n    if (gate != 0",
-                "    }\n    if (gate != 0"),
-            new InjectedBug(
-                "reacquires a lease in a group that has ended",
+                "participant.endLease(); } if (gate != 0",
+                "} if (gate != 0")
+            .caughtBy(
+                "SplitTest.leaseEndsBeforeSplitIsAnnounced",
+                "assertThat(subject.holdsLease()).isFalse()"),
+        mutant("reacquires a lease in a group that has ended")
+            .patch(
                 "engine/paxos/Leader.java",
                 "participant.learner.chosen() < barrier || participant.learner.hasEnded()",
-                "participant.learner.chosen() < barrier"),
-            new InjectedBug(
-                "proposes past a split that is not chosen",
+                "participant.learner.chosen() < barrier")
+            .caughtBy(
+                "SplitTest.leaseEndsBeforeSplitIsAnnounced",
+                "assertThat(subject.holdsLease()).isFalse()"),
+        mutant("proposes past a split that is not chosen")
+            .patch(
                 "engine/paxos/Leader.java",
                 "return barrier != 0 && gate == 0 && !transfer.isInProgress();",
-                "return barrier != 0 && !transfer.isInProgress();"),
-            new InjectedBug(
-                "splits a group before all members have caught up",
+                "return barrier != 0 && !transfer.isInProgress();")
+            .caughtBy(
+                "SplitTest.nothingIsProposedAfterUnchosenSplit",
+                "assertThat(subject.participant.propose(command(\"a\").bytes(), subject.now))"),
+        mutant("splits a group before all members have caught up")
+            .patch(
                 "engine/paxos/Leader.java",
                 "if (!isSettled || !areAllCaughtUp()) {",
-                "if (!isSettled) {"),
-            new InjectedBug(
-                "lets a leader of any ballot inherit leadership of the children",
+                "if (!isSettled) {")
+            .caughtBy("SplitTest.splitsOnlyWhenAllMembersHaveCaughtUp", "C is behind"),
+        mutant("lets a leader of any ballot inherit leadership of the children")
+            .patch(
                 "engine/paxos/Participant.java",
                 "return role instanceof Leader && split.first().equals(acceptor.promised());",
-                "return role instanceof Leader;"),
-            new InjectedBug(
-                "sends messages for a child before it is durable",
-                "engine/paxos/Acceptor.java",
-                "      this.promiseRecord = 1;\n",
-                ""),
-            new InjectedBug(
-                "does not recover the ended state of a group",
+                "return role instanceof Leader;")
+            .caughtBy(
+                "SplitTest.onlyLeaderOfSplitsFirstBallotInherits",
+                "assertThat(subject.participant.inherits(new Value.Split(earlier, CHILDREN)))"),
+        mutant("sends messages for a child before it is durable")
+            .patch("engine/paxos/Acceptor.java", "this.promiseRecord = 1;", "")
+            .caughtBy(
+                "SplitTest.childSendsNothingBeforeFirstRecordIsDurable",
+                "assertThat(child.sent).isEmpty()"),
+        mutant("does not recover the ended state of a group")
+            .patch(
                 "engine/paxos/Participant.java",
                 "recovered.stage() == Recovered.Stage.ENDED",
-                "recovered.stage() == null"))
-        .map(bug -> new ReplicaBugsTest.BugWithTest(bug, SplitTest.class));
+                "recovered.stage() == null")
+            .caughtBy(
+                "SplitTest.endedGroupStaysEndedAfterARestart",
+                "assertThat(new Subject(ended, false).participant.hasEnded()).isTrue()"));
   }
 
-  private static Stream<ReplicaBugsTest.BugWithTest> replicaBugs() {
-    return Stream.of(
-            new InjectedBug(
-                "deletes the children's items with their parent",
+  private static List<Mutant> replicas() {
+    return List.of(
+        mutant("deletes the children's items with their parent")
+            .patch(
                 "replication/storagenode/ReplicaLifecycle.java",
                 "? PartitionKeys.ofGroup(replica.partition())",
-                "? PartitionKeys.everything(replica.partition())"),
-            new InjectedBug(
-                "splits a partition at a key outside its range",
+                "? PartitionKeys.everything(replica.partition())")
+            .caughtBy(
+                "SplitReplicaTest.droppingTheParentLeavesItsChildrenIntact",
+                "assertThat(node.store().get(stored(key))).isNotNull()"),
+        mutant("splits a partition at a key outside its range")
+            .patch(
                 "replication/replica/SplitProposer.java",
                 "if (!PartitionKeys.isWithin(replica.partition(), request.at())) {",
-                "if (request.at() == null) {"))
-        .map(bug -> new ReplicaBugsTest.BugWithTest(bug, SplitReplicaTest.class));
-  }
-
-  @ParameterizedTest
-  @MethodSource("bugs")
-  @Tag("slow")
-  @Tag("mutants")
-  void isCaughtByATest(ReplicaBugsTest.BugWithTest mutant) throws Exception {
-    BugHunt.requireCaughtByTests(mutant.bug(), mutant.test());
+                "if (request.at() == null) {")
+            .caughtBy(
+                "SplitReplicaTest.rejectsSplitKeysOutsideThePartition",
+                "assertThat(send(node, new Request.Split(LEFT, new Bytes(at), 30)))"));
   }
 }

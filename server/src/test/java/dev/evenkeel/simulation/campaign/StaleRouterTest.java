@@ -92,6 +92,23 @@ class StaleRouterTest {
   }
 
   @Test
+  void enablesASettingThatItsViewStillShowsAsEnabled() {
+    String recovery =
+        "UpdateContinuousBackups "
+            + TABLE
+            + ",'PointInTimeRecoverySpecification':{'PointInTimeRecoveryEnabled':%b}";
+    create("p", "S");
+    send(node, recovery.formatted(true));
+    refreshRouter();
+    send(node, recovery.formatted(false));
+
+    send(router, recovery.formatted(true));
+
+    calls.sleep(2 * RegionCalls.SECOND);
+    assertThat(once(node, "DescribeContinuousBackups " + TABLE).body()).doesNotContain("DISABLED");
+  }
+
+  @Test
   void ignoresTheKeyOfADeletedIndex() {
     create("p", "S");
     send(node, "UpdateTable " + TABLE + "," + createIndex());

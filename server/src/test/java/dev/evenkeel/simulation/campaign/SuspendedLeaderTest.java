@@ -37,19 +37,6 @@ class SuspendedLeaderTest {
   /// The number of reads queued for the suspended leader.
   private static final int READS = 20;
 
-  /// Returns the failure message for one seed, or an empty string if it passed. Invoked through the
-  /// class loader that contains the injected bug.
-  static String verdict(long seed) {
-    try {
-      readAfterHeartbeats(seed, 0);
-      readAfterHeartbeats(seed, 2 * LEASES);
-      readWhileIsolated(seed);
-      return "";
-    } catch (AssertionError e) {
-      return String.valueOf(e.getMessage());
-    }
-  }
-
   /// In about one seed in twenty, the reads use a tunnel whose carrier is then replaced.
   @RepeatedTest(40)
   void pausedLeaderServesNoStaleReads(RepetitionInfo seed) {

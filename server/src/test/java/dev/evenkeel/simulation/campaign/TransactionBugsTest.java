@@ -1,109 +1,96 @@
 package dev.evenkeel.simulation.campaign;
 
-import dev.evenkeel.platform.telemetry.Telemetry;
+import dev.evenkeel.simulation.mutant.Mutant;
+import dev.evenkeel.simulation.mutant.MutantSuite;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/// Injects transaction bugs one at a time and checks that the simulation catches each within a
-/// limited number of seeds.
-@ExtendWith(Silence.class)
-class TransactionBugsTest {
-  /// It needs a coordinator that crashes while it cancels a transaction.
-  static final InjectedBug RARE =
-      new InjectedBug(
-          "commits a canceled transaction during recovery",
-          "service/transaction/TransactionRecovery.java",
-          "boolean commits = state == State.COMMITTED || state == State.DONE;",
-          "boolean commits = state != State.BEGUN;");
-
-  private static final int SEEDS_MAX = 60;
-
-  static Stream<InjectedBug> bugs() {
-    return Stream.of(
-        new InjectedBug(
-            "applies a transaction in only one of its groups",
-            "service/transaction/TransactionResolver.java",
-            "(group, id, commits, micros)",
-            "(group, id, commits && entry.groups().getFirst() == group, micros)"),
-        new InjectedBug(
-            "misses changes between two reads",
-            "replication/partition/RecentChanges.java",
-            "return slot >= floor && slots[bucket(key)] <= slot;",
-            "return slot >= floor || slots[bucket(key)] <= slot;"),
-        new InjectedBug(
-            "re-executes a transaction with a used idempotency token",
-            "service/transaction/Ledger.java",
-            "FREE = \"attribute_not_exists(k)\"",
-            "FREE = \"attribute_not_exists(k) OR attribute_exists(k)\""),
-        new InjectedBug(
-            "loses locks on a leader change",
-            "replication/partition/WriteEvaluator.java",
-            "    locks = appliedLocks.copy();",
-            "    locks = new LockTable();"),
-        new InjectedBug(
-            "keeps the ledger's split parents",
-            "control/autoadmin/split/LedgerSplitter.java",
-            "partitions.dropSplitParent(ledger(), parent);",
-            ""));
+/// Bugs in transactions and their ledger.
+@Tag("slow")
+@Tag("mutants")
+class TransactionBugsTest extends MutantSuite {
+  @Override
+  protected List<Mutant> mutants() {
+    return Stream.of(protocol(), ledgerGrowth()).flatMap(List::stream).toList();
   }
 
-  /// The bugs that [LedgerGrowthTest] catches.
-  static Stream<InjectedBug> bugsOfLedgerGrowth() {
-    return Stream.of(
-        new InjectedBug(
-            "keeps the ledger's partitioning from startup",
-            "service/transaction/Ledger.java",
-            "this.partitioning = partitioning;",
-            "Partitioning first = partitioning.get(); this.partitioning = () -> first;"),
-        new InjectedBug(
-            "surveys only the ledger's initial partitions",
-            "control/membership/Surveyor.java",
-            "new Listed(region.catalogue().ledger(),",
-            "new Listed(new Partitioning(region.catalogue().ledger().table(), 1),"),
-        new InjectedBug(
-            "splits the ledger before the upgrade is finalized",
-            "control/autoadmin/split/LedgerSplitter.java",
-            " && version.allowsNow(Feature.LEDGER_SPLITS)",
-            ""));
+  private static List<Mutant> protocol() {
+    return List.of(
+        mutant("commits a canceled transaction during recovery")
+            .patch(
+                "service/transaction/TransactionRecovery.java",
+                "boolean commits = state == State.COMMITTED || state == State.DONE;",
+                "boolean commits = state != State.BEGUN;")
+            .caughtBy(
+                "TransactionRecoveryTest.releasesLocksOfCanceledTransaction",
+                "assertThat(groups.values()).isEmpty()"),
+        mutant("applies a transaction in only one of its groups")
+            .patch(
+                "service/transaction/TransactionResolver.java",
+                "(group, id, commits, micros)",
+                "(group, id, commits && entry.groups().getFirst() == group, micros)")
+            .caughtBy(
+                "TransactionResolverTest.finishesCommittedTransactionInEveryGroup",
+                "assertThat(groups.values()).isEqualTo(\"newnew\")"),
+        mutant("misses changes between two reads")
+            .patch(
+                "replication/partition/RecentChanges.java",
+                "return slot >= floor && slots[bucket(key)] <= slot;",
+                "return slot >= floor || slots[bucket(key)] <= slot;")
+            .caughtBy(
+                "CoordinatorTest.retriesReadAfterConcurrentChange",
+                "assertThat(read(read())).isEqualTo(\"22-\")"),
+        mutant("re-executes a transaction with a used idempotency token")
+            .patch(
+                "service/transaction/Ledger.java",
+                "FREE = \"attribute_not_exists(k)\"",
+                "FREE = \"attribute_not_exists(k) OR attribute_exists(k)\"")
+            .caughtBy(
+                "LedgerTest.aCommittedOrFinishedTransactionKeepsItsKey",
+                "isInstanceOf(WriteOutcome.ConditionFailed.class)"),
+        mutant("loses locks on a leader change")
+            .patch(
+                "replication/partition/WriteEvaluator.java",
+                "locks = appliedLocks.copy();",
+                "locks = new LockTable();")
+            .caughtBy(
+                "TransactionCrashTest.transactionSurvivesAKillAfterAnyMessage", "no lock is left"));
   }
 
-  /// Runs the scenario for one seed. Invoked through the class loader that contains the injected
-  /// bug.
-  ///
-  /// @return the failure message, or an empty string if the run passed
-  static String verdict(long seed) {
-    try {
-      TransactionScenario.run(seed, new Telemetry());
-      return "";
-    } catch (AssertionError e) {
-      return String.valueOf(e.getMessage());
-    }
-  }
-
-  @ParameterizedTest
-  @MethodSource("bugs")
-  @Tag("slow")
-  @Tag("mutants")
-  void isCaughtWithinSomeSeeds(InjectedBug bug) throws Exception {
-    BugHunt.requireCaught(bug, TransactionBugsTest.class, SEEDS_MAX);
-  }
-
-  @ParameterizedTest
-  @MethodSource("bugsOfLedgerGrowth")
-  @Tag("slow")
-  @Tag("mutants")
-  void isCaughtWhenTheLedgerGrows(InjectedBug bug) throws Exception {
-    BugHunt.requireCaughtByTests(bug, LedgerGrowthTest.class);
-  }
-
-  @Test
-  @Tag("slow")
-  @Tag("mutants")
-  void aRareBugIsCaughtByItsScript() throws Exception {
-    BugHunt.requireCaughtByTests(RARE, TransactionCrashTest.class);
+  private static List<Mutant> ledgerGrowth() {
+    return List.of(
+        mutant("keeps the ledger's split parents")
+            .patch(
+                "control/autoadmin/split/LedgerSplitter.java",
+                "partitions.dropSplitParent(ledger(), parent);",
+                "")
+            .caughtBy(
+                "LedgerGrowthTest.spreadsOverNewNodesAndKeepsItsTokens",
+                "time until the ledger has grown"),
+        mutant("keeps the ledger's partitioning from startup")
+            .patch(
+                "service/transaction/Ledger.java",
+                "this.partitioning = partitioning;",
+                "Partitioning first = partitioning.get(); this.partitioning = () -> first;")
+            .caughtBy(
+                "LedgerGrowthTest.aRouterThatMissedTheSplitsRepeatsNoTransaction",
+                "assertThat(calls.once(router, \"TransactWriteItems\", addition(token)).isOk())"),
+        mutant("surveys only the ledger's initial partitions")
+            .patch(
+                "control/membership/Surveyor.java",
+                "new Listed(region.catalogue().ledger(),",
+                "new Listed(new Partitioning(region.catalogue().ledger().table(), 1),")
+            .caughtBy(
+                "LedgerGrowthTest.spreadsOverNewNodesAndKeepsItsTokens",
+                "assertThat(verdict().problems().toString())"),
+        mutant("splits the ledger before the upgrade is finalized")
+            .patch(
+                "control/autoadmin/split/LedgerSplitter.java",
+                "&& version.allowsNow(Feature.LEDGER_SPLITS)",
+                "")
+            .caughtBy(
+                "LedgerGrowthTest.growsOnlyOnceTheUpgradeIsFinalized",
+                "attribute LedgerRecord.splits"));
   }
 }

@@ -27,20 +27,7 @@ class ZoneLossTest {
   private static final long HOURS = 3_600 * OneGroup.SECOND;
   private static final int ITEMS = 20;
 
-  private OneGroup group = new OneGroup(1, 4, LIMIT);
-
-  /// Returns the failure message for one seed, or an empty string if it passed. Invoked through the
-  /// class loader that contains the injected bug.
-  static String verdict(long seed) {
-    ZoneLossTest test = new ZoneLossTest();
-    test.group = new OneGroup(seed, 4, LIMIT);
-    try {
-      test.loseZoneAfterRepair();
-      return "";
-    } catch (AssertionError e) {
-      return String.valueOf(e.getMessage());
-    }
-  }
+  private final OneGroup group = new OneGroup(1, 4, LIMIT);
 
   private ZonedNode node(int number) {
     return List.copyOf(group.region.nodes()).get(number - 1);
@@ -75,10 +62,6 @@ class ZoneLossTest {
 
   @Test
   void writesContinueAfterLosingAZoneThatCoveredForAnother() {
-    loseZoneAfterRepair();
-  }
-
-  private void loseZoneAfterRepair() {
     group.start();
     group.advance(OneGroup.SECOND);
     for (int i = 0; i < ITEMS; i++) {

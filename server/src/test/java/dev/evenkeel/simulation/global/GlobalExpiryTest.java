@@ -11,7 +11,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// Tests that TTL deletes the expired version from every region, and no other version.
 @Tag("extended")
 @ExtendWith(Silence.class)
-public class GlobalExpiryTest extends ThreeRegions {
+class GlobalExpiryTest extends ThreeRegions {
 
   private static final int LIFETIME_SECONDS = 15;
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// Tests each rule of global tables with a history that would break it.
 @Tag("extended")
 @ExtendWith(Silence.class)
-public class GlobalTableRulesTest extends ThreeRegions {
+class GlobalTableRulesTest extends ThreeRegions {
   @Test
   void theLastWriterWinsEvenIfItsWriteChangesNothing() {
     world.cut(east, west);

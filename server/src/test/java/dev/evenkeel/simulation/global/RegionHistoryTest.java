@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// Tests global tables with regions that run on copies of their data directories.
 @ExtendWith(Silence.class)
 @Tag("extended")
-public class RegionHistoryTest {
+class RegionHistoryTest {
   private static final long HOUR_MICROS = 3_600_000_000L;
 
   private final World world = new World(new Simulator(1));

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// Tests the planned and forced removal of replicas from a global table.
 @Tag("extended")
 @ExtendWith(Silence.class)
-public class ReplicaRemovalTest extends ThreeRegions {
+class ReplicaRemovalTest extends ThreeRegions {
   @Test
   void aLateRequestForAFormerReplicaDoesNotReachItsSuccessor() {
     List<World.Delivery> sent = world.record(ThreeRegions::isReplicate);

@@ -1,0 +1,31 @@
+package dev.evenkeel.simulation.campaign;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.tools.gameday.disk.CrashLoss;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/// Tests that the store has everything that a checkpoint releases from the log.
+@ExtendWith(Silence.class)
+class ReleasedLogTest {
+  @Test
+  void itemsSurviveAPowerLossAfterTheirLogIsReleased() {
+    RegionCalls calls = RegionCalls.start(1, 1, 1);
+    calls.createTable("tab");
+    // A new replica retains its log until the archiver has found that it is not needed.
+    calls.sleep(2 * RegionCalls.SECOND);
+    String put = "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"S\":\"%d\"},\"v\":{\"S\":\"%s\"}}}";
+    for (int round = 0; round < 3; round++) {
+      for (int i = 0; i < 100; i++) {
+        calls.call("PutItem", put.formatted(i % 4, (round + ":" + i).repeat(15_000)));
+      }
+      String items = calls.scan("tab");
+
+      calls.region().nodes().forEach(node -> node.losePower(CrashLoss.EVERYTHING, 0));
+      calls.sleep(2 * RegionCalls.SECOND);
+
+      assertThat(calls.scan("tab")).isEqualTo(items);
+    }
+  }
+}
