@@ -20,6 +20,7 @@ class ProtocolBugsTest extends MutantSuite {
     return Stream.of(
             durability(),
             quorums(),
+            acceptance(),
             elections(),
             learning(),
             configurations(),
@@ -141,7 +142,11 @@ class ProtocolBugsTest extends MutantSuite {
                 "engine/paxos/Leader.java",
                 "matches[matches.length - participant.configurations.current().quorum()]",
                 "matches[matches.length - 1]")
-            .caughtBy(PROTOCOL.seed(1), "chosen"),
+            .caughtBy(PROTOCOL.seed(1), "chosen"));
+  }
+
+  private static List<Mutant> acceptance() {
+    return List.of(
         mutant("acknowledges a missing slot after a gap")
             .patch(
                 "engine/paxos/Acceptor.java",
