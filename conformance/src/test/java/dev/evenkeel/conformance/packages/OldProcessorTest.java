@@ -31,7 +31,9 @@ class OldProcessorTest {
     String launcher = home.resolve("evenkeel").toString();
 
     // A Container stops the child of the process that it has started.
-    ProcessBuilder start = new ProcessBuilder("timeout", "--foreground", "600", launcher, "start", "--port=0", "--zones=1");
+    ProcessBuilder start =
+        new ProcessBuilder(
+            "timeout", "--foreground", "600", launcher, "start", "--port=0", "--zones=1");
     start.directory(directory.toFile()).environment().put(OPTIONS, REQUIRE_CACHE);
     try (Container server = Container.start(start);
         Places places = new Places(server.endpoint())) {

@@ -4,6 +4,7 @@ import dev.evenkeel.guarantees.Guarantee;
 import dev.evenkeel.simulation.allfeatures.AllFeaturesScenario;
 import dev.evenkeel.simulation.allfeatures.Plan;
 import dev.evenkeel.simulation.allfeatures.Procedure;
+import dev.evenkeel.simulation.allfeatures.Trouble;
 import dev.evenkeel.simulation.mutant.Check;
 import dev.evenkeel.simulation.mutant.Mutant;
 import dev.evenkeel.simulation.mutant.MutantSuite;
@@ -60,7 +61,23 @@ class AllFeaturesBugsTest extends MutantSuite {
             .caughtBy(plan(Procedure.CLONE).seed(1), broken(Guarantee.HONEST)),
         mutant("a region that was put back reuses event IDs")
             .patch("service/stream/StreamReader.java", "global += timeAndItem(record);", "")
-            .caughtBy(plan(Procedure.PUT_BACK).seed(1), broken(Guarantee.TRIGGERED)));
+            .caughtBy(plan(Procedure.PUT_BACK).seed(1), broken(Guarantee.TRIGGERED)),
+        mutant("ballots time out too early for a narrow link")
+            .patch(
+                "engine/paxos/BallotTimeouts.java",
+                "normal.toNanos() << doublings",
+                "normal.toNanos()")
+            .caughtBy(powerFailureOnNarrowLinks().seed(2), "no replica of the table's partition"));
+  }
+
+  private static Check.Seedable powerFailureOnNarrowLinks() {
+    List<Plan.Step> steps =
+        List.of(
+            new Plan.Step(0, Procedure.CHANGE_ACCESS, List.of(Trouble.NARROW_LINKS)),
+            new Plan.Step(0, Procedure.CHANGE_ACCESS, List.of(Trouble.POWER_FAILURE)));
+    return simulation(
+        "all features on narrow links",
+        seed -> AllFeaturesScenario.run(new Plan(seed, 2, false, steps)));
   }
 
   /// Returns a plan of one step without trouble, in the region that has one node.

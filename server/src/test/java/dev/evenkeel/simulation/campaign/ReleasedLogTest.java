@@ -15,10 +15,12 @@ class ReleasedLogTest {
     calls.createTable("tab");
     // A new replica retains its log until the archiver has found that it is not needed.
     calls.sleep(2 * RegionCalls.SECOND);
-    String put = "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"S\":\"%d\"},\"v\":{\"S\":\"%s\"}}}";
     for (int round = 0; round < 3; round++) {
       for (int i = 0; i < 100; i++) {
-        calls.call("PutItem", put.formatted(i % 4, (round + ":" + i).repeat(15_000)));
+        calls.call(
+            "PutItem",
+            "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"S\":\"%d\"},\"v\":{\"S\":\"%s\"}}}"
+                .formatted(i % 4, (round + ":" + i).repeat(15_000)));
       }
       String items = calls.scan("tab");
 
