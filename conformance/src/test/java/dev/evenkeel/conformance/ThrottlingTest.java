@@ -77,10 +77,8 @@ class ThrottlingTest {
     }
   }
 
-  /// The first item uses most of the burst capacity.
   private static void put(DynamoDbClient ddb, int number) {
-    String text = "x".repeat(number == 0 ? 280_000 : 1);
-    ddb.putItem(r -> r.tableName(TABLE).item(item("p", "k" + number, "text", text)));
+    ddb.putItem(r -> r.tableName(TABLE).item(item("p", "k" + number)));
   }
 
   @Test
