@@ -6,7 +6,7 @@ TESTS ?=
 SELECTED := -Dtests.excluded=none -Dsurefire.failIfNoSpecifiedTests=false $(if $(TESTS),-Dtest='$(TESTS)')
 FRESH_SEED := $(or $(SEED),$(shell od -An -N3 -tu4 /dev/urandom | tr -d ' '))
 # The scripted scenarios. `make simulate` varies the seeds of the excluded classes, or they need their fixed seeds.
-SCRIPTED := dev/evenkeel/simulation/*/**/*Test,!**/model/*,!**/seeds/*,!*SimulationTest,!*Bugs*Test,!ShrinkingTest,!PointInTimeTest,!ControlPlaneTest,!AllFeaturesTest
+SCRIPTED := dev/evenkeel/simulation/*/**/*Test,!**/model/*,!**/seeds/*,!**/mutant/*,!*SimulationTest,!*Bugs*Test,!ShrinkingTest,!PointInTimeTest,!ControlPlaneTest,!AllFeaturesTest
 ARGS  ?=
 # Model checking: LONG=1 uses the large bounds, and JOBS=n runs n model checkers in parallel.
 # IF_CHANGED=1 omits the run if the specifications are unchanged since they last passed.
@@ -24,6 +24,12 @@ SHORT_RUN := -XX:Tier4InvocationThreshold=30000 -XX:Tier4CompileThreshold=60000 
 CHAOS := $(MAVEN) test -pl chaos -am $(SELECTED) $(if $(SEED),-Dchaos.seed=$(SEED)) $(if $(LONG),-Dchaos.long=true) \
   $(if $(PARTITIONS),-Dchaos.partitions=$(PARTITIONS)) $(if $(CORES),-Dchaos.cores=$(CORES)) \
   -Djunit.jupiter.tempdir.cleanup.mode.default=ON_SUCCESS
+# Runs a class of the server's tests outside Maven.
+SIMULATOR_JAVA := "$$("$(CURDIR)/scripts/find-java")/bin/java" -Djdk.trackAllThreads=false \
+  --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow \
+  $(foreach package,lang util util.concurrent util.concurrent.atomic util.concurrent.locks, \
+    --add-opens java.base/java.$(package)=ALL-UNNAMED) \
+  -cp "$(CURDIR)/server/target/test-classes:$(CURDIR)/server/target/classes:$$(cat "$(CURDIR)/server/target/libraries")"
 # The build's own shell scripts.
 SCRIPTS := .ci/run spec/run evenkeel $(filter-out %.txt %/release-check,$(wildcard scripts/*)) \
   $(addprefix packaging/,arm64-root dynamodb-local evenkeel image npm-package rehearse restore-times third-party variant) \
@@ -40,7 +46,7 @@ VARIANTS ?= portable linux-arm64
 SKIPPED := ./scripts/missing-clients | sed 's/^/not installed, so tests that need it are skipped: /'
 
 .DEFAULT_GOAL := help
-.PHONY: help build test test-extended test-long test-reseeded release-check deep-check format check check-scripts check-launchers simulate model mutants fuzz fuzz-parsers chaos soak upgrade-test conformance clients bench scale growth package dist dist-test deploy-test clean
+.PHONY: help build test test-extended test-long test-reseeded release-check deep-check format check check-scripts check-launchers simulator simulate model mutants fuzz fuzz-parsers chaos soak upgrade-test conformance clients bench scale growth package dist dist-test deploy-test clean
 
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-15s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -61,7 +67,7 @@ test-long: ## run the scenarios that take too long for CI
 	$(MAVEN) test -Dtests.included=long $(SELECTED) -Dtest.jvm.tuning='$(SHORT_RUN)'
 
 test-reseeded: ## run the scripted simulations and the randomized unit tests with a fresh seed, or with SEED=n
-	$(MAVEN) test -pl server -Dseed=$(FRESH_SEED) -Dtest='$(or $(TESTS),$(SCRIPTED))' -Dtest.jvm.tuning='$(SHORT_RUN)' \
+	$(MAVEN) test -pl server -Dseed=$(FRESH_SEED) -Dtest='$(or $(TESTS),$(SCRIPTED))' -Dtests.excluded=none -Dtest.jvm.tuning='$(SHORT_RUN)' \
 	  $(if $(TESTS),,&& $(MAVEN) test -pl server -Dseed=$(FRESH_SEED) -Dtests.included=seeded) || \
 	  { echo 'repeat with: make test-reseeded SEED=$(FRESH_SEED)'; exit 1; }
 
@@ -92,11 +98,11 @@ check-launchers: ## check the npm and Python packages with Prettier, ESLint, Typ
 	ruff check $(RUFF)
 	mypy --strict --cache-dir target/mypy $(PYTHON)
 
-simulate: ## simulate with fresh seeds for MINUTES=10; SCENARIO=name SEED=n repeats a failure; see docs/internals/testing.md
+simulator:
 	@$(MAVEN) --quiet -pl server test-compile dependency:build-classpath -Dmdep.outputFile=target/libraries
-	@cd server && "$$(../scripts/find-java)/bin/java" -ea -Xmx2g $(SHORT_RUN) -XX:+ExitOnOutOfMemoryError \
-	  -Djdk.trackAllThreads=false --add-opens java.base/java.lang=ALL-UNNAMED --enable-native-access=ALL-UNNAMED \
-	  --sun-misc-unsafe-memory-access=allow -cp "target/test-classes:target/classes:$$(cat target/libraries)" \
+
+simulate: simulator ## simulate with fresh seeds for MINUTES=10; SCENARIO=name SEED=n repeats a failure; see docs/internals/testing.md
+	@cd server && $(SIMULATOR_JAVA) -ea -Xmx2g $(SHORT_RUN) -XX:+ExitOnOutOfMemoryError \
 	  $(foreach name,SCENARIO EXCEPT MINUTES COVER JOBS FROM SEED FAULTS UNTIL,'-Dsimulate.$(name)=$($(name))') \
 	  dev.evenkeel.simulation.seeds.SeedRunner ../checks/failing-seeds.txt
 
@@ -131,8 +137,7 @@ chaos: package ## test real processes under load with kills, network partitions,
 	  cd chaos/target/surefire-reports && grep '^chaos:' *-output.txt; exit $$status
 
 soak: package ## run two secure regions with every feature and fault for MINUTES=60, and check the guarantees and that nothing grows; needs gcc
-	$(MAVEN) test -pl chaos -am -Dsurefire.failIfNoSpecifiedTests=false -Dtests.excluded=none -Dtest=SoakTest \
-	  -Dsoak.minutes=$(or $(MINUTES),60) $(if $(SEED),-Dsoak.seed=$(SEED))
+	$(CHAOS) -Dtest=SoakTest -Dsoak.minutes=$(or $(MINUTES),60) $(if $(SEED),-Dsoak.seed=$(SEED))
 
 upgrade-test: package ## upgrade a cluster from the previous release under load, roll it back, upgrade it again and finalize; LONG=1 adds load and kills
 	@rm -f $(UPGRADED)
@@ -154,25 +159,14 @@ clients: ## run sample applications with third-party clients; ENDPOINT=http://ho
 bench: ## run the benchmarks; see bench/README.md
 	./bench/run $(ARGS)
 
-SIMULATOR_JAVA = $$(./scripts/find-java)/bin/java -Xmx14g -XX:+UseParallelGC \
-  -Djdk.trackAllThreads=false --enable-native-access=ALL-UNNAMED \
-  $(foreach package,lang util util.concurrent util.concurrent.atomic util.concurrent.locks, \
-    --add-opens java.base/java.$(package)=ALL-UNNAMED) \
-  -cp "server/target/classes:server/target/test-classes:server/target/app/lib/*"
-
-scale: ## measure the control plane of simulated clusters with NODES nodes, a catalogue of TABLES tables, and the partition map at a million partitions; writes charts to docs/images
-	@./evenkeel --version
-	@$(MAVEN) --quiet test-compile -pl server
+scale: simulator ## measure the control plane of simulated clusters with NODES nodes, a catalogue of TABLES tables, and the partition map at a million partitions; writes charts to docs/images
 	@for program in 'simulation.scale.ControlPlaneGrowth $(or $(NODES),6 30 60)' 'simulation.scale.LargeCatalogue 300 $(or $(TABLES),1000)' \
 	    'control.autoadmin.balance.RegionAtScale docs/images' 'cluster.memds.MapSize docs/images'; do \
-	  $(SIMULATOR_JAVA) dev.evenkeel.$$program || exit; \
+	  $(SIMULATOR_JAVA) -Xmx14g -XX:+UseParallelGC dev.evenkeel.$$program || exit; \
 	done
 
-growth: ## simulate an on-demand table that grows to 8,000 writes per second; writes docs/images/growing-table.svg
-	@./evenkeel --version
-	@$(MAVEN) --quiet test-compile -pl server
-	@$$(./scripts/find-java)/bin/java --add-opens java.base/java.lang=ALL-UNNAMED -Djdk.trackAllThreads=false -XX:+UseSerialGC -cp "server/target/classes:server/target/test-classes:server/target/app/lib/*" \
-	  dev.evenkeel.simulation.campaign.GrowingTraffic docs/images
+growth: simulator ## simulate an on-demand table that grows to 8,000 writes per second; writes docs/images/growing-table.svg
+	@$(SIMULATOR_JAVA) -XX:+UseSerialGC dev.evenkeel.simulation.campaign.GrowingTraffic docs/images
 
 package: ## build the executable in server/target/app
 	./evenkeel --version

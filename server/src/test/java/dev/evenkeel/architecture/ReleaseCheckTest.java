@@ -48,6 +48,7 @@ class ReleaseCheckTest {
           echo "<testsuite time='7'><testcase>$(cat src/$name.java)</testcase></testsuite>" \
             >target/reports/TEST-a.$name.xml
       done
+      test ! -e target/broken
       """;
 
   private static final String REPORT =
@@ -116,6 +117,12 @@ class ReleaseCheckTest {
     assertThat(check("classes").orFail()).contains("sh ATest,CTest ");
     shell("touch src/Shared.java");
     assertThat(check("--status classes").output()).contains("0 of 3 passed");
+  }
+
+  @Test
+  void noClassCountsIfTheCommandFailsForAnotherReason() throws Exception {
+    shell("mkdir target && touch target/broken");
+    assertThat(check("classes").output()).contains("0 of 3 passed");
   }
 
   @Test

@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /// Runs the simulation for a range of seeds. For a failing seed, reports how to reproduce it and
 /// which faults it needs.
@@ -55,17 +54,13 @@ public final class Campaign {
     }
   }
 
-  static @Nullable Throwable runAndCatch(World world) {
+  private static boolean fails(World world) {
     try {
       world.run();
-      return null;
+      return false;
     } catch (AssertionError | RuntimeException e) {
-      return e;
+      return true;
     }
-  }
-
-  private static boolean fails(World world) {
-    return runAndCatch(world) != null;
   }
 
   /// Shrinks a failing seed to a minimal set of faults and returns the command that reproduces it.
