@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -119,11 +121,11 @@ class CheckerTest {
     write(east, "before", 1);
     clock.set(10 * SECOND, 2 * HOUR);
     write(east, "after", 20);
-    Period reported = clock.when(11 * SECOND + SECOND / 2, 50 * SECOND);
+    Period reported = clock.when(11 * SECOND, 50 * SECOND);
 
     east.checkCopy(Map.of("k", "before"), reported);
     assertBreaks(Guarantee.EXACT, () -> east.checkCopy(Map.of("k", "after"), reported));
-    assertBreaks(Guarantee.EXACT, () -> clock.when(12 * SECOND, 50 * SECOND));
+    assertBreaks(Guarantee.EXACT, () -> clock.when(11 * SECOND + 1, 50 * SECOND));
   }
 
   @Test
@@ -146,8 +148,52 @@ class CheckerTest {
     assertBreaks(Guarantee.DERIVED, () -> stream("1", "2", "2"));
   }
 
-  private void stream(String... values) {
-    east.checkStream(
-        Stream.of(values).map(each -> Map.entry("k", each)).toList(), new Period(0, HOUR));
+  @Test
+  void aStreamHasEachDeletionAndOldImage() {
+    write(east, "1", 1);
+    write(east, null, 2);
+    write(east, "2", 3);
+    stream("1", null, "2");
+    assertBreaks(Guarantee.DERIVED, () -> stream("1", null, "2", null));
+    assertBreaks(Guarantee.DERIVED, () -> log("1").checkEnd(Map.of()));
+    List<Change> gap =
+        List.of(new Change("k", null, "1", false), new Change("k", null, "2", false));
+    assertBreaks(Guarantee.DERIVED, () -> new ChangeLog(east, gap).check(new Period(0, HOUR)));
+  }
+
+  @Test
+  void aTriggerGetsExactlyTheRecordsThatPassItsFilter() {
+    write(east, "1", 1);
+    ChangeLog stream = log("1", null);
+    Deliveries deliveries = new Deliveries();
+    deliveries.accept(stream.records().getFirst());
+    deliveries.check(stream, 0, each -> each.after() != null);
+    assertBreaks(Guarantee.TRIGGERED, () -> deliveries.check(stream, 0, _ -> true));
+    assertBreaks(Guarantee.TRIGGERED, () -> deliveries.check(stream, 0, _ -> false));
+  }
+
+  @Test
+  void aPagedReadReturnsAnUnchangedItemOnce() {
+    write(east, "1", 1);
+    PagedRead read = new PagedRead(east, true, (_, _) -> true);
+    assertBreaks(Guarantee.READS, () -> read.checkEnd(at(2)));
+    read.checkItem("k", "1", at(2));
+    read.checkEnd(at(2));
+    read.checkItem("k", "1", at(2));
+    assertBreaks(Guarantee.READS, () -> read.checkEnd(at(2)));
+    write(east, "2", 2);
+    read.checkEnd(at(2));
+  }
+
+  private void stream(@Nullable String... values) {
+    log(values).check(new Period(0, HOUR));
+  }
+
+  private ChangeLog log(@Nullable String... values) {
+    return new ChangeLog(
+        east,
+        IntStream.range(0, values.length)
+            .mapToObj(i -> new Change("k", i == 0 ? null : values[i - 1], values[i], false))
+            .toList());
   }
 }

@@ -15,7 +15,8 @@ public enum Guarantee {
   EXACT("A copy equals the table at the time it reports"),
   JOBS_END("Every job ends"),
   HONEST("Healthy means restorable"),
-  TRIGGERED("A trigger delivers every change");
+  TRIGGERED("A trigger delivers every change"),
+  READS("A read returns what was written");
 
   private final String title;
 

@@ -12,10 +12,6 @@ public final class RegionClock {
   /// The precision of a reported time.
   public static final long TOLERANCE = Period.SECOND;
 
-  /// When the clocks step forward, a node leads the old time by up to this much until its peers
-  /// confirm the step. An export then rounds that time up to a second that the clocks have skipped.
-  private static final long LEAD_MAX = Period.SECOND / 2;
-
   /// How far the clocks are ahead of the clients' clock, by the time from which that applies.
   private final NavigableMap<Long, Long> offsets = new TreeMap<>();
 
@@ -57,12 +53,35 @@ public final class RegionClock {
       long time = reported - step.getValue();
       if (time + TOLERANCE >= step.getKey()) {
         to = Math.min(time, end) + TOLERANCE;
-        if (time - TOLERANCE <= (end < now ? end + LEAD_MAX : end)) {
+        if (time - TOLERANCE <= end) {
           from = Math.min(from, Math.min(time - TOLERANCE, end));
         }
       }
     }
     Guarantee.EXACT.require(from != Period.NEVER, "no clock has shown the reported time", reported);
     return new Period(from, to);
+  }
+
+  /// Whether the clocks have jumped forward over a time during a period.
+  public boolean hasSkipped(long shown, Period period) {
+    return steps()
+        .anyMatch(step ->
+            period.from() <= step
+                && step <= period.to()
+                && shownAt(step - 1) < shown
+                && shown < shownAt(step));
+  }
+
+  /// Whether the clocks have ever been set back over a time.
+  public boolean isAmbiguous(long shown) {
+    return steps()
+        .anyMatch(step ->
+            shownAt(step) < shownAt(step - 1)
+                && shownAt(step) - TOLERANCE <= shown
+                && shown <= shownAt(step - 1) + TOLERANCE);
+  }
+
+  private LongStream steps() {
+    return offsets.tailMap(0L, false).keySet().stream().mapToLong(Long::longValue);
   }
 }

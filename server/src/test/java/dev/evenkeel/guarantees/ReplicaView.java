@@ -1,13 +1,13 @@
 package dev.evenkeel.guarantees;
 
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// What clients know about a table in one region. Items are passed as values by key.
@@ -48,6 +48,14 @@ public final class ReplicaView {
   /// replica has returned or claimed must survive.
   public void lose() {
     isLost = true;
+  }
+
+  /// Records that a recovery plan names a transaction that began in the period as possibly partial.
+  public void allowPartialTransaction(Period begun) {
+    dataset
+        .writes()
+        .filter(each -> each.sent <= begun.to() && begun.from() <= each.period().to())
+        .forEach(each -> each.transaction = List.of());
   }
 
   boolean isLost() {
@@ -122,8 +130,16 @@ public final class ReplicaView {
 
   /// Checks that a copy has all writes of a local transaction if it has one of them.
   public void checkTransactions(Map<String, String> items, Period period) {
+    checkTransactions(items, _ -> true, period);
+  }
+
+  /// Checks the transactions in a read of some keys.
+  public void checkTransactions(
+      Map<String, String> items, Predicate<String> isRead, Period period) {
     for (Write part : transactions(items)) {
-      explain(part.key, items.get(part.key), period, part::equals, Guarantee.ATOMIC);
+      if (isRead.test(part.key)) {
+        explain(part.key, items.get(part.key), period, part::equals, Guarantee.ATOMIC);
+      }
     }
   }
 
@@ -135,29 +151,29 @@ public final class ReplicaView {
     return parts;
   }
 
-  /// Checks that a stream has each put that was acknowledged here in the period, once and in order.
-  ///
-  /// @param records the key and the new value of each record of a put
-  public void checkStream(List<Map.Entry<String, String>> records, Period period) {
-    checkChanges(records, period, Guarantee.DERIVED);
-  }
-
-  void checkChanges(List<Map.Entry<String, String>> records, Period period, Guarantee promise) {
-    Set<Write> seen = new HashSet<>();
-    Map<String, Write> latest = new HashMap<>();
-    for (Map.Entry<String, String> record : records) {
-      Write write = put(record.getKey(), record.getValue());
-      @Nullable Write previous = latest.put(write.key, write);
-      promise.require(seen.add(write), "the stream of", this, "repeats", write);
-      if (previous != null && previous.beats(write)) {
-        throw promise.violation("the stream of", this, "has", write, "after", previous);
-      }
-    }
-    dataset
+  Stream<Write> acknowledgedPuts(Period period) {
+    return dataset
         .writes()
         .filter(each -> each.origin == this && each.value != null)
-        .filter(each -> each.sent > period.from() && each.acknowledged < period.to())
-        .forEach(each -> promise.require(seen.contains(each), "the stream lacks", each));
+        .filter(each -> each.sent > period.from() && each.acknowledged < period.to());
+  }
+
+  /// Returns the items that are certain to have had one value throughout a period.
+  Map<String, String> unchanged(Period period) {
+    Map<String, String> items = new TreeMap<>();
+    long highestClock = dataset.highestClock(period.to());
+    for (String key : dataset.keys(Map.of())) {
+      List<Write> writes = dataset.writes(key).stream().filter(each -> !each.isRejected).toList();
+      @Nullable Write last = writes.isEmpty() ? null : writes.getFirst();
+      if (last != null
+          && last.value != null
+          && last.hasArrived(this, period.from())
+          && last.expires > highestClock
+          && writes.stream().skip(1).allMatch(last::beats)) {
+        items.put(key, last.value);
+      }
+    }
+    return items;
   }
 
   /// Returns the put that explains a value, or null for an absence that has an explanation.
@@ -195,14 +211,14 @@ public final class ReplicaView {
   }
 
   /// An expiry takes the place of the put that expired, so it loses to whatever beats that put.
-  private boolean mayBeAbsent(String key, Period period, List<Write> due, long highestClock) {
+  boolean mayBeAbsent(String key, Period period, List<Write> due, long highestClock) {
     return dataset.writes(key).stream()
         .filter(each -> !each.isRejected && each.sent <= period.to())
         .filter(each -> each.value == null || each.expires <= highestClock)
         .anyMatch(removal -> due.stream().noneMatch(each -> each.beats(removal)));
   }
 
-  private Write put(String key, String value) {
+  Write put(String key, String value) {
     return dataset.writes(key).stream()
         .filter(each -> value.equals(each.value) && !each.isRejected)
         .findFirst()

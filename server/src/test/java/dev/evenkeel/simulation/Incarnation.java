@@ -5,6 +5,9 @@ import java.util.random.RandomGenerator;
 /// One incarnation of a simulated node's process, from start to crash. Once it has ended, its
 /// events are dropped, and its threads stay parked until they are garbage collected.
 final class Incarnation {
+  /// See [SimulatedNode#delayReads].
+  long readDelayNanos;
+
   private final Simulator simulator;
   private final String name;
   private final Runnable afterEvent;

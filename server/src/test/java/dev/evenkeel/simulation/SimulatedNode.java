@@ -137,6 +137,11 @@ public final class SimulatedNode<S> {
     simulator.trace(name, "pauses", nanos);
   }
 
+  /// Delays each task of the read pool by up to this much more, until the process ends.
+  public void delayReads(long nanosMax) {
+    current().readDelayNanos = nanosMax;
+  }
+
   /// Pauses the process and freezes its clocks, as when a hypervisor suspends a virtual machine.
   public void suspend(long nanos) {
     pause(nanos);

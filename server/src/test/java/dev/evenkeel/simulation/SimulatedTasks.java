@@ -44,7 +44,7 @@ final class SimulatedTasks implements Tasks {
 
   private void read(Runnable task) {
     if (hanging == null) {
-      incarnation.after(random.nextLong(READ_NANOS_MAX), "read", task);
+      incarnation.after(random.nextLong(READ_NANOS_MAX + incarnation.readDelayNanos), "read", task);
     } else {
       hanging.add(task);
     }

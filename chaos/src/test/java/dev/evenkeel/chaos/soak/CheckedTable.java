@@ -1,5 +1,7 @@
 package dev.evenkeel.chaos.soak;
 
+import dev.evenkeel.guarantees.Change;
+import dev.evenkeel.guarantees.ChangeLog;
 import dev.evenkeel.guarantees.Deliveries;
 import dev.evenkeel.guarantees.Guarantee;
 import dev.evenkeel.guarantees.Neighbours;
@@ -298,17 +300,22 @@ final class CheckedTable {
 
   /// The clients must be paused.
   void checkStream() throws Exception {
-    List<Map.Entry<String, String>> puts = puts(calls.streamRecords(name));
+    ChangeLog log =
+        new ChangeLog(view, calls.streamRecords(name).stream().map(CheckedTable::change).toList());
     long retained = History.now() - TimeUnit.MICROSECONDS.convert(Soak.RETENTION.minusMinutes(1));
-    history.run(() -> view.checkStream(puts, History.since(Math.max(since, retained))));
+    history.run(() -> log.check(History.since(Math.max(since, retained))));
   }
 
-  /// Returns the key and the value of each stream record of a put.
-  static List<Map.Entry<String, String>> puts(List<Reply> records) {
-    return records.stream()
-        .map(each -> each.at("dynamodb", "NewImage"))
-        .filter(Reply::isPresent)
-        .flatMap(item -> Items.values(List.of(item)).entrySet().stream())
-        .toList();
+  static Change change(Reply record) {
+    Reply images = record.at("dynamodb");
+    return new Change(
+        images.text("Keys", "s", "S"),
+        value(images.at("OldImage")),
+        value(images.at("NewImage")),
+        record.at("userIdentity").isPresent());
+  }
+
+  private static @Nullable String value(Reply image) {
+    return image.isPresent() ? Items.values(List.of(image)).values().iterator().next() : null;
   }
 }

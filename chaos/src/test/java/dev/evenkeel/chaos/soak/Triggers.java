@@ -44,9 +44,8 @@ final class Triggers implements AutoCloseable {
       }
       CheckedTable table =
           Objects.requireNonNull(tables.get(records.getFirst().text("eventSourceARN")));
-      table.history.run(() ->
-          CheckedTable.puts(records)
-              .forEach(put -> table.deliveries.accept(put.getKey(), put.getValue())));
+      table.history.run(
+          () -> records.stream().map(CheckedTable::change).forEach(table.deliveries::accept));
       exchange.sendResponseHeaders(204, -1);
     } catch (SyntaxException e) {
       throw new IOException(e);
@@ -58,14 +57,14 @@ final class Triggers implements AutoCloseable {
     table.region.run("trigger", "add", table.name, FUNCTION, "--from-oldest");
   }
 
-  /// Waits until the function has every put since the start. The clients must be paused.
+  /// Waits until the function has the whole stream since the start. The clients must be paused.
   void check() throws Exception {
     for (CheckedTable table : tables.values()) {
       Calls.eventually(
-          Set.of(Guarantee.TRIGGERED),
+          Set.of(Guarantee.DERIVED),
           () ->
               table.history.run(
-                  () -> table.deliveries.check(table.view, History.since(table.since))));
+                  () -> table.deliveries.log(table.view).check(History.since(table.since))));
     }
   }
 

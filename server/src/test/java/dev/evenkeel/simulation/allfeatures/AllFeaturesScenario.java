@@ -128,7 +128,7 @@ public final class AllFeaturesScenario {
     all.clusters.forEach(cluster -> cluster.tables.values().forEach(CheckedTable::pause));
     for (Cluster cluster : all.clusters) {
       check(cluster);
-      all.any(cluster.tables.values()).checkDerivedData();
+      all.any(cluster.tables.values()).checkIndexes();
       cluster.triggers.check();
       cluster.resources.checkRevoked();
       all.eventually(() -> {

@@ -1,5 +1,6 @@
 package dev.evenkeel.simulation.allfeatures;
 
+import dev.evenkeel.guarantees.Change;
 import dev.evenkeel.guarantees.Deliveries;
 import dev.evenkeel.guarantees.Guarantee;
 import dev.evenkeel.platform.environment.FunctionTransport;
@@ -9,6 +10,7 @@ import dev.evenkeel.simulation.control.Calls;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -17,14 +19,32 @@ final class CheckedTriggers {
 
   private static final String FUNCTION = "audit";
 
+  /// @param patterns the trigger passes a record if any of them matches
+  private record Filter(List<String> patterns, Predicate<Change> test) {}
+
+  private static final List<Filter> FILTERS =
+      List.of(
+          new Filter(List.of(), _ -> true),
+          new Filter(List.of("{'eventName':['MODIFY','REMOVE']}"), each -> each.before() != null),
+          new Filter(
+              List.of(
+                  "{'dynamodb':{'NewImage':{'g':{'S':['odd']}}}}",
+                  "{'userIdentity':{'type':['Service']}}"),
+              each ->
+                  each.isExpiry()
+                      || (each.after() != null && Items.group(each.after()).equals("odd"))),
+          new Filter(
+              List.of("{'dynamodb':{'Keys':{'p':{'S':[{'prefix':'shared'}]}}}}"),
+              each -> each.key().startsWith("shared")));
+
   private final Cluster cluster;
   private final Deployment all;
 
   /// By the stream's ARN.
   private final Map<String, Watched> watched = new TreeMap<>();
 
-  /// The value that each event ID has come with. A function's memory survives any procedure.
-  private final Map<String, String> events = new TreeMap<>();
+  /// The change that each event ID has come with. A function's memory survives any procedure.
+  private final Map<String, Change> events = new TreeMap<>();
 
   private String reusedEventId = "";
   private int calls;
@@ -51,13 +71,13 @@ final class CheckedTriggers {
     int fate = random.nextInt(20);
     int accepted = fate == 0 ? 0 : fate == 1 ? random.nextInt(records.size()) : records.size();
     for (SimulatedFunctions.Change record : records.subList(0, accepted)) {
-      String value = record.attribute("v");
-      if (!events.computeIfAbsent(record.text("eventID"), _ -> value).equals(value)) {
+      Change change = all.items.change(record.json());
+      if (!events.computeIfAbsent(record.text("eventID"), _ -> change).equals(change)) {
         reusedEventId = record.text("eventID");
       }
       @Nullable Watched stream = watched.get(record.text("eventSourceARN"));
-      if (stream != null && stream.table.isOwnValue(value)) {
-        stream.deliveries.accept(record.attribute("p"), value);
+      if (stream != null) {
+        stream.deliveries.accept(change);
       }
     }
     return switch (fate) {
@@ -97,12 +117,12 @@ final class CheckedTriggers {
       if (known == null || known.table != table) {
         Watched added = new Watched(table, new Deliveries(), -1);
         watched.put(arn, added);
-        start(arn);
+        start(arn, filter(table));
         watched.put(arn, new Watched(table, added.deliveries, all.now()));
       } else if (!state(arn).equals("Enabled")) {
         // The archive may show only later that the cluster is a copy.
         Guarantee.TRIGGERED.require(isCopy, "the trigger of", table.view, "is", state(arn));
-        start(arn);
+        start(arn, filter(table));
       }
     }
   }
@@ -120,14 +140,18 @@ final class CheckedTriggers {
     return Calls.member(list(arn), "State");
   }
 
-  private void start(String arn) {
+  private Filter filter(CheckedTable table) {
+    return FILTERS.get(all.variant(table.name) % FILTERS.size());
+  }
+
+  private void start(String arn, Filter filter) {
     cluster.calls.okOr(
         "ResourceConflictException",
         "Lambda.CreateEventSourceMapping",
         """
         {'EventSourceArn':'%s','FunctionName':'%s','StartingPosition':'%s','BatchSize':%d,
          'ParallelizationFactor':%d,'BisectBatchOnFunctionError':%s,
-         'FunctionResponseTypes':['ReportBatchItemFailures']}
+         'FunctionResponseTypes':['ReportBatchItemFailures'],'FilterCriteria':{'Filters':%s}}
         """
             .formatted(
                 arn,
@@ -135,19 +159,26 @@ final class CheckedTriggers {
                 all.any(List.of("LATEST", "TRIM_HORIZON")),
                 all.any(List.of(3, 100)),
                 all.any(List.of(1, 3)),
-                all.random.nextBoolean()));
+                all.random.nextBoolean(),
+                filter.patterns.stream()
+                    .map(each -> "{'Pattern':'" + each.replace("'", "\\'") + "'}")
+                    .toList()));
     cluster.calls.ok(
         "Lambda.UpdateEventSourceMapping",
         "{'UUID':'%s','Enabled':true}".formatted(Calls.member(list(arn), "UUID")));
   }
 
-  /// Waits until the function has every put. All clients must be paused.
+  /// Checks the streams, and waits until the function has their records. All clients must be
+  /// paused.
   void check() {
     all.eventually(() -> {
       ensure();
       for (Watched stream : watched.values()) {
         if (!isReplaced(stream)) {
-          stream.deliveries.check(stream.table.view, stream.table.retained(stream.since));
+          stream.deliveries.check(
+              stream.table.checkStream(),
+              stream.table.retained(stream.since).from(),
+              filter(stream.table).test);
         }
       }
     });

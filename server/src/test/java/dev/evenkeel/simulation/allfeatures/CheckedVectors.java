@@ -20,9 +20,9 @@ final class CheckedVectors {
     return new float[] {value.hashCode() % 97, value.hashCode() % 89 / 7f};
   }
 
-  /// Returns the member of an item that holds the vector.
+  /// Returns the vector as an attribute value, with its numbers in normal form.
   static String attribute(String value) {
-    return "'e':{'L':%s}".formatted(Neighbours.json(vector(value)));
+    return "{'L':%s}".formatted(Neighbours.json(vector(value)).replace(".0'", "'"));
   }
 
   /// Adds the index unless the table has it.
@@ -49,7 +49,7 @@ final class CheckedVectors {
     for (Map<String, AttributeValue> result :
         Responses.objects(response.json().get("SearchResults"))) {
       Map<String, AttributeValue> item = Responses.members(result.get("Item"));
-      items.put(CheckedTable.text(item, "p"), CheckedTable.text(item, "v"));
+      items.put(Items.text(item, "p"), Items.text(item, "v"));
     }
     return items;
   }

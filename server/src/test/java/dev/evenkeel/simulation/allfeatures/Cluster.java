@@ -1,5 +1,6 @@
 package dev.evenkeel.simulation.allfeatures;
 
+import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.guarantees.Dataset;
 import dev.evenkeel.guarantees.Guarantee;
 import dev.evenkeel.guarantees.Period;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// One cluster with its tables, and what its operator remembers about it.
@@ -182,7 +184,7 @@ final class Cluster {
   }
 
   void create(String name, Dataset dataset) {
-    CheckedTable.create(calls, name);
+    Schema.of(deployment.variant(name)).create(calls, name);
     use(name, dataset.replica(name + " of " + name(), clock)).enableRecovery();
   }
 
@@ -206,9 +208,9 @@ final class Cluster {
         exists
             ? "{'TableName':'global','GlobalSecondaryIndexUpdates':[{'Delete':{'IndexName':'extra'}}]}"
             : """
-            {'TableName':'global','AttributeDefinitions':[{'AttributeName':'s','AttributeType':'S'}],
+            {'TableName':'global','AttributeDefinitions':[{'AttributeName':'g','AttributeType':'S'}],
              'GlobalSecondaryIndexUpdates':[{'Create':{'IndexName':'extra','Projection':{'ProjectionType':'ALL'},
-               'KeySchema':[{'AttributeName':'s','KeyType':'HASH'}]}}]}
+               'KeySchema':[{'AttributeName':'g','KeyType':'HASH'}]}}]}
             """);
   }
 
@@ -223,8 +225,19 @@ final class Cluster {
 
   /// Returns the value of each item by key.
   Map<String, String> items(String table) {
-    return Site.items(
-        calls.ok("Scan", "{'TableName':'%s','ConsistentRead':true}".formatted(table)));
+    return scan("'TableName':'%s','ConsistentRead':true".formatted(table), Items.WHOLE);
+  }
+
+  /// Reads all pages of a scan, and checks the attributes of its items.
+  Map<String, String> scan(String members, Predicate<String> isProjected) {
+    Map<String, String> items = new TreeMap<>();
+    String next = "";
+    do {
+      Map<String, AttributeValue> page = calls.ok("Scan", "{" + members + next + "}").json();
+      items.putAll(deployment.items.values(page.get("Items"), isProjected));
+      next = Items.continuation(page);
+    } while (!next.isEmpty());
+    return items;
   }
 
   /// Waits until a table is no longer being created, and returns whether it exists.

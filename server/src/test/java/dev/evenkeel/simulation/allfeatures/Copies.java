@@ -107,12 +107,21 @@ final class Copies {
     String request =
         "{'SourceTableName':'%s','TargetTableName':'%s','UseLatestRestorableTime':true}"
             .formatted(table.name, copy);
-    if (cluster.definite("RestoreTableToPointInTime", request).isOk()) {
+    ClientResponse response = cluster.definite("RestoreTableToPointInTime", request);
+    if (response.isOk() || response.error().equals("TableAlreadyExistsException")) {
       cluster.pending.add(() -> {
-        if (cluster.awaitCreated(copy)) {
-          table.view.checkCopy(take(copy), deletion);
-        }
+        Guarantee.HONEST.require(
+            cluster.awaitCreated(copy), "cannot restore the deleted", table.view);
+        table.view.checkCopy(take(copy), deletion);
       });
+    } else {
+      // A deletion waits for the archive only briefly.
+      Guarantee.HONEST.require(
+          response.body().contains("The archive")
+              && !all.couldArchiveSince(cluster, deletion.from() - 5 * RegionClock.TOLERANCE),
+          "cannot restore the deleted",
+          table.view,
+          response);
     }
   }
 
@@ -210,16 +219,15 @@ final class Copies {
               MemoryBucket.in(cluster.bucket.store().objects, ExportedTables.BUCKET), prefix)) {
         Map<String, AttributeValue> record = Responses.members(JsonText.parse(line));
         String key =
-            CheckedTable.text(
-                Responses.members(record.getOrDefault("Keys", record.get("Item"))), "p");
+            Items.text(Responses.members(record.getOrDefault("Keys", record.get("Item"))), "p");
         Guarantee.EXACT.require(
-            CheckedTable.text(Responses.members(record.get("OldImage")), "v")
+            Items.text(Responses.members(record.get("OldImage")), "v")
                 .equals(items.getOrDefault(key, "")),
             "a wrong old image in",
             line);
         Map<String, AttributeValue> item =
             Responses.members(record.getOrDefault("NewImage", record.get("Item")));
-        items.compute(key, (_, _) -> item.isEmpty() ? null : CheckedTable.text(item, "v"));
+        items.compute(key, (_, _) -> item.isEmpty() ? null : Items.text(item, "v"));
       }
     } catch (IOException | SyntaxException e) {
       throw new AssertionError(e);
@@ -285,7 +293,13 @@ final class Copies {
       long reported,
       @Nullable Long seconds,
       Period request) {
-    Period period = cluster.clock.when(reported, all.now());
+    // An export of the latest state waits for the next whole second, which the clocks may skip.
+    Period around =
+        new Period(request.from() - RegionClock.TOLERANCE, request.to() + RegionClock.TOLERANCE);
+    Period period =
+        seconds == null && cluster.clock.hasSkipped(reported, around)
+            ? around
+            : cluster.clock.when(reported, all.now());
     if (seconds == null) {
       requireOverlap(period, request);
       period = new Period(request.from(), Math.max(request.to(), period.to()));
@@ -310,15 +324,19 @@ final class Copies {
   private boolean accepted(ClientResponse response, @Nullable Long seconds) {
     all.note("asked for " + seconds + " in " + cluster.name() + ": " + response.kind());
     return response.isOk()
-        || ((seconds == null || !cluster.hadClockStep()) && succeeded(false, response));
+        || (!(isAmbiguous(seconds) && response.error().matches("Invalid\\w+TimeException"))
+            && succeeded(false, response));
+  }
+
+  private boolean isAmbiguous(@Nullable Long seconds) {
+    return seconds != null && cluster.clock.isAmbiguous(seconds * 1_000_000);
   }
 
   /// The ambiguity may also show only once the job reads the log.
   private boolean succeededAt(@Nullable Long seconds, boolean isSuccess, ClientResponse evidence) {
     boolean isAmbiguous =
         !isSuccess
-            && seconds != null
-            && cluster.hadClockStep()
+            && isAmbiguous(seconds)
             && (evidence.body() + cluster.definite("DescribeArchive", "{}").body())
                 .contains("clock was set back");
     return !isAmbiguous && succeeded(isSuccess, evidence);

@@ -37,6 +37,10 @@ final class Deployment {
   final RetentionLimits retention;
   final List<Cluster> clusters = new ArrayList<>();
   final Dataset global = new Dataset();
+  final Items items = new Items();
+
+  /// Whether some items and keys have the maximum size, which needs a larger log.
+  final boolean hasLargeItems;
 
   /// What has happened so far, for the report of a failure.
   final List<String> log = new ArrayList<>();
@@ -53,14 +57,15 @@ final class Deployment {
   /// Until when trouble delays each region's archive, by the region's name.
   private final Map<String, Long> delayedUntil = new TreeMap<>();
 
-  private final boolean hasLargeItems;
+  private final long seed;
   private long advancedMicros;
   private int troubles;
   private boolean hasWrongClock;
 
   Deployment(Plan plan, RetentionLimits retention) {
     this.retention = retention;
-    this.hasLargeItems = plan.has(Trouble.NARROW_LINKS);
+    this.hasLargeItems = plan.has(Trouble.NARROW_LINKS) || plan.seed() % 7 == 0;
+    this.seed = plan.seed();
     this.logOptions = hasLargeItems ? World.LOG : SMALL_LOG;
     this.simulator = new Simulator(plan.seed());
     this.random = simulator.stream("all features");
@@ -79,6 +84,13 @@ final class Deployment {
   /// Returns a name that has not been used in this run.
   String unique(String prefix) {
     return prefix + "-" + ++names;
+  }
+
+  /// Returns the number that selects a table's indexes, trigger filter and preferred operation. It
+  /// is the same for every copy of the table.
+  int variant(String table) {
+    return Math.floorMod(
+        seed + List.of(Cluster.ORDERS, Site.TABLE, Cluster.PLAIN).indexOf(table), 1 << 20);
   }
 
   <T> T any(Collection<T> choices) {

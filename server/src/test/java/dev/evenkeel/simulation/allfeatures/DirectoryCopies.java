@@ -43,7 +43,7 @@ final class DirectoryCopies {
     copy.startIn(clone.region);
     for (String table : cluster.tables.keySet()) {
       for (String key : Site.items(clone.definite("Scan", Calls.named(table))).keySet()) {
-        String item = "{'p':{'S':'%s'},'s':{'S':'s'}}".formatted(key);
+        String item = Items.key(key);
         boolean deletes = all.random.nextBoolean();
         clone.site.once(
             deletes ? "DeleteItem" : "PutItem",

@@ -13,10 +13,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /// The procedure of `recovery.md`: two nodes are lost, and return after the recovery.
 final class QuorumLoss {
   private static final String AFTER = "writes after ";
+  private static final Pattern PARTIAL = Pattern.compile("begun at (\\S+), may be missing");
 
   private final Cluster cluster;
   private final Deployment all;
@@ -72,7 +74,7 @@ final class QuorumLoss {
     long complete = stopped;
     for (List<String> row : plan.rows()) {
       if (row.getFirst().equals(name) && !row.getLast().equals("nothing")) {
-        long micros = Instant.parse(row.getLast().substring(AFTER.length())).toEpochMilli() * 1_000;
+        long micros = micros(row.getLast().substring(AFTER.length()));
         complete =
             cluster.hadClockStep()
                 ? 0
@@ -81,9 +83,16 @@ final class QuorumLoss {
     }
     ReplicaView before = cluster.table(name).view;
     Map<String, String> items = cluster.items(name);
-    if (plan.notes().stream().noneMatch(note -> note.contains("only in part"))) {
-      before.checkRestored(items, new Period(complete, stopped), cluster.clock, all.now());
-    }
+    PARTIAL
+        .matcher(String.join("\n", plan.notes()))
+        .results()
+        .forEach(each ->
+            before.allowPartialTransaction(cluster.clock.when(micros(each.group(1)), all.now())));
+    before.checkRestored(items, new Period(complete, stopped), cluster.clock, all.now());
     cluster.use(name, before.fork(items, cluster.clock));
+  }
+
+  private static long micros(String time) {
+    return Instant.parse(time).toEpochMilli() * 1_000;
   }
 }

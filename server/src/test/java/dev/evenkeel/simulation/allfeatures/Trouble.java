@@ -3,6 +3,7 @@ package dev.evenkeel.simulation.allfeatures;
 import static dev.evenkeel.simulation.control.Calls.MILLI;
 import static dev.evenkeel.simulation.control.Calls.SECOND;
 
+import dev.evenkeel.simulation.SimulatedNode;
 import dev.evenkeel.simulation.Wire;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.tools.gameday.disk.CrashLoss;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /// The faults, and the background events, that interrupt a procedure.
 public enum Trouble {
@@ -26,6 +28,13 @@ public enum Trouble {
   NODE_CRASH,
   POWER_FAILURE,
   PAUSE,
+
+  /// All nodes but one pause for longer than a request waits, so its outcome is unknown.
+  PAUSED_MAJORITY,
+
+  /// Items change between the slices of a page.
+  SLOW_READS,
+
   SPLIT,
   CUT_LINK,
   LOSSY_LINKS,
@@ -70,6 +79,13 @@ public enum Trouble {
             cluster.region.nodes().forEach(each -> crash(each, random));
           });
       case PAUSE -> once(() -> pause(node, random));
+      case PAUSED_MAJORITY ->
+          once(() ->
+              running(cluster)
+                  .filter(each -> !each.equals(node.machine()))
+                  .forEach(each -> each.pause(6 * SECOND)));
+      case SLOW_READS ->
+          toggle(on -> running(cluster).forEach(each -> each.delayReads(on ? 100 * MILLI : 0)));
       case SPLIT -> once(() -> cluster.tables.keySet().forEach(cluster::split));
       case CUT_LINK -> all.cutLink(cluster);
       case LOSSY_LINKS -> toggle(all.world::setUnreliable);
@@ -93,6 +109,10 @@ public enum Trouble {
     }
     wires.forEach(wire -> wire.delay(nanos, nanos + 1));
     return () -> wires.forEach(Wire::heal);
+  }
+
+  private static Stream<? extends SimulatedNode<?>> running(Cluster cluster) {
+    return cluster.region.machines().stream().filter(SimulatedNode::isUp);
   }
 
   private static void crash(ZonedNode node, RandomGenerator random) {
