@@ -100,6 +100,13 @@ final class SimulatedConnection implements Network.Connection, SimulatedNetwork.
   }
 
   @Override
+  public boolean takeProgress() {
+    return other().wire.isTransferring()
+        && other().arrivesAtNanos > simulator.nowNanos()
+        && network.isPassable(to, from);
+  }
+
+  @Override
   public long queuedBytes() {
     return queuedBytes;
   }

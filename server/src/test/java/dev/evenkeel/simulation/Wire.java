@@ -111,6 +111,11 @@ public final class Wire {
     return retransmissions;
   }
 
+  /// Whether frames are waiting for bandwidth.
+  boolean isTransferring() {
+    return freeAtNanos > simulator.nowNanos();
+  }
+
   boolean isCut() {
     return cut;
   }

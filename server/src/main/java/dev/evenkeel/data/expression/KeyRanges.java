@@ -169,7 +169,7 @@ final class KeyRanges {
   private static SortRange range(SequencedMap<String, SortRange> ranges, KeyAttribute attribute) {
     @Nullable SortRange range = ranges.get(attribute.name());
     if (range == null) {
-      throw ApiException.schemaMismatch(
+      throw ApiException.validation(
           "Query condition missed key schema element: " + attribute.name());
     }
     return range;
@@ -184,7 +184,7 @@ final class KeyRanges {
 
   private static void checkType(AttributeValue value, KeyAttribute attribute) {
     if (value.type() != attribute.type()) {
-      throw ApiException.schemaMismatch(
+      throw ApiException.validation(
           INVALID + "Condition parameter type does not match schema type");
     }
     boolean empty =

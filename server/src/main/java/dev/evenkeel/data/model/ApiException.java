@@ -26,8 +26,6 @@ public final class ApiException extends ExpectedException {
   /// Whether the message is final and must not be given a prefix.
   private final boolean complete;
 
-  private final boolean isSchemaMismatch;
-
   /// The errors that this server returns, each with its `__type` prefix and HTTP status.
   public enum Kind {
     VALIDATION("ValidationException", CORAL_VALIDATE, 400),
@@ -122,47 +120,31 @@ public final class ApiException extends ExpectedException {
   }
 
   private ApiException(
-      Kind kind,
-      @Nullable String message,
-      Map<String, Object> members,
-      boolean complete,
-      boolean isSchemaMismatch) {
+      Kind kind, @Nullable String message, Map<String, Object> members, boolean complete) {
     super(message);
     this.kind = kind;
     this.members = members;
     this.complete = complete;
-    this.isSchemaMismatch = isSchemaMismatch;
   }
 
   public static ApiException of(Kind kind, @Nullable String message) {
-    return new ApiException(kind, message, Map.of(), false, false);
+    return new ApiException(kind, message, Map.of(), false);
   }
 
   /// Creates an error with additional body members, keyed by their wire names. Each value is a
   /// `BinaryItem`, `List`, `Map` or `String`.
   public static ApiException with(
       Kind kind, @Nullable String message, Map<String, Object> members) {
-    return new ApiException(kind, message, members, false, false);
+    return new ApiException(kind, message, members, false);
   }
 
   public static ApiException validation(String message) {
     return of(Kind.VALIDATION, message);
   }
 
-  /// Creates a ValidationException for a request that does not fit the table's keys or indexes. The
-  /// request must have had no effect, because it may be repeated with a newer table definition.
-  public static ApiException schemaMismatch(String message) {
-    return validation(message).asSchemaMismatch();
-  }
-
-  /// Returns this error, marked like a [#schemaMismatch].
-  public ApiException asSchemaMismatch() {
-    return new ApiException(kind, getMessage(), members, complete, true);
-  }
-
   /// Creates a ValidationException whose message every operation returns verbatim.
   public static ApiException complete(String message) {
-    return new ApiException(Kind.VALIDATION, message, Map.of(), true, false);
+    return new ApiException(Kind.VALIDATION, message, Map.of(), true);
   }
 
   /// Creates a ValidationException that counts and lists errors: `2 validation errors detected: …;
@@ -238,11 +220,6 @@ public final class ApiException extends ExpectedException {
 
   public static ApiException internal(String message) {
     return of(Kind.INTERNAL, message);
-  }
-
-  /// See [#schemaMismatch].
-  public boolean isSchemaMismatch() {
-    return isSchemaMismatch;
   }
 
   public Kind kind() {

@@ -149,7 +149,7 @@ public sealed interface BoundStatement {
       }
     }
     if (found.size() != keys.size()) {
-      throw ApiException.schemaMismatch(StatementErrors.KEYS);
+      throw ApiException.validation(StatementErrors.KEYS);
     }
     return new Keyed(BinaryItem.of(found), KeyTerms.and(rest));
   }

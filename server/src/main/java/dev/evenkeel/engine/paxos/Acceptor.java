@@ -54,8 +54,9 @@ final class Acceptor {
   private boolean sawGap;
 
   /// The first slot of the latest large chunk of the current promise, or 0. A candidate repeats its
-  /// Prepare while a chunk is on its way, and copies would clog a slow link. If the chunk is lost,
-  /// the campaign times out.
+  /// Prepare while a chunk is on its way, and copies would clog a slow link. Empty chunks instead
+  /// tell the candidate whether to wait: one announces the large chunk, and one with a later slot
+  /// follows it for each repetition.
   private long largeChunkFrom;
 
   private record Pending(long record, long slot) {}
@@ -381,9 +382,11 @@ final class Acceptor {
   private void sendPromise(long to, long from, List<Entry> chunk, boolean last) {
     if (chunk.stream().mapToLong(each -> each.value().size()).sum() >= LARGE_CHUNK_BYTES) {
       if (from <= largeChunkFrom) {
+        sendPromise(to, largeChunkFrom + 1, List.of(), false);
         return;
       }
       largeChunkFrom = from;
+      sendPromise(to, from, List.of(), false);
     }
     boundEpoch = participant.support.epochFor(to);
     participant.effects.send(

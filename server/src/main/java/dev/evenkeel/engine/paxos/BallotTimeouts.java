@@ -9,7 +9,7 @@ import java.time.Duration;
 /// double whenever a response arrives for a ballot that has timed out. An unreachable member sends
 /// no such response, so it does not lengthen them.
 final class BallotTimeouts {
-  private static final int DOUBLINGS_MAX = 5;
+  static final int DOUBLINGS_MAX = 5;
 
   private final Participant participant;
   private int doublings;

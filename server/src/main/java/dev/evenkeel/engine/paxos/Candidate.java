@@ -41,6 +41,9 @@ final class Candidate implements Role {
     private long epoch;
     private boolean complete;
 
+    /// Whether the member has announced a large chunk, whose loss it would reveal.
+    private boolean isLarge;
+
     boolean isComplete() {
       return complete;
     }
@@ -74,7 +77,8 @@ final class Candidate implements Role {
 
   @Override
   public void tick(long now) {
-    if (participant.timeouts.isOver(participant.options.lease(), now - since)) {
+    if (participant.timeouts.isOver(participant.options.lease(), now - since)
+        && !awaitsLargeChunk(now)) {
       participant.timeouts.onTimeout(ballot);
       long ahead = memberAhead();
       if (lags || ahead != 0) {
@@ -86,6 +90,19 @@ final class Candidate implements Role {
         && now - preparesSentAt >= participant.options.retransmit().toNanos()) {
       sendPrepares(now);
     }
+  }
+
+  /// Whether a reachable member is still sending open entries. Any other campaign would have to
+  /// transfer them too, behind these.
+  private boolean awaitsLargeChunk(long now) {
+    return now - since < participant.options.lease().toNanos() << BallotTimeouts.DOUBLINGS_MAX
+        && !lags
+        && memberAhead() == 0
+        && promises.entrySet().stream()
+            .anyMatch(each ->
+                each.getValue().isLarge
+                    && !each.getValue().complete
+                    && participant.support.isHeld(each.getKey(), now));
   }
 
   /// Returns a storage replica whose chosen entries have not all arrived, or 0. That member can win
@@ -137,10 +154,16 @@ final class Candidate implements Role {
     if (collected.next == 0) {
       collected.next = from();
     }
+    boolean isNotice = promise.accepted().isEmpty() && !promise.last();
     if (promise.from() > collected.next) {
       // The chunk skips slots that have not been received yet.
+      if (isNotice) {
+        // The large chunk before it is lost, and only a new ballot makes the member send it again.
+        participant.campaign(released, now);
+      }
       return;
     }
+    collected.isLarge |= isNotice;
     long before = collected.next;
     for (Entry entry : promise.accepted()) {
       if (entry.slot() == collected.next) {

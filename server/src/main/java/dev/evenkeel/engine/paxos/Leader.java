@@ -147,17 +147,16 @@ final class Leader implements Role {
   long split(byte[] children, long now) {
     boolean isSettled =
         mayPropose() && mayReconfigure() && participant.learner.chosen() == participant.log.last();
-    if (!isSettled || !areAllCaughtUp()) {
+    if (!isSettled || !areAllCaughtUp(participant.log.last())) {
       return 0;
     }
     gate = put(new Value.Split(ballot, children), now);
     return gate;
   }
 
-  private boolean areAllCaughtUp() {
+  boolean areAllCaughtUp(long slot) {
     return participant.configurations.current().members().stream()
-        .allMatch(member ->
-            member.kind() == Member.Kind.STORAGE && match(member.node()) == participant.log.last());
+        .allMatch(member -> member.kind() == Member.Kind.STORAGE && match(member.node()) >= slot);
   }
 
   /// Proposes a command for the next slot.

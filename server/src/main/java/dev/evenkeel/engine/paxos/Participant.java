@@ -376,6 +376,12 @@ public final class Participant {
     return role instanceof Leader leader && leader.mayPropose();
   }
 
+  /// Whether this node leads, and every member is a storage replica that has the entries up to a
+  /// slot.
+  public boolean areAllCaughtUp(long slot) {
+    return role instanceof Leader leader && leader.areAllCaughtUp(slot);
+  }
+
   /// Whether this node is the leader and must wait for open entries to be chosen before it starts
   /// another request. See [Options#openBytes].
   public boolean isBacklogged() {
@@ -491,7 +497,7 @@ public final class Participant {
     campaign(null, now);
   }
 
-  private void campaign(@Nullable Ballot released, long now) {
+  void campaign(@Nullable Ballot released, long now) {
     if (acceptor.isBound(self, released, now)) {
       throw new AssertionError("node " + self + " campaigned while it still supports the leader");
     }

@@ -208,7 +208,10 @@ final class Lane<M> {
 
   /// Sends a ping, and returns the number of consecutive intervals in which nothing has arrived.
   int ping() {
-    int missed = receivedSincePing ? 0 : missedPings + 1;
+    Network.Connection current = connection;
+    // The peer's pings wait behind a large frame, which can take long on a slow link.
+    boolean isReceiving = current != null && current.takeProgress();
+    int missed = receivedSincePing || isReceiving ? 0 : missedPings + 1;
     missedPings = missed;
     receivedSincePing = false;
     sendFrame(Frame.of(Frame.Kind.PING));

@@ -28,4 +28,9 @@ public final class CacheMissCursor implements Cursor {
 
   @Override
   public void close() {}
+
+  @Override
+  public Lookup lookup(byte[] key) {
+    return Lookup.ON_DISK;
+  }
 }

@@ -36,6 +36,11 @@ public interface Cursor extends AutoCloseable {
     return 0;
   }
 
+  /// Reads any key of the store from this cursor's snapshot. Only for [ItemStore#scanWithLookups].
+  ///
+  /// @return [Lookup#ON_DISK] only if the cursor is limited to memory
+  Lookup lookup(byte[] key) throws IOException;
+
   /// Moves back before the first item of the same snapshot.
   void rewind();
 

@@ -55,6 +55,13 @@ public interface ItemStore extends AutoCloseable {
   /// the disk; see [Cursor#isCutShort].
   Cursor scanMemory(byte[] from, byte[] to, boolean descending);
 
+  /// Opens a cursor like [#scan] or [#scanMemory] whose snapshot covers the whole store, for
+  /// [Cursor#lookup].
+  default Cursor scanWithLookups(byte[] from, byte[] to, boolean descending, boolean isMemoryOnly)
+      throws IOException {
+    return isMemoryOnly ? scanMemory(from, to, descending) : scan(from, to, descending);
+  }
+
   /// Blocks until all earlier writes are durable.
   void flush() throws IOException;
 

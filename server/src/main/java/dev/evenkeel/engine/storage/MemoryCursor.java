@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A cursor over the versions in a [MemoryItemStore] that were visible at a given sequence number.
 final class MemoryCursor implements Cursor {
+  private final Map<byte[], Version> all;
   private final Iterable<Map.Entry<byte[], Version>> range;
   private final long sequence;
   private final Runnable whenClosed;
@@ -16,7 +17,12 @@ final class MemoryCursor implements Cursor {
   private long skipped;
   private boolean closed;
 
-  MemoryCursor(Iterable<Map.Entry<byte[], Version>> range, long sequence, Runnable whenClosed) {
+  MemoryCursor(
+      Map<byte[], Version> all,
+      Iterable<Map.Entry<byte[], Version>> range,
+      long sequence,
+      Runnable whenClosed) {
+    this.all = all;
     this.range = range;
     this.entries = range.iterator();
     this.sequence = sequence;
@@ -57,6 +63,12 @@ final class MemoryCursor implements Cursor {
   @Override
   public long skippedTombstones() {
     return skipped;
+  }
+
+  @Override
+  public Lookup lookup(byte[] other) {
+    byte @Nullable [] found = Version.visible(all.get(other), sequence);
+    return found == null ? Lookup.ABSENT : new Lookup.Found(found);
   }
 
   @Override

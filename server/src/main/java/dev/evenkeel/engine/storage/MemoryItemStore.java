@@ -208,6 +208,7 @@ public final class MemoryItemStore implements ItemStore {
       snapshots.open(sequence);
       NavigableMap<byte[], Version> range = between(from, to);
       return new MemoryCursor(
+          versions,
           (descending ? range.descendingMap() : range).entrySet(),
           sequence,
           () -> closed(sequence));

@@ -2,12 +2,14 @@ package dev.evenkeel.engine.storage;
 
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
+import org.rocksdb.Snapshot;
 
 /// A cursor backed by a bounded RocksDB iterator. RocksDB pins the store's state when it creates an
 /// iterator, which provides the snapshot.
@@ -27,6 +29,10 @@ final class RocksCursor implements Cursor {
   private final @Nullable EmptyRanges empty;
   private final long mark;
   private final RocksIterator items;
+
+  /// Null unless the cursor serves lookups, because an explicit snapshot takes the database's lock.
+  private final @Nullable Snapshot snapshot;
+
   private @Nullable CacheCounts cache;
   private @Nullable SliceMeter slice;
   private State state = State.SEEKING;
@@ -49,7 +55,11 @@ final class RocksCursor implements Cursor {
   /// @param options owned and closed by this cursor
   /// @param empty null to read every entry, in steps of any length
   RocksCursor(
-      RocksStoreHandle store, ReadOptions options, ScanRange range, @Nullable EmptyRanges empty) {
+      RocksStoreHandle store,
+      ReadOptions options,
+      ScanRange range,
+      @Nullable EmptyRanges empty,
+      boolean hasLookups) {
     this.store = store;
     this.range = range;
     this.from = new Slice(range.from());
@@ -61,7 +71,8 @@ final class RocksCursor implements Cursor {
             .setMaxSkippableInternalKeys(empty == null ? 0 : STEP_ENTRIES_MAX);
     this.empty = empty;
     this.mark = empty == null ? 0 : empty.mark();
-    this.items = store.database().newIterator(options);
+    this.snapshot = hasLookups ? store.database().getSnapshot() : null;
+    this.items = store.database().newIterator(hasLookups ? options.setSnapshot(snapshot) : options);
     rewind();
   }
 
@@ -178,6 +189,25 @@ final class RocksCursor implements Cursor {
   }
 
   @Override
+  public Lookup lookup(byte[] key) throws IOException {
+    Objects.requireNonNull(snapshot, "the cursor was opened without lookups");
+    boolean isMemoryOnly = cache != null;
+    try {
+      byte @Nullable [] value = store.database().get(options, key);
+      if (value == null) {
+        return Lookup.ABSENT;
+      }
+      // As in RocksItemStore.lookup, an empty value from memory is uncertain.
+      return isMemoryOnly && value.length == 0 ? Lookup.ON_DISK : new Lookup.Found(value);
+    } catch (RocksDBException e) {
+      if (isMemoryOnly) {
+        return Lookup.ON_DISK;
+      }
+      throw store.failure().of("read", e);
+    }
+  }
+
+  @Override
   public void rewind() {
     target = null;
     runStart = range.start();
@@ -207,6 +237,9 @@ final class RocksCursor implements Cursor {
     closed = true;
     items.close();
     options.close();
+    if (snapshot != null) {
+      store.database().releaseSnapshot(snapshot);
+    }
     to.close();
     from.close();
     if (cache != null) {

@@ -210,9 +210,20 @@ public final class RocksItemStore implements ItemStore {
 
   @Override
   public Cursor scan(byte[] from, byte[] to, boolean descending) throws IOException {
+    return scan(new RocksCursor.ScanRange(from, to, descending), false);
+  }
+
+  private Cursor scan(RocksCursor.ScanRange range, boolean hasLookups) throws IOException {
     begin();
     calls.increment();
-    return cursor(new ReadOptions(), new RocksCursor.ScanRange(from, to, descending), empty);
+    return cursor(new ReadOptions(), range, empty, hasLookups);
+  }
+
+  @Override
+  public Cursor scanWithLookups(byte[] from, byte[] to, boolean descending, boolean isMemoryOnly)
+      throws IOException {
+    RocksCursor.ScanRange range = new RocksCursor.ScanRange(from, to, descending);
+    return isMemoryOnly ? scanMemory(range, true) : scan(range, true);
   }
 
   @Override
@@ -221,13 +232,18 @@ public final class RocksItemStore implements ItemStore {
     return cursor(
         new ReadOptions().setFillCache(false).setReadaheadSize(READ_AHEAD_BYTES),
         new RocksCursor.ScanRange(from, to, false),
-        null);
+        null,
+        false);
   }
 
   /// Closing this cursor may release files that a compaction has replaced. They are deleted in the
   /// background.
   @Override
   public Cursor scanMemory(byte[] from, byte[] to, boolean descending) {
+    return scanMemory(new RocksCursor.ScanRange(from, to, descending), false);
+  }
+
+  private Cursor scanMemory(RocksCursor.ScanRange range, boolean hasLookups) {
     if (!references.acquire()) {
       return new CacheMissCursor();
     }
@@ -235,17 +251,21 @@ public final class RocksItemStore implements ItemStore {
         new ReadOptions()
             .setReadTier(ReadTier.BLOCK_CACHE_TIER)
             .setBackgroundPurgeOnIteratorCleanup(true);
-    return cursor(options, new RocksCursor.ScanRange(from, to, descending), empty).countedIn(cache);
+    return cursor(options, range, empty, hasLookups).countedIn(cache);
   }
 
   /// Creates a cursor that releases the caller's database reference when it is closed.
   private RocksCursor cursor(
-      ReadOptions options, RocksCursor.ScanRange range, @Nullable EmptyRanges known) {
+      ReadOptions options,
+      RocksCursor.ScanRange range,
+      @Nullable EmptyRanges known,
+      boolean hasLookups) {
     return new RocksCursor(
         new RocksCursor.RocksStoreHandle(database, failure, references::release),
         options,
         range,
-        known);
+        known,
+        hasLookups);
   }
 
   @Override

@@ -26,8 +26,8 @@ public final class Reply {
   /// Receives the response.
   private final Consumer<Response> receiver;
 
-  /// Repeats the request on a refreshed catalogue. Null if this is the last attempt.
-  private final @Nullable Runnable retry;
+  /// Null if the view of the catalogue is known to be current.
+  private final @Nullable Attempt attempt;
 
   /// Whether the request is still being validated on its own, without its table.
   private boolean isRequestValidation = true;
@@ -44,21 +44,29 @@ public final class Reply {
     this.authorizer = operations.authorizer();
     this.caller = caller;
     this.receiver = receiver;
-    this.retry = null;
+    this.attempt = null;
   }
 
-  private Reply(Reply other, Consumer<Response> receiver, @Nullable Runnable retry) {
+  private Reply(Reply other, Consumer<Response> receiver, @Nullable Attempt attempt) {
     this.operation = other.operation;
     this.action = other.action;
     this.failures = other.failures;
     this.authorizer = other.authorizer;
     this.caller = other.caller;
     this.receiver = receiver;
-    this.retry = retry;
+    this.attempt = attempt;
   }
 
   void authorize(Operation called, Members members) {
-    authorizer.check(caller.origin(), action, needs -> called.needs(members, needs));
+    try {
+      authorizer.check(caller.origin(), action, needs -> called.needs(members, needs));
+    } catch (ApiException error) {
+      if (error.kind() != ApiException.Kind.ACCESS_DENIED) {
+        // A policy's conditions can read the request with the table's definition.
+        Attempt.onLookup();
+      }
+      throw error;
+    }
   }
 
   /// See [Permissions#allows].
@@ -67,14 +75,15 @@ public final class Reply {
   }
 
   /// Returns a reply to the same request that sends no error that a stale catalogue could explain.
-  /// It runs `retry` instead, which must respond.
-  Reply withRetry(Runnable retry) {
-    return new Reply(this, receiver, retry);
+  Reply during(Attempt next) {
+    return new Reply(this, receiver, next);
   }
 
-  /// Whether the request runs again on a refreshed catalogue if it now fails with `error`.
-  public boolean isRetriedAfter(ApiException error) {
-    return retry != null && StaleCatalogueRetry.mayBeCausedByStaleView(error);
+  /// Returns the error to report for one part of a request that has sent nothing yet.
+  ///
+  /// @throws ApiException if the whole request must first run again on a refreshed catalogue
+  public ApiException errorOfPart(ApiException error) {
+    return attempt == null ? error : attempt.errorOfPart(error);
   }
 
   /// Returns a reply to the same request that sends `error` in place of a successful response.
@@ -82,7 +91,7 @@ public final class Reply {
     return new Reply(
         this,
         response -> receiver.accept(response.error().isEmpty() ? failures.error(error) : response),
-        retry);
+        attempt);
   }
 
   /// Returns the permissions that the request needs, without checking them.
@@ -120,16 +129,21 @@ public final class Reply {
   /// Responds with the error if the cause is an [ApiException]. Any other cause is reported and
   /// returned as an InternalServerError.
   public void fail(Throwable cause) {
-    if (retry != null && cause instanceof ApiException error && isRetriedAfter(error)) {
-      retry.run();
-    } else {
-      receiver.accept(failures.response(operation, cause, isRequestValidation));
+    if (attempt == null
+        || !(cause instanceof ApiException error)
+        || !attempt.intercepts(error, this)) {
+      reject(cause);
     }
+  }
+
+  void reject(Throwable cause) {
+    receiver.accept(failures.response(operation, cause, isRequestValidation));
   }
 
   /// Like [#complete], but on a new virtual thread, so that `work` may block.
   public void completeBlocking(Tasks tasks, Supplier<Response> work) {
-    tasks.fork(operation, RequestTrace.continued(() -> complete(work)));
+    Runnable rest = () -> complete(work);
+    tasks.fork(operation, RequestTrace.continued(attempt == null ? rest : () -> attempt.run(rest)));
   }
 
   /// Like [#complete], but on another thread if `work` reads large items.

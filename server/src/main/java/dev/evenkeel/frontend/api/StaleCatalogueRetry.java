@@ -5,8 +5,6 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.telemetry.RequestTrace;
-import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /// Wraps an operation in a multi-node cluster. If a request fails in a way that a stale catalogue
@@ -14,8 +12,7 @@ import java.util.Set;
 /// table or an index as ACTIVE, no other node rejects a valid request for it. A request that a
 /// stale view sends to a deleted partition still fails, but with an error that clients retry.
 ///
-/// The retry is safe because a request that fails with "not found", "in use" or a schema mismatch
-/// has had no effect.
+/// [Attempt] selects those errors. The retry is safe because a rejected request has had no effect.
 ///
 /// A control-plane change refreshes the view before its first attempt, because a stale view can
 /// also make it succeed wrongly: enabling a setting that the view still shows as enabled writes
@@ -68,8 +65,12 @@ public final class StaleCatalogueRetry implements ForwardingOperation {
     if (refreshesFirst) {
       refreshAndRun(members, reply);
     } else {
-      attempt(members, reply.withRetry(() -> refreshAndRun(members, reply)));
+      attempt(members, reply, Attempt.first(() -> refreshAndRun(members, reply)));
     }
+  }
+
+  private void attempt(Members members, Reply reply, Attempt attempt) {
+    attempt.run(() -> attempt(members, reply.during(attempt)));
   }
 
   private void attempt(Members members, Reply reply) {
@@ -80,24 +81,6 @@ public final class StaleCatalogueRetry implements ForwardingOperation {
     }
   }
 
-  static boolean mayBeCausedByStaleView(ApiException error) {
-    return switch (error.kind()) {
-      case RESOURCE_NOT_FOUND, TABLE_NOT_FOUND, RESOURCE_IN_USE -> true;
-      case OBJECT_NOT_FOUND, SCALED_NOT_FOUND -> true;
-      case TRANSACTION_CANCELED -> error.isSchemaMismatch() || reportsMissingTable(error);
-      case VALIDATION -> error.isSchemaMismatch();
-      default -> false;
-    };
-  }
-
-  /// ExecuteTransaction reports a missing table as a cancellation reason.
-  private static boolean reportsMissingTable(ApiException canceled) {
-    return canceled.members().get("CancellationReasons") instanceof List<?> reasons
-        && reasons.stream()
-            .anyMatch(each ->
-                each instanceof Map<?, ?> reason && "ResourceNotFound".equals(reason.get("Code")));
-  }
-
   private void refreshAndRun(Members members, Reply reply) {
     tasks.fork(
         "catalogue-retry",
@@ -105,7 +88,12 @@ public final class StaleCatalogueRetry implements ForwardingOperation {
           try {
             catalogue.catchUp();
           } catch (Throwable cause) {
-            reply.fail(cause);
+            if (cause instanceof ApiException failure && !refreshesFirst) {
+              // A batch of statements still runs those that are valid on the old view.
+              attempt(members, reply, Attempt.last(failure));
+            } else {
+              reply.fail(cause);
+            }
             return;
           }
           attempt(members, reply);

@@ -90,6 +90,11 @@ public interface Network {
       return 0;
     }
 
+    /// Whether a part of an incomplete frame has arrived since the last call.
+    default boolean takeProgress() {
+      return false;
+    }
+
     /// Whether the peer could be the given node. False only if its certificate identifies it as
     /// something else.
     boolean mayBe(int node);

@@ -56,6 +56,7 @@ final class FrameChannel extends ByteToMessageDecoder implements Network.Connect
   private final Queue<ByteBuffer> queue = new ConcurrentLinkedQueue<>();
   private final AtomicLong queuedBytes = new AtomicLong();
   private final AtomicBoolean isDrainScheduled = new AtomicBoolean();
+  private final AtomicBoolean hasProgressed = new AtomicBoolean();
   private final Runnable scheduleDrain = this::scheduleDrain;
 
   /// The batch being assembled by the drain. Accessed only on the event loop.
@@ -163,6 +164,11 @@ final class FrameChannel extends ByteToMessageDecoder implements Network.Connect
   }
 
   @Override
+  public boolean takeProgress() {
+    return hasProgressed.getAndSet(false);
+  }
+
+  @Override
   public long queuedBytes() {
     return queuedBytes.get();
   }
@@ -258,6 +264,8 @@ final class FrameChannel extends ByteToMessageDecoder implements Network.Connect
       if (current != null) {
         callListener(() -> current.frame(ByteBuffer.wrap(frame)));
       }
+    } else {
+      hasProgressed.set(true);
     }
   }
 

@@ -36,7 +36,6 @@ public final class PageReader implements AutoCloseable {
 
   private static final int COMPARED_BYTES_PER_WORK = 2;
 
-  private final ItemStore store;
   private final Cursor cursor;
   private final LongConsumer onSkipped;
   private final int comparisons;
@@ -51,8 +50,8 @@ public final class PageReader implements AutoCloseable {
 
   private int sliceFactor = 1;
 
-  private PageReader(ItemStore store, Cursor cursor, PageRead read, LongConsumer onSkipped) {
-    this.store = store;
+  private PageReader(Cursor cursor, PageRead read, LongConsumer onSkipped) {
+
     this.cursor = cursor;
     this.read = read;
     this.onSkipped = onSkipped;
@@ -64,8 +63,19 @@ public final class PageReader implements AutoCloseable {
   /// @param onSkipped receives the number of deleted entries that each slice has stepped over
   public static PageReader open(ItemStore store, PageRead read, LongConsumer onSkipped)
       throws IOException {
-    Cursor cursor = store.scan(read.range().from(), read.range().to(), read.descending());
-    return new PageReader(store, cursor, read, onSkipped);
+    return new PageReader(cursor(store, read, false), read, onSkipped);
+  }
+
+  private static Cursor cursor(ItemStore store, PageRead read, boolean isMemoryOnly)
+      throws IOException {
+    byte[] from = read.range().from();
+    byte[] to = read.range().to();
+    if (read.fetch() != null) {
+      return store.scanWithLookups(from, to, read.descending(), isMemoryOnly);
+    }
+    return isMemoryOnly
+        ? store.scanMemory(from, to, read.descending())
+        : store.scan(from, to, read.descending());
   }
 
   /// Reads the next slice. May block on disk I/O.
@@ -83,7 +93,7 @@ public final class PageReader implements AutoCloseable {
         }
         BinaryItem entry = BinaryItem.wrap(cursor.value());
         byte @Nullable [] fetched =
-            read.fetch() == null ? null : store.get(read.fetch().storedKey(entry));
+            fetch(entry) instanceof Lookup.Found found ? found.value() : null;
         workLeft -= work(entry, fetched);
         evaluate(entry, fetched);
         if (isFull() || abandoned.getAsBoolean()) {
@@ -101,9 +111,8 @@ public final class PageReader implements AutoCloseable {
   /// @return null if the page needs more than one slice or a disk read
   public static @Nullable Page readMemory(ItemStore store, PageRead read, LongConsumer onSkipped)
       throws IOException {
-    try (Cursor cursor =
-        store.scanMemory(read.range().from(), read.range().to(), read.descending())) {
-      return new PageReader(store, cursor, read, onSkipped).readFromMemory();
+    try (Cursor cursor = cursor(store, read, true)) {
+      return new PageReader(cursor, read, onSkipped).readFromMemory();
     }
   }
 
@@ -113,8 +122,7 @@ public final class PageReader implements AutoCloseable {
     try {
       while (cursor.next()) {
         BinaryItem entry = BinaryItem.wrap(cursor.value());
-        Lookup lookup =
-            read.fetch() == null ? Lookup.ABSENT : store.lookup(read.fetch().storedKey(entry));
+        Lookup lookup = fetch(entry);
         byte @Nullable [] fetched = lookup instanceof Lookup.Found found ? found.value() : null;
         workLeft -= work(entry, fetched);
         if (workLeft < 0 || lookup instanceof Lookup.OnDisk) {
@@ -136,6 +144,18 @@ public final class PageReader implements AutoCloseable {
     cursor.close();
   }
 
+  /// Reads the item of an index entry from the same snapshot, if the page needs it.
+  private Lookup fetch(BinaryItem entry) throws IOException {
+    if (read.fetch() == null) {
+      return Lookup.ABSENT;
+    }
+    Lookup item = cursor.lookup(read.fetch().storedKey(entry));
+    if (item instanceof Lookup.Absent) {
+      throw new IOException("a local index entry has no item; run 'evenkeel scrub'");
+    }
+    return item;
+  }
+
   private long work(BinaryItem entry, byte @Nullable [] fetched) {
     long size = (long) entry.weight() + (fetched == null ? 0 : fetched.length);
     return Math.max(ITEM_WORK_MIN, size)
@@ -153,7 +173,7 @@ public final class PageReader implements AutoCloseable {
     };
   }
 
-  /// @param fetched the item fetched for an index entry, or null if none was requested or found
+  /// @param fetched the item fetched for an index entry, or null if none was requested
   private void evaluate(BinaryItem entry, byte @Nullable [] fetched) {
     BinaryItem item = entry;
     evaluated++;

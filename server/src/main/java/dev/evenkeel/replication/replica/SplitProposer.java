@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 ///    └───── not leader ─────┴────────────────▶ open again ◀─────────────────────────┘ not leader
 /// ```
 ///
-/// The first child's share is counted while the partition serves normally. The partition then
+/// The first child's share is counted while the partition serves normally. The partition closes
+/// only if its members and transactions have just shown that they can catch up in time. It then
 /// rejects writes for at most half a second, except those that finish transactions. Rejected
 /// requests are retried and soon reach the children. Accessed only on the replica's serial
 /// executor.
@@ -59,7 +60,7 @@ final class SplitProposer {
     private final List<Consumer<WriteOutcome>> waiting = new ArrayList<>(1);
     private Stage stage = Stage.COUNTING;
 
-    /// When the partition must reopen, on the monotonic clock.
+    /// When the current wait ends, on the monotonic clock.
     private long deadline;
 
     Attempt(Request.Split request, RangeCounter count) {
@@ -109,7 +110,7 @@ final class SplitProposer {
       Attempt started = new Attempt(request, evaluator.startCounting(first));
       started.waiting.add(done);
       attempt = started;
-      count(started);
+      whenReady(started, () -> count(started));
     } catch (IOException e) {
       done.accept(new WriteOutcome.Unavailable(String.valueOf(e.getMessage())));
     }
@@ -144,10 +145,32 @@ final class SplitProposer {
     } else if (hasMore) {
       environment.tasks().after(delay, () -> count(current));
     } else {
-      current.stage = Stage.CLOSED;
-      current.deadline = environment.clock().monotonicNanos() + CLOSED_DURATION_MAX.toNanos();
-      tryPropose(current);
+      whenReady(current, () -> close(current));
     }
+  }
+
+  /// Waits, while the partition stays open, until all members have the current entries and the
+  /// current transactions have ended. Aborts if that takes longer than the partition may be closed.
+  private void whenReady(Attempt current, Runnable next) {
+    current.deadline = environment.clock().monotonicNanos() + CLOSED_DURATION_MAX.toNanos();
+    poll(current, replica.participant().chosen(), replica.state().newestCommit(), next);
+  }
+
+  private void poll(Attempt current, long slot, long micros, Runnable next) {
+    boolean isQuiet = replica.applier().pendingTransactions(micros).isEmpty();
+    if (attempt != current) {
+      current.count.close();
+    } else if (isQuiet && replica.participant().areAllCaughtUp(slot)) {
+      next.run();
+    } else {
+      retry(current, isQuiet, () -> poll(current, slot, micros, next));
+    }
+  }
+
+  private void close(Attempt current) {
+    current.stage = Stage.CLOSED;
+    current.deadline = environment.clock().monotonicNanos() + CLOSED_DURATION_MAX.toNanos();
+    tryPropose(current);
   }
 
   private void tryPropose(Attempt current) {
@@ -159,13 +182,18 @@ final class SplitProposer {
     if (isQuiet && propose(current, now)) {
       current.stage = Stage.PROPOSED;
       replica.afterStep(now);
-    } else if (now - current.deadline >= 0) {
+    } else {
+      retry(current, isQuiet, () -> tryPropose(current));
+    }
+  }
+
+  private void retry(Attempt current, boolean isQuiet, Runnable step) {
+    if (environment.clock().monotonicNanos() - current.deadline >= 0) {
+      current.count.close();
       node.probes().hit("replica.split-given-up");
       abort(current, isQuiet ? "not all members have caught up" : "a transaction is in progress");
     } else {
-      environment
-          .tasks()
-          .after(POLL_INTERVAL, () -> replica.serial().execute(() -> tryPropose(current)));
+      environment.tasks().after(POLL_INTERVAL, () -> replica.serial().execute(step));
     }
   }
 

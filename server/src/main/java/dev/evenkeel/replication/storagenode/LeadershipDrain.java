@@ -95,7 +95,11 @@ final class LeadershipDrain {
     boolean leads = replica.leader() == node.self();
     if (!leads) {
       @Nullable Route route = node.routes().find(replica.group());
-      return route != null && route.leader() == node.self();
+      // Until the successor's first entry arrives, `ShuttingDown` could overtake the handover on
+      // another lane.
+      boolean isUnconfirmed =
+          attempts.containsKey(replica.group()) && replica.state().promised().node() == node.self();
+      return isUnconfirmed || (route != null && route.leader() == node.self());
     }
     List<Long> successors = successors(replica);
     if (successors.isEmpty()) {

@@ -326,7 +326,7 @@ public final class Coordinator {
       LedgerEntry entry, Work work, SequencedMap<Long, WriteOutcome> prepared) {
     State state = resolver.cancel(entry);
     if (state == State.BEGUN) {
-      // The ledger is unavailable. Releasing the locks is safe, because only this coordinator could
+      // The ledger has no outcome. Releasing the locks is safe, because only this coordinator could
       // commit.
       resolver.releaseLocks(entry);
     }

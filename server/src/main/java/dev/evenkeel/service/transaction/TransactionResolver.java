@@ -69,6 +69,8 @@ final class TransactionResolver {
   }
 
   /// Cancels the transaction in the ledger unless it is already decided.
+  ///
+  /// @return `BEGUN` if the outcome is unknown
   State cancel(LedgerEntry entry) {
     WriteOutcome outcome = ledger.cancel(entry);
     if (outcome instanceof WriteOutcome.Applied) {
@@ -81,8 +83,8 @@ final class TransactionResolver {
     }
     LedgerEntry now = item == null ? null : LedgerEntry.of(item);
     if (now == null || !now.isOf(entry.transaction())) {
-      // The transaction had already ended and its entry is gone.
-      return State.CANCELED;
+      // The transaction has ended, but its entry is gone, so it may have committed.
+      return State.BEGUN;
     }
     return now.state() == State.COMMITTED ? finish(now) : now.state();
   }

@@ -1,6 +1,7 @@
 package dev.evenkeel.replication.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.evenkeel.cluster.message.Page;
 import dev.evenkeel.cluster.message.PageRead;
@@ -181,7 +182,7 @@ class PageReaderTest {
   }
 
   @Test
-  void fetchesItemsOfIndexEntriesFromMemory() throws IOException {
+  void fetchesItemsFromTheSnapshotOfTheirEntries() throws IOException {
     KeySchema keys =
         new KeySchema(
             new KeyAttribute("pk", AttributeValue.Type.S),
@@ -189,16 +190,21 @@ class PageReaderTest {
     PageRead.Fetch fetch = new PageRead.Fetch(TABLE + 1, keys);
     try (ItemStore store = open()) {
       put(store, 5, 100);
-      try (Batch batch = store.batch()) {
-        BinaryItem item = BinaryItem.of(Map.of("whole", PARTITION));
-        batch.put(StoredKeys.item(TABLE + 1, PARTITION, AttributeValue.N.of(2)), item.bytes());
-        store.write(batch);
-      }
+      put(store, TABLE + 1, 5, 200);
       PageRead read = read(false, ALL, 1 << 20, fetch);
       Page page = Objects.requireNonNull(readMemory(store, read));
-      assertThat(page).isEqualTo(readAll(store, read, () -> false));
-      assertThat(page.items().get(2).has("whole")).isTrue();
-      assertThat(page.fetchedBytes()).isEqualTo(4096);
+      assertThat(page.items()).hasSize(5).allMatch(item -> item.size() > 200);
+      assertThat(page.fetchedBytes()).isEqualTo(5 * 4096);
+
+      try (PageReader reader = PageReader.open(store, read, _ -> {});
+          Batch batch = store.batch()) {
+        put(store, TABLE + 1, 5, 300);
+        batch.delete(StoredKeys.item(TABLE + 1, PARTITION, AttributeValue.N.of(2)));
+        store.write(batch);
+        assertThat(finish(reader, () -> false)).isEqualTo(page);
+      }
+      assertThatThrownBy(() -> readAll(store, read, () -> false))
+          .hasMessageContaining("has no item");
     }
   }
 
@@ -207,13 +213,17 @@ class PageReaderTest {
   }
 
   private static void put(ItemStore store, int items, int bytes) throws IOException {
+    put(store, TABLE, items, bytes);
+  }
+
+  private static void put(ItemStore store, long table, int items, int bytes) throws IOException {
     try (Batch batch = store.batch()) {
       for (int i = 0; i < items; i++) {
         AttributeValue sort = AttributeValue.N.of(i);
         BinaryItem item =
             BinaryItem.of(
                 Map.of("pk", PARTITION, "sk", sort, "x", new AttributeValue.S("x".repeat(bytes))));
-        batch.put(StoredKeys.item(TABLE, PARTITION, sort), item.bytes());
+        batch.put(StoredKeys.item(table, PARTITION, sort), item.bytes());
       }
       store.write(batch);
     }

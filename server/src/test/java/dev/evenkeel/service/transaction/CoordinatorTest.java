@@ -3,6 +3,7 @@ package dev.evenkeel.service.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.cluster.catalogue.ReservedGroups;
+import dev.evenkeel.cluster.message.ItemWrite;
 import dev.evenkeel.cluster.message.PendingTransaction;
 import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.message.Transaction;
@@ -14,6 +15,8 @@ import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.service.transaction.LedgerEntry.State;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -100,6 +103,27 @@ class CoordinatorTest {
   }
 
   // Multi-group transactions.
+
+  @Test
+  void aCommitThatTheLedgerHasForgottenIsNotReportedAsAborted() {
+    Predicate<Request> isDecision =
+        request ->
+            request instanceof Request.Write(_, var write)
+                && write.change() instanceof ItemWrite.Change.Modify;
+    groups.fail(isDecision, TransactionFixture.Fault.RESPONSE_LOST);
+    Runnable longPause =
+        () -> {
+          groups.clearFaults();
+          LedgerEntry entry = Objects.requireNonNull(groups.entry(KEY));
+          groups.resolver.finish(entry);
+          groups.ledger.delete(groups.ledger.markDone(List.of(entry.transaction())));
+        };
+    groups.before(isDecision, () -> groups.before(isDecision, longPause));
+
+    assertThat(coordinator.write(TOKEN, TransactionFixture.both("new")))
+        .isInstanceOf(WriteResult.Unknown.class);
+    assertThat(groups.values()).isEqualTo("newnew");
+  }
 
   @Test
   void multiGroupRunsBeginPrepareCommitFinish() {

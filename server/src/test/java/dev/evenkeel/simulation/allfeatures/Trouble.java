@@ -46,7 +46,7 @@ public enum Trouble {
   NARROW_LINKS;
 
   /// A transaction of large items then takes longer to transfer than a campaign normally lasts.
-  private static final long NARROW_BYTES_PER_SECOND = 3_000_000;
+  private static final long NARROW_BYTES_PER_SECOND = 1_000_000;
 
   private static final long HOUR_MICROS = 3_600_000_000L;
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.StorageOptions;
 import dev.evenkeel.simulation.Simulator;
+import dev.evenkeel.simulation.Wire;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.simulation.global.World;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(Silence.class)
 @Tag("extended")
 class SlowElectionTest {
-  private static final long BYTES_PER_SECOND = 400_000;
+  private static final long BYTES_PER_SECOND = 100_000;
   private static final int ITEMS = 5;
 
   private final RegionCalls calls =
@@ -33,16 +34,35 @@ class SlowElectionTest {
   private final ZonedRegion region = calls.region();
   private final List<ZonedNode> nodes = List.copyOf(region.nodes());
 
+  /// Each large message takes longer than a connection may be silent.
   @Test
   void lastWriteIsReadableAfterAPowerFailure() {
+    restartOnNarrowLinks();
+    calls.sleep(60 * SECOND);
+    requireItems();
+  }
+
+  @Test
+  void aLostChunkOfAPromiseIsSoonReplaced() {
+    restartOnNarrowLinks();
+    calls.sleep(6 * SECOND);
+    region.network().everyWire(wire -> wire.breaks(1));
+    calls.sleep(SECOND / 2);
+    region.network().everyWire(Wire::heal);
+    calls.sleep(5 * SECOND);
+    requireItems();
+  }
+
+  private void restartOnNarrowLinks() {
     calls.createTable("large");
     String puts = IntStream.range(0, ITEMS).mapToObj(SlowElectionTest::put).collect(joining(","));
     calls.call("BatchWriteItem", "{\"RequestItems\":{\"large\":[" + puts + "]}}");
     nodes.forEach(ZonedNode::stop);
     region.network().everyWire(wire -> wire.fairBandwidth(BYTES_PER_SECOND));
     nodes.forEach(node -> node.resume(false));
+  }
 
-    calls.sleep(60 * SECOND);
+  private void requireItems() {
 
     for (int i = 0; i < ITEMS; i++) {
       assertThat(calls.once("GetItem", get(i)).string("p")).isEqualTo("" + i);

@@ -91,6 +91,25 @@ class StaleRouterTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "'Select':'ALL_ATTRIBUTES'",
+        "'ProjectionExpression':'x'",
+        "'FilterExpression':'x = :g'"
+      })
+  void usesTheProjectionOfARecreatedIndex(String member) {
+    String indexes =
+        ",'GlobalSecondaryIndexes':[{'IndexName':'extra','Projection':{'ProjectionType':'%s'},"
+            + key("g")
+            + "}]";
+    create("g", "N", indexes.formatted("KEYS_ONLY"));
+    refreshRouter();
+    delete();
+    create("g", "N", indexes.formatted("ALL"));
+    send(router, "Query " + TABLE + ",'IndexName':'extra'," + QUERY + "," + member);
+  }
+
   @Test
   void enablesASettingThatItsViewStillShowsAsEnabled() {
     String recovery =
@@ -150,10 +169,14 @@ class StaleRouterTest {
   }
 
   private void create(String name, String type) {
+    create(name, type, "");
+  }
+
+  private void create(String name, String type, String more) {
     send(
         node,
         "CreateTable %s,'BillingMode':'PAY_PER_REQUEST',%s,%s"
-            .formatted(TABLE, definition(name, type), key(name)));
+            .formatted(TABLE, definition(name, type), key(name) + more));
     awaitDescription(body -> body.contains("ACTIVE"));
   }
 

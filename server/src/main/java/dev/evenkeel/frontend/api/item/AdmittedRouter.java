@@ -13,6 +13,7 @@ import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.Capacity;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableSchema;
+import dev.evenkeel.frontend.api.Attempt;
 import dev.evenkeel.frontend.api.capacity.TableAdmission;
 import dev.evenkeel.frontend.api.item.Interference.PastState;
 import java.util.ArrayList;
@@ -78,6 +79,7 @@ public final class AdmittedRouter {
 
   /// See [RequestRouter#write].
   public void write(ItemWrite write, Consumer<WriteOutcome> done) {
+    Attempt.onSend();
     @Nullable Table table = catalogue.find(write.table().name());
     if (table == null) {
       router.write(write, done);
@@ -114,6 +116,7 @@ public final class AdmittedRouter {
 
   /// See [RequestRouter#writeEach]. Throttled writes are skipped and the others are executed.
   List<WriteOutcome.Part> writeEach(List<ItemWrite> writes) {
+    Attempt.onSend();
     List<WriteOutcome.@Nullable Part> parts =
         new ArrayList<>(Collections.nCopies(writes.size(), null));
     List<Integer> positions = new ArrayList<>();
@@ -221,6 +224,7 @@ public final class AdmittedRouter {
       @Nullable AttributeValue sort,
       boolean consistent,
       Consumer<ReadOutcome> done) {
+    Attempt.onSend();
     @Nullable Table table = catalogue.find(schema.name());
     if (table == null) {
       router.read(schema, partition, sort, consistent, done);
@@ -276,6 +280,7 @@ public final class AdmittedRouter {
       SearchRange range,
       @Nullable AttributeValue partition,
       boolean consistent) {
+    Attempt.onSend();
     @Nullable Table table = catalogue.find(schema.name());
     @Nullable PastState past =
         table == null || consistent

@@ -10,6 +10,7 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Capacity;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableSchema;
+import dev.evenkeel.frontend.api.Attempt;
 import dev.evenkeel.frontend.api.capacity.TableAdmission;
 import dev.evenkeel.service.transaction.Coordinator;
 import dev.evenkeel.service.transaction.ItemKey;
@@ -46,6 +47,7 @@ public final class AdmittedTransactions {
 
   /// See [Coordinator#write].
   public WriteResult write(@Nullable String token, List<TransactionAction> actions) {
+    Attempt.onSend();
     WriteResult result = admitAndWrite(token, actions);
     for (int i = 0; i < actions.size(); i++) {
       ItemWrite write = actions.get(i).write();
@@ -152,6 +154,7 @@ public final class AdmittedTransactions {
   /// @throws ApiException a TransactionCanceledException if a table or partition throttles the
   ///   read, or if it conflicts with another transaction
   public List<@Nullable BinaryItem> read(List<ItemKey> items) {
+    Attempt.onSend();
     List<TableSchema> tables = items.stream().map(ItemKey::table).toList();
     List<Reason> conflict = injectedConflict(tables);
     if (!conflict.isEmpty()) {

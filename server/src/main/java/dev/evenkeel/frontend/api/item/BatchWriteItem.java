@@ -1,7 +1,6 @@
 package dev.evenkeel.frontend.api.item;
 
 import dev.evenkeel.cluster.message.ItemWrite;
-import dev.evenkeel.cluster.message.NotLeader;
 import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.model.ApiException;
@@ -100,6 +99,7 @@ final class BatchWriteItem implements Operation.WithCaller {
     List<Request> requests = requests(in.need(REQUEST_ITEMS));
     List<WriteOutcome.Part> parts =
         service.router().writeEach(requests.stream().map(Request::write).toList());
+    rejectIfFailed(parts);
     List<Request> unprocessed = new ArrayList<>();
     SequencedMap<String, ConsumedCapacity> consumed = new LinkedHashMap<>();
     SequencedMap<String, List<ItemCollectionMetrics>> collections = new LinkedHashMap<>();
@@ -117,34 +117,40 @@ final class BatchWriteItem implements Operation.WithCaller {
             collections.computeIfAbsent(request.tableName, _ -> new ArrayList<>()).add(collection);
           }
         }
-        case WriteOutcome.Part.NotDone(var outcome) -> {
-          if (!isRetryable(outcome)) {
-            throw WriteFailures.error(outcome);
-          }
-          unprocessed.add(request);
-        }
+        case WriteOutcome.Part.NotDone _ -> unprocessed.add(request);
       }
     }
-    if (unprocessed.size() == requests.size()
-        && parts.getFirst() instanceof WriteOutcome.Part.NotDone(var first)
-        && !(first instanceof WriteOutcome.Conflict)) {
-      throw WriteFailures.error(first);
-    }
+
     return response(in, unprocessed, consumed, collections);
   }
 
-  /// Whether the client may retry the write. Unconditional puts and deletes can be retried even if
-  /// they were applied.
-  private static boolean isRetryable(WriteOutcome outcome) {
-    return switch (outcome) {
-      case WriteOutcome.Unavailable _,
-          WriteOutcome.Unknown _,
-          NotLeader _,
-          WriteOutcome.Conflict _ ->
-          true;
-      case WriteOutcome.Rejected(var error) -> WriteFailures.isThrottle(error);
-      default -> false;
-    };
+  /// Throws the error of the whole batch, if it has one. A rejection promises that nothing was
+  /// written, and `UnprocessedItems` promises that for its items. A write that cannot succeed is
+  /// therefore returned as unprocessed beside successful ones, and its retry gets the error.
+  private static void rejectIfFailed(List<WriteOutcome.Part> parts) {
+    List<WriteOutcome> failures = new ArrayList<>(0);
+    for (WriteOutcome.Part part : parts) {
+      if (part instanceof WriteOutcome.Part.NotDone(var outcome)) {
+        if (outcome instanceof WriteOutcome.Unknown) {
+          throw WriteFailures.error(outcome);
+        }
+        failures.add(outcome);
+      }
+    }
+    if (failures.size() == parts.size()) {
+      WriteOutcome cause =
+          failures.stream()
+              .filter(BatchWriteItem::isPermanent)
+              .findFirst()
+              .orElse(failures.getFirst());
+      if (!(cause instanceof WriteOutcome.Conflict)) {
+        throw WriteFailures.error(cause);
+      }
+    }
+  }
+
+  private static boolean isPermanent(WriteOutcome failure) {
+    return failure instanceof WriteOutcome.Rejected(var error) && !WriteFailures.isThrottle(error);
   }
 
   private List<Request> requests(Map<String, List<Members>> requestItems) {

@@ -34,11 +34,11 @@ public final class ItemKeys {
     for (KeyAttribute attribute : keys.attributes()) {
       AttributeValue.Type type = item.type(attribute.name());
       if (type == null) {
-        throw ApiException.schemaMismatch(
+        throw ApiException.validation(
             INVALID + "Missing the key " + attribute.name() + " in the item");
       }
       if (type != attribute.type()) {
-        throw ApiException.schemaMismatch(
+        throw ApiException.validation(
             INVALID
                 + "Type mismatch for key "
                 + attribute.name()
@@ -48,12 +48,7 @@ public final class ItemKeys {
                 + type);
       }
     }
-    try {
-      IndexKeys.check(table, globalIndexes, item, IndexKeys.Origin.PUT);
-    } catch (ApiException invalid) {
-      // The index may just have been deleted.
-      throw invalid.asSchemaMismatch();
-    }
+    IndexKeys.check(table, globalIndexes, item, IndexKeys.Origin.PUT);
     if (LocalIndexItems.excessBytes(table, item) > 0) {
       throw ItemWrites.tooLarge();
     }
@@ -114,7 +109,7 @@ public final class ItemKeys {
   }
 
   private static ApiException mismatch() {
-    return ApiException.schemaMismatch("The provided key element does not match the schema");
+    return ApiException.validation("The provided key element does not match the schema");
   }
 
   private static String kind(AttributeValue value) {

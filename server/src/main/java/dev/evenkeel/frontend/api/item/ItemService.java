@@ -12,6 +12,7 @@ import dev.evenkeel.data.model.LocalIndex;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.data.model.TableSchema;
+import dev.evenkeel.frontend.api.Attempt;
 import dev.evenkeel.frontend.api.Caller;
 import dev.evenkeel.frontend.api.Reply;
 import dev.evenkeel.frontend.api.capacity.TableAdmission;
@@ -97,7 +98,7 @@ public final class ItemService {
         return index;
       }
     }
-    throw ApiException.schemaMismatch("The table does not have the specified index: " + name);
+    throw ApiException.validation("The table does not have the specified index: " + name);
   }
 
   /// Returns the named global index, or null if `name` is null or the table has no such index.
@@ -119,8 +120,7 @@ public final class ItemService {
           "Consistent reads are not supported on global secondary indexes");
     }
     if (!index.serves()) {
-      throw ApiException.schemaMismatch(
-          "Cannot read from backfilling global secondary index: " + name);
+      throw ApiException.validation("Cannot read from backfilling global secondary index: " + name);
     }
     return index.definition();
   }
@@ -148,6 +148,7 @@ public final class ItemService {
   /// @throws ApiException a ResourceNotFoundException if the table does not exist or cannot serve
   ///   items
   public Table tableEntry(String nameOrArn) {
+    Attempt.onLookup();
     return catalogue.table(nameOrArn);
   }
 
@@ -156,7 +157,7 @@ public final class ItemService {
   /// @throws ApiException a ResourceNotFoundException if the table does not exist or cannot serve
   ///   items
   TableSchema table(String nameOrArn) {
-    return catalogue.table(nameOrArn).schema();
+    return tableEntry(nameOrArn).schema();
   }
 
   /// Counts the request for a table that it names, if that table exists.

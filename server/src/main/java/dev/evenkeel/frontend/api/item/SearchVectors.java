@@ -203,11 +203,10 @@ final class SearchVectors implements Operation {
     String name = in.need(INDEX_NAME);
     @Nullable TableIndex index = table.derivedState().index(name);
     if (index == null || !index.isVector() || index.status() == TableIndex.Status.DELETING) {
-      throw ApiException.schemaMismatch(
-          "The table does not have the specified vector index: " + name);
+      throw ApiException.validation("The table does not have the specified vector index: " + name);
     }
     if (!index.serves()) {
-      throw ApiException.schemaMismatch("Cannot search backfilling vector index: " + name);
+      throw ApiException.validation("Cannot search backfilling vector index: " + name);
     }
     return index.definition();
   }

@@ -6,7 +6,6 @@ import dev.evenkeel.data.model.TableSchema;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +17,7 @@ public final class TransactionKeys {
 
   private final Set<Item> items = new HashSet<>();
   private final List<Reason> reasons = new ArrayList<>();
-  private @Nullable ApiException firstError;
+  private boolean hasInvalid;
   private boolean hasDuplicate;
 
   /// @return null if the key does not match the table's schema
@@ -29,8 +28,8 @@ public final class TransactionKeys {
       reasons.add(Reason.None.INSTANCE);
       return key;
     } catch (ApiException error) {
-      reasons.add(firstError == null ? new Reason.Rejected(error) : Reason.None.INSTANCE);
-      firstError = Objects.requireNonNullElse(firstError, error);
+      reasons.add(hasInvalid ? Reason.None.INSTANCE : new Reason.Rejected(error));
+      hasInvalid = true;
       return null;
     }
   }
@@ -40,9 +39,8 @@ public final class TransactionKeys {
   /// @throws ApiException a TransactionCanceledException for an invalid key, or a
   ///   ValidationException for a duplicate
   public void check() {
-    if (firstError != null) {
-      ApiException canceled = TransactionErrors.canceled(reasons);
-      throw firstError.isSchemaMismatch() ? canceled.asSchemaMismatch() : canceled;
+    if (hasInvalid) {
+      throw TransactionErrors.canceled(reasons);
     }
     if (hasDuplicate) {
       throw ApiException.validation(

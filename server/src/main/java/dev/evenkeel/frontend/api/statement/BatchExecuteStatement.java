@@ -181,17 +181,14 @@ final class BatchExecuteStatement implements Operation {
             new Resolved.Prepared(prepare(statement, in.get(CONSISTENT_READ, false)), in);
       };
     } catch (ApiException problem) {
-      if (reply.isRetriedAfter(problem)) {
-        throw problem;
-      }
-      return new Rejected(problem);
+      return new Rejected(reply.errorOfPart(problem));
     }
   }
 
   private PreparedStatement prepare(BoundStatement statement, boolean consistent) {
     PreparedStatement prepared = preparation.prepare(statement, consistent);
     if (prepared instanceof PreparedStatement.Search) {
-      throw ApiException.schemaMismatch(
+      throw ApiException.validation(
           "Select statements within BatchExecuteStatement must specify the primary key in the"
               + " where clause.");
     }

@@ -152,10 +152,8 @@ public final class ExecuteTransaction implements Operation.WithCaller {
       if (problem.kind() != ApiException.Kind.VALIDATION) {
         throw problem;
       }
-      ApiException prefixed =
-          ApiException.validation(
-              "Validation failed in TransactStatements[" + position + "]: " + problem.getMessage());
-      throw problem.isSchemaMismatch() ? prefixed.asSchemaMismatch() : prefixed;
+      throw ApiException.validation(
+          "Validation failed in TransactStatements[" + position + "]: " + problem.getMessage());
     }
   }
 
@@ -163,7 +161,7 @@ public final class ExecuteTransaction implements Operation.WithCaller {
     if (preparation.prepare(statement, false) instanceof PreparedStatement.ItemRead read) {
       return read;
     }
-    throw ApiException.schemaMismatch(
+    throw ApiException.validation(
         "Select statements within ExecuteTransaction must specify the primary key in the where"
             + " clause.");
   }

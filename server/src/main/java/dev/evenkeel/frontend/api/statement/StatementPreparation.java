@@ -164,7 +164,7 @@ final class StatementPreparation {
         return index;
       }
     }
-    throw ApiException.schemaMismatch("The table does not have the specified index");
+    throw ApiException.validation("The table does not have the specified index");
   }
 
   private static BinaryItem key(

@@ -1,0 +1,40 @@
+package dev.evenkeel.simulation.campaign;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.simulation.ZonedNode;
+import dev.evenkeel.simulation.control.Calls;
+/// A split that must wait for a node delays no write.
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@ExtendWith(Silence.class)
+class PendingSplitTest {
+  private static final String PUT = "{'TableName':'tab','Item':{'p':{'S':'k%d'}}}";
+
+  private final Calls calls = new Calls(RegionCalls.start(1, 3, 1).region());
+
+  @Test
+  void thePartitionStaysOpenUntilTheNodeIsBack() {
+    calls.create("tab", "");
+    ZonedNode stopped = List.copyOf(calls.region.nodes()).getLast();
+    stopped.stop();
+    calls.sleep(8 * Calls.SECOND);
+    calls.ok("PutItem", PUT.formatted(0));
+    calls.send(calls.anyProcess(), "SplitPartition", "{'TableName':'tab','At':'8000'}", _ -> {});
+
+    for (int i = 0; i < 100; i++) {
+      long start = calls.simulator.nowNanos();
+      calls.ok("PutItem", PUT.formatted(i));
+      assertThat(calls.simulator.nowNanos() - start)
+          .as("a write's virtual time")
+          .isLessThan(300 * Calls.MILLI);
+      calls.sleep(100 * Calls.MILLI);
+    }
+
+    stopped.resume(false);
+    calls.until(
+        "ListPartitions", Calls.named("tab"), list -> Calls.members(list, "partition").size() == 2);
+  }
+}
