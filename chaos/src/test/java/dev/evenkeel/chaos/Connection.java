@@ -1,9 +1,11 @@
 package dev.evenkeel.chaos;
 
 import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -96,8 +98,12 @@ final class Connection implements AutoCloseable {
   }
 
   void send(String operation, String body) throws IOException {
+    send(operation, body.getBytes(StandardCharsets.UTF_8));
+  }
+
+  void send(String operation, byte[] payload) throws IOException {
     boolean isScaling = SCALING_OPERATIONS.contains(operation);
-    byte[] payload = body.getBytes(StandardCharsets.UTF_8);
+
     String head =
         String.join(
             "\r\n",
@@ -111,11 +117,11 @@ final class Connection implements AutoCloseable {
             "Content-Length: " + payload.length,
             "",
             "");
-    byte[] request = new byte[head.length() + payload.length];
-    System.arraycopy(head.getBytes(StandardCharsets.US_ASCII), 0, request, 0, head.length());
-    System.arraycopy(payload, 0, request, head.length(), payload.length);
     sentAt = Long.MAX_VALUE;
-    socket.getOutputStream().write(request);
+    OutputStream out = new BufferedOutputStream(socket.getOutputStream());
+    out.write(head.getBytes(StandardCharsets.US_ASCII));
+    out.write(payload);
+    out.flush();
     sentAt = System.nanoTime();
   }
 

@@ -487,7 +487,12 @@ final class Wiring {
             nodes,
             items.indexWait());
     return new MeteredDispatcher(
-        new Operations(served, iam.authorizer(), ErrorMembers::write, Wiring::unexpected),
+        new Operations(
+            served,
+            iam.authorizer(),
+            ErrorMembers::write,
+            Wiring::unexpected,
+            environment.memory().requests()),
         admission.meters(),
         monitoring.requests()::start);
   }

@@ -4,13 +4,20 @@ import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Disk;
 import dev.evenkeel.platform.environment.Entropy;
 import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.environment.Memory;
 import dev.evenkeel.platform.environment.Network;
 import dev.evenkeel.platform.environment.Tasks;
 import java.util.function.LongSupplier;
 
 /// The environment of one incarnation of a simulated node.
 record SimulatedEnvironment(
-    Clock clock, Tasks tasks, Disk disk, Entropy entropy, Network network, LongSupplier queueDelay)
+    Clock clock,
+    Tasks tasks,
+    Disk disk,
+    Entropy entropy,
+    Network network,
+    Memory memory,
+    LongSupplier queueDelay)
     implements Environment {
   @Override
   public long queueDelayNanos() {

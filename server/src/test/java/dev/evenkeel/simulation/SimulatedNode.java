@@ -2,6 +2,7 @@ package dev.evenkeel.simulation;
 
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.environment.Memory;
 import dev.evenkeel.tools.gameday.disk.CrashLoss;
 import java.io.IOException;
 import java.util.OptionalLong;
@@ -212,6 +213,7 @@ public final class SimulatedNode<S> {
             disk,
             now::stream,
             network.attach(number, now),
+            Memory.of(simulator.heapBytes()),
             () -> queueDelayNanos);
     nowTasks.fork("open", () -> open(environment));
   }

@@ -27,6 +27,7 @@ public final class Simulator {
   private final Map<String, Integer> names = new HashMap<>();
   private String actor = "world";
   private long nowNanos;
+  private long heapBytes = 1L << 30;
   private long sequence;
   private long steps;
   private long hash = 0xcbf29ce484222325L;
@@ -212,5 +213,14 @@ public final class Simulator {
   private static long mix(long hash, long value) {
     long mixed = (hash ^ value) * 0xff51afd7ed558ccdL;
     return mixed ^ (mixed >>> 32);
+  }
+
+  /// Sets the heap size of the processes that start from now on.
+  public void heapBytes(long bytes) {
+    heapBytes = bytes;
+  }
+
+  long heapBytes() {
+    return heapBytes;
   }
 }

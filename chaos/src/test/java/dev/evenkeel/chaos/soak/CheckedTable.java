@@ -1,6 +1,5 @@
 package dev.evenkeel.chaos.soak;
 
-import dev.evenkeel.guarantees.Change;
 import dev.evenkeel.guarantees.ChangeLog;
 import dev.evenkeel.guarantees.Deliveries;
 import dev.evenkeel.guarantees.Guarantee;
@@ -301,21 +300,8 @@ final class CheckedTable {
   /// The clients must be paused.
   void checkStream() throws Exception {
     ChangeLog log =
-        new ChangeLog(view, calls.streamRecords(name).stream().map(CheckedTable::change).toList());
+        new ChangeLog(view, calls.streamRecords(name).stream().map(Items::change).toList());
     long retained = History.now() - TimeUnit.MICROSECONDS.convert(Soak.RETENTION.minusMinutes(1));
     history.run(() -> log.check(History.since(Math.max(since, retained))));
-  }
-
-  static Change change(Reply record) {
-    Reply images = record.at("dynamodb");
-    return new Change(
-        images.text("Keys", "s", "S"),
-        value(images.at("OldImage")),
-        value(images.at("NewImage")),
-        record.at("userIdentity").isPresent());
-  }
-
-  private static @Nullable String value(Reply image) {
-    return image.isPresent() ? Items.values(List.of(image)).values().iterator().next() : null;
   }
 }

@@ -1,5 +1,6 @@
 package dev.evenkeel.chaos.soak;
 
+import dev.evenkeel.guarantees.Change;
 import dev.evenkeel.guarantees.Guarantee;
 import dev.evenkeel.guarantees.Neighbours;
 import java.util.Base64;
@@ -11,6 +12,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The items of all tables. The sort key `s` identifies an item, and its value `v` is unique. The
 /// vector `e` and the payload `b` follow from the value.
@@ -73,5 +75,19 @@ final class Items {
       values.put(item.text("s", "S"), value);
     }
     return values;
+  }
+
+  /// Checks the images of a stream record.
+  static Change change(Reply record) {
+    Reply images = record.at("dynamodb");
+    return new Change(
+        images.text("Keys", "s", "S"),
+        value(images.at("OldImage")),
+        value(images.at("NewImage")),
+        record.at("userIdentity").isPresent());
+  }
+
+  private static @Nullable String value(Reply image) {
+    return image.isPresent() ? values(List.of(image)).values().iterator().next() : null;
   }
 }

@@ -45,7 +45,7 @@ final class Triggers implements AutoCloseable {
       CheckedTable table =
           Objects.requireNonNull(tables.get(records.getFirst().text("eventSourceARN")));
       table.history.run(
-          () -> records.stream().map(CheckedTable::change).forEach(table.deliveries::accept));
+          () -> records.stream().map(Items::change).forEach(table.deliveries::accept));
       exchange.sendResponseHeaders(204, -1);
     } catch (SyntaxException e) {
       throw new IOException(e);

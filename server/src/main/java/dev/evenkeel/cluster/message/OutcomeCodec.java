@@ -39,6 +39,7 @@ public final class OutcomeCodec {
   private static final int CHANGES = 0x22;
   private static final int VERSIONS = 0x23;
   private static final int FOUND = 0x24;
+  private static final int PARTIAL = 0x26;
   private static final int NOT_LOADED = 0x25;
   private static final int READ_FAILED = 0x31;
   private static final int NOT_LEADER = 0x32;
@@ -90,12 +91,16 @@ public final class OutcomeCodec {
       case WriteOutcome.Unknown(var reason) -> start(UNKNOWN, 0).text(reason).finish();
       case ReadOutcome.Item(var item) -> start(ITEM, bytes(item)).optionalItem(item).finish();
       case PageOutcome.Read(var page) -> page(page);
-      case SearchOutcome.Found(var matches, long compared) -> {
-        WireWriter out = start(FOUND, 0);
-        out.list(
-            matches,
-            match -> out.int64(Double.doubleToLongBits(match.similarity())).item(match.entry()));
-        yield out.int64(compared).finish();
+      case SearchOutcome.Found found -> found(FOUND, found).finish();
+      case SearchOutcome.Partial(var found, var deferred) -> {
+        WireWriter out = found(PARTIAL, found);
+        yield out.list(
+                deferred,
+                each ->
+                    out.int64(Double.doubleToLongBits(each.similarity()))
+                        .bytes(each.key().array())
+                        .varint(each.bytes()))
+            .finish();
       }
       case SearchOutcome.NotLoaded _ -> start(NOT_LOADED, 0).finish();
       case ChangesOutcome.Read(var page) -> changes(page);
@@ -154,12 +159,17 @@ public final class OutcomeCodec {
       case BATCH -> batch(in);
       case ITEM -> new ReadOutcome.Item(in.optionalItem());
       case PAGE -> new PageOutcome.Read(page(in));
-      case FOUND ->
-          new SearchOutcome.Found(
+      case FOUND -> found(in);
+      case PARTIAL ->
+          new SearchOutcome.Partial(
+              found(in),
               in.list(
                   Limits.SEARCH_RESULTS_MAX,
-                  () -> new SearchOutcome.Match(Double.longBitsToDouble(in.int64()), in.item())),
-              in.int64());
+                  () ->
+                      new SearchOutcome.Deferred(
+                          Double.longBitsToDouble(in.int64()),
+                          new Bytes(in.bytes()),
+                          in.varint())));
       case NOT_LOADED -> new SearchOutcome.NotLoaded();
       case CHANGES -> new ChangesOutcome.Read(changes(in));
       case VERSIONS -> new VersionsOutcome.Read(VersionPage.read(in));
@@ -446,5 +456,21 @@ public final class OutcomeCodec {
 
   private static StreamSpan.Bound bound(WireReader in) throws IOException {
     return new StreamSpan.Bound(in.int64(), in.int64());
+  }
+
+  private static WireWriter found(int kind, SearchOutcome.Found found) {
+    WireWriter out = start(kind, 0);
+    return out.list(
+            found.matches(),
+            match -> out.int64(Double.doubleToLongBits(match.similarity())).item(match.entry()))
+        .int64(found.compared());
+  }
+
+  private static SearchOutcome.Found found(WireReader in) throws IOException {
+    return new SearchOutcome.Found(
+        in.list(
+            Limits.SEARCH_RESULTS_MAX,
+            () -> new SearchOutcome.Match(Double.longBitsToDouble(in.int64()), in.item())),
+        in.int64());
   }
 }

@@ -45,7 +45,8 @@ final class ReplicaMessageCodec {
         kind(PROTOCOL, group, out);
         out.bytes(BODY, MessageFormat.encode(inner));
       }
-      case ReplicaRequest(var request) -> kind(REPLICA_REQUEST, RequestCodec.encode(request), out);
+      case ReplicaRequest(var request) ->
+          kind(REPLICA_REQUEST, RequestCodec.encode(request, out.receiverVersion()), out);
       case ReplicaResponse(var outcome, var work) -> {
         kind(REPLICA_RESPONSE, OutcomeCodec.encode(outcome), out);
         if (work != null) {
@@ -83,7 +84,9 @@ final class ReplicaMessageCodec {
     MessageFields fields = MessageFields.of(in);
     return switch (kind) {
       case PROTOCOL -> new Protocol(fields.group, MessageFormat.decode(fields.body));
-      case REPLICA_REQUEST -> new ReplicaRequest(RequestCodec.decode(fields.body));
+      case REPLICA_REQUEST ->
+          new ReplicaRequest(
+              RequestCodec.decode(new WireReader(fields.body).reserving(in.memory())));
       case REPLICA_RESPONSE ->
           new ReplicaResponse(OutcomeCodec.decode(fields.body), work(fields.totals));
       case FLUSH -> new Flush();

@@ -9,6 +9,7 @@ import dev.evenkeel.data.expression.ExpressionDecoder;
 import dev.evenkeel.data.expression.ExpressionEncoder;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.AttributeValue.Bytes;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.KeySchema.KeyAttribute;
 import dev.evenkeel.data.model.TableSchema;
 import java.io.IOException;
@@ -59,11 +60,22 @@ public final class RequestCodec {
   /// The typical encoded size of a request, excluding its items.
   private static final int BYTES_TYPICAL = 256;
 
+  /// A request for an earlier release repeats this much of its expressions. Beyond that it has
+  /// references, which that release rejects, because the copies could exhaust the heap of both
+  /// nodes.
+  public static final long REPEATED_BYTES_MAX = 2 << 20;
+
   private RequestCodec() {}
 
   public static byte[] encode(Request request) {
+    return encode(request, Feature.OLDEST);
+  }
+
+  /// @param version the highest cluster version that the receiver supports
+  static byte[] encode(Request request, int version) {
     WireWriter out = new WireWriter(BYTES_TYPICAL + itemBytes(request));
-    out.int8(VERSION);
+    out.repeating(Feature.EXPRESSION_REFERENCES.isIn(version) ? 0 : REPEATED_BYTES_MAX)
+        .int8(VERSION);
     switch (request) {
       case Request.Write(long group, ItemWrite write) -> {
         out.int8(WRITE).int64(group);
@@ -157,7 +169,10 @@ public final class RequestCodec {
 
   /// @throws IOException if the bytes are not a valid request of a known version
   public static Request decode(byte[] bytes) throws IOException {
-    WireReader in = new WireReader(bytes);
+    return decode(new WireReader(bytes));
+  }
+
+  static Request decode(WireReader in) throws IOException {
     int version = in.int8();
     if (version != VERSION) {
       throw in.malformed("unknown request format version " + version);
@@ -225,8 +240,14 @@ public final class RequestCodec {
       case Request.BatchWrite(long _, var writes, _) ->
           writes.stream().mapToInt(write -> BYTES_TYPICAL + write.bytes()).sum();
       case Request.ApplyIndexBatch(long _, var batch) -> IndexBatchCodec.bytes(batch);
+      case Request.Prepare(_, _, var actions) -> itemBytes(actions);
+      case Request.Transact(_, _, var actions) -> itemBytes(actions);
       default -> 0;
     };
+  }
+
+  private static int itemBytes(List<TransactionAction> actions) {
+    return actions.stream().mapToInt(action -> BYTES_TYPICAL + action.write().bytes()).sum();
   }
 
   public static void write(ItemWrite write, WireWriter out) {

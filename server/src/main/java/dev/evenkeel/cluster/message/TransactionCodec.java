@@ -2,8 +2,11 @@ package dev.evenkeel.cluster.message;
 
 import dev.evenkeel.data.codec.WireReader;
 import dev.evenkeel.data.codec.WireWriter;
+import dev.evenkeel.data.model.AttributeValue.Bytes;
 import dev.evenkeel.data.model.Limits;
 import java.io.IOException;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,12 +17,30 @@ public final class TransactionCodec {
 
   private TransactionCodec() {}
 
-  /// Returns a canonical encoding of just the writes. Transactions with equal bytes request the
-  /// same changes.
-  public static byte[] canonical(List<TransactionAction> actions) {
-    WireWriter out = new WireWriter(BYTES_TYPICAL * actions.size()).varint(actions.size());
-    actions.forEach(action -> RequestCodec.write(action.write(), out));
-    return out.finish();
+  /// Returns a digest of just the writes. Transactions with equal digests request the same changes.
+  public static Bytes digest(List<TransactionAction> actions) {
+    return digest(actions, RequestCodec.REPEATED_BYTES_MAX);
+  }
+
+  /// Returns the digest that release 0.4.0 stored. It differs only if expressions repeat large
+  /// values, and can then take seconds.
+  public static Bytes expandedDigest(List<TransactionAction> actions) {
+    return digest(actions, Integer.MAX_VALUE);
+  }
+
+  private static Bytes digest(List<TransactionAction> actions, long repeatedBytesMax) {
+    MessageDigest digest;
+    try {
+      digest = MessageDigest.getInstance("SHA-256");
+    } catch (NoSuchAlgorithmException e) {
+      throw new AssertionError("every Java platform has SHA-256", e);
+    }
+    WireWriter out =
+        new WireWriter(BYTES_TYPICAL * actions.size())
+            .repeating(repeatedBytesMax)
+            .streamingTo(digest);
+    out.list(actions, action -> RequestCodec.write(action.write(), out));
+    return new Bytes(digest.digest(out.finish()));
   }
 
   public static void write(List<TransactionAction> actions, WireWriter out) {

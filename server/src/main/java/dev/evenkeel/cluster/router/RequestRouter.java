@@ -61,7 +61,7 @@ public final class RequestRouter {
     this.replicas = replicas;
     this.lookups = new RouteLookups(environment.tasks(), telemetry, replicas);
     this.hedgedReads = new HedgedReads(environment);
-    this.vectors = new VectorRouter(environment, replicas, lookups);
+    this.vectors = new VectorRouter(environment, replicas, lookups, this);
   }
 
   public VectorRouter vectors() {

@@ -32,6 +32,11 @@ final class RetryingCall<O extends Outcome> {
   /// Maximum number of leader hints followed without backing off.
   private static final int HOPS_MAX = 2;
 
+  /// How often an overloaded node may refuse the request. Each attempt sends it again.
+  private static final int OVERLOADS_MAX = 5;
+
+  private static final Backoff OVERLOAD_BACKOFF = Backoff.ofMillis(30, 500);
+
   private final Environment environment;
   private final ReplicaLocator replicas;
   private final Class<O> kind;
@@ -49,6 +54,7 @@ final class RetryingCall<O extends Outcome> {
 
   private int backoffs;
   private int hops;
+  private int overloads;
   private int first;
   private int tried;
 
@@ -183,11 +189,26 @@ final class RetryingCall<O extends Outcome> {
         } else if (reason.isUnknown() && request instanceof Request.Change) {
           // Only reads may be retried when the outcome is unknown.
           fail(true, "the leader did not respond");
+        } else if (reason == CallOutcome.Reason.OVERLOADED) {
+          onOverload();
         } else {
           retryLater();
         }
       }
     }
+  }
+
+  private void onOverload() {
+    Duration backoff = OVERLOAD_BACKOFF.delay(overloads++);
+    if (overloads <= OVERLOADS_MAX && !isPastDeadline(backoff)) {
+      environment.tasks().after(backoff, () -> send(request.consistent() ? lastNode : 0));
+    } else {
+      fail(false, "the partition's node has too many requests; try again later");
+    }
+  }
+
+  private boolean isPastDeadline(Duration delay) {
+    return environment.clock().monotonicNanos() + delay.toNanos() - deadline >= 0;
   }
 
   private void onOutcome(Outcome outcome) {
@@ -226,7 +247,7 @@ final class RetryingCall<O extends Outcome> {
 
   private void retryLater() {
     Duration backoff = BACKOFF.delay(backoffs++);
-    if (environment.clock().monotonicNanos() + backoff.toNanos() - deadline >= 0) {
+    if (isPastDeadline(backoff)) {
       fail(false, NO_REPLICA_RESPONDS);
       return;
     }

@@ -1,8 +1,7 @@
 package dev.evenkeel.cluster.router;
 
 import dev.evenkeel.cluster.message.NotLeader;
-import dev.evenkeel.cluster.message.ReadFailed;
-import dev.evenkeel.cluster.message.ReadRejected;
+import dev.evenkeel.cluster.message.ReadOutcome;
 import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.message.SearchOutcome;
 import dev.evenkeel.cluster.message.VectorSearch;
@@ -13,9 +12,10 @@ import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.telemetry.CallTimer;
 import dev.evenkeel.platform.telemetry.RequestTrace;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /// Sends a vector search to every partition of its range at once, and merges their results.
 /// Thread-safe.
@@ -28,11 +28,17 @@ public final class VectorRouter {
   private final Environment environment;
   private final ReplicaLocator replicas;
   private final RouteLookups lookups;
+  private final RequestRouter router;
 
   /// Separate from that of other reads, whose latency is much lower.
   private final HedgedReads hedgedReads;
 
-  VectorRouter(Environment environment, ReplicaLocator replicas, RouteLookups lookups) {
+  VectorRouter(
+      Environment environment,
+      ReplicaLocator replicas,
+      RouteLookups lookups,
+      RequestRouter router) {
+    this.router = router;
     this.environment = environment;
     this.replicas = replicas;
     this.lookups = lookups;
@@ -41,38 +47,37 @@ public final class VectorRouter {
 
   /// Blocks, so call it from a virtual thread.
   ///
+  /// @param reserve receives the total size of the entries to keep, on any thread; throws an
+  ///   ApiException if there is no memory for them
   /// @throws ApiException if any partition cannot be searched
-  public SearchOutcome.Found search(Partitioning index, VectorSearch search) {
+  public SearchOutcome.Found search(Partitioning index, VectorSearch search, LongConsumer reserve) {
     long deadline = environment.clock().monotonicNanos() + Request.DEADLINE.toNanos();
-    return search(PartitionKeys.overlapping(index, search.range()), search, deadline);
+    SearchMerge merge = new SearchMerge(search, reserve);
+    search(PartitionKeys.overlapping(index, search.range()), search, deadline, merge);
+    return merge.finish(key -> {
+      CompletableFuture<ReadOutcome> entry = new CompletableFuture<>();
+      router.read(
+          new Request.Read(router.group(index, key.array()), key.array(), false), entry::complete);
+      return entry;
+    });
   }
 
-  private SearchOutcome.Found search(
-      List<Partition> partitions, VectorSearch search, long deadline) {
+  private void search(
+      List<Partition> partitions, VectorSearch search, long deadline, SearchMerge merge) {
     List<PartitionSearch> parts =
         partitions.stream()
             .filter(partition -> PartitionKeys.intersects(search.range(), partition))
-            .map(each -> new PartitionSearch(each.group(), search.within(each), deadline))
+            .map(each -> new PartitionSearch(each.group(), search.within(each), deadline, merge))
             .toList();
     parts.forEach(PartitionSearch::start);
-    SearchOutcome.Found all = new SearchOutcome.Found(List.of(), 0);
     for (PartitionSearch part : parts) {
-      SearchOutcome.Found found =
-          switch (part.result.join()) {
-            case SearchOutcome.Found own -> own;
-            case NotLeader(_, var children) when !children.isEmpty() ->
-                search(children, part.search, deadline);
-            case NotLeader _, SearchOutcome.NotLoaded _ ->
-                throw ApiException.internal(RetryingCall.NO_REPLICA_RESPONDS);
-            case ReadRejected(var error) -> throw error;
-            case ReadFailed(var reason) ->
-                throw ApiException.internal("the index cannot be searched: " + reason);
-          };
-      List<SearchOutcome.Match> both = new ArrayList<>(all.matches());
-      both.addAll(found.matches());
-      all = SearchOutcome.Found.of(both, search.count(), all.compared() + found.compared());
+      @Nullable SearchOutcome failure = part.failure.join();
+      if (failure instanceof NotLeader(_, var children) && !children.isEmpty()) {
+        search(children, part.search, deadline, merge);
+      } else if (failure != null) {
+        throw SearchMerge.error(failure);
+      }
     }
-    return all;
   }
 
   /// The search of one partition.
@@ -82,9 +87,11 @@ public final class VectorRouter {
     private final long group;
     private final VectorSearch search;
     private final long deadline;
-    private final CompletableFuture<SearchOutcome> result = new CompletableFuture<>();
+    private final SearchMerge merge;
+    private final CompletableFuture<@Nullable SearchOutcome> failure = new CompletableFuture<>();
 
-    PartitionSearch(long group, VectorSearch search, long deadline) {
+    PartitionSearch(long group, VectorSearch search, long deadline, SearchMerge merge) {
+      this.merge = merge;
       this.group = group;
       this.search = search;
       this.deadline = deadline;
@@ -106,7 +113,7 @@ public final class VectorRouter {
       // Replicas in one process would only hold the same vectors twice.
       boolean isAlone = nodes.size() < 2 || (isLocal(nodes.get(0)) && isLocal(nodes.get(1)));
       if (isAlone || candidate >= Math.min(REPLICAS, nodes.size())) {
-        call(true, timer).start(result::complete);
+        call(true, timer).start(this::complete);
         return;
       }
       RetryingCall<SearchOutcome> call = call(false, timer).startingAt(candidate);
@@ -116,9 +123,13 @@ public final class VectorRouter {
             if (outcome instanceof SearchOutcome.NotLoaded) {
               ask(candidate + 1, CallTimer.NONE);
             } else {
-              result.complete(outcome);
+              complete(outcome);
             }
           });
+    }
+
+    private void complete(SearchOutcome outcome) {
+      failure.complete(merge.add(outcome));
     }
 
     private boolean isLocal(long node) {

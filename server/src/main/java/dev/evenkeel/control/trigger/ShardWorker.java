@@ -5,6 +5,8 @@ import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.model.Trigger;
 import dev.evenkeel.data.stream.Position;
 import dev.evenkeel.data.stream.ShardReader;
+import dev.evenkeel.platform.environment.MemoryPool.Reservation;
+import dev.evenkeel.platform.environment.MemoryShortage;
 import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.task.Backoff;
 import dev.evenkeel.service.stream.LocalStream;
@@ -37,6 +39,9 @@ final class ShardWorker implements Runnable {
 
   private static final int RELEASE_ATTEMPTS = 5;
 
+  /// The records, and the bodies of the calls.
+  private static final int ROUND_COPIES = 3;
+
   private final TriggerRunner runner;
   private final TriggerContext context;
   private final Trigger.Delivery options;
@@ -64,12 +69,20 @@ final class ShardWorker implements Runnable {
   /// The memory that the current round has reserved from the runner.
   private int reservedBytes;
 
+  /// The memory of the current round in the pool of all triggers.
+  private final Reservation memory;
+
+  /// Whether the last page did not fit. A single small record always does, even while the functions
+  /// of other triggers hold the pool.
+  private boolean isShortOfMemory;
+
   /// @param isOwned whether this process owns the shard now; must not block
   ShardWorker(TriggerRunner runner, String shardId, BooleanSupplier isOwned) {
     this.runner = runner;
     this.context = runner.context;
     this.options = runner.trigger.delivery();
     this.shardId = shardId;
+    this.memory = context.environment().memory().triggers().openEssential();
     this.isOwned = isOwned;
     this.records = new Signal(context.tasks());
     this.savedMillis = context.monotonicMillis() - SAVE_MILLIS;
@@ -174,6 +187,7 @@ final class ShardWorker implements Runnable {
     } finally {
       stop();
       runner.releaseMemory(reservedBytes);
+      memory.close();
       runner.onEnded(this);
     }
   }
@@ -215,6 +229,9 @@ final class ShardWorker implements Runnable {
       try {
         gather(reader);
         failures = 0;
+      } catch (MemoryShortage _) {
+        reader = runner.open(shardId, round.end(), this::onLoss);
+        awaitMemory();
       } catch (IOException | ApiException e) {
         // The reader may be ahead of the round.
         reader = runner.open(shardId, round.end(), this::onLoss);
@@ -222,8 +239,16 @@ final class ShardWorker implements Runnable {
       }
       deliver();
       runner.releaseMemory(reservedBytes);
+      memory.close();
       reservedBytes = 0;
     }
+  }
+
+  private void awaitMemory() {
+    if (isShortOfMemory && round.count() == 0) {
+      pause(AFTER_ERRORS.delay(1));
+    }
+    isShortOfMemory = true;
   }
 
   private void onReadFailure(Exception cause, int failures) {
@@ -244,7 +269,10 @@ final class ShardWorker implements Runnable {
   private void gather(ShardReader<LocalStream.Change> reader)
       throws IOException, InterruptedException {
     int countMax = options.batchSize() * options.parallelization();
-    long bytesMax = (long) Invoker.BATCH_BYTES_MAX * options.parallelization();
+    long bytesMax =
+        Math.min(
+            (long) Invoker.BATCH_BYTES_MAX * options.parallelization(),
+            context.environment().memory().triggers().capacity() / ROUND_COPIES);
     long deadline = Long.MAX_VALUE;
     while (!isStopped() && round.count() < countMax && round.bytes() < bytesMax && reserve()) {
       boolean hasMore = readPage(reader, countMax - round.count());
@@ -277,7 +305,8 @@ final class ShardWorker implements Runnable {
     Position before = reader.position();
     // Filters may reject most records, so a page may hold more than one batch.
     int limit = options.filters().isEmpty() ? wanted : Limits.GET_RECORDS_MAX;
-    List<LocalStream.Change> page = reader.read(Math.min(limit, Limits.GET_RECORDS_MAX));
+    List<LocalStream.Change> page =
+        reader.read(isShortOfMemory ? 1 : Math.min(limit, Limits.GET_RECORDS_MAX));
     List<Event> events = new ArrayList<>();
     for (LocalStream.Change change : page) {
       byte[] json = runner.json.forFunction(change.page(), change.record());
@@ -285,6 +314,8 @@ final class ShardWorker implements Runnable {
         events.add(new Event(change, json));
       }
     }
+    memory.add(ROUND_COPIES * events.stream().mapToLong(event -> event.json.length).sum());
+    isShortOfMemory = false;
     context.meters().filtered.add(page.size() - events.size());
     round.add(events, reader.position());
     backlogMillis =

@@ -77,6 +77,12 @@ public final class BinaryItem {
     return item == null ? 0 : item.weight();
   }
 
+  /// Estimates the heap that the attributes take as objects. Many small values take tens of times
+  /// their stored size.
+  public long decodedBytes() {
+    return bytes.length + reader().objectBytesOfMembers();
+  }
+
   /// Returns the number of attributes.
   public int count() {
     return new ItemReader(bytes, body).varint();

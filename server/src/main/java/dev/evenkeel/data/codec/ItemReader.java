@@ -14,6 +14,9 @@ import java.util.function.BiFunction;
 /// A cursor over an encoded item. Trusts the bytes, because they were validated when written and
 /// verified by checksum when read. Not thread-safe.
 public final class ItemReader {
+  /// About what a string or a number and its reference take on the heap, without the characters.
+  private static final int OBJECT_BYTES = 56;
+
   private final byte[] bytes;
   private int at;
 
@@ -148,6 +151,39 @@ public final class ItemReader {
       case L -> list();
       case M -> map();
       case BOOL -> throw new IllegalStateException("handled above");
+    };
+  }
+
+  /// Skips a count and that many attributes, and estimates the overhead of their objects.
+  long objectBytesOfMembers() {
+    long total = 0;
+    for (int left = varint(); left > 0; left--) {
+      skipBytes(varint());
+      total += 2 * OBJECT_BYTES + objectBytes();
+    }
+    return total;
+  }
+
+  private long objectBytes() {
+    if (enterMap()) {
+      return 2 * OBJECT_BYTES + objectBytesOfMembers();
+    }
+    byte tag = bytes[at];
+    int contents = at + 1 + Integer.BYTES;
+    if (tag == Tags.L) {
+      at = contents;
+      long total = OBJECT_BYTES;
+      for (int left = varint(); left > 0; left--) {
+        total += objectBytes();
+      }
+      return total;
+    }
+    skipValue();
+    return switch (tag) {
+      case Tags.SS, Tags.NS, Tags.BS ->
+          (1L + new ItemReader(bytes, contents).varint()) * OBJECT_BYTES;
+      case Tags.TRUE, Tags.FALSE, Tags.NULL -> OBJECT_BYTES / 2;
+      default -> OBJECT_BYTES;
     };
   }
 

@@ -248,6 +248,11 @@ public final class ItemWriter {
     return size;
   }
 
+  /// Returns the stored size so far.
+  public int length() {
+    return at;
+  }
+
   /// Returns the number of open lists and maps, not counting the item itself.
   public int depth() {
     return depth;

@@ -3,6 +3,7 @@ package dev.evenkeel.data.codec;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.platform.environment.MemoryPool.Reservation;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -17,11 +18,18 @@ public final class WireReader {
   static final String VALUE = "v";
 
   private final byte[] bytes;
+  private @Nullable Reservation memory;
   private int at;
 
   @SuppressWarnings("ArrayIsStoredDirectly")
   public WireReader(byte[] bytes) {
     this.bytes = bytes;
+  }
+
+  /// Makes [#value] reserve the memory of its objects, or throw a `MemoryShortage`.
+  public WireReader reserving(@Nullable Reservation reservation) {
+    memory = reservation;
+    return this;
   }
 
   public int int8() throws IOException {
@@ -115,6 +123,9 @@ public final class WireReader {
 
   public AttributeValue value() throws IOException {
     BinaryItem item = item();
+    if (memory != null) {
+      memory.add(item.decodedBytes());
+    }
     AttributeValue value = item.get(VALUE);
     if (value == null || item.count() != 1) {
       throw malformed("expected a single value");

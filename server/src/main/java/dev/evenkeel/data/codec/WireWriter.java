@@ -3,6 +3,7 @@ package dev.evenkeel.data.codec;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.data.model.AttributeValue;
+import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -15,10 +16,31 @@ public final class WireWriter {
   private byte[] bytes;
   private int at;
   private @Nullable ItemWriter values;
+  private @Nullable MessageDigest digest;
+  private long repeatBytesLeft;
 
   /// @param bytesExpected the initial capacity; the buffer grows as needed
   public WireWriter(int bytesExpected) {
     this.bytes = new byte[bytesExpected];
+  }
+
+  /// Lets expressions write this many bytes of repeated values and names, before they use
+  /// references. Readers before cluster version 5 know no references.
+  public WireWriter repeating(long bytesMax) {
+    repeatBytesLeft = bytesMax;
+    return this;
+  }
+
+  /// Whether this much may still be written again; see [#repeating].
+  public boolean tryRepeat(int length) {
+    repeatBytesLeft -= length;
+    return repeatBytesLeft >= 0;
+  }
+
+  /// Passes the message to a digest in pieces. [#finish] then returns only the last piece.
+  public WireWriter streamingTo(MessageDigest target) {
+    digest = target;
+    return this;
   }
 
   public WireWriter int8(int value) {
@@ -77,11 +99,16 @@ public final class WireWriter {
 
   /// Writes a value as an item with the single attribute `v`.
   public WireWriter value(AttributeValue value) {
+    return item(encode(value));
+  }
+
+  /// Returns the item that [#value] writes.
+  public BinaryItem encode(AttributeValue value) {
     if (values == null) {
       values = new ItemWriter();
     }
     values.name(WireReader.VALUE).value(value);
-    return item(values.finish());
+    return values.finish();
   }
 
   /// Writes the number of elements, and passes each to `element`, which must write it.
@@ -102,6 +129,10 @@ public final class WireWriter {
   }
 
   private void ensure(int more) {
+    if (digest != null && bytes.length - at < more) {
+      digest.update(bytes, 0, at);
+      at = 0;
+    }
     if (bytes.length - at < more) {
       bytes = Arrays.copyOf(bytes, Math.max(bytes.length * 2, at + more));
     }

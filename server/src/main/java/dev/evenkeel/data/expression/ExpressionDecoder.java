@@ -20,6 +20,8 @@ public final class ExpressionDecoder {
 
   private final WireReader in;
   private final ExpressionKind kind;
+  private final List<Operand> literals = new ArrayList<>();
+  private final List<Path.Element> names = new ArrayList<>();
   private int levels;
 
   private ExpressionDecoder(WireReader in, ExpressionKind kind) throws IOException {
@@ -86,7 +88,8 @@ public final class ExpressionDecoder {
     Operand operand =
         switch (tag) {
           case ExpressionFormat.PATH -> path();
-          case ExpressionFormat.LITERAL -> new Operand.Literal(in.value());
+          case ExpressionFormat.LITERAL -> remember(literals, new Operand.Literal(in.value()));
+          case ExpressionFormat.LITERAL_REFERENCE -> reference(literals);
           case ExpressionFormat.CALL -> valueCall();
           default -> throw in.malformed("unknown operand " + tag);
         };
@@ -135,10 +138,24 @@ public final class ExpressionDecoder {
   private Path.Element element() throws IOException {
     int tag = in.int8();
     return switch (tag) {
-      case ExpressionFormat.NAME -> new Path.Element.Name(in.text());
+      case ExpressionFormat.NAME -> remember(names, new Path.Element.Name(in.text()));
+      case ExpressionFormat.NAME_REFERENCE -> reference(names);
       case ExpressionFormat.INDEX -> new Path.Element.Index(in.varint());
       default -> throw in.malformed("unknown path element " + tag);
     };
+  }
+
+  private static <T> T remember(List<T> earlier, T part) {
+    earlier.add(part);
+    return part;
+  }
+
+  private <T> T reference(List<T> earlier) throws IOException {
+    int number = in.varint();
+    if (number >= earlier.size()) {
+      throw in.malformed("unknown reference " + number);
+    }
+    return earlier.get(number);
   }
 
   /// Reads one list element.

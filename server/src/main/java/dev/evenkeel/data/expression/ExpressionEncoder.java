@@ -1,12 +1,48 @@
 package dev.evenkeel.data.expression;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.evenkeel.data.codec.WireWriter;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Encodes bound conditions and updates for messages between nodes. Passing an unbound tree is a
 /// bug. The package documentation describes the format.
 public final class ExpressionEncoder {
   private final WireWriter out;
+  private final Parts literals =
+      new Parts(ExpressionFormat.LITERAL, ExpressionFormat.LITERAL_REFERENCE);
+  private final Parts names = new Parts(ExpressionFormat.NAME, ExpressionFormat.NAME_REFERENCE);
+
+  /// @param number the position among the parts of its kind that were written in full
+  private record Written(int number, int bytes) {}
+
+  /// The values or the names of an expression. All uses of a placeholder share one object, and
+  /// there can be over a thousand.
+  private final class Parts {
+    private final int tag;
+    private final int referenceTag;
+    private final IdentityHashMap<Object, Written> written = new IdentityHashMap<>(2);
+    private int count;
+
+    Parts(int tag, int referenceTag) {
+      this.tag = tag;
+      this.referenceTag = referenceTag;
+    }
+
+    void write(Object part, Supplier<byte[]> encoding) {
+      @Nullable Written earlier = written.get(part);
+      if (earlier != null && !out.tryRepeat(earlier.bytes)) {
+        out.int8(referenceTag).varint(earlier.number);
+        return;
+      }
+      byte[] bytes = encoding.get();
+      written.put(part, new Written(count++, bytes.length));
+      out.int8(tag).bytes(bytes);
+    }
+  }
 
   private ExpressionEncoder(WireWriter out) {
     this.out = out;
@@ -90,7 +126,7 @@ public final class ExpressionEncoder {
         out.int8(ExpressionFormat.PATH);
         path(path);
       }
-      case Operand.Literal(var value) -> out.int8(ExpressionFormat.LITERAL).value(value);
+      case Operand.Literal(var value) -> literals.write(value, () -> out.encode(value).bytes());
       case Operand.Call call -> {
         out.int8(ExpressionFormat.CALL);
         call(call);
@@ -112,7 +148,7 @@ public final class ExpressionEncoder {
     out.varint(path.elements().size());
     for (Path.Element element : path.elements()) {
       switch (element) {
-        case Path.Element.Name(String name) -> out.int8(ExpressionFormat.NAME).text(name);
+        case Path.Element.Name(String name) -> names.write(name, () -> name.getBytes(UTF_8));
         case Path.Element.Index(int index) -> out.int8(ExpressionFormat.INDEX).varint(index);
         case Path.Element.Alias alias -> throw new IllegalStateException("not bound: " + alias);
       }

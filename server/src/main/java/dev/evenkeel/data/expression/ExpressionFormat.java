@@ -18,9 +18,11 @@ final class ExpressionFormat {
   static final int PATH = 0x01;
   static final int LITERAL = 0x02;
   static final int CALL = 0x03;
+  static final int LITERAL_REFERENCE = 0x04;
 
   static final int NAME = 0x01;
   static final int INDEX = 0x02;
+  static final int NAME_REFERENCE = 0x03;
 
   static final int SET = 0x01;
   static final int REMOVE = 0x02;

@@ -1,5 +1,6 @@
 package dev.evenkeel.data.model;
 
+import dev.evenkeel.platform.environment.MemoryShortage;
 import dev.evenkeel.platform.telemetry.ExpectedException;
 import java.util.List;
 import java.util.Map;
@@ -216,6 +217,10 @@ public final class ApiException extends ExpectedException {
   /// Whether this error was created by [#busyPartition].
   public boolean isBusyPartition() {
     return kind == Kind.THROTTLING && getMessage() == null;
+  }
+
+  public static ApiException of(MemoryShortage shortage) {
+    return of(Kind.SERVICE_UNAVAILABLE, shortage.getMessage());
   }
 
   public static ApiException internal(String message) {

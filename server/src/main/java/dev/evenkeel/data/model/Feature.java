@@ -40,7 +40,9 @@ public enum Feature {
   TRIGGERS(4, "triggers"),
   VECTOR_INDEXES(4, "vector indexes"),
   DATED_EVENT_IDS(4, "IDs of stream records that stay unique after a copy is put back"),
-  REMOVED_KEYS(4, "recording the removal of access keys in the catalogue");
+  REMOVED_KEYS(4, "recording the removal of access keys in the catalogue"),
+  EXPRESSION_REFERENCES(5, "sending a repeated value of an expression once"),
+  DEFERRED_MATCHES(5, "reading large results of a vector search after the merge");
 
   /// The version of a cluster that has never been finalized, and the oldest that this release
   /// supports.

@@ -12,6 +12,11 @@ import org.jspecify.annotations.Nullable;
 /// The role that runs phase 2. Re-proposes the entries reported in phase 1, proposes a barrier
 /// after them, and then proposes new commands.
 final class Leader implements Role {
+  /// 50 KB per second.
+  private static final long SLOW_LINK_NANOS_PER_BYTE = 20_000;
+
+  private static final long TRANSFER_NANOS_MAX = 60_000_000_000L;
+
   private final Participant participant;
   private final Ballot ballot;
 
@@ -588,11 +593,26 @@ final class Leader implements Role {
       }
     }
     boolean open = participant.learner.chosen() < participant.log.last();
-    boolean stalled = participant.timeouts.isOver(participant.options.stall(), now - stalledSince);
+    boolean stalled =
+        participant.timeouts.isOver(
+            participant.options.stall(), now - stalledSince - transferNanos(now));
     if (open && stalled && !participant.isBlocked(now)) {
       participant.timeouts.onTimeout(ballot);
       participant.hit("paxos.stalled-leader-resigned");
       participant.resign(0, now);
     }
+  }
+
+  /// Returns how long the open entries may take on a slow link, or 0 if no quorum is reachable.
+  /// Another leader would have to transfer them twice more.
+  private long transferNanos(long now) {
+    boolean isReachable =
+        participant
+            .configurations
+            .current()
+            .isQuorum(node -> node == participant.self || participant.support.isHeld(node, now));
+    return isReachable
+        ? Math.min(TRANSFER_NANOS_MAX, participant.log.openBytes() * SLOW_LINK_NANOS_PER_BYTE)
+        : 0;
   }
 }

@@ -3,11 +3,14 @@ package dev.evenkeel.engine.rpc;
 import dev.evenkeel.engine.rpc.CallOutcome.Failed;
 import dev.evenkeel.engine.rpc.CallOutcome.Reason;
 import dev.evenkeel.platform.environment.LongStep;
+import dev.evenkeel.platform.environment.MemoryPool.Reservation;
+import dev.evenkeel.platform.environment.MemoryShortage;
 import dev.evenkeel.platform.environment.Network;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +19,10 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param <M> the message type
 final class Lane<M> {
+  /// While large frames of this size wait, the network thread decodes further ones itself, which
+  /// slows the sender down.
+  private static final int WAITING_BYTES_MAX = 1 << 20;
+
   private final NetworkMessenger<M> messenger;
   private final Link<M> link;
   private final Lanes<M> lanes;
@@ -23,6 +30,8 @@ final class Lane<M> {
 
   /// Decodes and delivers large requests and responses, whose items take long to validate.
   private final Executor largeFrames;
+
+  private final AtomicInteger waitingBytes = new AtomicInteger();
 
   /// Null until the connection opens.
   private volatile Network.@Nullable Connection connection;
@@ -75,55 +84,81 @@ final class Lane<M> {
   }
 
   private void message(long from, Frame frame) {
-    @Nullable M message = link.isRetired() ? null : decode(frame);
+    @Nullable M message = link.isRetired() ? null : decode(frame, null);
     if (message != null) {
       messenger.receiver().message(from, message);
     }
   }
 
   private void request(long from, Frame frame) {
-    if (lanes.requests().tryAcquire(0)) {
-      deliver(frame, () -> onRequest(from, frame));
+    Reservation memory = messenger.environment().memory().requests().open();
+    if (memory.tryAdd(frame.body().remaining()) && lanes.requests().tryAcquire(0)) {
+      deliver(frame, () -> onRequest(from, frame, new LaneReply(frame.id(), memory)));
     } else {
+      memory.close();
       messenger.metrics().hit(RpcMetrics.REQUEST_REJECTED);
       sendFailure(frame.id(), Reason.OVERLOADED);
     }
   }
 
   private void deliver(Frame frame, Runnable delivery) {
-    if (frame.body().remaining() > LongStep.SHORT_BYTES_MAX) {
-      largeFrames.execute(new LongStep(delivery));
+    int bytes = frame.body().remaining();
+    if (bytes > LongStep.SHORT_BYTES_MAX && waitingBytes.get() < WAITING_BYTES_MAX) {
+      waitingBytes.addAndGet(bytes);
+      largeFrames.execute(
+          new LongStep(() -> {
+            waitingBytes.addAndGet(-bytes);
+            delivery.run();
+          }));
     } else {
       delivery.run();
     }
   }
 
-  private void onRequest(long from, Frame frame) {
-    @Nullable M message = link.isRetired() || link.hasEnded() ? null : decode(frame);
-    if (message == null) {
-      lanes.requests().release(0);
-      sendFailure(frame.id(), Reason.NOT_SENT);
+  private void onRequest(long from, Frame frame, LaneReply reply) {
+    @Nullable M message;
+    try {
+      message = link.isRetired() || link.hasEnded() ? null : decode(frame, reply.memory);
+    } catch (MemoryShortage _) {
+      reply.refuse(Reason.OVERLOADED);
       return;
     }
-    messenger.receiver().request(from, message, new LaneReply(frame.id()));
+    if (message == null) {
+      reply.refuse(Reason.NOT_SENT);
+    } else {
+      messenger.receiver().request(from, message, reply);
+    }
   }
 
   private final class LaneReply extends Reply<M> {
     private final long id;
+    private final Reservation memory;
 
-    LaneReply(long id) {
+    LaneReply(long id, Reservation memory) {
       this.id = id;
+      this.memory = memory;
     }
 
-    /// Drops the response if the send queue is full; the caller then times out.
+    void refuse(Reason reason) {
+      release();
+      sendFailure(id, reason);
+    }
+
+    private void release() {
+      memory.close();
+      lanes.requests().release(0);
+    }
+
+    /// Reports the response as lost if the send queue is full.
     @Override
     void deliver(M response) {
-      lanes.requests().release(0);
+      release();
       MessageOutput body = body(response);
       if (isTooLarge(body)) {
         sendFailure(id, Reason.RESPONSE_TOO_LARGE);
       } else if (!isClosed && !sendFrame(Frame.seal(body, Frame.Kind.RESPONSE, id))) {
         messenger.metrics().dropped(RpcMetrics.Drop.FULL);
+        sendFailure(id, Reason.LOST);
       }
     }
   }
@@ -135,7 +170,7 @@ final class Lane<M> {
   }
 
   private void onResponse(Frame frame) {
-    @Nullable M response = decode(frame);
+    @Nullable M response = decode(frame, null);
     if (response == null) {
       calls.fail(frame.id(), Reason.LOST);
     } else {
@@ -148,9 +183,9 @@ final class Lane<M> {
     calls.fail(frame.id(), Reason.of(in.next() && in.field() == 1 ? in.count() : 0));
   }
 
-  private @Nullable M decode(Frame frame) {
+  private @Nullable M decode(Frame frame, @Nullable Reservation memory) {
     try {
-      return messenger.codec().decode(new MessageInput(frame.body()));
+      return messenger.codec().decode(new MessageInput(frame.body()).reserving(memory));
     } catch (IOException e) {
       messenger.metrics().hit(RpcMetrics.UNREADABLE_MESSAGE);
       return null;
@@ -159,6 +194,7 @@ final class Lane<M> {
 
   private MessageOutput body(M message) {
     MessageOutput out = Frame.begin();
+    out.setReceiverVersion(link.version());
     messenger.codec().encode(message, out);
     return out;
   }
@@ -198,7 +234,7 @@ final class Lane<M> {
   boolean sendFrame(ByteBuffer frame) {
     Network.Connection current = connection;
     int bytes = frame.remaining();
-    if (current == null || !lanes.hasRoom(current) || !current.send(frame)) {
+    if (current == null || !lanes.hasRoom(current, bytes) || !current.send(frame)) {
       return false;
     }
     messenger.metrics().sent.increment();

@@ -1,5 +1,6 @@
 package dev.evenkeel.engine.rpc;
 
+import dev.evenkeel.platform.environment.LongStep;
 import dev.evenkeel.platform.environment.Network;
 import dev.evenkeel.platform.environment.Network.PacketCounts;
 import java.io.IOException;
@@ -86,11 +87,18 @@ final class Lanes<M> {
     return all;
   }
 
-  /// Whether another frame may be queued on one of the connections.
-  boolean hasRoom(Network.Connection connection) {
+  /// Whether a frame may be queued on one of the connections. Large frames leave room for small
+  /// ones.
+  boolean hasRoom(Network.Connection connection, int bytes) {
+    long limit =
+        bytes <= LongStep.SHORT_BYTES_MAX
+            ? Network.QUEUE_BYTES_MAX
+            : Math.min(
+                    messenger.environment().memory().requests().capacity(),
+                    Network.QUEUE_BYTES_MAX - OWN_QUEUE_BYTES)
+                - bytes;
     return connection.queuedBytes() < OWN_QUEUE_BYTES
-        || connections().stream().mapToLong(Network.Connection::queuedBytes).sum()
-            < Network.QUEUE_BYTES_MAX;
+        || connections().stream().mapToLong(Network.Connection::queuedBytes).sum() < limit;
   }
 
   PacketCounts packets() {

@@ -143,9 +143,13 @@ final class Link<M> implements Network.ConnectionListener {
   }
 
   private boolean supports(Feature feature) {
+    return feature.isIn(version());
+  }
+
+  /// Returns the highest cluster version that both sides support, or 0 before the handshake.
+  int version() {
     Hello hello = theirs;
-    return hello != null
-        && feature.isIn(Math.min(messenger.versionMax(messenger.self()), hello.versionMax()));
+    return hello == null ? 0 : Math.min(messenger.versionMax(messenger.self()), hello.versionMax());
   }
 
   boolean isOpen() {

@@ -1,11 +1,13 @@
 package dev.evenkeel.engine.rpc;
 
+import dev.evenkeel.platform.environment.MemoryPool.Reservation;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /// Reads fields in the protobuf wire format sequentially. Not thread-safe.
 ///
@@ -28,6 +30,7 @@ public final class MessageInput {
 
   private final ByteBuffer buffer;
   private final int depth;
+  private @Nullable Reservation memory;
   private int field;
   private int type;
 
@@ -43,6 +46,17 @@ public final class MessageInput {
   private MessageInput(ByteBuffer slice, int depth) {
     this.buffer = slice.order(ByteOrder.LITTLE_ENDIAN);
     this.depth = depth;
+  }
+
+  /// Returns the reservation for what a request becomes when it is decoded, or null for other
+  /// messages.
+  public @Nullable Reservation memory() {
+    return memory;
+  }
+
+  MessageInput reserving(@Nullable Reservation reservation) {
+    memory = reservation;
+    return this;
   }
 
   public static MessageInput of(byte[] message) {

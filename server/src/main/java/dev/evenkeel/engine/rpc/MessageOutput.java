@@ -24,6 +24,7 @@ public final class MessageOutput {
 
   private byte[] buffer = new byte[INITIAL_BYTES];
   private int position;
+  private int receiverVersion;
 
   /// Creates an output that reserves `reservedBytes` at the start for a frame header.
   MessageOutput(int reservedBytes) {
@@ -32,6 +33,15 @@ public final class MessageOutput {
 
   public MessageOutput() {
     this(0);
+  }
+
+  /// Returns the highest cluster version that the receiver is known to support, or 0.
+  public int receiverVersion() {
+    return receiverVersion;
+  }
+
+  void setReceiverVersion(int version) {
+    receiverVersion = version;
   }
 
   /// Writes a number that is usually small and non-negative. A negative number takes ten bytes.
@@ -145,7 +155,9 @@ public final class MessageOutput {
   private void reserve(int bytes) {
     if (buffer.length - position < bytes) {
       int needed = Math.addExact(position, bytes);
-      buffer = Arrays.copyOf(buffer, Math.max(needed, (int) Math.min(2L * needed, 1 << 30)));
+      // A large field is usually followed only by small ones, and the array waits in the send
+      // queue.
+      buffer = Arrays.copyOf(buffer, Math.max(needed + INITIAL_BYTES, 2 * buffer.length));
     }
   }
 }

@@ -2,6 +2,9 @@ package dev.evenkeel.frontend.api;
 
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.frontend.api.wire.Members;
+import dev.evenkeel.platform.environment.MemoryPool;
+import dev.evenkeel.platform.environment.MemoryPool.Reservation;
+import dev.evenkeel.platform.environment.MemoryShortage;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -44,6 +47,7 @@ public final class Operations implements Dispatcher {
   private final Map<String, String> byTarget;
 
   private final Failures failures;
+  private final MemoryPool memory;
   private final Authorizer authorizer;
 
   /// @param values the writer for non-string error members
@@ -51,7 +55,9 @@ public final class Operations implements Dispatcher {
       Collection<Operation> operations,
       Authorizer authorizer,
       ErrorBody.ValueWriter values,
-      Faults faults) {
+      Faults faults,
+      MemoryPool memory) {
+    this.memory = memory;
     this.authorizer = authorizer;
     this.failures = new Failures(values, faults);
     this.byId = HashMap.newHashMap(operations.size());
@@ -84,19 +90,30 @@ public final class Operations implements Dispatcher {
       reply.accept(error(ApiException.of(ApiException.Kind.UNKNOWN_OPERATION, null)));
       return;
     }
-    Reply once = new Reply(operation, called.action, this, reply, reply);
+    Reservation parsed = memory.open();
+    Consumer<Response> receiver =
+        response -> {
+          parsed.close();
+          reply.accept(response);
+        };
+    Reply once = new Reply(operation, called.action, this, reply, receiver);
     try {
-      Members members = called.operation.input().read(body);
+      Members members = called.operation.input().read(body, parsed);
       if (called.isAudited) {
-        once = new Reply(operation, called.action, this, reply, audited(called, members, reply));
+        once =
+            new Reply(
+                operation, called.action, this, reply, audited(called, members, reply, receiver));
       }
       called.operation.authorizeAndRun(members, once);
+    } catch (MemoryShortage shortage) {
+      once.fail(ApiException.of(shortage));
     } catch (Throwable cause) {
       once.fail(cause);
     }
   }
 
-  private Consumer<Response> audited(Entry called, Members members, Caller caller) {
+  private Consumer<Response> audited(
+      Entry called, Members members, Caller caller, Consumer<Response> receiver) {
     return response ->
         authorizer
             .audit()
@@ -105,7 +122,7 @@ public final class Operations implements Dispatcher {
                 called.action,
                 members.toTree(),
                 response.error(),
-                () -> caller.accept(response));
+                () -> receiver.accept(response));
   }
 
   @Override

@@ -146,9 +146,10 @@ public final class Reply {
     tasks.fork(operation, RequestTrace.continued(attempt == null ? rest : () -> attempt.run(rest)));
   }
 
-  /// Like [#complete], but on another thread if `work` reads large items.
+  /// Like [#complete], but on another thread if `work` reads large items and they may wait in
+  /// memory.
   public void completeWithItems(int itemBytes, Supplier<Response> work) {
-    if (itemBytes > LongStep.SHORT_BYTES_MAX) {
+    if (itemBytes > LongStep.SHORT_BYTES_MAX && budget().reserve(itemBytes)) {
       caller.offload(() -> complete(work));
     } else {
       complete(work);

@@ -2,6 +2,7 @@ package dev.evenkeel.frontend.http;
 
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.text.GzipMembers;
+import dev.evenkeel.platform.environment.MemoryShortage;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -111,8 +112,7 @@ final class RequestDecompressor {
   }
 
   static ApiException busy() {
-    return ApiException.of(
-        ApiException.Kind.SERVICE_UNAVAILABLE, "Too many large requests at once. Try again later.");
+    return ApiException.of(new MemoryShortage(false));
   }
 
   static ApiException tooLarge(int bytesMax) {

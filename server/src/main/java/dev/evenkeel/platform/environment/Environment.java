@@ -12,6 +12,10 @@ public interface Environment {
 
   Network network();
 
+  default Memory memory() {
+    return Memory.UNLIMITED;
+  }
+
   /// Returns the longest time that a task recently waited for an event loop, a virtual thread or
   /// the read pool. Each call starts the next measurement, so call it regularly while it matters.
   default long queueDelayNanos() {

@@ -4,6 +4,7 @@ import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Disk;
 import dev.evenkeel.platform.environment.Entropy;
 import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.environment.Memory;
 import dev.evenkeel.platform.environment.Network;
 import dev.evenkeel.platform.environment.Tasks;
 import java.io.IOException;
@@ -19,6 +20,7 @@ public final class RealEnvironment implements Environment, AutoCloseable {
   public static final Clock CLOCK = new SystemClock();
 
   private final Entropy entropy = new SystemEntropy();
+  private final Memory memory = Memory.of(Runtime.getRuntime().maxMemory());
   private final QueueProbe virtualThreads =
       new QueueProbe(Thread::startVirtualThread, CLOCK::monotonicNanos);
   private final QueueProbe reads;
@@ -117,6 +119,11 @@ public final class RealEnvironment implements Environment, AutoCloseable {
   @Override
   public Network network() {
     return network;
+  }
+
+  @Override
+  public Memory memory() {
+    return memory;
   }
 
   /// Describes the node certificates that expire soon or have expired.

@@ -9,6 +9,9 @@ import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.engine.storage.Cursor;
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.engine.storage.Lookup;
+import dev.evenkeel.platform.environment.LongStep;
+import dev.evenkeel.platform.environment.MemoryPool;
+import dev.evenkeel.platform.environment.MemoryPool.Reservation;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -42,6 +45,7 @@ public final class PageReader implements AutoCloseable {
   private final PageRead read;
   private final List<BinaryItem> items = new PageItems();
   private int evaluated;
+  private @Nullable BinaryItem previous;
   private long bytes;
   private long fetchedBytes;
 
@@ -49,6 +53,7 @@ public final class PageReader implements AutoCloseable {
   private long held;
 
   private int sliceFactor = 1;
+  private Reservation memory = MemoryPool.UNLIMITED.open();
 
   private PageReader(Cursor cursor, PageRead read, LongConsumer onSkipped) {
 
@@ -78,10 +83,17 @@ public final class PageReader implements AutoCloseable {
         : store.scan(from, to, read.descending());
   }
 
+  /// Makes the page end early if a pool has no memory for it. [#close] releases the memory.
+  public PageReader reservingFrom(MemoryPool pool) {
+    memory = pool.open();
+    return this;
+  }
+
   /// Reads the next slice. May block on disk I/O.
   ///
   /// @param abandoned once this returns true, the page may end early
   /// @return null if the page needs another slice
+  /// @throws MemoryShortage if the pool has no memory for the first item
   public @Nullable Page readSlice(BooleanSupplier abandoned) throws IOException {
     long workLeft = SLICE_WORK * sliceFactor;
     cursor.startSlice(SLICE_ENTRIES * sliceFactor);
@@ -95,6 +107,10 @@ public final class PageReader implements AutoCloseable {
         byte @Nullable [] fetched =
             fetch(entry) instanceof Lookup.Found found ? found.value() : null;
         workLeft -= work(entry, fetched);
+        if (!reserve(fetched == null ? entry : BinaryItem.wrap(fetched))) {
+          return endingWith(previous);
+        }
+        previous = entry;
         evaluate(entry, fetched);
         if (isFull() || abandoned.getAsBoolean()) {
           return endingWith(entry);
@@ -142,6 +158,22 @@ public final class PageReader implements AutoCloseable {
   @Override
   public void close() {
     cursor.close();
+    memory.close();
+  }
+
+  /// Reserves an item, and the objects that the filter may decode from it. Returns false if the
+  /// page must end before it.
+  private boolean reserve(BinaryItem item) {
+    int stored = item.bytes().length;
+    long decoded =
+        read.filter() != null && stored > LongStep.SHORT_BYTES_MAX ? item.decodedBytes() : 0;
+    if (previous == null) {
+      memory.add(stored + decoded);
+    } else if (!memory.tryAdd(stored + decoded)) {
+      return false;
+    }
+    memory.add(-decoded);
+    return true;
   }
 
   /// Reads the item of an index entry from the same snapshot, if the page needs it.

@@ -58,7 +58,9 @@ final class Transactions {
         return;
       }
       dependsOn = Proposal.later(dependsOn, known.dependsOn());
-      WriteOutcome outcome = evaluation.addTo(builder, evaluator.state(known, micros));
+      WriteOutcome outcome =
+          evaluator.reserving(
+              builder, () -> evaluation.addTo(builder, evaluator.state(known, micros)));
       if (outcome instanceof WriteOutcome.Applied applied) {
         reasons.add(WriteOutcome.Reason.None.INSTANCE);
         effects.add(WriteOutcome.Effect.of(applied));
@@ -300,7 +302,8 @@ final class Transactions {
       }
       CommandBuilder builder = entries.next(write, known.item());
       CommandBuilder.ItemState state = evaluator.state(known, entries.micros());
-      if (!(builder.addWrite(write, state) instanceof WriteOutcome.Applied)) {
+      if (!(evaluator.reserving(builder, () -> builder.addWrite(write, state))
+          instanceof WriteOutcome.Applied)) {
         throw new IllegalStateException("a write of a committed transaction was rejected");
       }
       builder.add(new Command.Mutation.Delete(lock));

@@ -17,6 +17,7 @@ import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.PartitionSchema;
 import dev.evenkeel.data.model.Replication;
 import dev.evenkeel.engine.storage.ItemStore;
+import dev.evenkeel.platform.environment.MemoryPool.Reservation;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -105,10 +106,27 @@ public final class WriteEvaluator {
   }
 
   /// Makes one attempt with a new budget; see [Evaluation#evaluate].
-  public Verdict attempt(Evaluation evaluation, long micros, boolean isLongStep)
+  ///
+  /// @param memory afterwards covers the items of the verdict, and the encoding of its entries
+  /// @throws MemoryShortage if a write of items needs more; nothing has then changed
+  public Verdict attempt(Evaluation evaluation, long micros, boolean isLongStep, Reservation memory)
       throws IOException {
-    budget.reset();
-    return evaluation.evaluate(micros, isLongStep);
+    memory.add(-memory.bytes());
+    budget.reset(memory);
+    Verdict verdict = evaluation.evaluate(micros, isLongStep);
+    if (verdict instanceof Verdict.Propose || verdict instanceof Verdict.Respond) {
+      memory.tryResize(memory.bytes() - budget.decodedBytes());
+    }
+    return verdict;
+  }
+
+  /// Adds one write to a command, and reserves the memory by which the command and its encoding
+  /// grow.
+  WriteOutcome reserving(CommandBuilder builder, Supplier<WriteOutcome> write) {
+    long before = builder.bytes();
+    WriteOutcome outcome = write.get();
+    budget.reserve(2 * (builder.bytes() - before));
+    return outcome;
   }
 
   /// Returns the verdict for an attempt in which a lookup has returned null.
@@ -190,7 +208,8 @@ public final class WriteEvaluator {
         return new Verdict.Expensive(() -> evaluation = evaluation.evaluate(before));
       }
       CommandBuilder builder = CommandBuilder.open(group());
-      WriteOutcome outcome = evaluation.addTo(builder, state(known, micros));
+      WriteOutcome outcome =
+          reserving(builder, () -> evaluation.addTo(builder, state(known, micros)));
       return builder.isEmpty()
           ? new Verdict.Respond(outcome, known.dependsOn())
           : new Verdict.Propose(List.of(builder.entry(micros)), outcome);
@@ -272,7 +291,7 @@ public final class WriteEvaluator {
     if (isReplicated) {
       replication.release(known.key());
     }
-    WriteOutcome outcome = builder.addWrite(write, state(known, micros));
+    WriteOutcome outcome = reserving(builder, () -> builder.addWrite(write, state(known, micros)));
     return outcome instanceof WriteOutcome.Applied done
         ? new WriteOutcome.Part.Done(WriteOutcome.Effect.of(done))
         : new WriteOutcome.Part.NotDone(outcome);
@@ -353,13 +372,17 @@ public final class WriteEvaluator {
   /// See [Request.ApplyIndexBatch].
   private Verdict applyIndexBatch(IndexBatch batch, long micros, boolean isLongStep)
       throws IOException {
+    long bytes = 0;
     for (IndexBatch.Change change : batch.changes()) {
       byte @Nullable [] entry = change.item();
-      budget.add(entry == null ? 0 : entry.length, false);
+      int length = entry == null ? 0 : entry.length;
+      budget.add(length, false);
+      bytes += length;
     }
     if (!isLongStep && budget.isExceeded()) {
       return new Verdict.TooLong();
     }
+    budget.reserve(bytes);
     return IndexBatches.evaluate(
         group(), batch, newest.value(IndexBatches.positionKey(group(), batch)), micros);
   }
@@ -455,6 +478,9 @@ public final class WriteEvaluator {
     budget.addWrite(write, BinaryItem.weightOf(item), schema);
     if (!isLongStep && budget.isExceeded()) {
       return null;
+    }
+    if (item != null) {
+      budget.reserve(write, item);
     }
     long collectionBytes = -1;
     if (!write.table().localIndexes().isEmpty()) {

@@ -63,6 +63,8 @@ final class Applier implements ChosenEntry.Observer {
   /// Entries that are chosen but not yet applied, in slot order.
   private final Deque<Entry> chosen = new ArrayDeque<>(0);
 
+  private long chosenBytes;
+
   /// Undecided proposals from an earlier leadership of this replica, in slot order.
   private final Deque<Proposal> orphans = new ArrayDeque<>(0);
 
@@ -304,6 +306,12 @@ final class Applier implements ChosenEntry.Observer {
     Entry last = chosen.peekLast();
     requireNext(entry, last == null ? state.appliedSlot() : last.slot());
     chosen.add(entry);
+    chosenBytes += entry.value().size();
+  }
+
+  /// Returns the size of the entries that are chosen but not yet applied.
+  long backlogBytes() {
+    return chosenBytes;
   }
 
   private static void requireNext(Entry entry, long before) {
@@ -316,6 +324,7 @@ final class Applier implements ChosenEntry.Observer {
   List<Entry> takeChosen() {
     List<Entry> all = List.copyOf(chosen);
     chosen.clear();
+    chosenBytes = 0;
     return all;
   }
 
@@ -394,7 +403,7 @@ final class Applier implements ChosenEntry.Observer {
       List<Entry> entries = nextBatch();
       write(entries);
       for (Entry entry : entries) {
-        chosen.remove();
+        chosenBytes -= chosen.remove().value().size();
         halves +=
             entry.value() instanceof Value.Command(var bytes)
                 ? Capacity.writeHalves(0, bytes.length)

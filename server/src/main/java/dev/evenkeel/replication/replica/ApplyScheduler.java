@@ -1,10 +1,13 @@
 package dev.evenkeel.replication.replica;
 
+import dev.evenkeel.engine.paxos.Message;
 import dev.evenkeel.engine.storage.StalledStoreException;
 import dev.evenkeel.platform.environment.LongStep;
+import dev.evenkeel.platform.environment.MemoryPool.Reservation;
 import dev.evenkeel.platform.task.Backoff;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +30,7 @@ final class ApplyScheduler {
   private final ReplicaContext node;
   private final Applier applier;
   private final Executor serial;
+  private final Reservation backlog;
   private @Nullable String problem;
 
   /// Whether a retry or a long step will apply the entries.
@@ -40,6 +44,24 @@ final class ApplyScheduler {
     this.node = node;
     this.applier = applier;
     this.serial = serial;
+    this.backlog = node.environment().memory().backlog().open();
+  }
+
+  /// Removes the entries from a leader's message while the store has fallen too far behind. The
+  /// leader sends them again.
+  Message limit(Message message) {
+    return (stalls > 0 || problem != null)
+            && message instanceof Message.Accept accept
+            && !backlog.tryResize(applier.backlogBytes())
+        ? new Message.Accept(
+            accept.ballot(),
+            accept.first(),
+            List.of(),
+            accept.chosen(),
+            accept.stored(),
+            accept.secured(),
+            accept.needsResponse())
+        : message;
   }
 
   void apply() {
@@ -71,6 +93,7 @@ final class ApplyScheduler {
       applier.apply();
       problem(null);
       stalls = 0;
+      backlog.close();
       long halves = applier.takeHalves();
       if (halves > 0 && !replica.participant().leads() && isCaughtUp()) {
         replica.limiter().recordFollowerWrite(halves);
@@ -115,6 +138,7 @@ final class ApplyScheduler {
 
   /// Clears the reported problem when the replica stops.
   void end() {
+    backlog.close();
     problem(null);
   }
 

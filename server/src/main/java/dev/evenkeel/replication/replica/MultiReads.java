@@ -15,6 +15,8 @@ import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.engine.storage.Lookup;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.LongStep;
+import dev.evenkeel.platform.environment.MemoryPool.Reservation;
+import dev.evenkeel.platform.environment.MemoryShortage;
 import dev.evenkeel.replication.partition.ChangedKeys;
 import dev.evenkeel.replication.partition.LockTable;
 import dev.evenkeel.replication.partition.RecentChanges;
@@ -62,8 +64,10 @@ final class MultiReads {
       done.accept(new ReadRejected(ApiException.busyPartition()));
       return;
     }
+    Reservation memory = reads.memory().open();
     read(
         keys,
+        memory,
         1,
         false,
         outcome -> {
@@ -73,6 +77,7 @@ final class MultiReads {
                     Capacity.HALVES * Capacity.readHalves(BinaryItem.sizeOf(item), true)));
           }
           done.accept(outcome);
+          memory.close();
         });
   }
 
@@ -123,7 +128,11 @@ final class MultiReads {
   }
 
   private void read(
-      List<byte[]> keys, int attempts, boolean isLongStep, Consumer<MultiReadOutcome> done) {
+      List<byte[]> keys,
+      Reservation memory,
+      int attempts,
+      boolean isLongStep,
+      Consumer<MultiReadOutcome> done) {
     MultiReadOutcome rejection = rejection(keys);
     if (rejection != null) {
       done.accept(rejection);
@@ -136,20 +145,21 @@ final class MultiReads {
     long bytes = 0;
     for (byte[] key : keys) {
       if (!isLongStep && bytes > LongStep.SHORT_BYTES_MAX) {
-        replica.serial().execute(new LongStep(() -> read(keys, attempts, true, done)));
+        replica.serial().execute(new LongStep(() -> read(keys, memory, attempts, true, done)));
         return;
       }
       switch (store.lookup(key)) {
         case Lookup.Found found -> items.add(BinaryItem.wrap(found.value()));
         case Lookup.Absent _ -> items.add(null);
         case Lookup.OnDisk _ -> {
-          environment.tasks().lookups().execute(() -> readDisk(keys, slot, attempts, done));
+          environment.tasks().lookups().execute(() -> readDisk(keys, memory, slot, attempts, done));
           return;
         }
       }
       bytes += BinaryItem.weightOf(items.getLast());
-      if (bytes > Limits.TRANSACTION_BYTES_MAX) {
-        done.accept(tooLarge());
+      if (bytes > Limits.TRANSACTION_BYTES_MAX
+          || !memory.tryResize(Limits.STORED_BYTES_PER_BYTE * bytes)) {
+        done.accept(tooLarge(bytes));
         return;
       }
     }
@@ -157,15 +167,20 @@ final class MultiReads {
   }
 
   private void readDisk(
-      List<byte[]> keys, long slot, int attempts, Consumer<MultiReadOutcome> done) {
+      List<byte[]> keys,
+      Reservation memory,
+      long slot,
+      int attempts,
+      Consumer<MultiReadOutcome> done) {
     List<@Nullable BinaryItem> items = new ArrayList<>(keys.size());
     long bytes = 0;
     try {
       for (byte[] key : keys) {
         items.add(item(key));
         bytes += BinaryItem.weightOf(items.getLast());
-        if (bytes > Limits.TRANSACTION_BYTES_MAX) {
-          done.accept(tooLarge());
+        if (bytes > Limits.TRANSACTION_BYTES_MAX
+            || !memory.tryResize(Limits.STORED_BYTES_PER_BYTE * bytes)) {
+          done.accept(tooLarge(bytes));
           return;
         }
       }
@@ -180,7 +195,7 @@ final class MultiReads {
           if (validation instanceof MultiReadOutcome.Items) {
             done.accept(new MultiReadOutcome.Items(slot, items));
           } else if (validation instanceof MultiReadOutcome.Conflict && attempts < ATTEMPTS_MAX) {
-            read(keys, attempts + 1, false, done);
+            read(keys, memory, attempts + 1, false, done);
           } else {
             done.accept(validation);
           }
@@ -199,8 +214,12 @@ final class MultiReads {
         : new ReadFailed(String.valueOf(cause.getMessage()));
   }
 
-  private MultiReadOutcome tooLarge() {
-    return ifLeaseHeld(new ReadRejected(ApiException.transactionTooLarge()));
+  private MultiReadOutcome tooLarge(long bytes) {
+    return ifLeaseHeld(
+        new ReadRejected(
+            bytes > Limits.TRANSACTION_BYTES_MAX
+                ? ApiException.transactionTooLarge()
+                : ApiException.of(new MemoryShortage(false))));
   }
 
   private MultiReadOutcome validate(List<byte[]> keys, long since) {

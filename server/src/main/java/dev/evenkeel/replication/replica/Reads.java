@@ -23,12 +23,15 @@ import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue.Bytes;
 import dev.evenkeel.data.model.Capacity;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.paxos.Lease;
 import dev.evenkeel.engine.paxos.Member;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.engine.storage.CorruptStoreException;
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.engine.storage.Lookup;
+import dev.evenkeel.platform.environment.MemoryPool;
+import dev.evenkeel.platform.environment.MemoryShortage;
 import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.telemetry.CallTimer;
 import dev.evenkeel.platform.telemetry.Counter;
@@ -80,6 +83,12 @@ final class Reads {
   /// See [StorageReplica#limiter].
   PartitionLimiter limiter() {
     return limiter;
+  }
+
+  /// Returns the pool for the items of requests. The cluster's own tables never wait for those of
+  /// clients.
+  MemoryPool memory() {
+    return limiter.isClientTable() ? node.environment().memory().replicas() : MemoryPool.UNLIMITED;
   }
 
   void onArrival(CallTimer timer) {
@@ -235,7 +244,10 @@ final class Reads {
     }
     try {
       readSlices(
-          PageReader.open(store, read, skipped -> countSkipped(skipped, call.timer)), lease, call);
+          PageReader.open(store, read, skipped -> countSkipped(skipped, call.timer))
+              .reservingFrom(memory()),
+          lease,
+          call);
     } catch (IOException e) {
       call.done.accept(failedPage(e));
     }
@@ -256,6 +268,8 @@ final class Reads {
       outcome = isValid(lease) ? new PageOutcome.Read(page) : notLeader();
     } catch (IOException e) {
       outcome = failedPage(e);
+    } catch (MemoryShortage e) {
+      outcome = new ReadRejected(ApiException.of(e));
     } catch (RuntimeException e) {
       reader.close();
       throw e;
@@ -274,6 +288,7 @@ final class Reads {
     } else if (limiter.mayRead()) {
       recordUsage(0, false);
       SearchRun run = node.vectors().search(replica.group(), request.search(), request.mayScan());
+      run.reserveFrom(memory(), node.host().allows(Feature.DEFERRED_MATCHES));
       submit(run, deadline, timer, done);
     } else {
       done.accept(new ReadRejected(ApiException.busyPartition()));
@@ -296,6 +311,8 @@ final class Reads {
       outcome = redirects(e) ? notLeader() : new ReadFailed(String.valueOf(e.getMessage()));
     } catch (ApiException e) {
       outcome = new ReadRejected(e);
+    } catch (MemoryShortage e) {
+      outcome = new ReadRejected(ApiException.of(e));
     }
     if (outcome == null) {
       timer.lap(Stage.STORAGE);

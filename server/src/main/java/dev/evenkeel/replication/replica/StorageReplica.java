@@ -412,7 +412,7 @@ public final class StorageReplica implements LocalReplica, LogListener {
 
   public void receive(long from, Message message) {
     step(now -> {
-      participant.receive(from, message, now);
+      participant.receive(from, applyScheduler.limit(message), now);
       commitTimes.onChosen(delivered, from, now);
       lag.onMessage(message);
       if (message instanceof Message.Prepare || message instanceof Message.LeaderProbe) {

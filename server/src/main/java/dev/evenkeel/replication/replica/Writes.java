@@ -15,6 +15,10 @@ import dev.evenkeel.data.model.Replication;
 import dev.evenkeel.engine.paxos.Lease;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.LongStep;
+import dev.evenkeel.platform.environment.MemoryPool;
+import dev.evenkeel.platform.environment.MemoryPool.Reservation;
+import dev.evenkeel.platform.environment.MemoryShortage;
+import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.telemetry.Bugs;
 import dev.evenkeel.platform.telemetry.CallTimer;
 import dev.evenkeel.platform.telemetry.Stage;
@@ -46,6 +50,12 @@ final class Writes {
 
   /// How long a former leader waits for its proposals before reporting an unknown outcome.
   private static final Duration ORPHAN_TIMEOUT = Duration.ofSeconds(3);
+
+  private static final Duration MEMORY_WAIT_MAX = Duration.ofSeconds(1);
+
+  /// A large write that has waited for others this long is refused, while its outcome is still
+  /// certain.
+  private static final Duration QUEUE_WAIT_MAX = Duration.ofSeconds(2);
 
   private final StorageReplica replica;
   private final Environment environment;
@@ -175,12 +185,12 @@ final class Writes {
 
   void write(ItemWrite write, Caller done) {
     if (write.change() instanceof ItemWrite.Change.Expire) {
-      process(evaluator.of(write), Kind.EXPIRY, done, Attempt.FIRST);
+      process(evaluator.of(write), Kind.EXPIRY, done);
       return;
     }
     reads.sample(write);
     if (mayWrite()) {
-      process(evaluator.of(write), Kind.ITEMS, done, Attempt.FIRST);
+      process(evaluator.of(write), Kind.ITEMS, done);
     } else {
       done.accept(throttled());
     }
@@ -194,11 +204,7 @@ final class Writes {
         @Nullable WriteOutcome throttle = throttle(change);
         if (throttle == null) {
           Kind kind = Kind.of(change);
-          process(
-              evaluator.of(change),
-              kind == Kind.ITEMS && isFilling() ? Kind.LOAD : kind,
-              done,
-              Attempt.FIRST);
+          process(evaluator.of(change), kind == Kind.ITEMS && isFilling() ? Kind.LOAD : kind, done);
         } else {
           done.accept(throttle);
         }
@@ -208,7 +214,7 @@ final class Writes {
 
   /// See [ScrubAccess#propose].
   void correct(Correction correction, Caller done) {
-    process(evaluator.of(correction), Kind.OTHER, done, Attempt.FIRST);
+    process(evaluator.of(correction), Kind.OTHER, done);
   }
 
   /// Returns a throttling outcome, or null if the request is admitted. Requests that finish a
@@ -289,7 +295,27 @@ final class Writes {
     }
   }
 
-  private void process(WriteEvaluator.Evaluation request, Kind kind, Caller done, Attempt attempt) {
+  /// An admitted request, which holds its memory until it has a response.
+  private record Admitted(
+      WriteEvaluator.Evaluation evaluation,
+      Kind kind,
+      Caller done,
+      Reservation memory,
+      long sinceNanos) {}
+
+  private void process(WriteEvaluator.Evaluation evaluation, Kind kind, Caller caller) {
+    MemoryPool pool = reads.memory();
+    Reservation memory = kind == Kind.FINISH ? pool.openEssential() : pool.open();
+    Caller done =
+        new Caller(caller.done.andThen(_ -> memory.close()), caller.deadline, caller.timer);
+    process(
+        new Admitted(evaluation, kind, done, memory, environment.clock().monotonicNanos()),
+        Attempt.FIRST);
+  }
+
+  private void process(Admitted request, Attempt attempt) {
+    Kind kind = request.kind;
+    Caller done = request.done;
     WriteOutcome rejection =
         kind == Kind.FINISH || kind == Kind.BACKFILL || kind == Kind.OTHER
             ? rejection()
@@ -297,12 +323,17 @@ final class Writes {
     if (rejection == null && kind != Kind.FINISH && splitProposer.blocksWrites()) {
       rejection = new NotLeader(0);
     }
+    if (rejection == null && attempt == Attempt.LONG && hasWaitedTooLong(request)) {
+      rejection =
+          new WriteOutcome.Unavailable("too many large writes are waiting for the partition");
+    }
     if (rejection != null) {
       done.accept(rejection);
       return;
     }
     try {
-      switch (evaluator.attempt(request, nextMicros(), attempt == Attempt.LONG)) {
+      switch (evaluator.attempt(
+          request.evaluation, nextMicros(), attempt == Attempt.LONG, request.memory)) {
         case Verdict.Respond(var outcome, var dependsOn) -> {
           count(kind, outcome);
           respond(outcome, dependsOn, done);
@@ -317,20 +348,51 @@ final class Writes {
           propose(entries, outcome, done);
         }
         case Verdict.OnDisk(var keys) when attempt == Attempt.FIRST ->
-            warm(keys, done, () -> process(request, kind, done, Attempt.LOADED));
-        case Verdict.OnDisk _, Verdict.TooLong _ -> continueInLongStep(request, kind, done);
+            warm(keys, done, () -> process(request, Attempt.LOADED));
+        case Verdict.OnDisk _, Verdict.TooLong _ -> continueInLongStep(request);
         case Verdict.Expensive(var evaluation) ->
             // On the read pool, the conditions do not block the partition's other writes.
             done.continueOn(
                 environment.tasks().reads(),
                 () -> {
                   evaluation.run();
-                  continueInLongStep(request, kind, done);
+                  continueInLongStep(request);
                 });
       }
+    } catch (MemoryShortage shortage) {
+      awaitMemory(request, shortage);
     } catch (IOException e) {
       done.accept(failure(e));
     }
+  }
+
+  private boolean hasWaitedTooLong(Admitted request) {
+    return (request.kind == Kind.ITEMS || request.kind == Kind.DELETES)
+        && environment.clock().monotonicNanos() - request.sinceNanos > QUEUE_WAIT_MAX.toNanos();
+  }
+
+  /// Evaluates a request again when it gets the pool's overflow, or refuses it.
+  private void awaitMemory(Admitted request, MemoryShortage shortage) {
+    WriteOutcome refusal = new WriteOutcome.Unavailable(String.valueOf(shortage.getMessage()));
+    if (shortage.isPermanent()
+        || environment.clock().monotonicNanos() - request.done.deadline >= 0) {
+      request.done.accept(refusal);
+      return;
+    }
+    Tasks.Timer timeout =
+        environment
+            .tasks()
+            .after(
+                request.kind == Kind.FINISH ? Request.DEADLINE : MEMORY_WAIT_MAX,
+                () -> {
+                  if (request.memory.cancelWait()) {
+                    request.done.accept(refusal);
+                  }
+                });
+    request.memory.awaitOverflow(() -> {
+      timeout.cancel();
+      continueInLongStep(request);
+    });
   }
 
   /// Returns the rejection of an evaluated change that must not use the disk reserve, or null.
@@ -356,10 +418,9 @@ final class Writes {
         : new WriteOutcome.Unavailable(String.valueOf(cause.getMessage()));
   }
 
-  private void continueInLongStep(WriteEvaluator.Evaluation request, Kind kind, Caller done) {
-    done.continueOn(
-        work -> replica.serial().execute(new LongStep(work)),
-        () -> process(request, kind, done, Attempt.LONG));
+  private void continueInLongStep(Admitted request) {
+    request.done.continueOn(
+        work -> replica.serial().execute(new LongStep(work)), () -> process(request, Attempt.LONG));
   }
 
   /// Loads items from disk on the lookup pool, so that the serial executor finds them in memory. If

@@ -1,5 +1,6 @@
 package dev.evenkeel.replication.vector;
 
+import dev.evenkeel.cluster.message.Ranking;
 import dev.evenkeel.cluster.message.SearchOutcome;
 import dev.evenkeel.cluster.message.VectorSearch;
 import dev.evenkeel.data.codec.BinaryItem;
@@ -10,6 +11,8 @@ import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.engine.vector.Code;
 import dev.evenkeel.engine.vector.Quantizer;
 import dev.evenkeel.engine.vector.VectorGraph;
+import dev.evenkeel.platform.environment.MemoryPool;
+import dev.evenkeel.platform.environment.MemoryPool.Reservation;
 import dev.evenkeel.platform.task.Work;
 import dev.evenkeel.replication.vector.VectorSet.Node;
 import dev.evenkeel.replication.vector.VectorSet.View;
@@ -19,6 +22,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +50,12 @@ public final class SearchRun implements AutoCloseable {
   private static final int CODE_CANDIDATES = 1_024;
   private static final int SAMPLE_NODES = 256;
 
+  /// Further entries are deferred, because the router may need none of them.
+  private static final int ENTRY_BYTES_MAX = 1 << 20;
+
+  /// The entries, and their copies while the response is encoded.
+  private static final int ENTRY_COPIES = 3;
+
   /// Rounding errors point in random directions, so the graph allows for this many standard
   /// deviations instead of the worst case.
   private static final int DEVIATIONS = 6;
@@ -60,12 +70,13 @@ public final class SearchRun implements AutoCloseable {
 
   private final BitSet passed = new BitSet();
 
-  /// The worst comes first in both.
+  /// The worst comes first.
   private final Queue<Candidate> proposed =
       new PriorityQueue<>(Comparator.comparingDouble(Candidate::bound));
 
-  private final Queue<SearchOutcome.Match> matches =
-      new PriorityQueue<>(Comparator.comparingDouble(SearchOutcome.Match::similarity));
+  private final Ranking matches;
+  private Reservation memory = MemoryPool.UNLIMITED.open();
+  private boolean mayDefer;
 
   private Source source = Source.STORE;
   private int proposedMax;
@@ -104,12 +115,21 @@ public final class SearchRun implements AutoCloseable {
     this.search = search;
     this.sets = sets;
     this.host = host;
+    this.matches = new Ranking(search.count());
     @Nullable VectorSet set = sets.serving();
     this.next = set == null ? this::startStore : () -> catchUp(set, set.submitted());
   }
 
   static int comparisonWork(Quantizer quantizer) {
     return COMPARISON_WORK + quantizer.dimensions();
+  }
+
+  /// Makes the search reserve the memory of its results. [#close] releases it.
+  ///
+  /// @param deferring whether the result may be partial; otherwise a shortage ends the search
+  public void reserveFrom(MemoryPool pool, boolean deferring) {
+    memory = pool.open();
+    mayDefer = deferring;
   }
 
   /// Runs the next slice. May block on disk I/O.
@@ -304,27 +324,38 @@ public final class SearchRun implements AutoCloseable {
       if (best == null) {
         return hasOmitted ? later(fallback) : finish();
       }
-      if (matches.size() == search.count() && best.bound <= matches.element().similarity()) {
+      if (!matches.accepts(best.bound)) {
         return finish();
       }
       byte @Nullable [] stored = store.get(best.key.array());
       if (stored != null && search.passes(BinaryItem.wrap(stored))) {
-        matches.add(search.match(BinaryItem.wrap(stored)));
-      }
-      if (matches.size() > search.count()) {
-        matches.remove();
+        add(best.key, search.match(BinaryItem.wrap(stored)));
       }
     }
     return later(() -> verify(candidates, fallback));
   }
 
+  private void add(Bytes key, SearchOutcome.Match match) {
+    int bytes = match.entry().bytes().length;
+    long total = matches.entryBytes() + bytes;
+    if (mayDefer && (total > ENTRY_BYTES_MAX || !memory.tryResize(ENTRY_COPIES * total))) {
+      matches.add(new SearchOutcome.Deferred(match.similarity(), key, bytes));
+    } else {
+      memory.add(ENTRY_COPIES * total - memory.bytes());
+      matches.add(match);
+    }
+  }
+
   private SearchOutcome finish() {
     host.onFinished(source);
-    return SearchOutcome.Found.of(matches, search.count(), compared);
+    SearchOutcome.Found found = SearchOutcome.Found.of(matches.matches(), search.count(), compared);
+    List<SearchOutcome.Deferred> deferred = matches.deferred();
+    return deferred.isEmpty() ? found : new SearchOutcome.Partial(found, deferred);
   }
 
   @Override
   public void close() {
+    memory.close();
     if (cursor != null) {
       cursor.close();
     }

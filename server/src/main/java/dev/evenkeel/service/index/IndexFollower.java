@@ -13,6 +13,7 @@ import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.GlobalIndex;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.environment.MemoryPool.Reservation;
 import dev.evenkeel.platform.task.Pace;
 import dev.evenkeel.replication.partition.ChangeRecords;
 import dev.evenkeel.replication.partition.ParentRecord;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /// Replicates one table partition to all partitions of a global index. Runs on the table
@@ -41,6 +43,11 @@ final class IndexFollower {
   /// A backfill page becomes one replicated write for each index partition. Such a write costs the
   /// cluster more than a slice of items does, so each gets this many slices.
   private static final int SLICES_PER_BATCH = 2;
+
+  /// The records, and the batches and messages that are made from them.
+  private static final int ROUND_COPIES = 2;
+
+  private static final Duration MEMORY_RETRY_DELAY = Duration.ofMillis(20);
 
   /// The state after a step.
   ///
@@ -81,6 +88,9 @@ final class IndexFollower {
 
   private @Nullable Session session;
   private Partitioning partitioning;
+
+  /// The memory that the last round needed and did not get, or 0.
+  private long missingBytes;
 
   /// When the next backfill page may be read, on the monotonic clock.
   private long nextPageAt;
@@ -228,13 +238,10 @@ final class IndexFollower {
     }
     targets.compact();
     List<Target> due = targets.due(applied, now() - nextPageAt >= 0);
-    if (!due.isEmpty()) {
-      Round round = read(Targets.start(due), applied, split == null);
-      if (!round.records().isEmpty()) {
-        current.checkpoint.onRead(round.records().getLast().position());
-      }
-      targets.plan(due, round, applied).forEach(this::send);
-      targets.compact();
+    if (due.isEmpty()) {
+      missingBytes = 0;
+    } else {
+      sendRound(current, due, applied, split == null);
     }
     IndexPosition floor = targets.isKnown() ? targets.floor() : null;
     if (floor != null && isSparse && split == null) {
@@ -244,6 +251,39 @@ final class IndexFollower {
     status =
         new Status(floor, resumesAt == null ? null : resumesAt.upTo(), targets.backlog(applied));
     scheduleNext(targets, applied);
+  }
+
+  /// Reads and sends a round, if there is memory for it. The last response releases the memory.
+  private void sendRound(Session current, List<Target> due, long applied, boolean hasItems)
+      throws IOException {
+    Reservation memory = environment.memory().indexes().openEssential();
+    AtomicInteger users = new AtomicInteger(1);
+    Runnable release =
+        () -> {
+          if (users.decrementAndGet() == 0) {
+            memory.close();
+          }
+        };
+    try {
+      if (!memory.tryAdd(missingBytes)) {
+        return;
+      }
+      Round round = read(Targets.start(due), applied, hasItems);
+      missingBytes = ROUND_COPIES * round.bytes();
+      if (!memory.tryResize(missingBytes)) {
+        return;
+      }
+      missingBytes = 0;
+      if (!round.records().isEmpty()) {
+        current.checkpoint.onRead(round.records().getLast().position());
+      }
+      List<Targets.Delivery> deliveries = current.targets.plan(due, round, applied);
+      users.addAndGet(deliveries.size());
+      deliveries.forEach(each -> send(each, release));
+      current.targets.compact();
+    } finally {
+      release.run();
+    }
   }
 
   private void requireLeadership() throws IOException {
@@ -308,7 +348,7 @@ final class IndexFollower {
   private void probe(Target target, IndexBatch probe) {
     target.state = Target.State.BUSY;
     if (!isInherited()) {
-      send(new Targets.Delivery(target, probe, List.of()));
+      send(new Targets.Delivery(target, probe, List.of()), () -> {});
       return;
     }
     long group = target.partition.group();
@@ -326,10 +366,13 @@ final class IndexFollower {
             }));
   }
 
-  private void send(Targets.Delivery delivery) {
+  private void send(Targets.Delivery delivery, Runnable onEnd) {
     propagator.send(
         new Request.ApplyIndexBatch(delivery.target().partition.group(), delivery.batch()),
-        outcome -> post(() -> onResponse(delivery, outcome)));
+        outcome -> {
+          post(() -> onResponse(delivery, outcome));
+          onEnd.run();
+        });
   }
 
   private void onResponse(Targets.Delivery delivery, WriteOutcome outcome) {
@@ -368,6 +411,11 @@ final class IndexFollower {
       if (target.state == Target.State.PAUSED) {
         wakeAt(target.pausedUntil);
       }
+    }
+    if (missingBytes > 0) {
+      idleUpTo = Long.MAX_VALUE;
+      wakeAt(now() + MEMORY_RETRY_DELAY.toNanos());
+      return;
     }
     if (!targets.due(applied, false).isEmpty()) {
       idleUpTo = -1;

@@ -18,8 +18,6 @@ import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.task.Backoff;
 import dev.evenkeel.platform.telemetry.Probes;
 import dev.evenkeel.service.transaction.LedgerEntry.State;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -28,6 +26,7 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -79,6 +78,12 @@ public final class Coordinator {
   /// @param token the client's idempotency token, or null
   /// @param actions at most [Limits#TRANSACTION_ACTIONS_MAX], each on a different item
   public WriteResult write(@Nullable String token, List<TransactionAction> actions) {
+    return write(token, actions, _ -> {});
+  }
+
+  /// @param reserve see [ReturnedItems]
+  public WriteResult write(
+      @Nullable String token, List<TransactionAction> actions, LongConsumer reserve) {
     boolean fits = true;
     @Nullable Long only = token == null ? onlyGroup(actions) : null;
     if (only != null) {
@@ -88,7 +93,7 @@ public final class Coordinator {
       }
       fits = isSplit(outcome);
     }
-    return begin(token, actions, digest(actions), fits);
+    return begin(token, actions, fits, reserve);
   }
 
   /// Whether the request addressed a partition that has been split. If so, the participating groups
@@ -142,7 +147,8 @@ public final class Coordinator {
   ///
   /// @param fits whether a single-group transaction may fit into one log entry
   private WriteResult begin(
-      @Nullable String token, List<TransactionAction> actions, Bytes digest, boolean fits) {
+      @Nullable String token, List<TransactionAction> actions, boolean fits, LongConsumer reserve) {
+    Bytes digest = TransactionCodec.digest(actions);
     boolean mayBeSingleEntry = fits;
     for (int attempts = 0; attempts < BEGIN_ATTEMPTS_MAX; attempts++) {
       Work work = new Work(actions, byGroup(actions), digest);
@@ -158,7 +164,7 @@ public final class Coordinator {
       WriteOutcome begun = ledger.begin(entry);
       if (begun instanceof WriteOutcome.ConditionFailed(var item) && item != null) {
         LedgerEntry other = LedgerEntry.of(item);
-        WriteResult earlier = resolveDuplicate(other, digest);
+        WriteResult earlier = resolveDuplicate(other, work);
         if (earlier != null) {
           return earlier;
         }
@@ -167,7 +173,7 @@ public final class Coordinator {
       switch (begun) {
         case WriteOutcome.Applied _ -> {
           if (!isSingleEntry) {
-            WriteResult result = twoPhaseCommit(entry, work);
+            WriteResult result = twoPhaseCommit(entry, work, new ReturnedItems(reserve));
             if (result == null) {
               continue;
             }
@@ -204,8 +210,10 @@ public final class Coordinator {
   /// Handles a token that is already in the ledger. Returns the earlier transaction's result, or
   /// null if it was canceled and holds no more locks. A leftover lock would cancel the retry, with
   /// an error that clients do not retry.
-  private @Nullable WriteResult resolveDuplicate(LedgerEntry other, Bytes digest) {
-    if (other.state() != State.CANCELED && !other.digest().equals(digest)) {
+  private @Nullable WriteResult resolveDuplicate(LedgerEntry other, Work work) {
+    if (other.state() != State.CANCELED
+        && !other.digest().equals(work.digest)
+        && !other.digest().equals(TransactionCodec.expandedDigest(work.actions))) {
       return new WriteResult.Mismatch();
     }
     long age = environment.clock().wallMillis() - other.transaction().id().startedMillis();
@@ -255,11 +263,13 @@ public final class Coordinator {
 
   /// Runs two-phase commit. Returns null, with nothing applied, if a partition was split in the
   /// meantime.
-  private @Nullable WriteResult twoPhaseCommit(LedgerEntry entry, Work work) {
+  private @Nullable WriteResult twoPhaseCommit(
+      LedgerEntry entry, Work work, ReturnedItems returned) {
     SequencedMap<Long, WriteOutcome> prepared =
         partitions.changes(
             entry.groups(),
-            group -> new Request.Prepare(group, entry.transaction(), work.of(group)));
+            group -> new Request.Prepare(group, entry.transaction(), work.of(group)),
+            returned::ofPrepare);
     long micros = 0;
     long bytes = 0;
     for (WriteOutcome outcome : prepared.values()) {
@@ -345,7 +355,8 @@ public final class Coordinator {
       } else if (each.getValue() instanceof WriteOutcome.Unknown(var reason)) {
         other = new WriteResult.Unavailable(reason);
       } else if (each.getValue() instanceof WriteOutcome.Rejected(var error)
-          && error.kind() == ApiException.Kind.VALIDATION) {
+          && (error.kind() == ApiException.Kind.VALIDATION
+              || error.kind() == ApiException.Kind.SERVICE_UNAVAILABLE)) {
         // The cancellation reasons would be incomplete without this partition's, so return its
         // error.
         return new WriteResult.Rejected(error);
@@ -353,23 +364,12 @@ public final class Coordinator {
         other = result(each.getValue());
       }
     }
-    if (new WriteOutcome.Canceled(reasons).itemBytes() > Limits.TRANSACTION_BYTES_MAX) {
-      return new WriteResult.Rejected(ApiException.transactionTooLarge());
-    }
+
     if (isCanceled || other == null) {
       probes.hit("transaction.canceled");
       return new WriteResult.Canceled(reasons);
     }
     return other;
-  }
-
-  private static Bytes digest(List<TransactionAction> actions) {
-    try {
-      return new Bytes(
-          MessageDigest.getInstance("SHA-256").digest(TransactionCodec.canonical(actions)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new AssertionError("every Java platform has SHA-256", e);
-    }
   }
 
   // Reads.
@@ -378,7 +378,12 @@ public final class Coordinator {
   ///
   /// @param keys at most [Limits#TRANSACTION_ACTIONS_MAX]
   public ReadResult read(List<ItemKey> keys) {
-    ReadResult result = tryRead(keys);
+    return read(keys, _ -> {});
+  }
+
+  /// @param reserve see [ReturnedItems]
+  public ReadResult read(List<ItemKey> keys, LongConsumer reserve) {
+    ReadResult result = tryRead(keys, new ReturnedItems(reserve));
 
     for (int attempts = 1;
         attempts < READ_ATTEMPTS_MAX && result instanceof ReadResult.Conflict;
@@ -391,14 +396,14 @@ public final class Coordinator {
         return new ReadResult.Failed("the node is shutting down");
       }
 
-      result = tryRead(keys);
+      result = tryRead(keys, new ReturnedItems(reserve));
     }
     return result;
   }
 
   /// Reads from every group, then has every group confirm that its items are unchanged. If they
   /// are, all values were current at once between the two phases.
-  private ReadResult tryRead(List<ItemKey> keys) {
+  private ReadResult tryRead(List<ItemKey> keys, ReturnedItems returned) {
     SequencedMap<Long, List<Integer>> positions = new LinkedHashMap<>();
     for (int i = 0; i < keys.size(); i++) {
       positions.computeIfAbsent(partitions.group(keys.get(i)), _ -> new ArrayList<>()).add(i);
@@ -408,7 +413,7 @@ public final class Coordinator {
         requests.add(
             new Request.ReadItems(
                 group, ofGroup.stream().map(position -> keys.get(position).storedKey()).toList())));
-    List<MultiReadOutcome> read = partitions.readAll(requests);
+    List<MultiReadOutcome> read = partitions.readAll(requests, returned);
     List<List<Integer>> order = List.copyOf(positions.sequencedValues());
     List<@Nullable BinaryItem> items = new ArrayList<>(Collections.nCopies(keys.size(), null));
     List<Request.ValidateReads> validations = new ArrayList<>();
@@ -423,7 +428,7 @@ public final class Coordinator {
       validations.add(new Request.ValidateReads(request.group(), request.keys(), slot));
     }
     if (validations.size() > 1) {
-      List<MultiReadOutcome> validated = partitions.readAll(validations);
+      List<MultiReadOutcome> validated = partitions.readAll(validations, returned);
       for (int i = 0; i < validated.size(); i++) {
         if (!(validated.get(i) instanceof MultiReadOutcome.Items)) {
           return failed(validated.get(i), order.get(i));

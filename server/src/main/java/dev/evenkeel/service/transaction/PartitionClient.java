@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.UnaryOperator;
 
 /// Sends requests to partitions and waits for their responses. All methods block.
 final class PartitionClient {
@@ -45,8 +46,14 @@ final class PartitionClient {
 
   /// Sends a change to several groups in parallel and returns their outcomes in the given order.
   SequencedMap<Long, WriteOutcome> changes(List<Long> groups, LongFunction<Request.Change> each) {
+    return changes(groups, each, UnaryOperator.identity());
+  }
+
+  /// @param onArrival may replace an outcome, on any thread
+  SequencedMap<Long, WriteOutcome> changes(
+      List<Long> groups, LongFunction<Request.Change> each, UnaryOperator<WriteOutcome> onArrival) {
     List<CompletableFuture<WriteOutcome>> outcomes = new ArrayList<>();
-    groups.forEach(group -> outcomes.add(begin(each.apply(group))));
+    groups.forEach(group -> outcomes.add(begin(each.apply(group)).thenApply(onArrival)));
     SequencedMap<Long, WriteOutcome> all = new LinkedHashMap<>();
     for (int i = 0; i < outcomes.size(); i++) {
       all.put(groups.get(i), await(outcomes.get(i), WriteOutcome.Unknown::new));
@@ -68,11 +75,11 @@ final class PartitionClient {
   }
 
   /// Sends several reads in parallel and returns their outcomes in the given order.
-  List<MultiReadOutcome> readAll(List<? extends Request.MultiRead> requests) {
+  List<MultiReadOutcome> readAll(List<? extends Request.MultiRead> requests, ReturnedItems items) {
     List<CompletableFuture<MultiReadOutcome>> outcomes = new ArrayList<>();
     for (Request.MultiRead request : requests) {
       CompletableFuture<MultiReadOutcome> outcome = new CompletableFuture<>();
-      router.read(request, outcome::complete);
+      router.read(request, arrived -> outcome.complete(items.ofRead(arrived)));
       outcomes.add(outcome);
     }
     List<MultiReadOutcome> all = new ArrayList<>();

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 final class LargeResponseTest {
   private static final int ITEMS = 40;
   private static final String BUSY =
-      "ServiceUnavailable: Too many concurrent large responses. Try again later.";
+      "ServiceUnavailable: Not enough memory for this response. Try again later, request less data, or raise --memory.";
   private static final Pattern LAST = Pattern.compile("'LastEvaluatedKey':(\\{.*?}})");
   private static final Pattern TOKEN = Pattern.compile("'NextToken':'([^']*)'");
   private static final Pattern COUNT = Pattern.compile("'Count':(\\d+)");

@@ -6,6 +6,7 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Structure;
+import dev.evenkeel.platform.environment.MemoryPool;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +23,8 @@ final class OperationsTest {
         List.of(operation),
         new TestTables().authorizer,
         (out, value) -> {},
-        (name, cause) -> faults.add(name + " " + cause.getMessage()));
+        (name, cause) -> faults.add(name + " " + cause.getMessage()),
+        MemoryPool.UNLIMITED);
   }
 
   private interface Body {

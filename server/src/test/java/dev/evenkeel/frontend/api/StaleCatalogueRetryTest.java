@@ -6,6 +6,7 @@ import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.CatalogueRefresher;
 import dev.evenkeel.cluster.router.Tables;
 import dev.evenkeel.data.model.Table;
+import dev.evenkeel.platform.environment.MemoryPool;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -25,7 +26,7 @@ final class StaleCatalogueRetryTest {
                     new CatalogueRefresher(local.environment, local.catalogue)))
             .toList();
     CompletableFuture<Response> answer = new CompletableFuture<>();
-    new Operations(operations, local.authorizer, (_, _) -> {}, (_, _) -> {})
+    new Operations(operations, local.authorizer, (_, _) -> {}, (_, _) -> {}, MemoryPool.UNLIMITED)
         .dispatch(
             "DescribeTable",
             ("{\"TableName\":\"" + table + "\"}").getBytes(StandardCharsets.UTF_8),

@@ -18,6 +18,7 @@ import dev.evenkeel.frontend.api.table.TableOperations;
 import dev.evenkeel.frontend.api.table.TableResolver;
 import dev.evenkeel.frontend.api.table.TableService;
 import dev.evenkeel.platform.environment.ManualEnvironment;
+import dev.evenkeel.platform.environment.MemoryPool;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,7 +90,8 @@ public final class TestTables {
           (out, value) -> {
             throw new AssertionError("no table operation has such a member");
           },
-          (operation, cause) -> faults.add(cause));
+          (operation, cause) -> faults.add(cause),
+          MemoryPool.UNLIMITED);
 
   /// Sends a request and returns the response body. An error body is prefixed with `!` and the
   /// error's name.

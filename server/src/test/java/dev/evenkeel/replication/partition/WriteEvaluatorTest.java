@@ -22,6 +22,7 @@ import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.engine.storage.Batch;
 import dev.evenkeel.engine.storage.DiskStores;
 import dev.evenkeel.engine.storage.ItemStore;
+import dev.evenkeel.platform.environment.MemoryPool;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -119,7 +120,7 @@ class WriteEvaluatorTest {
               new SpeculativeState(store),
               () -> PartitionStats.NONE);
       for (int i = 0; i < 1_000; i++) {
-        assertThat(evaluator.attempt(evaluator.of(change), 1, false))
+        assertThat(evaluator.attempt(evaluator.of(change), 1, false, MemoryPool.UNLIMITED.open()))
             .isInstanceOf(Verdict.Propose.class);
       }
       batch.put(
@@ -127,9 +128,9 @@ class WriteEvaluatorTest {
           BinaryItem.of(Map.of("p", KEY, "s", KEY, "v", new AttributeValue.S("v".repeat(20_000))))
               .bytes());
       store.write(batch);
-      assertThat(evaluator.attempt(evaluator.of(change), 1, false))
+      assertThat(evaluator.attempt(evaluator.of(change), 1, false, MemoryPool.UNLIMITED.open()))
           .isInstanceOf(Verdict.TooLong.class);
-      assertThat(evaluator.attempt(evaluator.of(change), 1, true))
+      assertThat(evaluator.attempt(evaluator.of(change), 1, true, MemoryPool.UNLIMITED.open()))
           .isInstanceOf(Verdict.Propose.class);
     }
   }

@@ -68,6 +68,8 @@ final class Deployment {
     this.seed = plan.seed();
     this.logOptions = hasLargeItems ? World.LOG : SMALL_LOG;
     this.simulator = new Simulator(plan.seed());
+    // Large items then wait for memory.
+    simulator.heapBytes(64L << 20);
     this.random = simulator.stream("all features");
     this.world = new World(simulator);
   }

@@ -8,6 +8,7 @@ import dev.evenkeel.simulation.allfeatures.Trouble;
 import dev.evenkeel.simulation.mutant.Check;
 import dev.evenkeel.simulation.mutant.Mutant;
 import dev.evenkeel.simulation.mutant.MutantSuite;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 
@@ -62,12 +63,37 @@ class AllFeaturesBugsTest extends MutantSuite {
         mutant("a region that was put back reuses event IDs")
             .patch("service/stream/StreamReader.java", "global += timeAndItem(record);", "")
             .caughtBy(plan(Procedure.PUT_BACK).seed(1), broken(Guarantee.TRIGGERED)),
-        mutant("ballots time out too early for a narrow link")
+        mutant("a query fetches its items from the live store")
+            .patch(
+                "engine/storage/MemoryCursor.java",
+                "all.get(other), sequence",
+                "all.get(other), Long.MAX_VALUE")
+            .caughtBy(
+                during(Trouble.SLOW_READS, Procedure.CHANGE_ACCESS).seed(1),
+                broken(Guarantee.READS)),
+        mutant("a batch reports an unknown outcome as a rejection")
+            .patch(
+                "frontend/api/item/BatchWriteItem.java",
+                "outcome instanceof WriteOutcome.Unknown",
+                "false")
+            .caughtBy(
+                during(Trouble.PAUSED_MAJORITY, Procedure.CHANGE_CAPACITY).seed(6),
+                broken(Guarantee.AUTHENTIC)),
+        mutant("a campaign times out too early for a narrow link")
+            .patch("engine/paxos/Candidate.java", "!awaitsLargeChunk(now)", "true")
             .patch(
                 "engine/paxos/BallotTimeouts.java",
                 "normal.toNanos() << doublings",
                 "normal.toNanos()")
             .caughtBy(powerFailureOnNarrowLinks().seed(2), "no replica of the table's partition"));
+  }
+
+  /// Returns a plan that repeats one step in the region that has three nodes.
+  private static Check.Seedable during(Trouble trouble, Procedure procedure) {
+    List<Plan.Step> steps = Collections.nCopies(6, new Plan.Step(0, procedure, List.of(trouble)));
+    return simulation(
+        "all features with " + trouble,
+        seed -> AllFeaturesScenario.run(new Plan(seed, 2, false, steps)));
   }
 
   private static Check.Seedable powerFailureOnNarrowLinks() {

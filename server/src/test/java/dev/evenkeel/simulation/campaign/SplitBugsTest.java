@@ -44,7 +44,7 @@ class SplitBugsTest extends MutantSuite {
         mutant("splits a group before all members have caught up")
             .patch(
                 "engine/paxos/Leader.java",
-                "if (!isSettled || !areAllCaughtUp()) {",
+                "if (!isSettled || !areAllCaughtUp(participant.log.last())) {",
                 "if (!isSettled) {")
             .caughtBy("SplitTest.splitsOnlyWhenAllMembersHaveCaughtUp", "C is behind"),
         mutant("lets a leader of any ballot inherit leadership of the children")

@@ -10,6 +10,7 @@ import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.Capacity;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.frontend.api.capacity.TableAdmission;
+import dev.evenkeel.frontend.api.wire.ResponseBudget;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -53,12 +54,14 @@ public record AdmittedPage(
   }
 
   /// Searches a vector index instead, which counts as the smallest read. Blocks.
-  SearchOutcome.Found search(VectorSearch search) {
+  SearchOutcome.Found search(VectorSearch search, ResponseBudget budget) {
     SearchOutcome.Found found =
         call(() ->
             past != null
                 ? search(past, search)
-                : router.vectors().search(range.partitioning(), search));
+                : router
+                    .vectors()
+                    .search(range.partitioning(), search, bytes -> budget.require(2 * bytes)));
     settle(Page.NONE);
     return found;
   }

@@ -12,6 +12,7 @@ import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.frontend.api.Attempt;
 import dev.evenkeel.frontend.api.capacity.TableAdmission;
+import dev.evenkeel.frontend.api.wire.ResponseBudget;
 import dev.evenkeel.service.transaction.Coordinator;
 import dev.evenkeel.service.transaction.ItemKey;
 import dev.evenkeel.service.transaction.ReadResult;
@@ -46,9 +47,10 @@ public final class AdmittedTransactions {
   }
 
   /// See [Coordinator#write].
-  public WriteResult write(@Nullable String token, List<TransactionAction> actions) {
+  public WriteResult write(
+      @Nullable String token, List<TransactionAction> actions, ResponseBudget budget) {
     Attempt.onSend();
-    WriteResult result = admitAndWrite(token, actions);
+    WriteResult result = admitAndWrite(token, actions, budget);
     for (int i = 0; i < actions.size(); i++) {
       ItemWrite write = actions.get(i).write();
       boolean isThrottled =
@@ -58,7 +60,8 @@ public final class AdmittedTransactions {
     return result;
   }
 
-  private WriteResult admitAndWrite(@Nullable String token, List<TransactionAction> actions) {
+  private WriteResult admitAndWrite(
+      @Nullable String token, List<TransactionAction> actions, ResponseBudget budget) {
     List<TableSchema> tables = actions.stream().map(action -> action.write().table()).toList();
     List<Reason> conflict = injectedConflict(tables);
     if (!conflict.isEmpty()) {
@@ -73,7 +76,7 @@ public final class AdmittedTransactions {
       }
       return new WriteResult.Canceled(reasons);
     }
-    WriteResult result = coordinator.write(token, actions);
+    WriteResult result = coordinator.write(token, actions, budget::requireItems);
     if (result instanceof WriteResult.Canceled(var reported)
         && reported.stream().anyMatch(AdmittedTransactions::isThrottle)) {
       return throttled(reported, tables, taken);
@@ -153,7 +156,7 @@ public final class AdmittedTransactions {
   ///
   /// @throws ApiException a TransactionCanceledException if a table or partition throttles the
   ///   read, or if it conflicts with another transaction
-  public List<@Nullable BinaryItem> read(List<ItemKey> items) {
+  public List<@Nullable BinaryItem> read(List<ItemKey> items, ResponseBudget budget) {
     Attempt.onSend();
     List<TableSchema> tables = items.stream().map(ItemKey::table).toList();
     List<Reason> conflict = injectedConflict(tables);
@@ -173,7 +176,7 @@ public final class AdmittedTransactions {
       }
       throw TransactionErrors.canceled(reasons);
     }
-    ReadResult result = coordinator.read(items);
+    ReadResult result = coordinator.read(items, budget::requireItems);
     boolean isBusy = result instanceof ReadResult.Busy;
     for (int i = 0; i < items.size(); i++) {
       int bytes =

@@ -162,7 +162,7 @@ final class SearchVectors implements Operation {
     GlobalRange range = new GlobalRange(index);
     service.awaitCaughtUp(table.schema(), range);
     SearchOutcome.Found found =
-        service.router().admit(table.schema(), range, null, false).search(search);
+        service.router().admit(table.schema(), range, null, false).search(search, budget);
     JsonOut out = results(found, spec, parsed.projection, budget);
     if (ConsumedCapacity.isRequested(in.get(RETURN_CONSUMED_CAPACITY))) {
       long bytes = Math.max(CHARGED_BYTES_MIN, found.compared() * Float.BYTES * vector.length);
@@ -177,7 +177,7 @@ final class SearchVectors implements Operation {
       @Nullable Projection projection,
       ResponseBudget budget) {
     int bytes = found.matches().stream().mapToInt(match -> match.entry().size()).sum();
-    budget.require(2L * bytes);
+
     JsonOut out = JsonOut.start(bytes + OVERHEAD_BYTES, budget).array("SearchResults");
     for (SearchOutcome.Match match : found.matches()) {
       BinaryItem item = Vectors.withList(match.entry(), spec.attribute());

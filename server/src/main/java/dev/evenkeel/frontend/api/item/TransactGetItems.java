@@ -2,7 +2,6 @@ package dev.evenkeel.frontend.api.item;
 
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.expression.Projection;
-import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.frontend.api.Caller;
@@ -89,7 +88,8 @@ public final class TransactGetItems implements Operation.WithCaller {
       service.count(caller, get.need(TABLE_NAME), false);
       projections.add(projection(get));
     }
-    return response(in, gets, projections, transactions.read(items(gets, projections)), budget);
+    return response(
+        in, gets, projections, transactions.read(items(gets, projections), budget), budget);
   }
 
   /// Performs the checks that do not need the table, including those of the key's values, and
@@ -117,28 +117,13 @@ public final class TransactGetItems implements Operation.WithCaller {
     return items;
   }
 
-  /// @throws ApiException a ValidationException if the items' total size is too large, or a
-  ///   ServiceUnavailable if they exceed the memory budget
-  public static void checkSize(List<@Nullable BinaryItem> items, ResponseBudget budget) {
-    long bytes = 0;
-    for (BinaryItem item : items) {
-      bytes += BinaryItem.weightOf(item);
-    }
-    if (bytes > Limits.TRANSACTION_BYTES_MAX) {
-      throw ApiException.transactionTooLarge();
-    }
-    if (!budget.reserveItems(bytes)) {
-      throw ResponseBudget.busy();
-    }
-  }
-
   private static Response response(
       Members in,
       List<Members> gets,
       List<@Nullable Projection> projections,
       List<@Nullable BinaryItem> items,
       ResponseBudget budget) {
-    checkSize(items, budget);
+
     JsonOut out = JsonOut.start(BYTES_TYPICAL, budget);
     out.array("Responses");
     for (int i = 0; i < items.size(); i++) {

@@ -104,7 +104,7 @@ final class TransactWriteItems implements Operation.WithCaller {
     }
     keys.check();
     List<String> tables = parsed.stream().map(TransactActions.ParsedAction::tableName).toList();
-    WriteResult result = transactions.write(in.get(CLIENT_REQUEST_TOKEN), actions);
+    WriteResult result = transactions.write(in.get(CLIENT_REQUEST_TOKEN), actions, caller.budget());
     return switch (result) {
       case WriteResult.Committed(var effects) ->
           response(

@@ -37,13 +37,17 @@ public final class TransactionCapacity {
   /// @param items one per action; null for an item that does not exist
   public static SequencedMap<String, ConsumedCapacity> read(
       List<String> tables, List<@Nullable BinaryItem> items) {
+    return ofSizes(tables, items.stream().map(BinaryItem::sizeOf).toList());
+  }
+
+  private static SequencedMap<String, ConsumedCapacity> ofSizes(
+      List<String> tables, List<Integer> sizes) {
     SequencedMap<String, ConsumedCapacity> consumed = new LinkedHashMap<>();
-    for (int i = 0; i < items.size(); i++) {
-      BinaryItem item = items.get(i);
+    for (int i = 0; i < sizes.size(); i++) {
       consumed
           .computeIfAbsent(
               tables.get(i), name -> new ConsumedCapacity(name).of("ReadCapacityUnits"))
-          .table(Capacity.HALVES * Capacity.readHalves(BinaryItem.sizeOf(item), true));
+          .table(Capacity.HALVES * Capacity.readHalves(sizes.get(i), true));
     }
     return consumed;
   }
@@ -52,21 +56,19 @@ public final class TransactionCapacity {
   /// reading its items. Blocks.
   public static SequencedMap<String, ConsumedCapacity> repeated(
       List<String> tables, List<TransactionAction> actions, AdmittedRouter router) {
-    List<CompletableFuture<ReadOutcome>> reads = new ArrayList<>();
+    List<CompletableFuture<Integer>> reads = new ArrayList<>();
     for (TransactionAction action : actions) {
-      CompletableFuture<ReadOutcome> read = new CompletableFuture<>();
+      CompletableFuture<Integer> read = new CompletableFuture<>();
       router.read(
           action.write().table(),
           action.write().partition(),
           action.write().sort(),
           false,
-          read::complete);
+          outcome ->
+              read.complete(
+                  outcome instanceof ReadOutcome.Item(var item) ? BinaryItem.sizeOf(item) : 0));
       reads.add(read);
     }
-    List<@Nullable BinaryItem> items = new ArrayList<>();
-    for (CompletableFuture<ReadOutcome> read : reads) {
-      items.add(read.join() instanceof ReadOutcome.Item(var found) ? found : null);
-    }
-    return read(tables, items);
+    return ofSizes(tables, reads.stream().map(CompletableFuture::join).toList());
   }
 }

@@ -21,6 +21,7 @@ import dev.evenkeel.frontend.api.item.WriteResponse;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Members;
+import dev.evenkeel.frontend.api.wire.ResponseBudget;
 import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
 import dev.evenkeel.platform.environment.Tasks;
@@ -29,6 +30,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Runs up to 25 single-item PartiQL statements, either all reads or all writes. Each succeeds or
@@ -97,27 +100,22 @@ final class BatchExecuteStatement implements Operation {
     record Prepared(PreparedStatement statement, Members in) implements Resolved {}
   }
 
-  /// A statement that was either started or rejected.
-  private sealed interface Running {
-
-    record Writing(
-        PreparedStatement.Write write,
-        @Nullable String onFailure,
-        CompletableFuture<WriteOutcome> outcome)
-        implements Running {}
-
-    record Reading(
-        PreparedStatement.ItemRead read, boolean consistent, CompletableFuture<ReadOutcome> outcome)
-        implements Running {}
-  }
-
-  private record Rejected(ApiException problem) implements Entry, Resolved, Running {}
+  private record Rejected(ApiException problem) implements Entry, Resolved {}
 
   /// The result of one statement.
   ///
   /// @param tableName null if the statement was rejected before it started
   private record Result(
-      @Nullable String tableName, @Nullable BinaryItem item, @Nullable ApiException problem) {}
+      @Nullable String tableName,
+      @Nullable BinaryItem item,
+      @Nullable ApiException problem,
+      @Nullable ConsumedCapacity consumed) {
+    int itemBytes() {
+      return problem != null && problem.members().get("Item") instanceof BinaryItem old
+          ? old.weight()
+          : BinaryItem.weightOf(item);
+    }
+  }
 
   @Override
   public void run(Members in, Reply reply) {
@@ -135,14 +133,9 @@ final class BatchExecuteStatement implements Operation {
     }
     // No statement starts until all are resolved, because the whole request may be repeated.
     List<Resolved> resolved = entries.stream().map(entry -> resolve(entry, reply)).toList();
-    List<Running> running = new ArrayList<>();
-    AdmittedRouter router = service.router().forBatch();
-    ParallelReads reads = new ParallelReads(router, reply.budget(), Long.MAX_VALUE);
-    resolved.forEach(each -> running.add(start(each, router, reads)));
-    SequencedMap<String, ConsumedCapacity> consumed = new LinkedHashMap<>();
-    List<Result> results = new ArrayList<>();
-    running.forEach(each -> results.add(result(each, consumed)));
-    return response(results, consumed, in.get(RETURN_CONSUMED_CAPACITY));
+    Batch batch = new Batch(service.router().forBatch(), reply.budget());
+    List<Supplier<Result>> running = resolved.stream().map(batch::start).toList();
+    return response(running.stream().map(Supplier::get).toList(), in.get(RETURN_CONSUMED_CAPACITY));
   }
 
   private static Entry entry(Members in) {
@@ -195,70 +188,89 @@ final class BatchExecuteStatement implements Operation {
     return prepared;
   }
 
-  private static Running start(Resolved resolved, AdmittedRouter router, ParallelReads reads) {
-    return switch (resolved) {
-      case Rejected rejected -> rejected;
-      case Resolved.Prepared(PreparedStatement statement, Members in) ->
-          start(statement, in, router, reads);
-    };
-  }
+  /// Runs the statements of one request. A write's outcome has the old and the new item, so it is
+  /// reduced to its result as it arrives.
+  private static final class Batch {
+    private final AdmittedRouter router;
+    private final ResponseBudget budget;
+    private final ParallelReads reads;
+    private final AtomicLong returnedBytes = new AtomicLong();
 
-  private static Running start(
-      PreparedStatement prepared, Members in, AdmittedRouter router, ParallelReads reads) {
-    return switch (prepared) {
-      case PreparedStatement.Write write -> {
-        CompletableFuture<WriteOutcome> outcome = new CompletableFuture<>();
-        router.write(write.write(), outcome::complete);
-        yield new Running.Writing(write, in.get(RETURN_ON_FAILURE), outcome);
-      }
-      case PreparedStatement.ItemRead read -> {
-        boolean consistent = in.get(CONSISTENT_READ, false);
-        CompletableFuture<ReadOutcome> outcome = new CompletableFuture<>();
-        reads.read(read.table(), read.key(), consistent, outcome);
-        yield new Running.Reading(read, consistent, outcome);
-      }
-      case PreparedStatement.Search _ -> throw new IllegalStateException("a batch cannot search");
-    };
-  }
+    Batch(AdmittedRouter router, ResponseBudget budget) {
+      this.router = router;
+      this.budget = budget;
+      this.reads = new ParallelReads(router, budget, Long.MAX_VALUE);
+    }
 
-  private static Result result(Running running, SequencedMap<String, ConsumedCapacity> consumed) {
-    return switch (running) {
-      case Rejected(ApiException problem) -> new Result(null, null, problem);
-      case Running.Writing writing -> {
-        PreparedStatement.Write write = writing.write;
-        try {
-          WriteOutcome.Applied applied = write.applied(writing.outcome.join(), writing.onFailure);
-          consumed
-              .computeIfAbsent(write.tableName(), ConsumedCapacity::new)
-              .add(WriteResponse.consumed(write.tableName(), write.write().table(), applied));
-          yield new Result(write.tableName(), write.returned(applied), null);
-        } catch (ApiException problem) {
-          yield new Result(write.tableName(), null, problem);
+    /// Returns what waits for the statement's result.
+    Supplier<Result> start(Resolved resolved) {
+      return switch (resolved) {
+        case Rejected(var problem) -> () -> new Result(null, null, problem, null);
+        case Resolved.Prepared(PreparedStatement.Write write, Members in) -> {
+          CompletableFuture<WriteOutcome> outcome = new CompletableFuture<>();
+          router.write(write.write(), outcome::complete);
+          yield outcome.thenApply(each -> reserved(result(write, each, in.get(RETURN_ON_FAILURE))))
+              ::join;
         }
-      }
-      case Running.Reading reading -> {
-        PreparedStatement.ItemRead read = reading.read;
-        try {
-          @Nullable BinaryItem item = GetItem.item(reading.outcome.join());
-          consumed
-              .computeIfAbsent(read.tableName(), ConsumedCapacity::new)
-              .add(GetItem.consumed(read.tableName(), item, reading.consistent));
-          yield new Result(
-              read.tableName(), item == null ? null : read.columns().apply(item), null);
-        } catch (ApiException problem) {
-          yield new Result(read.tableName(), null, problem);
+        case Resolved.Prepared(PreparedStatement.ItemRead read, Members in) -> {
+          boolean consistent = in.get(CONSISTENT_READ, false);
+          CompletableFuture<ReadOutcome> outcome = new CompletableFuture<>();
+          reads.read(read.table(), read.key(), consistent, outcome);
+          yield () -> result(read, outcome.join(), consistent);
         }
-      }
-    };
+        case Resolved.Prepared _ -> throw new IllegalStateException("a batch cannot search");
+      };
+    }
+
+    private Result reserved(Result result) {
+      int bytes = result.itemBytes();
+      return bytes == 0 || budget.reserveItems(returnedBytes.addAndGet(bytes))
+          ? result
+          : new Result(
+              result.tableName,
+              null,
+              ApiException.internal(
+                  "The statement was executed, but there is not enough memory for its result"),
+              result.consumed);
+    }
   }
 
-  private static Response response(
-      List<Result> results,
-      SequencedMap<String, ConsumedCapacity> consumed,
-      @Nullable String capacity) {
+  private static Result result(
+      PreparedStatement.Write write, WriteOutcome outcome, @Nullable String onFailure) {
+    try {
+      WriteOutcome.Applied applied = write.applied(outcome, onFailure);
+      return new Result(
+          write.tableName(),
+          write.returned(applied),
+          null,
+          WriteResponse.consumed(write.tableName(), write.write().table(), applied));
+    } catch (ApiException problem) {
+      return new Result(write.tableName(), null, problem, null);
+    }
+  }
+
+  private static Result result(
+      PreparedStatement.ItemRead read, ReadOutcome outcome, boolean consistent) {
+    try {
+      @Nullable BinaryItem item = GetItem.item(outcome);
+      return new Result(
+          read.tableName(),
+          item == null ? null : read.columns().apply(item),
+          null,
+          GetItem.consumed(read.tableName(), item, consistent));
+    } catch (ApiException problem) {
+      return new Result(read.tableName(), null, problem, null);
+    }
+  }
+
+  private static Response response(List<Result> results, @Nullable String capacity) {
+    SequencedMap<String, ConsumedCapacity> consumed = new LinkedHashMap<>();
     JsonOut out = JsonOut.start();
     out.array("Responses");
     for (Result result : results) {
+      if (result.consumed != null) {
+        consumed.computeIfAbsent(result.tableName, ConsumedCapacity::new).add(result.consumed);
+      }
       out.object();
       if (result.problem != null) {
         error(result.problem, out);

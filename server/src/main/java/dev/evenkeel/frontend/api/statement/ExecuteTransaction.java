@@ -17,7 +17,6 @@ import dev.evenkeel.frontend.api.item.ConsumedCapacity;
 import dev.evenkeel.frontend.api.item.ItemKeys;
 import dev.evenkeel.frontend.api.item.ItemService;
 import dev.evenkeel.frontend.api.item.ItemShapes;
-import dev.evenkeel.frontend.api.item.TransactGetItems;
 import dev.evenkeel.frontend.api.item.TransactionCapacity;
 import dev.evenkeel.frontend.api.item.TransactionErrors;
 import dev.evenkeel.frontend.api.item.TransactionKeys;
@@ -112,7 +111,7 @@ public final class ExecuteTransaction implements Operation.WithCaller {
     }
     statements.forEach(statement -> preparation.count(caller, statement));
     requireTables(statements);
-    return reads > 0 ? read(in, statements, budget) : write(in, requests, statements);
+    return reads > 0 ? read(in, statements, budget) : write(in, requests, statements, budget);
   }
 
   private static BoundStatement bind(Members request) {
@@ -178,18 +177,19 @@ public final class ExecuteTransaction implements Operation.WithCaller {
       keys.add(new ItemKey(read.table(), read.key().partition(), read.key().sort()));
     }
     distinct.check();
-    List<@Nullable BinaryItem> items = transactions.read(keys);
+    List<@Nullable BinaryItem> items = transactions.read(keys, budget);
     List<@Nullable BinaryItem> shown = new ArrayList<>();
     for (int i = 0; i < items.size(); i++) {
       BinaryItem item = items.get(i);
       shown.add(item == null ? null : reads.get(i).columns().apply(item));
     }
     List<String> tables = reads.stream().map(PreparedStatement::tableName).toList();
-    TransactGetItems.checkSize(items, budget);
-    return response(in, shown, TransactionCapacity.read(tables, items));
+
+    return response(in, shown, budget, TransactionCapacity.read(tables, items));
   }
 
-  private Response write(Members in, List<Members> requests, List<BoundStatement> statements) {
+  private Response write(
+      Members in, List<Members> requests, List<BoundStatement> statements, ResponseBudget budget) {
     List<TransactionAction> actions = new ArrayList<>();
     TransactionKeys keys = new TransactionKeys();
     for (int i = 0; i < statements.size(); i++) {
@@ -201,12 +201,16 @@ public final class ExecuteTransaction implements Operation.WithCaller {
     }
     keys.check();
     List<String> tables = statements.stream().map(BoundStatement::table).toList();
-    WriteResult result = transactions.write(in.get(CLIENT_REQUEST_TOKEN), actions);
+    WriteResult result = transactions.write(in.get(CLIENT_REQUEST_TOKEN), actions, budget);
     return switch (result) {
       case WriteResult.Committed(var effects) ->
-          response(in, List.of(), TransactionCapacity.written(tables, actions, effects));
+          response(in, List.of(), budget, TransactionCapacity.written(tables, actions, effects));
       case WriteResult.Repeated _ ->
-          response(in, List.of(), TransactionCapacity.repeated(tables, actions, service.router()));
+          response(
+              in,
+              List.of(),
+              budget,
+              TransactionCapacity.repeated(tables, actions, service.router()));
       case WriteResult.Canceled(var reasons) -> throw canceled(statements, reasons);
       default -> throw TransactionErrors.of(result);
     };
@@ -239,8 +243,9 @@ public final class ExecuteTransaction implements Operation.WithCaller {
   private static Response response(
       Members in,
       List<@Nullable BinaryItem> items,
+      ResponseBudget budget,
       SequencedMap<String, ConsumedCapacity> consumed) {
-    JsonOut out = JsonOut.start();
+    JsonOut out = JsonOut.start(items.stream().mapToInt(BinaryItem::sizeOf).sum(), budget);
     out.array("Responses");
     for (BinaryItem item : items) {
       out.object();

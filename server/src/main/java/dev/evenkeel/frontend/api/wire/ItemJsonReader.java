@@ -5,6 +5,7 @@ import dev.evenkeel.data.expression.ExpressionScope;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.Numbers;
+import dev.evenkeel.platform.environment.MemoryPool.Reservation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -59,7 +60,12 @@ public final class ItemJsonReader {
       item.name(key);
       value(parser, item);
     }
-    return item.finish();
+    return reserveDecoded(item.finish(), parser);
+  }
+
+  private static BinaryItem reserveDecoded(BinaryItem item, JsonParser parser) {
+    ParserMemory.of(parser).add(item.decodedBytes());
+    return item;
   }
 
   /// Reads an ExclusiveStartKey.
@@ -102,7 +108,7 @@ public final class ItemJsonReader {
   private static AttributeValue single(JsonParser parser, ValidatingItemWriter item) {
     item.name(ONLY);
     value(parser, item);
-    AttributeValue value = item.finish().get(ONLY);
+    AttributeValue value = reserveDecoded(item.finish(), parser).get(ONLY);
     if (value == null) {
       throw new IllegalStateException("the value just written is missing");
     }
@@ -148,6 +154,8 @@ public final class ItemJsonReader {
         item.end();
       }
     }
+    // The item, and its copy in a message.
+    ParserMemory.of(parser).add(2L * item.takeGrowth());
   }
 
   /// Advances to the value of the object's next known type descriptor and returns the descriptor,
@@ -180,9 +188,13 @@ public final class ItemJsonReader {
   private static <T> List<T> elements(JsonParser parser, Function<JsonParser, T> element) {
     expectArray(parser);
     List<T> elements = new ArrayList<>();
+    Reservation memory = ParserMemory.of(parser);
     while (parser.nextToken() != JsonToken.END_ARRAY) {
+      memory.add(ParserMemory.ELEMENT_BYTES);
       elements.add(element.apply(parser));
     }
+    // The next set can reuse this memory.
+    memory.add((long) -ParserMemory.ELEMENT_BYTES * elements.size());
     return elements;
   }
 

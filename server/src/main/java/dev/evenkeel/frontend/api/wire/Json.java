@@ -42,10 +42,14 @@ public final class Json {
   ///
   /// @throws ApiException a SerializationException if the body is not valid UTF-8
   public static JsonParser parser(byte[] body) {
+    return parser(body, ObjectReadContext.empty());
+  }
+
+  static JsonParser parser(byte[] body, ObjectReadContext context) {
     if (looksLikeUtf16(body) || !UnicodeText.isWellFormed(body)) {
       throw malformed();
     }
-    return FACTORY.createParser(ObjectReadContext.empty(), body, 0, body.length);
+    return FACTORY.createParser(context, body, 0, body.length);
   }
 
   static JsonGenerator generator(OutputStream out) {

@@ -33,6 +33,7 @@ final class ListShape<E> extends Shape<List<E>> {
     for (JsonToken token = parser.nextToken();
         token != JsonToken.END_ARRAY;
         token = parser.nextToken()) {
+      ParserMemory.of(parser).add(ParserMemory.ELEMENT_BYTES / 2);
       elements.add(token == JsonToken.VALUE_NULL ? absent() : element.read(parser, true));
     }
     return Collections.unmodifiableList(elements);

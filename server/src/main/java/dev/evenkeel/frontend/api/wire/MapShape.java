@@ -39,6 +39,7 @@ final class MapShape<V> extends Shape<SequencedMap<String, V>> {
       if (entries.containsKey(name)) {
         throw Json.duplicate(name);
       }
+      ParserMemory.of(parser).add(2L * (ParserMemory.ELEMENT_BYTES + name.length()));
       boolean given = parser.nextToken() != JsonToken.VALUE_NULL;
       entries.put(name, given ? value.read(parser, true) : absent());
     }

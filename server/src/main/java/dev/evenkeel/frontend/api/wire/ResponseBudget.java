@@ -26,6 +26,13 @@ public interface ResponseBudget {
     return reserve(2 * bytes + bytes / 2);
   }
 
+  /// Like [#reserveItems], but throws like [#require].
+  default void requireItems(long bytes) {
+    if (!reserveItems(bytes)) {
+      throw busy();
+    }
+  }
+
   /// Reserves memory for a page of items, shrinking the page if memory is short.
   ///
   /// @param bytes the size of a full page
@@ -51,6 +58,6 @@ public interface ResponseBudget {
   static ApiException busy() {
     return ApiException.of(
         ApiException.Kind.SERVICE_UNAVAILABLE,
-        "Too many concurrent large responses. Try again later.");
+        "Not enough memory for this response. Try again later, request less data, or raise --memory.");
   }
 }

@@ -26,7 +26,9 @@ public final class StringShape extends Shape<String> {
 
   @Override
   String read(JsonParser parser, boolean element) {
-    return text(parser);
+    String text = text(parser);
+    ParserMemory.of(parser).add(2L * text.length());
+    return text;
   }
 
   @Override

@@ -1,6 +1,8 @@
 package dev.evenkeel.frontend.api.wire;
 
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.platform.environment.MemoryPool;
+import dev.evenkeel.platform.environment.MemoryPool.Reservation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -67,15 +69,25 @@ public final class Structure extends Shape<Members> {
   /// @throws ApiException a SerializationException or ValidationException, as described in the
   ///   package documentation
   public Members read(byte[] body) {
-    Members read = parse(body);
+    return read(body, MemoryPool.UNLIMITED.open());
+  }
+
+  /// Also reserves the memory of the members, and of the trees and messages that they will become.
+  ///
+  /// @throws MemoryShortage if that is not available
+  public Members read(byte[] body, Reservation memory) {
+    long scratch = ParserMemory.scratchBytes(body);
+    memory.add(scratch);
+    Members read = parse(body, memory);
+    memory.tryResize(memory.bytes() - scratch);
     Violations violations = new Violations(messages, body);
     check(read, violations);
     violations.throwAny();
     return read;
   }
 
-  private Members parse(byte[] body) {
-    try (JsonParser parser = Json.parser(body)) {
+  private Members parse(byte[] body, Reservation memory) {
+    try (JsonParser parser = Json.parser(body, new ParserMemory(memory))) {
       @Nullable JsonToken first = parser.nextToken();
       if (first == null) {
         throw Json.malformed();
@@ -158,7 +170,11 @@ public final class Structure extends Shape<Members> {
   }
 
   private static <T> Object value(Member<T> member, JsonParser parser) {
-    return member.shape().read(parser, false);
+    Object value = member.shape().read(parser, false);
+    if (value instanceof String text) {
+      ParserMemory.of(parser).add(ParserMemory.treeBytes(text));
+    }
+    return value;
   }
 
   private static <T> void check(Members values, Member<T> member, Violations violations) {

@@ -32,6 +32,8 @@ final class ValidatingItemWriter {
   private final Function<String, BigDecimal> numberParser;
   private @Nullable ApiException problem;
 
+  private int reportedBytes;
+
   /// Collects numbers as spelled in the request; null if not needed.
   private final @Nullable List<String> numbers;
 
@@ -101,6 +103,13 @@ final class ValidatingItemWriter {
         reject(error);
       }
     }
+  }
+
+  /// Returns how much the stored form has grown since the last call.
+  int takeGrowth() {
+    int growth = writer.length() - reportedBytes;
+    reportedBytes += growth;
+    return growth;
   }
 
   void string(String text) {

@@ -21,7 +21,12 @@ record PeerLimits(
 
   PeerLimits(SendContext context) {
     this(
-        new Semaphore(32 << 20, true),
+        new Semaphore(
+            Math.clamp(
+                context.environment().memory().indexes().capacity(),
+                2 * RecordReader.BYTES_MAX,
+                32 << 20),
+            true),
         new Semaphore(PAGES, true),
         new Semaphore(4, true),
         new Semaphore(1, true),

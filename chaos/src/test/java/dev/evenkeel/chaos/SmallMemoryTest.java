@@ -1,0 +1,247 @@
+package dev.evenkeel.chaos;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.evenkeel.chaos.LargeRequests.Kind;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+/// Sends each of the [LargeRequests] to three nodes with little memory: 64 at once, alone, and
+// mixed with the others. Each gets an answer or a refusal, no process exits, and another table is
+// still served.
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.regex.Pattern;
+import java.util.stream.Gatherers;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("chaos")
+@Tag("timed")
+class SmallMemoryTest {
+  private static final int CLIENTS = 64;
+  private static final int MIXED_ROUNDS = 6;
+  private static final Duration LIMIT = Duration.ofSeconds(60);
+
+  /// Errors that state a shortage, or a conflict between the clients. A timeout is neither.
+  private static final Pattern REFUSAL =
+      Pattern.compile("(?i)memory|too many|Throttling|TransactionConflict");
+
+  private final long seed = Seed.choose();
+  private final Random random = new Random(seed);
+  private final ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor();
+  private final List<String> unexpected = new ArrayList<>();
+  private HttpServer function;
+  private RegionProcesses region;
+
+  @BeforeEach
+  void start(@TempDir Path directory) throws Exception {
+    function = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    function.createContext(
+        "/",
+        call -> {
+          try (call) {
+            call.getRequestBody().transferTo(OutputStream.nullOutputStream());
+            call.sendResponseHeaders(204, -1);
+          }
+        });
+    function.start();
+    region =
+        new RegionProcesses(
+            directory,
+            RegionSetup.plain()
+                .withEach(
+                    List.of(
+                        "--memory=400MB",
+                        "--archive=file:" + directory.resolve("archive"),
+                        "--functions=audit=http://127.0.0.1:" + function.getAddress().getPort())));
+    region.installEverywhere(Executable.SHIPPED.with(List.of("-XX:TieredStopAtLevel=1")));
+    region.start();
+  }
+
+  @AfterEach
+  void stop() {
+    clients.shutdownNow();
+    function.stop(0);
+    region.close();
+  }
+
+  @Test
+  void everyRequestIsAnsweredOrRefused() throws Exception {
+    System.out.println("chaos: " + Seed.repeat(getClass(), seed));
+    List<Kind> kinds = load();
+    kinds.removeIf(each -> !each.name().matches(System.getProperty("chaos.only", ".*")));
+    Collections.shuffle(kinds, random);
+    for (Kind kind : kinds) {
+      sendAtOnce(kind.name(), Collections.nCopies(CLIENTS, kind));
+      // This also shows that the memory has been released.
+      await(kind.operation(), kind.body().apply(0), kind.alone());
+    }
+    for (int round = 0; round < MIXED_ROUNDS; round++) {
+      sendAtOnce("a mix", random.ints(CLIENTS, 0, kinds.size()).mapToObj(kinds::get).toList());
+    }
+    assertThat(unexpected).isEmpty();
+  }
+
+  private List<Kind> load() throws Exception {
+    try (Connection connection = region.connect(0)) {
+      Table.create(connection);
+    }
+    for (String table : LargeRequests.tables()) {
+      await("CreateTable", table, "");
+    }
+    LargeRequests requests = new LargeRequests(random);
+    for (List<String> items : requests.items().gather(Gatherers.windowFixed(4)).toList()) {
+      for (Future<Response> put :
+          items.stream().map(item -> clients.submit(() -> await("PutItem", item, ""))).toList()) {
+        put.get();
+      }
+    }
+    Executable.Result trigger =
+        Executable.CURRENT.run(
+            Map.of("EVENKEEL_ENDPOINT", "http://127.0.0.1:" + region.ports()[0]),
+            "trigger",
+            "add",
+            "streamed",
+            "audit",
+            "--parallel",
+            "10");
+    assertThat(trigger.status()).as(trigger.output()).isZero();
+    String stream =
+        "'StreamArn':'"
+            + Json.at(
+                await("DescribeTable", "{'TableName':'streamed'}", "").json(),
+                "Table",
+                "LatestStreamArn")
+            + "'";
+    List<String> iterators = new ArrayList<>();
+    for (Object shard :
+        (List<?>)
+            Objects.requireNonNull(
+                Json.at(
+                    await("DescribeStream", "{" + stream + "}", "").json(),
+                    "StreamDescription",
+                    "Shards"))) {
+      String request =
+          "{%s,'ShardId':'%s','ShardIteratorType':'TRIM_HORIZON'}"
+              .formatted(stream, Json.at(shard, "ShardId"));
+      iterators.add(
+          String.valueOf(await("GetShardIterator", request, "").json().get("ShardIterator")));
+    }
+    return requests.kinds(iterators);
+  }
+
+  private void sendAtOnce(String name, List<Kind> kinds) throws Exception {
+    Map<String, byte[]> bodies = new HashMap<>();
+    List<Callable<String>> calls = new ArrayList<>();
+    for (Kind kind : kinds) {
+      byte[] body =
+          bodies.computeIfAbsent(kind.body().apply(random.nextInt(CLIENTS)), SmallMemoryTest::json);
+      int node = random.nextInt(region.count());
+      calls.add(() -> verdict(kind, call(node, kind.operation(), body)));
+    }
+    long start = System.nanoTime();
+    List<Future<String>> responses = calls.stream().map(clients::submit).toList();
+    long slowest = 0;
+    while (!responses.stream().allMatch(Future::isDone)) {
+      slowest = Math.max(slowest, useOtherTable(name));
+      Thread.sleep(50);
+    }
+    Map<String, Integer> verdicts = new TreeMap<>();
+    for (Future<String> each : responses) {
+      verdicts.merge(each.get(), 1, Integer::sum);
+    }
+    System.out.printf(
+        "chaos: %s: %s in %d ms; the other table took up to %d ms%n",
+        name, verdicts, (System.nanoTime() - start) / 1_000_000, slowest / 1_000_000);
+    requireRunning();
+    verdicts.keySet().stream()
+        .filter(each -> !each.matches("answered|refused"))
+        .forEach(unexpected::add);
+  }
+
+  /// Returns the time of a small write, in nanoseconds.
+  private long useOtherTable(String during) throws Exception {
+    long start = System.nanoTime();
+    try (Connection connection = region.connect(Math.floorMod(start, region.count()))) {
+      Response response = Table.put(connection, "key" + start % 10, "small", "v");
+      if (!response.isSuccess()) {
+        unexpected.add("the other table, during " + during + ": " + response);
+      }
+    } catch (IOException e) {
+      requireRunning();
+      throw e;
+    }
+    return System.nanoTime() - start;
+  }
+
+  private static String verdict(Kind kind, Response response) {
+    if (response.isSuccess() || (!response.isServerError() && matches(response, kind.alone()))) {
+      return "answered";
+    }
+    return REFUSAL.matcher(response.body()).find()
+        ? "refused"
+        : "%s: %.300s".formatted(kind.name(), response.body());
+  }
+
+  private static boolean matches(Response response, String error) {
+    return error.isEmpty()
+        ? response.isSuccess()
+        : Pattern.compile(error).matcher(response.body()).find();
+  }
+
+  private Response await(String operation, String body, String error) throws Exception {
+    long deadline = System.nanoTime() + LIMIT.toNanos();
+    while (true) {
+      Response response = call(0, operation, json(body));
+      if (matches(response, error)) {
+        return response;
+      }
+      requireRunning();
+      assertThat(System.nanoTime() - deadline)
+          .as("%s %.100s keeps returning %.300s", operation, body, response.body())
+          .isNegative();
+      Thread.sleep(200);
+    }
+  }
+
+  private Response call(int node, String operation, byte[] body) {
+    try (Connection connection = region.connect(node)) {
+      connection.send(operation, body);
+      return connection.receive();
+    } catch (IOException e) {
+      return new Response(0, e.toString());
+    }
+  }
+
+  private void requireRunning() throws Exception {
+    for (int node = 0; node < region.count(); node++) {
+      if (region.node(node).exitsWithin(Duration.ZERO)) {
+        throw new AssertionError(
+            "node " + (node + 1) + " has exited: " + region.node(node).errors());
+      }
+    }
+  }
+
+  private static byte[] json(String body) {
+    return body.replace('\'', '"').getBytes(UTF_8);
+  }
+}

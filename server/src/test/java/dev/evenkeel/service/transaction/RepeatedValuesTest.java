@@ -1,0 +1,66 @@
+package dev.evenkeel.service.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.cluster.message.ItemWrite;
+import dev.evenkeel.cluster.message.Request;
+import dev.evenkeel.cluster.message.RequestCodec;
+import dev.evenkeel.cluster.message.TransactionAction;
+import dev.evenkeel.data.expression.Condition;
+import dev.evenkeel.data.expression.Operand;
+import dev.evenkeel.data.expression.Path;
+import dev.evenkeel.data.model.AttributeValue;
+import java.io.IOException;
+import java.util.List;
+/// A value that a condition uses many times is sent once, and does not change the meaning of a
+// token.
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+class RepeatedValuesTest {
+  private static final String TEXT = "x".repeat(400_000);
+  private static final AttributeValue SHARED = new AttributeValue.S(TEXT);
+
+  @RegisterExtension final TransactionFixture groups = new TransactionFixture();
+
+  @Test
+  void aRequestStaysSmall() throws IOException {
+    Request request =
+        new Request.Transact(TransactionFixture.A.id(), null, check(100, () -> SHARED));
+    byte[] encoded = RequestCodec.encode(request);
+
+    assertThat((long) encoded.length)
+        .isLessThan(RequestCodec.REPEATED_BYTES_MAX + 2L * TEXT.length());
+    assertThat(RequestCodec.decode(encoded).equals(request)).isTrue();
+  }
+
+  /// Separate copies of a value are encoded as release 0.4.0 encoded a shared one.
+  @Test
+  void aTokenOfAnEarlierReleaseStillMatches() {
+    assertThat(groups.coordinator.write("t", check(10, () -> new AttributeValue.S(TEXT))))
+        .isInstanceOf(WriteResult.Committed.class);
+    assertThat(groups.coordinator.write("t", check(10, () -> SHARED)))
+        .isInstanceOf(WriteResult.Repeated.class);
+    assertThat(groups.coordinator.write("t", check(11, () -> SHARED)))
+        .isInstanceOf(WriteResult.Mismatch.class);
+  }
+
+  private static List<TransactionAction> check(int uses, Supplier<AttributeValue> value) {
+    Condition condition =
+        new Condition.Not(
+            new Condition.In(
+                Path.of("a"),
+                Stream.generate(value).limit(uses).<Operand>map(Operand.Literal::new).toList()));
+    return List.of(
+        new TransactionAction(
+            new ItemWrite(
+                TransactionFixture.A,
+                new AttributeValue.S("a"),
+                null,
+                condition,
+                ItemWrite.Change.Check.INSTANCE),
+            false));
+  }
+}
