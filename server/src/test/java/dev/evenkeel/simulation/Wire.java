@@ -11,7 +11,7 @@ public final class Wire {
   private static final long HICCUP_NANOS_MAX = 20_000_000;
   private static final long REORDER_NANOS_MAX = 5_000_000;
   private static final long RETRANSMIT_NANOS = 200_000_000;
-  private static final int PACKET_BYTES = 1_500;
+  private static final int SMALL_FRAME_BYTES = 32 << 10;
   private static final long NANOS_PER_SECOND = 1_000_000_000;
 
   private final Simulator simulator;
@@ -57,7 +57,8 @@ public final class Wire {
     isFair = false;
   }
 
-  /// Limits the link, but lets a frame of one packet pass the frames of other connections.
+  /// Limits the bandwidth, which connections share as they do with TCP: a small frame gets half of
+  /// it, and does not wait for the large frames of other connections.
   public void fairBandwidth(long newBytesPerSecond) {
     bytesPerSecond = newBytesPerSecond;
     isFair = true;
@@ -133,7 +134,10 @@ public final class Wire {
     if (bytesPerSecond != Long.MAX_VALUE) {
       long now = simulator.nowNanos();
       freeAtNanos = Math.max(freeAtNanos, now) + bytes * NANOS_PER_SECOND / bytesPerSecond;
-      delay += isFair && bytes <= PACKET_BYTES ? 0 : freeAtNanos - now;
+      delay +=
+          isFair && bytes <= SMALL_FRAME_BYTES
+              ? Math.min(freeAtNanos - now, 2 * bytes * NANOS_PER_SECOND / bytesPerSecond)
+              : freeAtNanos - now;
     }
     return delay;
   }
