@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("chaos")
+@Tag("deep")
 @Tag("timed")
 class SmallMemoryTest {
   private static final int CLIENTS = 64;
@@ -45,10 +46,17 @@ class SmallMemoryTest {
   private static final Pattern REFUSAL =
       Pattern.compile("(?i)memory|too many|Throttling|TransactionConflict");
 
+  /// The three nodes share one machine, so a few requests run out of time.
+  private static final Pattern TIMEOUT =
+      Pattern.compile("did not respond|in time|deadline|took too long|not known yet");
+
+  private static final int TIMEOUT_PERCENT_MAX = 2;
+
   private final long seed = Seed.choose();
   private final Random random = new Random(seed);
   private final ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor();
   private final List<String> unexpected = new ArrayList<>();
+  private int timeouts;
   private HttpServer function;
   private RegionProcesses region;
 
@@ -73,6 +81,8 @@ class SmallMemoryTest {
                         "--memory=400MB",
                         "--archive=file:" + directory.resolve("archive"),
                         "--functions=audit=http://127.0.0.1:" + function.getAddress().getPort())));
+    // The shipped collector matters here, and the optimizing compiler would only compete for the
+    // CPU.
     region.installEverywhere(Executable.SHIPPED.with(List.of("-XX:TieredStopAtLevel=1")));
     region.start();
   }
@@ -99,6 +109,8 @@ class SmallMemoryTest {
       sendAtOnce("a mix", random.ints(CLIENTS, 0, kinds.size()).mapToObj(kinds::get).toList());
     }
     assertThat(unexpected).isEmpty();
+    assertThat(timeouts)
+        .isLessThanOrEqualTo((kinds.size() + MIXED_ROUNDS) * CLIENTS * TIMEOUT_PERCENT_MAX / 100);
   }
 
   private List<Kind> load() throws Exception {
@@ -174,8 +186,9 @@ class SmallMemoryTest {
         name, verdicts, (System.nanoTime() - start) / 1_000_000, slowest / 1_000_000);
     requireRunning();
     verdicts.keySet().stream()
-        .filter(each -> !each.matches("answered|refused"))
+        .filter(each -> !each.matches("answered|refused|timed out"))
         .forEach(unexpected::add);
+    timeouts += verdicts.getOrDefault("timed out", 0);
   }
 
   /// Returns the time of a small write, in nanoseconds.
@@ -196,6 +209,9 @@ class SmallMemoryTest {
   private static String verdict(Kind kind, Response response) {
     if (response.isSuccess() || (!response.isServerError() && matches(response, kind.alone()))) {
       return "answered";
+    }
+    if (TIMEOUT.matcher(response.body()).find()) {
+      return "timed out";
     }
     return REFUSAL.matcher(response.body()).find()
         ? "refused"

@@ -43,11 +43,13 @@ import dev.evenkeel.replication.partition.SplitKeyFinder;
 import dev.evenkeel.replication.partition.StreamBounds;
 import dev.evenkeel.replication.vector.SearchRun;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -56,6 +58,13 @@ import org.jspecify.annotations.Nullable;
 /// Serves reads from a replica's applied state. A consistent read checks the lease both before and
 /// after reading, because the process may be paused in between. Thread-safe.
 final class Reads {
+  /// Searches share the threads slice by slice, so too many would all miss their deadline. All but
+  /// a few are refused when they have only this much time left.
+  private static final Duration SEARCH_TIME_LEFT_MIN = Duration.ofSeconds(3);
+
+  private static final int LATE_SEARCHES_MAX = 2;
+
+  private final AtomicInteger searches = new AtomicInteger();
   private final StorageReplica replica;
   private final ItemStore store;
   private final ReplicaContext node;
@@ -289,6 +298,7 @@ final class Reads {
       recordUsage(0, false);
       SearchRun run = node.vectors().search(replica.group(), request.search(), request.mayScan());
       run.reserveFrom(memory(), node.host().allows(Feature.DEFERRED_MATCHES));
+      searches.incrementAndGet();
       submit(run, deadline, timer, done);
     } else {
       done.accept(new ReadRejected(ApiException.busyPartition()));
@@ -305,8 +315,14 @@ final class Reads {
       SearchRun run, long deadline, CallTimer timer, Consumer<SearchOutcome> done) {
     @Nullable SearchOutcome outcome;
     try {
-      boolean isLate = node.environment().clock().monotonicNanos() - deadline >= 0;
-      outcome = isLate ? new ReadFailed("the search did not finish in time") : run.runSlice();
+      long nanosLeft = deadline - node.environment().clock().monotonicNanos();
+      if (nanosLeft < SEARCH_TIME_LEFT_MIN.toNanos() && searches.get() > LATE_SEARCHES_MAX) {
+        throw ApiException.of(
+            ApiException.Kind.SERVICE_UNAVAILABLE,
+            "Too many slow searches at once. Try again later.");
+      }
+      outcome =
+          nanosLeft <= 0 ? new ReadFailed("the search did not finish in time") : run.runSlice();
     } catch (IOException e) {
       outcome = redirects(e) ? notLeader() : new ReadFailed(String.valueOf(e.getMessage()));
     } catch (ApiException e) {
@@ -320,6 +336,7 @@ final class Reads {
       return;
     }
     run.close();
+    searches.decrementAndGet();
     // The slices read the store at different times, so its entries must have stayed in place.
     done.accept(replica.state().hasItems() && !replica.hasFailed() ? outcome : notLeader());
   }
