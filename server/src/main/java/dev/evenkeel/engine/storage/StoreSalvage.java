@@ -129,7 +129,8 @@ public final class StoreSalvage {
               new RocksCursor.RocksStoreHandle(original, failure, () -> {}),
               new ReadOptions().setFillCache(false),
               new RocksCursor.ScanRange(range.from(), range.to(), false),
-              null)) {
+              null,
+              false)) {
         long bytes = 0;
         while (hasNext(cursor, new KeyRange(next, range.to()))) {
           byte[] key = cursor.key();

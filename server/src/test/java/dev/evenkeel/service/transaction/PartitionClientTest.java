@@ -111,7 +111,7 @@ class PartitionClientTest {
   @Test
   void emptyInputSendsNothing() {
     assertThat(partitions.changes(List.of(), PartitionClientTest::checkOrPut)).isEmpty();
-    assertThat(partitions.readAll(List.of())).isEmpty();
+    assertThat(partitions.readAll(List.of(), new ReturnedItems(_ -> {}))).isEmpty();
     assertThat(groups.requests()).isEmpty();
   }
 
@@ -120,7 +120,9 @@ class PartitionClientTest {
     partitions.change(put(A, "a", "1"));
     partitions.change(put(B, "b", "2"));
     reverseResponses();
-    assertThat(partitions.readAll(List.of(readRequest(A, "a"), readRequest(B, "b"))))
+    assertThat(
+            partitions.readAll(
+                List.of(readRequest(A, "a"), readRequest(B, "b")), new ReturnedItems(_ -> {})))
         .extracting(PartitionClientTest::value)
         .containsExactly("1", "2");
   }
@@ -131,7 +133,8 @@ class PartitionClientTest {
     Transaction other = groups.transaction("other");
     groups.prepare(other, TransactionFixture.put(TransactionFixture.A, "a", "other"));
     List<MultiReadOutcome> outcomes =
-        partitions.readAll(List.of(readRequest(A, "a"), readRequest(B, "b")));
+        partitions.readAll(
+            List.of(readRequest(A, "a"), readRequest(B, "b")), new ReturnedItems(_ -> {}));
     assertThat(outcomes.getFirst()).isEqualTo(new MultiReadOutcome.Conflict(0));
     assertThat(value(outcomes.getLast())).isEqualTo("2");
   }
@@ -198,7 +201,9 @@ class PartitionClientTest {
     stop();
     assertThat(partitions.read(TransactionFixture.A, new AttributeValue.S("a")))
         .isEqualTo(new ReadFailed(SHUTTING_DOWN));
-    assertThat(partitions.readAll(List.of(readRequest(A, "a"), readRequest(B, "b"))))
+    assertThat(
+            partitions.readAll(
+                List.of(readRequest(A, "a"), readRequest(B, "b")), new ReturnedItems(_ -> {})))
         .containsExactly(new ReadFailed(SHUTTING_DOWN), new ReadFailed(SHUTTING_DOWN));
     assertInterrupted();
   }
