@@ -5,6 +5,7 @@ import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.model.Trigger;
 import dev.evenkeel.data.stream.Position;
 import dev.evenkeel.data.stream.ShardReader;
+import dev.evenkeel.platform.environment.MemoryPool;
 import dev.evenkeel.platform.environment.MemoryPool.Reservation;
 import dev.evenkeel.platform.environment.MemoryShortage;
 import dev.evenkeel.platform.environment.Tasks;
@@ -269,10 +270,7 @@ final class ShardWorker implements Runnable {
   private void gather(ShardReader<LocalStream.Change> reader)
       throws IOException, InterruptedException {
     int countMax = options.batchSize() * options.parallelization();
-    long bytesMax =
-        Math.min(
-            (long) Invoker.BATCH_BYTES_MAX * options.parallelization(),
-            context.environment().memory().triggers().capacity() / ROUND_COPIES);
+    long bytesMax = (long) Invoker.BATCH_BYTES_MAX * options.parallelization();
     long deadline = Long.MAX_VALUE;
     while (!isStopped() && round.count() < countMax && round.bytes() < bytesMax && reserve()) {
       boolean hasMore = readPage(reader, countMax - round.count());
@@ -294,6 +292,12 @@ final class ShardWorker implements Runnable {
 
   /// Reserves memory for a page. Only an empty round waits for it; any other is sent as it is.
   private boolean reserve() throws InterruptedException {
+    MemoryPool pool = context.environment().memory().triggers();
+    if (round.count() > 0 && pool.reservedBytes() > pool.capacity() / 2) {
+      // A failing function holds its rounds for long. Leave room for the first pages of other
+      // triggers.
+      return false;
+    }
     boolean isReserved = runner.reserveMemory(LocalStream.PAGE_BYTES_MAX, round.count() == 0);
     reservedBytes += isReserved ? LocalStream.PAGE_BYTES_MAX : 0;
     return isReserved;

@@ -543,11 +543,13 @@ final class Leader implements Role {
     return node == participant.self ? participant.stored() : progress == null ? 0 : progress.stored;
   }
 
-  /// Returns the slot up to which every member that has responded in this ballot has all entries.
+  /// Returns the slot up to which every member that keeps up has all entries. Keeping entries for a
+  /// stuck member would take memory in every group that it shares with this node.
   long matchedByAll() {
     long min = participant.log.last();
     for (Progress progress : others.values()) {
-      if (progress.responded) {
+      if (progress.responded
+          && stalledSince - progress.owingSince < participant.options.retransmit().toNanos()) {
         min = Math.min(min, progress.match);
       }
     }

@@ -36,6 +36,9 @@ final class Progress {
   /// out.
   long progressedAt;
 
+  /// Since when the member has owed an acknowledgement. Resending does not change it.
+  long owingSince;
+
   /// When a response was last requested from the member.
   long requestedAt;
 
@@ -53,6 +56,7 @@ final class Progress {
     this.next = next;
     this.progressedAt = now;
     this.requestedAt = now;
+    this.owingSince = now;
   }
 
   boolean canSend() {
@@ -76,6 +80,7 @@ final class Progress {
   void sent(long last, long now) {
     if (inWindow == 0) {
       progressedAt = now;
+      owingSince = resumedFrom == 0 ? now : owingSince;
     }
     window[inWindow++] = last;
     next = last + 1;
@@ -84,6 +89,7 @@ final class Progress {
   void accepted(long upTo, long now) {
     if (upTo > match) {
       match = upTo;
+      owingSince = now;
       progressedAt = now;
       next = Math.max(next, match + 1);
     }

@@ -86,7 +86,7 @@ public final class Attempt {
           OBJECT_NOT_FOUND,
           SCALED_NOT_FOUND ->
           true;
-      default -> hasLookedUp && !hasSent;
+      default -> hasLookedUp && !hasSent && error.kind().status() < 500;
     };
   }
 }
