@@ -8,10 +8,10 @@ import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-/// Valid requests of every data operation that are at the API's limits, or that become large in the
-// server. Bodies use `'` in place of `"`.
 import java.util.stream.Stream;
 
+/// Valid requests of every data operation that are at the API's limits, or that become large in the
+/// server. Bodies use `'` in place of `"`.
 final class LargeRequests {
   private static final int ITEMS = 100;
   private static final int DOCUMENTS = 400;

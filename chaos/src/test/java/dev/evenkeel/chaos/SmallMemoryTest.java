@@ -20,9 +20,6 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
-/// Sends each of the [LargeRequests] to three nodes with little memory: 64 at once, alone, and
-// mixed with the others. Each gets an answer or a refusal, no process exits, and another table is
-// still served.
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -34,6 +31,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/// Sends each of the [LargeRequests] to three nodes with little memory: 64 at once, alone, and
+/// mixed with the others. Each gets an answer or a refusal, no process exits, and another table is
+/// still served.
 @Tag("chaos")
 @Tag("deep")
 @Tag("timed")

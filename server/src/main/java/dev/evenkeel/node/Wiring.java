@@ -68,6 +68,7 @@ import dev.evenkeel.platform.environment.Bucket;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.Tasks;
+import dev.evenkeel.platform.memory.MemoryPool;
 import dev.evenkeel.platform.task.BackgroundScheduler;
 import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.platform.task.TaskRunner;
@@ -486,13 +487,9 @@ final class Wiring {
             catalogue,
             nodes,
             items.indexWait());
+    MemoryPool memory = environment.memory().requests();
     return new MeteredDispatcher(
-        new Operations(
-            served,
-            iam.authorizer(),
-            ErrorMembers::write,
-            Wiring::unexpected,
-            environment.memory().requests()),
+        new Operations(served, iam.authorizer(), ErrorMembers::write, Wiring::unexpected, memory),
         admission.meters(),
         monitoring.requests()::start);
   }

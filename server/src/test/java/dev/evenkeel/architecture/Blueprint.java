@@ -34,19 +34,25 @@ final class Blueprint {
           "platform.pem");
 
   private static final Set<String> COMMON =
-      Set.of("data.model", "platform.environment", "platform.telemetry", "platform.task");
+      Set.of(
+          "data.model",
+          "platform.environment",
+          "platform.telemetry",
+          "platform.task",
+          "platform.memory");
 
   static {
-    allowOnly("platform.environment");
+    allowOnly("platform.memory");
+    allowOnly("platform.environment", "platform.memory");
     allowOnly("platform.telemetry");
     allowOnly("platform.text");
     allowOnly("platform.task", "platform.environment", "platform.telemetry");
     allowOnly("platform.pem", "platform.text");
-    allowOnly("platform.runtime", "platform.environment", "platform.pem");
+    allowOnly("platform.runtime", "platform.memory", "platform.environment", "platform.pem");
 
     // ApiException is an ExpectedException.
-    allowOnly("data.model", "platform.telemetry");
-    allowOnly("data.codec", "data.model");
+    allowOnly("data.model", "platform.telemetry", "platform.memory");
+    allowOnly("data.codec", "platform.memory", "data.model");
     allowOnly("data.text", "data.model");
     allowOnly("data.stream", "data.model");
     allowOnly("data.expression", "data.codec", "data.model");
@@ -71,6 +77,7 @@ final class Blueprint {
     // The state machine knows no clock, log, lease or network.
     allowOnly(
         "replication.partition",
+        "platform.memory",
         "cluster.message",
         "engine.storage",
         "data.expression",

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-/// The records of a table's stream, in order for each item.
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
+/// The records of a table's stream, in order for each item.
 public record ChangeLog(ReplicaView table, List<Change> records) {
   /// Checks that the stream has each put that was acknowledged in its region in the period, once
   /// and in order. Each old image must be the previous new image, which also exposes a missing

@@ -2,11 +2,11 @@ package dev.evenkeel.guarantees;
 
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-/// The changes that one trigger's function has accepted.
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
+/// The changes that one trigger's function has accepted.
 public final class Deliveries {
   /// The position of each change in the order of first acceptance.
   private final Map<Change, Integer> positions = new LinkedHashMap<>();

@@ -2,11 +2,11 @@ package dev.evenkeel.guarantees;
 
 import java.util.ArrayList;
 import java.util.Collections;
-/// One query or scan, from its first page to its last.
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiPredicate;
 
+/// One query or scan, from its first page to its last.
 public final class PagedRead {
   private final ReplicaView table;
   private final boolean isConsistent;

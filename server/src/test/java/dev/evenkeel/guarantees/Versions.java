@@ -3,9 +3,9 @@ package dev.evenkeel.guarantees;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
-/// The attributes of every item version that a client has sent, by the version's unique value.
 import java.util.function.Predicate;
 
+/// The attributes of every item version that a client has sent, by the version's unique value.
 public final class Versions {
   private final Map<String, Map<String, ?>> items = new HashMap<>();
 

@@ -4,9 +4,9 @@ import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Disk;
 import dev.evenkeel.platform.environment.Entropy;
 import dev.evenkeel.platform.environment.Environment;
-import dev.evenkeel.platform.environment.Memory;
 import dev.evenkeel.platform.environment.Network;
 import dev.evenkeel.platform.environment.Tasks;
+import dev.evenkeel.platform.memory.Memory;
 import java.util.function.LongSupplier;
 
 /// The environment of one incarnation of a simulated node.

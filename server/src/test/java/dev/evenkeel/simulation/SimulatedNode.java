@@ -2,7 +2,7 @@ package dev.evenkeel.simulation;
 
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.platform.environment.Environment;
-import dev.evenkeel.platform.environment.Memory;
+import dev.evenkeel.platform.memory.Memory;
 import dev.evenkeel.tools.gameday.disk.CrashLoss;
 import java.io.IOException;
 import java.util.OptionalLong;
@@ -136,6 +136,10 @@ public final class SimulatedNode<S> {
   public void pause(long nanos) {
     current().pause(nanos);
     simulator.trace(name, "pauses", nanos);
+  }
+
+  public boolean isPaused() {
+    return isUp() && current().pausedUntilNanos() > simulator.nowNanos();
   }
 
   /// Delays each task of the read pool by up to this much more, until the process ends.

@@ -136,7 +136,7 @@ public final class Wire {
       freeAtNanos = Math.max(freeAtNanos, now) + bytes * NANOS_PER_SECOND / bytesPerSecond;
       delay +=
           isFair && bytes <= SMALL_FRAME_BYTES
-              ? Math.min(freeAtNanos - now, 2 * bytes * NANOS_PER_SECOND / bytesPerSecond)
+              ? Math.min(freeAtNanos - now, 2L * bytes * NANOS_PER_SECOND / bytesPerSecond)
               : freeAtNanos - now;
     }
     return delay;

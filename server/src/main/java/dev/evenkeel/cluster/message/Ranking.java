@@ -4,12 +4,12 @@ import dev.evenkeel.cluster.message.SearchOutcome.Deferred;
 import dev.evenkeel.cluster.message.SearchOutcome.Match;
 import java.util.Comparator;
 import java.util.List;
-/// The nearest matches of a search so far, with or without their entries. Not thread-safe.
 import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
+/// The nearest matches of a search so far, with or without their entries. Not thread-safe.
 public final class Ranking {
   private final int count;
 

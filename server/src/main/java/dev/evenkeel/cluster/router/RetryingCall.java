@@ -203,7 +203,7 @@ final class RetryingCall<O extends Outcome> {
     if (overloads <= OVERLOADS_MAX && !isPastDeadline(backoff)) {
       environment.tasks().after(backoff, () -> send(request.consistent() ? lastNode : 0));
     } else {
-      fail(false, "the partition's node has too many requests; try again later");
+      fail(false, "the partition's node has too many requests; retry later");
     }
   }
 

@@ -11,8 +11,6 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue.Bytes;
 import java.util.ArrayList;
 import java.util.List;
-/// Merges the results of a search's partitions as they arrive, so that only the nearest stay in
-// memory. Thread-safe.
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.ReentrantLock;
@@ -20,6 +18,8 @@ import java.util.function.Function;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
+/// Merges the results of a search's partitions as they arrive, so that only the nearest stay in
+/// memory. Thread-safe.
 final class SearchMerge {
   private static final int PARALLEL_READS = 8;
 

@@ -3,7 +3,7 @@ package dev.evenkeel.data.codec;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.data.model.AttributeValue;
-import dev.evenkeel.platform.environment.MemoryPool.Reservation;
+import dev.evenkeel.platform.memory.MemoryPool.Reservation;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,6 +1,6 @@
 package dev.evenkeel.data.model;
 
-import dev.evenkeel.platform.environment.MemoryShortage;
+import dev.evenkeel.platform.memory.MemoryShortage;
 import dev.evenkeel.platform.telemetry.ExpectedException;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package dev.evenkeel.frontend.api;
 
 import dev.evenkeel.data.model.ApiException;
-/// One run of a request on a view of the catalogue that may be stale. It tracks how far the request
-// has got, which decides whether that view can explain a rejection.
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
+/// One run of a request on a view of the catalogue that may be stale. It tracks how far the request
+/// has got, which decides whether that view can explain a rejection.
 public final class Attempt {
   private static final ThreadLocal<@Nullable Attempt> CURRENT = new ThreadLocal<>();
 
@@ -39,7 +39,7 @@ public final class Attempt {
     }
   }
 
-  /// Notes that the current request is valid, and goes on to admission and its partitions.
+  /// Notes that the current request is valid, and continues to admission and its partitions.
   public static void onSend() {
     @Nullable Attempt current = CURRENT.get();
     if (current != null) {

@@ -2,9 +2,9 @@ package dev.evenkeel.frontend.api;
 
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.frontend.api.wire.Members;
-import dev.evenkeel.platform.environment.MemoryPool;
-import dev.evenkeel.platform.environment.MemoryPool.Reservation;
-import dev.evenkeel.platform.environment.MemoryShortage;
+import dev.evenkeel.platform.memory.MemoryPool;
+import dev.evenkeel.platform.memory.MemoryPool.Reservation;
+import dev.evenkeel.platform.memory.MemoryShortage;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;

@@ -2,7 +2,7 @@ package dev.evenkeel.frontend.http;
 
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.text.GzipMembers;
-import dev.evenkeel.platform.environment.MemoryShortage;
+import dev.evenkeel.platform.memory.MemoryShortage;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

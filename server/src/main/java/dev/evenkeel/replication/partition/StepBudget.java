@@ -4,8 +4,8 @@ import dev.evenkeel.cluster.message.ItemWrite;
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.model.PartitionSchema;
 import dev.evenkeel.platform.environment.LongStep;
-import dev.evenkeel.platform.environment.MemoryPool;
-import dev.evenkeel.platform.environment.MemoryPool.Reservation;
+import dev.evenkeel.platform.memory.MemoryPool;
+import dev.evenkeel.platform.memory.MemoryPool.Reservation;
 
 /// Estimates the time of one evaluation from the work that it is about to do, and reserves the
 /// memory of its items. Not thread-safe.

@@ -17,7 +17,7 @@ import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.PartitionSchema;
 import dev.evenkeel.data.model.Replication;
 import dev.evenkeel.engine.storage.ItemStore;
-import dev.evenkeel.platform.environment.MemoryPool.Reservation;
+import dev.evenkeel.platform.memory.MemoryPool.Reservation;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package dev.evenkeel.replication.replica;
 import dev.evenkeel.engine.paxos.Message;
 import dev.evenkeel.engine.storage.StalledStoreException;
 import dev.evenkeel.platform.environment.LongStep;
-import dev.evenkeel.platform.environment.MemoryPool.Reservation;
+import dev.evenkeel.platform.memory.MemoryPool.Reservation;
 import dev.evenkeel.platform.task.Backoff;
 import java.io.IOException;
 import java.time.Duration;

@@ -13,7 +13,7 @@ import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.GlobalIndex;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.platform.environment.Environment;
-import dev.evenkeel.platform.environment.MemoryPool.Reservation;
+import dev.evenkeel.platform.memory.MemoryPool.Reservation;
 import dev.evenkeel.platform.task.Pace;
 import dev.evenkeel.replication.partition.ChangeRecords;
 import dev.evenkeel.replication.partition.ParentRecord;

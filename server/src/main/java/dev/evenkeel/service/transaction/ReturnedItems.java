@@ -8,10 +8,10 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Limits;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
-/// Bounds the items that the partitions of one transaction return, as they arrive. Each partition
-// checks only its own part against the size limit. Thread-safe.
 import org.jspecify.annotations.Nullable;
 
+/// Bounds the items that the partitions of one transaction return, as they arrive. Each partition
+/// checks only its own part against the size limit. Thread-safe.
 final class ReturnedItems {
   private final AtomicLong bytes = new AtomicLong();
   private final LongConsumer reserve;

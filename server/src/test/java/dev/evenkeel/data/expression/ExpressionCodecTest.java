@@ -146,10 +146,11 @@ class ExpressionCodecTest {
         Arguments.of("01" + "07" + "05" + path, "not a predicate: SIZE"),
         Arguments.of("01" + "0400" + "0300" + path + path, "not a valid operand: ATTRIBUTE_EXISTS"),
         Arguments.of("01" + "0400" + "0308" + path + path, "not a valid operand: PLUS"),
-        Arguments.of("01" + "0400" + "04", "unknown operand 4"),
+        Arguments.of("01" + "0400" + "05", "unknown operand 5"),
+        Arguments.of("01" + "0400" + "0400", "unknown reference 0"),
         Arguments.of("01" + "0700" + "0100", "a path that does not begin with a name"),
         Arguments.of("01" + "0700" + "0101" + "0200", "a path that does not begin with a name"),
-        Arguments.of("01" + "0700" + "0101" + "030161", "unknown path element 3"),
+        Arguments.of("01" + "0700" + "0101" + "040161", "unknown path element 4"),
         Arguments.of(
             "01" + "0700" + "0121" + "010161".repeat(33), "count 33 exceeds the maximum of 32"),
         Arguments.of("01" + "01ffffffff07", "unexpected end of input"),

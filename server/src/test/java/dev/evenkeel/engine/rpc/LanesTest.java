@@ -144,7 +144,7 @@ class LanesTest {
     }
     one.send(three, 7);
     world.advance(SECOND);
-    assertThat(three.numbers()).hasSizeBetween(16, 19).contains(7L);
+    assertThat(three.numbers()).hasSizeBetween(14, 17).contains(7L);
   }
 
   @Test

@@ -155,8 +155,8 @@ class NetworkMessengerTest {
     for (int i = 0; i < 40; i++) {
       one.messenger.send(TWO, new Note(i, 1 << 20));
     }
-    assertThat(one.call(two, Note.of(50)).await()).isEqualTo(failed(Reason.OVERLOADED));
-    world.await(() -> two.received.size() >= 16);
+    assertThat(one.call(two, new Note(50, 1 << 20)).await()).isEqualTo(failed(Reason.OVERLOADED));
+    world.await(() -> two.received.size() >= 14);
     world.advance(SECOND);
     assertThat(one.call(two, Note.of(51)).await()).isEqualTo(new Responded<>(Note.of(52)));
     assertThat(two.received.size()).isLessThan(20);

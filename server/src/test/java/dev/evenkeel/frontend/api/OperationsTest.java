@@ -6,7 +6,7 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Structure;
-import dev.evenkeel.platform.environment.MemoryPool;
+import dev.evenkeel.platform.memory.MemoryPool;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,7 +6,7 @@ import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.CatalogueRefresher;
 import dev.evenkeel.cluster.router.Tables;
 import dev.evenkeel.data.model.Table;
-import dev.evenkeel.platform.environment.MemoryPool;
+import dev.evenkeel.platform.memory.MemoryPool;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -18,7 +18,7 @@ import dev.evenkeel.frontend.api.table.TableOperations;
 import dev.evenkeel.frontend.api.table.TableResolver;
 import dev.evenkeel.frontend.api.table.TableService;
 import dev.evenkeel.platform.environment.ManualEnvironment;
-import dev.evenkeel.platform.environment.MemoryPool;
+import dev.evenkeel.platform.memory.MemoryPool;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

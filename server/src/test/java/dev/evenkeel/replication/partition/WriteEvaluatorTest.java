@@ -22,7 +22,7 @@ import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.engine.storage.Batch;
 import dev.evenkeel.engine.storage.DiskStores;
 import dev.evenkeel.engine.storage.ItemStore;
-import dev.evenkeel.platform.environment.MemoryPool;
+import dev.evenkeel.platform.memory.MemoryPool;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -12,13 +12,13 @@ import dev.evenkeel.data.expression.Path;
 import dev.evenkeel.data.model.AttributeValue;
 import java.io.IOException;
 import java.util.List;
-/// A value that a condition uses many times is sent once, and does not change the meaning of a
-// token.
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+/// A value that a condition uses many times is sent once, and does not change the meaning of a
+/// token.
 class RepeatedValuesTest {
   private static final String TEXT = "x".repeat(400_000);
   private static final AttributeValue SHARED = new AttributeValue.S(TEXT);

@@ -109,13 +109,13 @@ class TransactionResolverTest {
   }
 
   @Test
-  void missingOrForeignEntryCountsAsCanceled() {
-    assertThat(resolver.cancel(begun)).isEqualTo(State.CANCELED);
+  void missingOrForeignEntryLeavesTheOutcomeUnknown() {
+    assertThat(resolver.cancel(begun)).isEqualTo(State.BEGUN);
     LedgerEntry other =
         TransactionFixture.begun(
             new Transaction(groups.transaction("other").id(), one.ledgerKey()));
     groups.ledger.begin(other);
-    assertThat(resolver.cancel(begun)).isEqualTo(State.CANCELED);
+    assertThat(resolver.cancel(begun)).isEqualTo(State.BEGUN);
     assertThat(groups.entry(one.ledgerKey())).isEqualTo(other);
   }
 

@@ -3,14 +3,15 @@ package dev.evenkeel.simulation.allfeatures;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.guarantees.Period;
 import dev.evenkeel.simulation.ClientResponse;
+import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.control.Calls;
 import java.util.ArrayList;
 import java.util.Collections;
-/// Sends one request at a time to a [CheckedTable], and tells the checker what happens.
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 
+/// Sends one request at a time to a [CheckedTable], and tells the checker what happens.
 abstract class Client {
   /// All regions use this many keys. Each also has as many of its own, where a loss is more
   /// evident.
@@ -88,12 +89,16 @@ abstract class Client {
     return "\\'" + table.name + "\\'";
   }
 
-  /// Returns an expression that tests for equality. Some are nearly as long as the API allows, and
-  /// so costly that a page needs several slices.
+  /// Returns an expression that tests for equality.
   String equality(String attribute, String placeholder) {
-    if (all.random.nextInt(3) > 0) {
-      return attribute + " = " + placeholder;
-    }
+    return all.random.nextInt(3) > 0
+        ? attribute + " = " + placeholder
+        : longEquality(attribute, placeholder);
+  }
+
+  /// Returns one that is nearly as long as the API allows, and so costly that a page needs several
+  /// slices.
+  static String longEquality(String attribute, String placeholder) {
     String in =
         attribute
             + " IN ("
@@ -117,8 +122,17 @@ abstract class Client {
   void exchange(String operation, String body, BiPredicate<ClientResponse, Period> check) {
     long start = all.now();
     Calls calls = table.cluster.calls;
+    ZonedNode process = calls.anyProcess();
+    if (process.machine().isPaused()) {
+      // The request then meets the fault, instead of waiting until it is over.
+      process =
+          calls.region.nodes().stream()
+              .filter(each -> !each.machine().isPaused())
+              .findFirst()
+              .orElse(process);
+    }
     calls.send(
-        calls.anyProcess(),
+        process,
         operation,
         body,
         response -> {

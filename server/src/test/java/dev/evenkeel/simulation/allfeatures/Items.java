@@ -4,10 +4,6 @@ import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.guarantees.Change;
 import dev.evenkeel.guarantees.Guarantee;
-/// The items of every [CheckedTable], in requests and responses.
-///
-/// The sort key `p` identifies an item, and determines its partition key `h`. The value `v` is
-// unique, and determines the group `g` and the vector `e`.
 import dev.evenkeel.guarantees.Versions;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.tools.client.Responses;
@@ -17,6 +13,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
+/// The items of every [CheckedTable], in requests and responses.
+///
+/// The sort key `p` identifies an item, and determines its partition key `h`. The value `v` is
+/// unique, and determines the group `g` and the vector `e`.
 final class Items {
   /// A key whose two parts have the maximum sizes.
   static final String LONGEST_KEY = "k".repeat(Limits.SORT_KEY_BYTES_MAX);

@@ -11,12 +11,12 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-/// Reads with every operation of the data API, while a [WritingClient] changes the items.
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
+/// Reads with every operation of the data API, while a [WritingClient] changes the items.
 final class ReadingClient extends Client {
   ReadingClient(CheckedTable table) {
     super(table);
@@ -112,8 +112,17 @@ final class ReadingClient extends Client {
 
   /// A paged Query, Scan or `SELECT` on the table or on one of its indexes.
   private final class Search {
-    private final String index = all.any(List.of("", Schema.LOCAL, Schema.LOCAL, Schema.GLOBAL));
-    private final String operation = all.any(List.of("Query", "Query", "Scan", "ExecuteStatement"));
+    /// Whether the items are fetched from the table in several slices, between which they can
+    /// change.
+    private final boolean isSlowFetch =
+        table.schema.local() != Schema.Projection.ALL && all.random.nextBoolean();
+
+    private final String index =
+        isSlowFetch
+            ? Schema.LOCAL
+            : all.any(List.of("", Schema.LOCAL, Schema.LOCAL, Schema.GLOBAL));
+    private final String operation =
+        isSlowFetch ? "Query" : all.any(List.of("Query", "Query", "Scan", "ExecuteStatement"));
     private final boolean isGlobal = index.equals(Schema.GLOBAL);
     private final boolean isConsistent = !isGlobal && all.random.nextInt(4) > 0;
     private final boolean isForward = !operation.equals("Query") || all.random.nextBoolean();
@@ -172,7 +181,7 @@ final class ReadingClient extends Client {
 
     /// A local index fetches the attributes that it does not have from the table.
     private void project() {
-      int choice = all.random.nextInt(3);
+      int choice = all.random.nextInt(isSlowFetch ? 2 : 3);
       if (choice == 0) {
         members.append(",'ProjectionExpression':'p, v, g'");
         isProjected = List.of("p", "v", "g")::contains;
@@ -184,16 +193,20 @@ final class ReadingClient extends Client {
 
     private void filter() {
       // A query may filter only on the attributes that it reads.
-      if (all.random.nextBoolean() || (!isGlobal && !isProjected.test("g"))) {
+      if ((!isSlowFetch && all.random.nextBoolean()) || (!isGlobal && !isProjected.test("g"))) {
         return;
       }
-      members.append(",'FilterExpression':'%s'".formatted(equality(isGlobal ? "h" : "g", ":f")));
+      // A negation also passes an item whose attributes are missing.
+      members.append(
+          ",'FilterExpression':'NOT (%s)'"
+              .formatted(
+                  isSlowFetch ? longEquality("g", ":f") : equality(isGlobal ? "h" : "g", ":f")));
       values.put(":f", Items.string(isGlobal ? collection : group));
       condition =
           condition.and((key, value) ->
               isGlobal
-                  ? Items.collection(key).equals(collection)
-                  : Items.group(value).equals(group));
+                  ? !Items.collection(key).equals(collection)
+                  : !Items.group(value).equals(group));
     }
 
     private String sortKey(String key, String value) {

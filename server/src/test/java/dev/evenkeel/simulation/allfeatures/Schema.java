@@ -2,12 +2,12 @@ package dev.evenkeel.simulation.allfeatures;
 
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.simulation.control.Calls;
-/// The indexes of a [CheckedTable]. Both are sorted by value; the global one is partitioned by
-// group.
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+/// The indexes of a [CheckedTable]. Both are sorted by value; the global one is partitioned by
+/// group.
 record Schema(Projection local, Projection global) {
   static final String LOCAL = "local";
   static final String GLOBAL = "byValue";

@@ -13,11 +13,11 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-/// Writes with every operation of the data API.
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
+/// Writes with every operation of the data API.
 final class WritingClient extends Client {
   private static final long YEAR_SECONDS = 365 * 86_400;
 

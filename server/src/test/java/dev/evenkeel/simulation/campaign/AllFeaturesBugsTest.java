@@ -68,8 +68,10 @@ class AllFeaturesBugsTest extends MutantSuite {
                 "engine/storage/MemoryCursor.java",
                 "all.get(other), sequence",
                 "all.get(other), Long.MAX_VALUE")
+            .patch(
+                "replication/partition/PageReader.java", "item instanceof Lookup.Absent", "false")
             .caughtBy(
-                during(Trouble.SLOW_READS, Procedure.CHANGE_ACCESS).seed(1),
+                during(Trouble.SLOW_READS, Procedure.CHANGE_ACCESS).seed(3),
                 broken(Guarantee.READS)),
         mutant("a batch reports an unknown outcome as a rejection")
             .patch(

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.control.Calls;
-/// A batch never reports a write that takes effect as rejected or unprocessed.
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
+/// A batch never reports a write that takes effect as rejected or unprocessed.
 @ExtendWith(Silence.class)
 class BatchOutcomeTest {
   private final Calls calls = new Calls(RegionCalls.start(1, 3, 1).region());

@@ -18,11 +18,11 @@ import dev.evenkeel.simulation.global.World;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-/// A node announces its shutdown only after its handovers have arrived, although they use another
-// lane.
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
+/// A node announces its shutdown only after its handovers have arrived, although they use another
+/// lane.
 @ExtendWith(Silence.class)
 class HandoverOrderTest {
   private final List<String> received = new ArrayList<>();

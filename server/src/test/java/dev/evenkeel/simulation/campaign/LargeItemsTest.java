@@ -12,13 +12,13 @@ import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.simulation.global.World;
 import java.util.List;
-/// Work on large items gives the right results on nodes whose pools hold only a few of them.
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
+/// Work on large items gives the right results on nodes whose pools hold only a few of them.
 @ExtendWith(Silence.class)
 @Tag("extended")
 class LargeItemsTest {

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.control.Calls;
-/// A split that must wait for a node delays no write.
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
+/// A split that must wait for a node delays no write.
 @ExtendWith(Silence.class)
 class PendingSplitTest {
   private static final String PUT = "{'TableName':'tab','Item':{'p':{'S':'k%d'}}}";

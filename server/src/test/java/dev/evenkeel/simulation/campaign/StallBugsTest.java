@@ -3,9 +3,9 @@ package dev.evenkeel.simulation.campaign;
 import dev.evenkeel.simulation.mutant.Mutant;
 import dev.evenkeel.simulation.mutant.MutantSuite;
 import java.util.List;
-/// Bugs that delay requests, or let memory grow, without making a result wrong.
 import org.junit.jupiter.api.Tag;
 
+/// Bugs that delay requests, or let memory grow, without making a result wrong.
 @Tag("slow")
 @Tag("mutants")
 class StallBugsTest extends MutantSuite {

@@ -5,7 +5,7 @@ import dev.evenkeel.data.expression.ExpressionScope;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.Numbers;
-import dev.evenkeel.platform.environment.MemoryPool.Reservation;
+import dev.evenkeel.platform.memory.MemoryPool.Reservation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

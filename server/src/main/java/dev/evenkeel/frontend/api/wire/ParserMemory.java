@@ -1,12 +1,12 @@
 package dev.evenkeel.frontend.api.wire;
 
 import dev.evenkeel.data.model.Limits;
-import dev.evenkeel.platform.environment.MemoryPool;
-/// Accompanies a parser, so that whatever builds objects from its tokens can reserve their memory.
-import dev.evenkeel.platform.environment.MemoryPool.Reservation;
+import dev.evenkeel.platform.memory.MemoryPool;
+import dev.evenkeel.platform.memory.MemoryPool.Reservation;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.ObjectReadContext;
 
+/// Accompanies a parser, so that whatever builds objects from its tokens can reserve their memory.
 final class ParserMemory extends ObjectReadContext.Base {
   /// An element of a list, a map or a set, without its characters.
   static final int ELEMENT_BYTES = 128;

@@ -1,8 +1,8 @@
 package dev.evenkeel.frontend.api.wire;
 
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.platform.environment.MemoryPool;
-import dev.evenkeel.platform.environment.MemoryPool.Reservation;
+import dev.evenkeel.platform.memory.MemoryPool;
+import dev.evenkeel.platform.memory.MemoryPool.Reservation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

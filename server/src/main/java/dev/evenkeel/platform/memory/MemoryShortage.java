@@ -1,4 +1,4 @@
-package dev.evenkeel.platform.environment;
+package dev.evenkeel.platform.memory;
 
 /// A [MemoryPool] has refused a reservation. The message is meant for the client.
 public final class MemoryShortage extends RuntimeException {

@@ -1,16 +1,16 @@
-package dev.evenkeel.platform.environment;
+package dev.evenkeel.platform.memory;
 
 import java.util.ArrayDeque;
-/// A part of the heap for one kind of work, which reserves memory before it allocates it.
-// Thread-safe.
-///
-/// Reservations share a capacity. One at a time may instead use the *overflow*, which is larger.
-// Work that grows step by step therefore cannot all fail halfway, and the largest work gets its
-// turn beside a stream of smaller work.
 import java.util.Deque;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
+/// A part of the heap for one kind of work, which reserves memory before it allocates it.
+/// Thread-safe.
+///
+/// Reservations share a capacity. One at a time may instead use the *overflow*, which is larger.
+/// Work that grows step by step therefore cannot all fail halfway, and the largest work gets its
+/// turn beside a stream of smaller work.
 public final class MemoryPool {
   /// Work up to this size is not counted and never fails. The limits on the number of requests
   /// bound it.

@@ -1,4 +1,4 @@
-package dev.evenkeel.platform.environment;
+package dev.evenkeel.platform.memory;
 
 /// The pools that bound what requests and their consequences take from a node's heap. Each stage
 /// has its own, so that none waits for memory that an earlier stage holds.
