@@ -549,7 +549,7 @@ final class Leader implements Role {
     long min = participant.log.last();
     for (Progress progress : others.values()) {
       if (progress.responded
-          && stalledSince - progress.owingSince < participant.options.retransmit().toNanos()) {
+          && stalledSince - progress.owingSince < participant.options.lease().toNanos()) {
         min = Math.min(min, progress.match);
       }
     }

@@ -3,13 +3,15 @@ package dev.evenkeel.simulation.allfeatures;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.control.Calls;
 
-/// The procedures of `capacity.md`, on the table [Cluster#ORDERS].
+/// The procedures of `capacity.md`, on [Cluster#PLAIN], because a table with a vector index cannot
+/// be provisioned.
 record CapacityChanges(Cluster cluster) {
 
   private static final String TARGET =
-      "'ServiceNamespace':'dynamodb','ResourceId':'table/orders','ScalableDimension':'dynamodb:table:WriteCapacityUnits'";
+      "'ServiceNamespace':'dynamodb','ResourceId':'table/plain','ScalableDimension':'dynamodb:table:WriteCapacityUnits'";
 
-  /// Throttles the table's client while the table gets more throughput and auto scaling.
+  /// Throttles the clients of [Cluster#ORDERS] while the table gets more throughput and auto
+  /// scaling.
   void run() {
     Deployment all = cluster.deployment;
     Calls calls = cluster.calls;
@@ -25,14 +27,14 @@ record CapacityChanges(Cluster cluster) {
     ClientResponse update =
         cluster.definite(
             "UpdateTable",
-            "{'TableName':'orders','BillingMode':'PROVISIONED',%s,'GlobalSecondaryIndexUpdates':[{'Update':{'IndexName':'byValue',%s}}]}"
+            "{'TableName':'plain','BillingMode':'PROVISIONED',%s,'GlobalSecondaryIndexUpdates':[{'Update':{'IndexName':'byValue',%s}}]}"
                 .formatted(units, units));
     all.note("provisioning: " + update.kind());
     if (update.isOk()) {
       calls.ok(
           "AutoScaling.RegisterScalableTarget",
           "{%s,'MinCapacity':500,'MaxCapacity':3000}".formatted(TARGET));
-      cluster.table(Cluster.ORDERS).scaledSince = all.now();
+      cluster.table(Cluster.PLAIN).scaledSince = all.now();
     }
     all.sleepUpTo(4 * Calls.SECOND);
     calls.ok("UntagResource", "{%s,'TagKeys':['evenkeel:throttle']}".formatted(table));
@@ -43,6 +45,6 @@ record CapacityChanges(Cluster cluster) {
         .calls
         .ok("AutoScaling.DescribeScalableTargets", "{'ServiceNamespace':'dynamodb'}")
         .body()
-        .contains("\"table/orders\"");
+        .contains("\"table/plain\"");
   }
 }

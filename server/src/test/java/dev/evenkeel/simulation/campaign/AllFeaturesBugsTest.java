@@ -80,7 +80,7 @@ class AllFeaturesBugsTest extends MutantSuite {
                 "false")
             .caughtBy(
                 during(Trouble.PAUSED_MAJORITY, Procedure.CHANGE_CAPACITY).seed(6),
-                broken(Guarantee.AUTHENTIC)),
+                broken(Guarantee.EXACT)),
         mutant("a campaign times out too early for a narrow link")
             .patch("engine/paxos/Candidate.java", "!awaitsLargeChunk(now)", "true")
             .patch(
