@@ -72,6 +72,7 @@ import dev.evenkeel.platform.memory.MemoryPool;
 import dev.evenkeel.platform.task.BackgroundScheduler;
 import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.platform.task.TaskRunner;
+import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.storagenode.ChangeRetention;
 import dev.evenkeel.replication.storagenode.HotKeyCollector;
@@ -487,11 +488,24 @@ final class Wiring {
             catalogue,
             nodes,
             items.indexWait());
+    environment.memory().byName().forEach(this::registerGauges);
     MemoryPool memory = environment.memory().requests();
     return new MeteredDispatcher(
         new Operations(served, iam.authorizer(), ErrorMembers::write, Wiring::unexpected, memory),
         admission.meters(),
         monitoring.requests()::start);
+  }
+
+  private void registerGauges(String name, MemoryPool pool) {
+    Telemetry telemetry = options.telemetry();
+    telemetry.gauge(
+        "memory.reserved.bytes",
+        "Memory that large work has reserved.",
+        pool::reservedBytes,
+        "pool",
+        name);
+    telemetry.gauge(
+        "memory.capacity.bytes", "Memory that large work may share.", pool::capacity, "pool", name);
   }
 
   private List<Operation> onItems(ItemService items, TransactionService transactions) {

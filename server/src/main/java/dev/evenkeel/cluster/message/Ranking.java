@@ -11,19 +11,27 @@ import org.jspecify.annotations.Nullable;
 
 /// The nearest matches of a search so far, with or without their entries. Not thread-safe.
 public final class Ranking {
+  private static final Comparator<Place> TIES =
+      Comparator.comparingLong(Place::source).thenComparingLong(Place::number);
+
   private final int count;
 
-  /// The worst comes first. Of equally near matches, that is the latest.
+  /// The worst comes first.
   private final Queue<Place> places =
       new PriorityQueue<>(
-          Comparator.comparingDouble(Place::similarity).thenComparingLong(place -> -place.number));
+          Comparator.comparingDouble(Place::similarity).thenComparing(TIES.reversed()));
 
+  private long source;
   private long added;
   private long entryBytes;
 
   /// Has either a match or a deferred one.
   private record Place(
-      double similarity, long number, @Nullable Match match, @Nullable Deferred deferred) {
+      double similarity,
+      long source,
+      long number,
+      @Nullable Match match,
+      @Nullable Deferred deferred) {
     int entryBytes() {
       return match == null ? 0 : match.entry().bytes().length;
     }
@@ -33,12 +41,18 @@ public final class Ranking {
     this.count = count;
   }
 
+  /// Names the source of the next matches. Ties go to the lowest source, so that the order in which
+  /// sources respond does not matter.
+  public void from(long next) {
+    source = next;
+  }
+
   public void add(Match match) {
-    add(new Place(match.similarity(), added++, match, null));
+    add(new Place(match.similarity(), source, added++, match, null));
   }
 
   public void add(Deferred match) {
-    add(new Place(match.similarity(), added++, null, match));
+    add(new Place(match.similarity(), source, added++, null, match));
   }
 
   private void add(Place place) {
@@ -57,15 +71,11 @@ public final class Ranking {
   }
 
   public List<Match> matches() {
-    return places.stream()
-        .sorted(Comparator.comparingLong(Place::number))
-        .map(Place::match)
-        .filter(Objects::nonNull)
-        .toList();
+    return places.stream().sorted(TIES).map(Place::match).filter(Objects::nonNull).toList();
   }
 
   public List<Deferred> deferred() {
-    return places.stream().map(Place::deferred).filter(Objects::nonNull).toList();
+    return places.stream().sorted(TIES).map(Place::deferred).filter(Objects::nonNull).toList();
   }
 
   public void clear() {

@@ -7,11 +7,13 @@ import dev.evenkeel.cluster.message.Outcome;
 import dev.evenkeel.cluster.message.ReadFailed;
 import dev.evenkeel.cluster.message.ReplicaMessage;
 import dev.evenkeel.cluster.message.Request;
+import dev.evenkeel.cluster.message.RequestCodec;
 import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.engine.rpc.CallOutcome;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.memory.MemoryPool;
 import dev.evenkeel.platform.task.Backoff;
 import dev.evenkeel.platform.telemetry.CallTimer;
 import dev.evenkeel.platform.telemetry.Stage;
@@ -32,7 +34,7 @@ final class RetryingCall<O extends Outcome> {
   /// Maximum number of leader hints followed without backing off.
   private static final int HOPS_MAX = 2;
 
-  /// How often an overloaded node may refuse the request. Each attempt sends it again.
+  /// How often an overloaded node may refuse a large request. Each attempt sends it again.
   private static final int OVERLOADS_MAX = 5;
 
   private static final Backoff OVERLOAD_BACKOFF = Backoff.ofMillis(30, 500);
@@ -185,7 +187,9 @@ final class RetryingCall<O extends Outcome> {
           timer.onSilence(NodeIdentity.node(lastNode));
         }
         if (reason.isTooLarge()) {
-          fail(reason.isUnknown(), "a message between nodes exceeds the size limit");
+          fail(
+              reason.isUnknown(),
+              "a message between nodes exceeds the size limit, or the receiver's --memory");
         } else if (reason.isUnknown() && request instanceof Request.Change) {
           // Only reads may be retried when the outcome is unknown.
           fail(true, "the leader did not respond");
@@ -200,7 +204,9 @@ final class RetryingCall<O extends Outcome> {
 
   private void onOverload() {
     Duration backoff = OVERLOAD_BACKOFF.delay(overloads++);
-    if (overloads <= OVERLOADS_MAX && !isPastDeadline(backoff)) {
+    boolean isTooCostly =
+        overloads > OVERLOADS_MAX && RequestCodec.encode(request).length > MemoryPool.FREE_BYTES;
+    if (!isTooCostly && !isPastDeadline(backoff)) {
       environment.tasks().after(backoff, () -> send(request.consistent() ? lastNode : 0));
     } else {
       fail(false, "the partition's node has too many requests; retry later");

@@ -12,7 +12,6 @@ import dev.evenkeel.data.model.AttributeValue.Bytes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -39,18 +38,19 @@ final class SearchMerge {
   }
 
   /// Takes the matches of an outcome. Returns null, or else the failure.
-  @Nullable SearchOutcome add(SearchOutcome outcome) {
+  @Nullable SearchOutcome add(long group, SearchOutcome outcome) {
     return switch (outcome) {
-      case SearchOutcome.Found found -> add(found, List.of());
-      case SearchOutcome.Partial(var found, var deferred) -> add(found, deferred);
+      case SearchOutcome.Found found -> add(group, found, List.of());
+      case SearchOutcome.Partial(var found, var deferred) -> add(group, found, deferred);
       default -> outcome;
     };
   }
 
   private @Nullable SearchOutcome add(
-      SearchOutcome.Found found, List<SearchOutcome.Deferred> deferred) {
+      long group, SearchOutcome.Found found, List<SearchOutcome.Deferred> deferred) {
     lock.lock();
     try {
+      ranking.from(group);
       found.matches().forEach(ranking::add);
       deferred.forEach(ranking::add);
       compared += found.compared();
@@ -74,18 +74,13 @@ final class SearchMerge {
     reserve.accept(bytes);
     List<SearchOutcome.Match> matches = new ArrayList<>(ranking.matches());
     for (int from = 0; from < deferred.size(); from += PARALLEL_READS) {
-      for (CompletableFuture<List<SearchOutcome.Match>> read :
+      List<CompletableFuture<ReadOutcome>> reads =
           deferred.stream()
               .skip(from)
               .limit(PARALLEL_READS)
-              .map(each -> reader.apply(each.key()).thenApply(this::match))
-              .toList()) {
-        try {
-          matches.addAll(read.join());
-        } catch (CompletionException e) {
-          throw e.getCause() instanceof ApiException error ? error : e;
-        }
-      }
+              .map(each -> reader.apply(each.key()))
+              .toList();
+      reads.forEach(read -> matches.addAll(match(read.join())));
     }
     return SearchOutcome.Found.of(matches, search.count(), compared);
   }

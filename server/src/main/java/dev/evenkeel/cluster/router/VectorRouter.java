@@ -1,6 +1,7 @@
 package dev.evenkeel.cluster.router;
 
 import dev.evenkeel.cluster.message.NotLeader;
+import dev.evenkeel.cluster.message.ReadFailed;
 import dev.evenkeel.cluster.message.ReadOutcome;
 import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.message.SearchOutcome;
@@ -55,6 +56,9 @@ public final class VectorRouter {
     SearchMerge merge = new SearchMerge(search, reserve);
     search(PartitionKeys.overlapping(index, search.range()), search, deadline, merge);
     return merge.finish(key -> {
+      if (environment.clock().monotonicNanos() - deadline >= 0) {
+        throw SearchMerge.error(new ReadFailed("reading the results took too long"));
+      }
       CompletableFuture<ReadOutcome> entry = new CompletableFuture<>();
       router.read(
           new Request.Read(router.group(index, key.array()), key.array(), false), entry::complete);
@@ -129,7 +133,7 @@ public final class VectorRouter {
     }
 
     private void complete(SearchOutcome outcome) {
-      failure.complete(merge.add(outcome));
+      failure.complete(merge.add(group, outcome));
     }
 
     private boolean isLocal(long node) {

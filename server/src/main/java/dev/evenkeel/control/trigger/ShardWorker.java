@@ -232,11 +232,11 @@ final class ShardWorker implements Runnable {
         failures = 0;
       } catch (MemoryShortage _) {
         reader = runner.open(shardId, round.end(), this::onLoss);
-        awaitMemory();
+        failures = awaitMemory(failures);
       } catch (IOException | ApiException e) {
         // The reader may be ahead of the round.
         reader = runner.open(shardId, round.end(), this::onLoss);
-        onReadFailure(e, failures++);
+        onReadFailure(e.getMessage(), failures++);
       }
       deliver();
       runner.releaseMemory(reservedBytes);
@@ -245,17 +245,21 @@ final class ShardWorker implements Runnable {
     }
   }
 
-  private void awaitMemory() {
-    if (isShortOfMemory && round.count() == 0) {
-      pause(AFTER_ERRORS.delay(1));
-    }
+  /// Returns the new number of consecutive failures.
+  private int awaitMemory(int failures) {
+    boolean isStuck = isShortOfMemory && round.count() == 0;
     isShortOfMemory = true;
+    if (!isStuck) {
+      return 0;
+    }
+    onReadFailure("slow or failing functions hold all memory for triggers", failures);
+    return failures + 1;
   }
 
-  private void onReadFailure(Exception cause, int failures) {
+  private void onReadFailure(@Nullable String cause, int failures) {
     // The first failures are usually an election, which is no news to the operator.
     if (AFTER_ERRORS.delay(failures).equals(AFTER_ERRORS.max())) {
-      String reason = "cannot read " + shardId + ": " + cause.getMessage();
+      String reason = "cannot read " + shardId + ": " + cause;
       report(it -> it.failed(reason, context.nowMillis()));
     }
     pause(AFTER_ERRORS.delay(failures));

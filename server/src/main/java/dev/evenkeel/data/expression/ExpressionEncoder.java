@@ -3,8 +3,10 @@ package dev.evenkeel.data.expression;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.data.codec.WireWriter;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -12,24 +14,31 @@ import org.jspecify.annotations.Nullable;
 /// bug. The package documentation describes the format.
 public final class ExpressionEncoder {
   private final WireWriter out;
+
+  /// All uses of a placeholder share one object, and hashing a large value would be slow.
   private final Parts literals =
-      new Parts(ExpressionFormat.LITERAL, ExpressionFormat.LITERAL_REFERENCE);
-  private final Parts names = new Parts(ExpressionFormat.NAME, ExpressionFormat.NAME_REFERENCE);
+      new Parts(
+          ExpressionFormat.LITERAL, ExpressionFormat.LITERAL_REFERENCE, new IdentityHashMap<>(2));
+
+  /// Names are compared by value, because the expression cache decides which of them share an
+  /// object. A retry must get the same encoding.
+  private final Parts names =
+      new Parts(ExpressionFormat.NAME, ExpressionFormat.NAME_REFERENCE, new HashMap<>(2));
 
   /// @param number the position among the parts of its kind that were written in full
   private record Written(int number, int bytes) {}
 
-  /// The values or the names of an expression. All uses of a placeholder share one object, and
-  /// there can be over a thousand.
+  /// The values or the names of an expression. Each can be used over a thousand times.
   private final class Parts {
     private final int tag;
     private final int referenceTag;
-    private final IdentityHashMap<Object, Written> written = new IdentityHashMap<>(2);
+    private final Map<Object, Written> written;
     private int count;
 
-    Parts(int tag, int referenceTag) {
+    Parts(int tag, int referenceTag, Map<Object, Written> written) {
       this.tag = tag;
       this.referenceTag = referenceTag;
+      this.written = written;
     }
 
     void write(Object part, Supplier<byte[]> encoding) {

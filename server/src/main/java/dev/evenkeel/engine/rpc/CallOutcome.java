@@ -22,7 +22,8 @@ public sealed interface CallOutcome<M> {
     LOST(3, "lost"),
     /// No response arrived before the deadline. The request may have been executed or may still be.
     TIMED_OUT(4, "timed-out"),
-    /// The request does not fit into a frame. It was not executed, and a retry would fail too.
+    /// The request does not fit into a frame, or into the peer's memory. It was not executed, and a
+    /// retry would fail too.
     REQUEST_TOO_LARGE(5, "request-too-large"),
     /// The response does not fit into a frame. The request may have been carried out.
     RESPONSE_TOO_LARGE(6, "response-too-large");
@@ -46,6 +47,7 @@ public sealed interface CallOutcome<M> {
       return switch (number) {
         case 1 -> NOT_SENT;
         case 2 -> OVERLOADED;
+        case 5 -> REQUEST_TOO_LARGE;
         case 6 -> RESPONSE_TOO_LARGE;
         default -> LOST;
       };
@@ -61,7 +63,7 @@ public sealed interface CallOutcome<M> {
       return this == LOST || this == TIMED_OUT || this == RESPONSE_TOO_LARGE;
     }
 
-    /// Whether a message exceeded the frame size, so that a retry is pointless.
+    /// Whether a message is too large, so that a retry is pointless.
     public boolean isTooLarge() {
       return this == REQUEST_TOO_LARGE || this == RESPONSE_TOO_LARGE;
     }

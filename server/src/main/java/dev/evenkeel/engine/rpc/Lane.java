@@ -119,8 +119,8 @@ final class Lane<M> {
     @Nullable M message;
     try {
       message = link.isRetired() || link.hasEnded() ? null : decode(frame, reply.memory);
-    } catch (MemoryShortage _) {
-      reply.refuse(Reason.OVERLOADED);
+    } catch (MemoryShortage e) {
+      reply.refuse(e.isPermanent() ? Reason.REQUEST_TOO_LARGE : Reason.OVERLOADED);
       return;
     }
     if (message == null) {

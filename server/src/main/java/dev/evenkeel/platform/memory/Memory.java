@@ -1,5 +1,8 @@
 package dev.evenkeel.platform.memory;
 
+import java.util.Map;
+import java.util.TreeMap;
+
 /// The pools that bound what requests and their consequences take from a node's heap. Each stage
 /// has its own, so that none waits for memory that an earlier stage holds.
 ///
@@ -8,6 +11,7 @@ package dev.evenkeel.platform.memory;
 /// @param backlog log entries that wait for a slow store
 /// @param indexes changes on their way to global indexes
 /// @param triggers records on their way to functions
+
 public record Memory(
     MemoryPool requests,
     MemoryPool replicas,
@@ -34,5 +38,20 @@ public record Memory(
         new MemoryPool(share, 0),
         new MemoryPool(share / 2, 0),
         new MemoryPool(share / 2, 0));
+  }
+
+  public Map<String, MemoryPool> byName() {
+    return new TreeMap<>(
+        Map.of(
+            "requests",
+            requests,
+            "replicas",
+            replicas,
+            "backlog",
+            backlog,
+            "indexes",
+            indexes,
+            "triggers",
+            triggers));
   }
 }

@@ -64,21 +64,7 @@ final class MultiReads {
       done.accept(new ReadRejected(ApiException.busyPartition()));
       return;
     }
-    Reservation memory = reads.memory().open();
-    read(
-        keys,
-        memory,
-        1,
-        false,
-        outcome -> {
-          if (outcome instanceof MultiReadOutcome.Items(_, var items)) {
-            items.forEach(item ->
-                limiter.recordRead(
-                    Capacity.HALVES * Capacity.readHalves(BinaryItem.sizeOf(item), true)));
-          }
-          done.accept(outcome);
-          memory.close();
-        });
+    new ItemsRead(keys, done).attempt(false);
   }
 
   private void readUpdates(long since, Consumer<MultiReadOutcome> done) {
@@ -127,79 +113,100 @@ final class MultiReads {
     return new MultiReadOutcome.Updates(appliedSlot, true, keys, items);
   }
 
-  private void read(
-      List<byte[]> keys,
-      Reservation memory,
-      int attempts,
-      boolean isLongStep,
-      Consumer<MultiReadOutcome> done) {
-    MultiReadOutcome rejection = rejection(keys);
-    if (rejection != null) {
-      done.accept(rejection);
-      return;
-    }
-    // Start tracking changes before reading.
-    replica.applier().recent();
-    long slot = replica.state().appliedSlot();
-    List<@Nullable BinaryItem> items = new ArrayList<>(keys.size());
-    long bytes = 0;
-    for (byte[] key : keys) {
-      if (!isLongStep && bytes > LongStep.SHORT_BYTES_MAX) {
-        replica.serial().execute(new LongStep(() -> read(keys, memory, attempts, true, done)));
-        return;
-      }
-      switch (store.lookup(key)) {
-        case Lookup.Found found -> items.add(BinaryItem.wrap(found.value()));
-        case Lookup.Absent _ -> items.add(null);
-        case Lookup.OnDisk _ -> {
-          environment.tasks().lookups().execute(() -> readDisk(keys, memory, slot, attempts, done));
-          return;
-        }
-      }
-      bytes += BinaryItem.weightOf(items.getLast());
-      if (bytes > Limits.TRANSACTION_BYTES_MAX
-          || !memory.tryResize(Limits.STORED_BYTES_PER_BYTE * bytes)) {
-        done.accept(tooLarge(bytes));
-        return;
-      }
-    }
-    done.accept(ifLeaseHeld(new MultiReadOutcome.Items(slot, items)));
-  }
+  /// One request for several items, with its memory.
+  private final class ItemsRead {
+    private final List<byte[]> keys;
+    private final Consumer<MultiReadOutcome> done;
+    private final Reservation memory = reads.memory().open();
+    private final List<@Nullable BinaryItem> items = new ArrayList<>();
+    private long bytes;
+    private int attempts = 1;
 
-  private void readDisk(
-      List<byte[]> keys,
-      Reservation memory,
-      long slot,
-      int attempts,
-      Consumer<MultiReadOutcome> done) {
-    List<@Nullable BinaryItem> items = new ArrayList<>(keys.size());
-    long bytes = 0;
-    try {
+    ItemsRead(List<byte[]> keys, Consumer<MultiReadOutcome> done) {
+      this.keys = keys;
+      this.done = done;
+    }
+
+    void attempt(boolean isLongStep) {
+      MultiReadOutcome rejection = rejection(keys);
+      if (rejection != null) {
+        complete(rejection);
+        return;
+      }
+      // Start tracking changes before reading.
+      replica.applier().recent();
+      long slot = replica.state().appliedSlot();
+      items.clear();
+      bytes = 0;
       for (byte[] key : keys) {
-        items.add(item(key));
-        bytes += BinaryItem.weightOf(items.getLast());
-        if (bytes > Limits.TRANSACTION_BYTES_MAX
-            || !memory.tryResize(Limits.STORED_BYTES_PER_BYTE * bytes)) {
-          done.accept(tooLarge(bytes));
+        if (!isLongStep && bytes > LongStep.SHORT_BYTES_MAX) {
+          replica.serial().execute(new LongStep(() -> attempt(true)));
+          return;
+        }
+        Lookup lookup = store.lookup(key);
+        if (lookup instanceof Lookup.OnDisk) {
+          environment.tasks().lookups().execute(() -> readRestFromDisk(slot));
+          return;
+        }
+        if (!tryAdd(lookup instanceof Lookup.Found found ? BinaryItem.wrap(found.value()) : null)) {
           return;
         }
       }
-    } catch (IOException e) {
-      done.accept(failure(e));
-      return;
+      complete(ifLeaseHeld(new MultiReadOutcome.Items(slot, items)));
     }
-    replica
-        .serial()
-        .execute(() -> {
-          MultiReadOutcome validation = validate(keys, slot);
-          if (validation instanceof MultiReadOutcome.Items) {
-            done.accept(new MultiReadOutcome.Items(slot, items));
-          } else if (validation instanceof MultiReadOutcome.Conflict && attempts < ATTEMPTS_MAX) {
-            read(keys, memory, attempts + 1, false, done);
-          } else {
-            done.accept(validation);
+
+    private void readRestFromDisk(long slot) {
+      try {
+        for (byte[] key : keys.subList(items.size(), keys.size())) {
+          if (!tryAdd(item(key))) {
+            return;
           }
-        });
+        }
+      } catch (IOException e) {
+        complete(failure(e));
+        return;
+      }
+      replica.serial().execute(() -> completeIfUnchanged(slot));
+    }
+
+    private void completeIfUnchanged(long slot) {
+      MultiReadOutcome validation = validate(keys, slot);
+      if (validation instanceof MultiReadOutcome.Items) {
+        complete(new MultiReadOutcome.Items(slot, items));
+      } else if (validation instanceof MultiReadOutcome.Conflict && attempts++ < ATTEMPTS_MAX) {
+        attempt(false);
+      } else {
+        complete(validation);
+      }
+    }
+
+    /// Returns false if the item does not fit, in which case the request has been rejected.
+    private boolean tryAdd(@Nullable BinaryItem item) {
+      items.add(item);
+      bytes += BinaryItem.weightOf(item);
+      boolean isTooLarge = bytes > Limits.TRANSACTION_BYTES_MAX;
+      if (!isTooLarge && memory.tryResize(Limits.STORED_BYTES_PER_BYTE * bytes)) {
+        return true;
+      }
+      ApiException error =
+          isTooLarge
+              ? ApiException.transactionTooLarge()
+              : ApiException.of(new MemoryShortage(false));
+      complete(ifLeaseHeld(new ReadRejected(error)));
+      return false;
+    }
+
+    private void complete(MultiReadOutcome outcome) {
+      if (outcome instanceof MultiReadOutcome.Items) {
+        for (BinaryItem item : items) {
+          reads
+              .limiter()
+              .recordRead(Capacity.HALVES * Capacity.readHalves(BinaryItem.sizeOf(item), true));
+        }
+      }
+      done.accept(outcome);
+      memory.close();
+    }
   }
 
   /// Reads one item. Blocks on disk I/O.
@@ -212,14 +219,6 @@ final class MultiReads {
     return reads.redirects(cause)
         ? replica.notLeader()
         : new ReadFailed(String.valueOf(cause.getMessage()));
-  }
-
-  private MultiReadOutcome tooLarge(long bytes) {
-    return ifLeaseHeld(
-        new ReadRejected(
-            bytes > Limits.TRANSACTION_BYTES_MAX
-                ? ApiException.transactionTooLarge()
-                : ApiException.of(new MemoryShortage(false))));
   }
 
   private MultiReadOutcome validate(List<byte[]> keys, long since) {

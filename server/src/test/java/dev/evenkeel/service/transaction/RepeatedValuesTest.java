@@ -11,6 +11,7 @@ import dev.evenkeel.data.expression.Operand;
 import dev.evenkeel.data.expression.Path;
 import dev.evenkeel.data.model.AttributeValue;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -47,12 +48,27 @@ class RepeatedValuesTest {
         .isInstanceOf(WriteResult.Mismatch.class);
   }
 
+  @Test
+  void theEncodingIgnoresWhichNamesShareAnObject() {
+    String name = "n".repeat(60_000);
+    assertThat(Arrays.equals(encodeNames(() -> name), encodeNames(() -> "n".repeat(60_000))))
+        .isTrue();
+  }
+
+  private static byte[] encodeNames(Supplier<String> name) {
+    return RequestCodec.encode(
+        new Request.Transact(
+            TransactionFixture.A.id(),
+            null,
+            check(Stream.generate(name).limit(100).map(Path::of))));
+  }
+
   private static List<TransactionAction> check(int uses, Supplier<AttributeValue> value) {
-    Condition condition =
-        new Condition.Not(
-            new Condition.In(
-                Path.of("a"),
-                Stream.generate(value).limit(uses).<Operand>map(Operand.Literal::new).toList()));
+    return check(Stream.generate(value).limit(uses).map(Operand.Literal::new));
+  }
+
+  private static List<TransactionAction> check(Stream<Operand> operands) {
+    Condition condition = new Condition.Not(new Condition.In(Path.of("a"), operands.toList()));
     return List.of(
         new TransactionAction(
             new ItemWrite(

@@ -23,8 +23,8 @@ class ControlPlaneBugsTest extends MutantSuite {
         mutant("returns all items of a read transaction")
             .patch(
                 "replication/replica/MultiReads.java",
-                "} bytes += BinaryItem.weightOf(items.getLast()); if (bytes > Limits",
-                "} if (bytes > Limits")
+                "isTooLarge = bytes > Limits.TRANSACTION_BYTES_MAX;",
+                "isTooLarge = false;")
             .caughtBy(
                 "TransactionsTest.itemsOverTheSizeLimitAreNeitherLockedNorReturned",
                 "the outcome of a read"),

@@ -2,6 +2,8 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.cluster.message.ReplicaMessage;
+import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
@@ -161,6 +163,35 @@ class StaleRouterTest {
     assertThat(response.body())
         .startsWith("{\"Responses\":[{\"TableName\":\"tab\"},{\"Error\"")
         .containsOnlyOnce("ResourceNotFound");
+  }
+
+  @Test
+  void runsTheValidStatementsOfABatchWhileTheCatalogueCannotBeRead() {
+    create("g", "N");
+    refreshRouter();
+    // The reads of the system group go to a group that nobody leads.
+    calls
+        .region()
+        .whenReceived(message ->
+            message instanceof ReplicaMessage.ReplicaRequest(Request.ReadUpdates read)
+                    && read.group() == 1
+                ? new ReplicaMessage.ReplicaRequest(new Request.ReadUpdates(999, read.since()))
+                : message);
+
+    ClientResponse response =
+        calls.once(
+            router,
+            "BatchExecuteStatement",
+            """
+            {"Statements":[{"Statement":"INSERT INTO tab VALUE {'g':1}"},
+             {"Statement":"INSERT INTO nosuch VALUE {'g':1}"}]}
+            """);
+
+    assertThat(response.body())
+        .startsWith("{\"Responses\":[{\"TableName\":\"tab\"},{\"Error\"")
+        .containsOnlyOnce("InternalServerError");
+    assertThat(once(router, "Scan " + TABLE + ",'ConsistentRead':true").body())
+        .contains("\"Count\":1");
   }
 
   /// A request for a missing table refreshes the view.
