@@ -22,13 +22,17 @@ final class Activities implements AutoCloseable {
   private void run(Duration interval, Calls.Check step) {
     try {
       while (!isClosed && failure.get() == null) {
+        long start = System.nanoTime();
         pause.readLock().lockInterruptibly();
         try {
           step.run();
         } finally {
           pause.readLock().unlock();
         }
-        Thread.sleep(ThreadLocalRandom.current().nextLong(2 * interval.toMillis()));
+        // The load must not rise as the servers warm up, so the step's own time counts.
+        long wait =
+            ThreadLocalRandom.current().nextLong(interval.toNanos()) + interval.toNanos() / 2;
+        Thread.sleep(Duration.ofNanos(start + wait - System.nanoTime()));
       }
     } catch (Exception | AssertionError e) {
       if (!isClosed) {

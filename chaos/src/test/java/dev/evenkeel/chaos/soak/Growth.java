@@ -11,16 +11,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -30,6 +32,15 @@ import java.util.stream.Stream;
 /// Samples what could grow, and compares the last quarter of a run with the second.
 final class Growth {
   private static final double GROWTH_MAX = 1.1;
+
+  /// An archive holds the writes of the last 6 to 25 minutes, depending on when each partition took
+  /// its snapshots, so its size swings by a quarter. A leak shows in the age of its objects.
+  private static final double ARCHIVE_GROWTH_MAX = 1.3;
+
+  private static final Duration OBJECT_AGE_MAX = Soak.RETENTION.multipliedBy(6);
+
+  /// The directories whose objects last as long as a process or a cluster.
+  private static final Set<String> LASTING = Set.of("writers", "keys");
 
   /// A shorter run has not reached its steady state in the second quarter.
   private static final Duration LENGTH_MIN = Duration.ofHours(1);
@@ -49,6 +60,7 @@ final class Growth {
   /// The number of instances of each of Evenkeel's classes, by node and class.
   private final Map<String, List<Sample>> instances = new TreeMap<>();
 
+  private final Set<String> oldObjects = new ConcurrentSkipListSet<>();
   private long cpuMicros;
   private long requests;
 
@@ -71,13 +83,27 @@ final class Growth {
       for (Member member : region.members()) {
         // The other node of the west loses its files twice in each cycle.
         if (region == east || Faults.LONG_RUNNING.contains(member.node())) {
-          bytes += files(region.nodes.node(member.node()).data()).getSum();
+          bytes +=
+              files(region.nodes.node(member.node()).data().toFile()).mapToLong(File::length).sum();
         }
       }
       add("Disk in the " + region + ", MB", bytes / 1e6);
-      LongSummaryStatistics archive = files(directory.resolve("buckets/" + region + "-archive"));
-      add("Archive objects in the " + region, (double) archive.getCount());
-      add("Archive in the " + region + ", MB", archive.getSum() / 1e6);
+      sampleArchive(region);
+    }
+  }
+
+  private void sampleArchive(Region region) throws IOException {
+    List<File> objects =
+        files(directory.resolve("buckets/" + region + "-archive").toFile()).toList();
+    add("Archive objects in the " + region, objects.size());
+    add("Archive in the " + region + ", MB", objects.stream().mapToLong(File::length).sum() / 1e6);
+    long oldest = Instant.now().minus(OBJECT_AGE_MAX).toEpochMilli();
+    for (File object : objects) {
+      // A file that has just been deleted has the time 0.
+      long written = object.lastModified();
+      if (written > 0 && written < oldest && !LASTING.contains(object.getParentFile().getName())) {
+        oldObjects.add(object.toString());
+      }
     }
   }
 
@@ -166,17 +192,10 @@ final class Growth {
     return Double.parseDouble(found.group(1));
   }
 
-  /// Returns the sizes of the files in a tree that is changing.
-  private static LongSummaryStatistics files(Path tree) {
-    LongSummaryStatistics sizes = new LongSummaryStatistics();
-    for (File file : Objects.requireNonNullElse(tree.toFile().listFiles(), new File[0])) {
-      if (file.isDirectory()) {
-        sizes.combine(files(file.toPath()));
-      } else {
-        sizes.accept(file.length());
-      }
-    }
-    return sizes;
+  /// Returns the files in a tree that is changing.
+  private static Stream<File> files(File tree) {
+    return Stream.of(Objects.requireNonNullElse(tree.listFiles(), new File[0]))
+        .flatMap(file -> file.isDirectory() ? files(file) : Stream.of(file));
   }
 
   private synchronized void add(String name, double value) throws IOException {
@@ -202,6 +221,13 @@ final class Growth {
             "Objects on the heap",
             verdict(!growing.isEmpty(), run),
             growing.size() + " classes have ever more instances\n" + String.join("\n", growing)));
+    checks.add(
+        new Result.Check(
+            "Age of archive objects",
+            verdict(!oldObjects.isEmpty(), run),
+            "%d were kept for over %d minutes\n%s"
+                .formatted(
+                    oldObjects.size(), OBJECT_AGE_MAX.toMinutes(), String.join("\n", oldObjects))));
     return checks;
   }
 
@@ -221,7 +247,10 @@ final class Growth {
     double ratio = means[3] / means[1];
     return new Result.Check(
         name,
-        verdict(Double.isNaN(ratio) || ratio > GROWTH_MAX, run),
+        verdict(
+            Double.isNaN(ratio)
+                || ratio > (name.startsWith("Archive") ? ARCHIVE_GROWTH_MAX : GROWTH_MAX),
+            run),
         String.format(
             Locale.ROOT,
             "the last quarter has %.2f times the average of the second (by quarter: %.0f, %.0f, %.0f, %.0f)",

@@ -176,25 +176,25 @@ final class Soak implements AutoCloseable {
     full.add(new CheckedTable(west, "global", shared).enableRecovery());
     for (Region region : List.of(east, west)) {
       full.add(new CheckedTable(region, "orders", new History()).create(true));
-      use(new CheckedTable(region, "queue", new History()).create(false), 400, Workloads::queue);
+      use(new CheckedTable(region, "queue", new History()).create(false), 600, Workloads::queue);
       use(
           new CheckedTable(region, "sessions", new History()).create(false),
-          600,
+          1_000,
           Workloads::sessions);
       use(
           new CheckedTable(region, "documents", new History(), DOCUMENT_BYTES).create(false),
-          2_000,
+          3_000,
           Workloads::documents);
     }
     for (CheckedTable table : full) {
       triggers.add(table);
       table.load(PERMANENT, PERMANENT_ITEMS);
-      use(table, 300, Workloads::orders);
+      use(table, 500, Workloads::orders);
     }
     Deque<Map.Entry<String, Job>> queue = new ArrayDeque<>(jobs());
     jobs.repeat(
         "jobs",
-        Duration.ofSeconds(5),
+        Duration.ofSeconds(20),
         () -> {
           queue.add(queue.removeFirst());
           runJob(queue.getLast().getKey(), queue.getLast().getValue());
