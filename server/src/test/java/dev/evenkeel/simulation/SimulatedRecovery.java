@@ -103,6 +103,7 @@ public final class SimulatedRecovery {
               calls.simulator,
               calls.simulator.distinct("recover"),
               (environment, store) -> {
+                region.setCommandClock((SimulatedClock) environment.clock());
                 Remains remains =
                     new Remains(
                         "node " + node.number(),

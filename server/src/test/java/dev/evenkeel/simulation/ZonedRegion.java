@@ -257,6 +257,13 @@ public final class ZonedRegion implements FaultTarget {
     clockErrorMicros = OptionalLong.of(micros);
   }
 
+  /// Makes the clock of an operator's command follow the region's time server.
+  void setCommandClock(SimulatedClock clock) {
+    if (clockErrorMicros.isPresent()) {
+      clock.follow(() -> clockErrorMicros.orElseThrow());
+    }
+  }
+
   void setClock(SimulatedClock clock) {
     if (clockErrorMicros.isPresent()) {
       long skew = random.nextLong(-CLOCK_SKEW_MICROS, CLOCK_SKEW_MICROS);
