@@ -61,7 +61,7 @@ final class ObservedRegion {
     nodes = List.copyOf(region.nodes()).subList(0, count);
     canaries = new Canaries(region);
     region.partitions(3);
-    region.storage(StorageOptions.DEFAULT);
+    region.storage(StorageOptions.DEFAULT.withArchiveBacklog(region.storage().backlog()));
     region.scrubOptions(ZonedRegion.DAILY_SCRUB);
     region.archiveOptions(ArchiveOptions.DEFAULT);
     region.monitoring(DatabaseBuilder.monitoring(Duration.ofDays(35), this::receive));
