@@ -2,7 +2,7 @@ package dev.evenkeel.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.platform.runtime.DirectoryTrees;
+import dev.evenkeel.platform.file.DirectoryTrees;
 import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.Credentials;

@@ -1,6 +1,6 @@
 package dev.evenkeel.chaos;
 
-import dev.evenkeel.platform.runtime.DirectoryTrees;
+import dev.evenkeel.platform.file.DirectoryTrees;
 import dev.evenkeel.tools.gameday.disk.CrashLoss;
 import dev.evenkeel.tools.gameday.disk.VolatileDisk;
 import java.io.IOException;

@@ -31,6 +31,7 @@ final class Blueprint {
           "engine.storage.RocksBulk",
           "frontend.policy.Operand",
           "platform.runtime",
+          "platform.file",
           "platform.pem");
 
   private static final Set<String> COMMON =
@@ -48,7 +49,13 @@ final class Blueprint {
     allowOnly("platform.text");
     allowOnly("platform.task", "platform.environment", "platform.telemetry");
     allowOnly("platform.pem", "platform.text");
-    allowOnly("platform.runtime", "platform.memory", "platform.environment", "platform.pem");
+    allowOnly("platform.file");
+    allowOnly(
+        "platform.runtime",
+        "platform.file",
+        "platform.memory",
+        "platform.environment",
+        "platform.pem");
 
     // ApiException is an ExpectedException.
     allowOnly("data.model", "platform.telemetry", "platform.memory");
@@ -126,7 +133,7 @@ final class Blueprint {
         "service.transfer");
     allow("frontend.format", "frontend.api.wire", "service.transfer", "platform.text");
     allow("frontend.api.statement", "frontend.api.item", "data.partiql");
-    allow("frontend.auth", "frontend.policy", "platform.text");
+    allow("frontend.auth", "frontend.policy", "platform.text", "platform.file");
     allow("frontend.iam", "frontend.api.admin", "frontend.auth");
     allowOnly("frontend.console");
     allow("frontend.http", "frontend.api.admin", "frontend.auth", "frontend.console", "data.text");
@@ -175,7 +182,7 @@ final class Blueprint {
 
     // The client works with any DynamoDB endpoint and knows nothing about the server.
     allow("tools.client", "platform.pem", "data.text");
-    allow("tools.transfer", "tools.client");
+    allow("tools.transfer", "tools.client", "platform.file");
     allow("tools.migrate", "tools.transfer", "data.stream", "platform.runtime");
     allow("tools.canary", "tools.client", "data.monitoring");
     allow("tools.push", "tools.client", "data.monitoring");

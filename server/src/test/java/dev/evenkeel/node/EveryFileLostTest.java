@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.evenkeel.config.CommandException;
-import dev.evenkeel.platform.runtime.DirectoryTrees;
+import dev.evenkeel.platform.file.DirectoryTrees;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;

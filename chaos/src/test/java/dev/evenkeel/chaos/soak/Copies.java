@@ -3,7 +3,7 @@ package dev.evenkeel.chaos.soak;
 import dev.evenkeel.guarantees.Guarantee;
 import dev.evenkeel.guarantees.Period;
 import dev.evenkeel.guarantees.RegionClock;
-import dev.evenkeel.platform.runtime.DirectoryTrees;
+import dev.evenkeel.platform.file.DirectoryTrees;
 import dev.evenkeel.tools.client.DynamoClient;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package dev.evenkeel.chaos.soak;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.platform.runtime.DirectoryTrees;
+import dev.evenkeel.platform.file.DirectoryTrees;
 import dev.evenkeel.tools.gameday.Result;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,35 +1,27 @@
 package dev.evenkeel.frontend.auth;
 
+import dev.evenkeel.platform.file.DurableDirectories;
+import dev.evenkeel.platform.file.DurableFiles;
+import dev.evenkeel.platform.file.LockFile;
 import dev.evenkeel.platform.text.DecodedText;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
-import java.nio.file.OpenOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// File storage for [AccessKeys]. Every method may block on disk I/O.
 final class KeyFiles {
-  private static final Set<OpenOption> CREATE_NEW =
-      Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
 
   /// Upper bound on the size of a master key file in any text encoding.
   private static final int MASTER_BYTES_MAX = 1_024;
@@ -112,12 +104,14 @@ final class KeyFiles {
   }
 
   private void replace(Path file, byte[] content) throws IOException {
-    Path temporary = file.resolveSibling(file.getFileName() + ".new");
-    Files.deleteIfExists(temporary);
-    writeNew(temporary, content);
-    Files.move(
-        temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-    sync(directory);
+    try {
+      DurableFiles.replace(
+          file, DurableFiles.PRIVATE, next -> transferOwnership(Files.write(next, content)));
+    } catch (AccessDeniedException e) {
+      throw e;
+    } catch (IOException e) {
+      throw new IOException("cannot write " + file + ": " + e.getMessage(), e);
+    }
   }
 
   /// Runs `change` under a lock that excludes writers in other processes.
@@ -125,18 +119,14 @@ final class KeyFiles {
     createKeyDirectory();
     if (!Files.exists(keys) && !isLost() && !Files.exists(unwritten)) {
       Files.write(unwritten, new byte[0]);
-      sync(directory);
+      DurableDirectories.sync(directory);
     }
-    try (FileChannel channel =
-            FileChannel.open(lockFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        FileLock lock = channel.lock()) {
-      if (!lock.isValid()) {
-        throw new IOException("lost the lock on " + lockFile);
-      }
+    try (LockFile lock = LockFile.open(lockFile)) {
+      lock.lock();
       transferOwnership(lockFile);
       change.run();
-      if (Files.exists(keys) && Files.deleteIfExists(unwritten)) {
-        sync(directory);
+      if (Files.exists(keys)) {
+        DurableFiles.delete(unwritten);
       }
     }
   }
@@ -150,10 +140,10 @@ final class KeyFiles {
     Path parent = Objects.requireNonNull(directory.toAbsolutePath().getParent());
     if (!Files.isDirectory(directory)) {
       Files.createDirectories(parent);
-      Files.createDirectory(directory, permissions("rwx------"));
+      Files.createDirectory(directory, DurableFiles.permissions(directory, "rwx------"));
       transferOwnership(directory);
     }
-    sync(parent);
+    DurableDirectories.sync(parent);
   }
 
   private void createMasterKey() throws IOException {
@@ -200,30 +190,5 @@ final class KeyFiles {
         return;
       }
     }
-  }
-
-  private void writeNew(Path file, byte[] content) throws IOException {
-    FileChannel channel = FileChannel.open(file, CREATE_NEW, permissions("rw-------"));
-    try (channel) {
-      ByteBuffer bytes = ByteBuffer.wrap(content);
-      while (bytes.hasRemaining()) {
-        channel.write(bytes);
-      }
-      channel.force(true);
-    } catch (IOException e) {
-      Files.delete(file);
-      throw new IOException("cannot write " + file + ": " + e.getMessage(), e);
-    }
-    transferOwnership(file);
-  }
-
-  private static void sync(Path directory) throws IOException {
-    try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-      channel.force(true);
-    }
-  }
-
-  private static FileAttribute<?> permissions(String text) {
-    return PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(text));
   }
 }

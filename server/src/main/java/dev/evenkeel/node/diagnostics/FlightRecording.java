@@ -1,6 +1,6 @@
 package dev.evenkeel.node.diagnostics;
 
-import dev.evenkeel.platform.runtime.DirectoryTrees;
+import dev.evenkeel.platform.file.DirectoryTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,14 +5,12 @@ import dev.evenkeel.config.CommandException;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.rpc.Affiliation;
 import dev.evenkeel.engine.rpc.ClusterIdentity;
-import dev.evenkeel.platform.runtime.DirectoryTrees;
-import dev.evenkeel.platform.runtime.DurableDirectories;
+import dev.evenkeel.platform.file.DirectoryTrees;
+import dev.evenkeel.platform.file.DurableDirectories;
+import dev.evenkeel.platform.file.DurableFiles;
+import dev.evenkeel.platform.file.LockFile;
 import dev.evenkeel.platform.task.Lifecycle;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
@@ -20,15 +18,12 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// A data directory that this process holds exclusively until it is closed.
 ///
@@ -62,7 +57,6 @@ public final class DataDirectory implements AutoCloseable {
   private static final Pattern CLUSTER_DATA =
       Pattern.compile("cluster|nodes?|log|store|zone-[a-c]|archive|evidence|damaged([-.].+)?");
 
-  private static final String NEW = ".new";
   private static final String FORMAT = "evenkeel data directory, format ";
   private static final int FIRST_FORMAT = 1;
   private static final Pattern MARKER_TEXT = Pattern.compile(FORMAT + "([1-9][0-9]{0,5})");
@@ -73,12 +67,18 @@ public final class DataDirectory implements AutoCloseable {
   /// start that got no further than locking, and files that file systems and desktops create.
   private static final Set<String> ALLOWED_WHEN_NEW =
       Set.of(
-          LOCK, MARKER + NEW, KEYS, REGIONS, BucketSettings.DIRECTORY, "lost+found", ".DS_Store");
+          LOCK,
+          MARKER + DurableFiles.NEW,
+          KEYS,
+          REGIONS,
+          BucketSettings.DIRECTORY,
+          "lost+found",
+          ".DS_Store");
 
   private final Path path;
-  private final FileChannel lockFile;
+  private final LockFile lockFile;
 
-  private DataDirectory(Path path, FileChannel lockFile) {
+  private DataDirectory(Path path, LockFile lockFile) {
     this.path = path;
     this.lockFile = lockFile;
   }
@@ -94,7 +94,7 @@ public final class DataDirectory implements AutoCloseable {
           path + " holds several regions; pass --regions again, or choose another --data-dir");
     }
     try {
-      FileChannel lockFile = lock(path);
+      LockFile lockFile = lock(path);
       try {
         if (!Files.exists(path.resolve(MARKER))) {
           write(path, MARKER, FORMAT + FIRST_FORMAT);
@@ -147,8 +147,7 @@ public final class DataDirectory implements AutoCloseable {
       }
     }
     DurableDirectories.sync(path);
-    Files.delete(path.resolve(RESET));
-    DurableDirectories.sync(path);
+    DurableFiles.delete(path.resolve(RESET));
   }
 
   /// Durably creates the directory if necessary, without locking it.
@@ -197,19 +196,22 @@ public final class DataDirectory implements AutoCloseable {
   public static void lockForReading(Path path, Lifecycle lifecycle)
       throws IOException, CommandException {
     if (Files.isRegularFile(path.resolve(LOCK))) {
-      FileChannel file = lifecycle.add(FileChannel.open(path.resolve(LOCK)));
-      if (tryLock(file, true) == null) {
-        throw inUse(path, holder(file));
-      }
+      requireLock(path, lifecycle.add(LockFile.openShared(path.resolve(LOCK))));
     }
     if (Files.isRegularFile(path.resolve(MARKER)) && Files.size(path.resolve(MARKER)) > 0) {
       readFormat(path);
     }
   }
 
-  private static CommandException inUse(Path path, String holder) {
-    return CommandException.failure(
-        "data directory " + path + " is in use by another process" + holder);
+  private static void requireLock(Path path, LockFile file) throws IOException, CommandException {
+    if (!file.tryLock()) {
+      String holder = file.note().strip();
+      throw CommandException.failure(
+          "data directory "
+              + path
+              + " is in use by another process"
+              + (holder.isEmpty() ? "" : " (" + holder + ")"));
+    }
   }
 
   /// Whether no node has started in a directory yet.
@@ -289,37 +291,16 @@ public final class DataDirectory implements AutoCloseable {
     }
   }
 
-  private static FileChannel lock(Path path) throws IOException, CommandException {
-    FileChannel file =
-        FileChannel.open(
-            path.resolve(LOCK),
-            StandardOpenOption.CREATE,
-            StandardOpenOption.READ,
-            StandardOpenOption.WRITE);
-    if (tryLock(file, false) == null) {
-      String holder = holder(file);
-      file.close();
-      throw inUse(path, holder);
-    }
-    file.truncate(0);
-    file.write(bytes(Long.toString(ProcessHandle.current().pid())), 0);
-    return file;
-  }
-
-  private static @Nullable FileLock tryLock(FileChannel file, boolean isShared) throws IOException {
+  private static LockFile lock(Path path) throws IOException, CommandException {
+    LockFile file = LockFile.open(path.resolve(LOCK));
     try {
-      return file.tryLock(0, Long.MAX_VALUE, isShared);
-    } catch (OverlappingFileLockException e) {
-      // This process already holds the lock.
-      return null;
+      requireLock(path, file);
+      file.note(Long.toString(ProcessHandle.current().pid()));
+      return file;
+    } catch (IOException | CommandException e) {
+      file.close();
+      throw e;
     }
-  }
-
-  private static String holder(FileChannel file) throws IOException {
-    ByteBuffer text = ByteBuffer.allocate(20);
-    file.read(text, 0);
-    String pid = new String(text.array(), 0, text.position(), StandardCharsets.US_ASCII).strip();
-    return pid.isEmpty() ? "" : " (" + pid + ")";
   }
 
   private static int readFormat(Path path) throws IOException, CommandException {
@@ -365,23 +346,10 @@ public final class DataDirectory implements AutoCloseable {
   static void write(Path path, String name, String line) throws IOException {
     Path target = path.resolve(name);
     if (!Files.exists(target) || !read(target).equals(line)) {
-      Path fresh = path.resolve(name + NEW);
-      try (FileChannel file =
-          FileChannel.open(
-              fresh,
-              StandardOpenOption.CREATE,
-              StandardOpenOption.TRUNCATE_EXISTING,
-              StandardOpenOption.WRITE)) {
-        file.write(bytes(line + "\n"));
-        file.force(true);
-      }
-      Files.move(fresh, target, StandardCopyOption.ATOMIC_MOVE);
+      DurableFiles.replace(target, (line + "\n").getBytes(StandardCharsets.UTF_8));
+    } else {
+      DurableDirectories.sync(path);
     }
-    DurableDirectories.sync(path);
-  }
-
-  private static ByteBuffer bytes(String text) {
-    return ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
   }
 
   private static CommandException unusable(Path path, IOException failure) {

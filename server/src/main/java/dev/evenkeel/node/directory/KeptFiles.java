@@ -1,6 +1,6 @@
 package dev.evenkeel.node.directory;
 
-import dev.evenkeel.platform.runtime.DirectoryTrees;
+import dev.evenkeel.platform.file.DirectoryTrees;
 import dev.evenkeel.service.scrub.Evidence;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.evenkeel.node.directory;
 
 import dev.evenkeel.config.CommandException;
-import dev.evenkeel.platform.runtime.DurableDirectories;
+import dev.evenkeel.platform.file.DurableDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

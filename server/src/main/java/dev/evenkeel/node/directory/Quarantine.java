@@ -8,7 +8,8 @@ import dev.evenkeel.engine.storage.StoppedStoreException;
 import dev.evenkeel.engine.storage.StoreMemory;
 import dev.evenkeel.engine.wal.CorruptLogException;
 import dev.evenkeel.engine.wal.LogOptions;
-import dev.evenkeel.platform.runtime.DurableDirectories;
+import dev.evenkeel.platform.file.DurableDirectories;
+import dev.evenkeel.platform.file.DurableFiles;
 import dev.evenkeel.replication.storagenode.NodeFile;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.service.scrub.NodeRepair;
@@ -18,8 +19,6 @@ import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
@@ -44,7 +43,6 @@ import org.jspecify.annotations.Nullable;
 public final class Quarantine implements NodeRepair {
   private static final System.Logger LOGGER = System.getLogger(Quarantine.class.getName());
   static final String MARKER = "damaged";
-  private static final String MARKER_NEW = "damaged.new";
 
   /// Starts the reason in the marker if a salvage may suffice. Earlier releases do not know it, and
   /// replace the node.
@@ -160,8 +158,8 @@ public final class Quarantine implements NodeRepair {
     }
     marking.lock();
     try {
-      if (damage == null && Files.deleteIfExists(directory.resolve(MARKER))) {
-        DurableDirectories.sync(directory);
+      if (damage == null) {
+        DurableFiles.delete(directory.resolve(MARKER));
       }
     } finally {
       marking.unlock();
@@ -221,16 +219,7 @@ public final class Quarantine implements NodeRepair {
 
   private void writeMarker(String reason) throws IOException {
     if (!isMarked()) {
-      Path mark = directory.resolve(MARKER_NEW);
-      Files.writeString(
-          mark,
-          reason + "\n",
-          StandardOpenOption.CREATE,
-          StandardOpenOption.TRUNCATE_EXISTING,
-          StandardOpenOption.WRITE,
-          StandardOpenOption.SYNC);
-      Files.move(mark, directory.resolve(MARKER), StandardCopyOption.ATOMIC_MOVE);
-      DurableDirectories.sync(directory);
+      DataDirectory.write(directory, MARKER, reason);
     }
   }
 
@@ -356,13 +345,10 @@ public final class Quarantine implements NodeRepair {
       Path from = directory.resolve(name);
       if (Files.exists(from, LinkOption.NOFOLLOW_LINKS)) {
         DurableDirectories.create(quarantineDirectory);
-        Files.move(from, quarantineDirectory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
-        DurableDirectories.sync(quarantineDirectory);
-        DurableDirectories.sync(directory);
+        DurableFiles.move(from, quarantineDirectory.resolve(name));
       }
     }
-    Files.delete(directory.resolve(MARKER));
-    DurableDirectories.sync(directory);
+    DurableFiles.delete(directory.resolve(MARKER));
     LOGGER.log(System.Logger.Level.WARNING, result);
     if (!reason.startsWith(INTACT)) {
       repaired.set(result);

@@ -4,18 +4,17 @@ import dev.evenkeel.config.CommandException;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.rpc.ClusterId;
 import dev.evenkeel.engine.rpc.ClusterIdentity;
-import dev.evenkeel.platform.runtime.DirectoryTrees;
-import dev.evenkeel.platform.runtime.DurableDirectories;
+import dev.evenkeel.platform.file.DirectoryTrees;
+import dev.evenkeel.platform.file.DurableDirectories;
+import dev.evenkeel.platform.file.DurableFiles;
 import dev.evenkeel.replication.storagenode.NodeFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.UserPrincipal;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -172,9 +171,7 @@ public record RecoveryFiles(DataDirectory directory) {
   /// Moves a file durably, if it exists.
   private static void move(Path from, Path to) throws IOException {
     if (Files.exists(from, LinkOption.NOFOLLOW_LINKS)) {
-      Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-      DurableDirectories.sync(Objects.requireNonNull(to.getParent()));
-      DurableDirectories.sync(Objects.requireNonNull(from.getParent()));
+      DurableFiles.move(from, to);
     }
   }
 }

@@ -4,7 +4,7 @@ import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.engine.storage.RocksItemStore;
 import dev.evenkeel.engine.storage.RocksSettings;
 import dev.evenkeel.engine.storage.StoreMemory;
-import dev.evenkeel.platform.runtime.DirectoryTrees;
+import dev.evenkeel.platform.file.DirectoryTrees;
 import dev.evenkeel.service.archive.ScratchStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -10,7 +10,8 @@ import dev.evenkeel.engine.storage.StoppedStoreException;
 import dev.evenkeel.engine.storage.StoreMemory;
 import dev.evenkeel.engine.storage.StoreSalvage;
 import dev.evenkeel.engine.wal.ExpectedContents;
-import dev.evenkeel.platform.runtime.DurableDirectories;
+import dev.evenkeel.platform.file.DurableDirectories;
+import dev.evenkeel.platform.file.DurableFiles;
 import dev.evenkeel.replication.replica.LostRanges;
 import dev.evenkeel.replication.storagenode.NodeFile;
 import dev.evenkeel.service.scrub.Evidence;
@@ -20,7 +21,6 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -95,7 +95,7 @@ public final class StoreDirectory {
     Path salvaged = store.resolveSibling(store.getFileName() + SALVAGED);
     Path replaced = store.resolveSibling(store.getFileName() + REPLACED);
     if (!Files.exists(store) && Files.exists(replaced)) {
-      rename(replaced, store);
+      DurableFiles.move(replaced, store);
     }
     delete(replaced);
     delete(salvaged);
@@ -113,12 +113,16 @@ public final class StoreDirectory {
           + store
           + " are intact when read again; check the device and the memory";
     }
-    Path evidence = Files.createDirectories(home.resolve(Evidence.DIRECTORY));
+    Path evidence = home.resolve(Evidence.DIRECTORY);
+    DurableDirectories.create(evidence.toAbsolutePath());
     for (Path file : result.files()) {
-      Files.copy(file, evidence.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+      DurableFiles.replace(
+          evidence.resolve(file.getFileName()),
+          null,
+          next -> Files.copy(file, next, StandardCopyOption.REPLACE_EXISTING));
     }
-    rename(store, replaced);
-    rename(salvaged, store);
+    DurableFiles.move(store, replaced);
+    DurableFiles.move(salvaged, store);
     delete(replaced);
     return "moved "
         + result.files().stream()
@@ -129,11 +133,6 @@ public final class StoreDirectory {
         + (result.lost().isEmpty()
             ? "; no key was lost"
             : " and began rebuilding the replicas that had keys in the damaged blocks");
-  }
-
-  private static void rename(Path from, Path to) throws IOException {
-    Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-    DurableDirectories.sync(Objects.requireNonNull(to.toAbsolutePath().getParent()));
   }
 
   /// Deletes a store's directory, which has no subdirectories, if it exists.

@@ -1,6 +1,7 @@
 package dev.evenkeel.platform.runtime;
 
 import dev.evenkeel.platform.environment.Disk;
+import dev.evenkeel.platform.file.DurableDirectories;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;

@@ -2,6 +2,8 @@ package dev.evenkeel.platform.runtime;
 
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.environment.StoreFullException;
+import dev.evenkeel.platform.file.DirectoryTrees;
+import dev.evenkeel.platform.file.DurableDirectories;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

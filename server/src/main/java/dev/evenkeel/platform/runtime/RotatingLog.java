@@ -1,5 +1,6 @@
 package dev.evenkeel.platform.runtime;
 
+import dev.evenkeel.platform.file.DurableDirectories;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

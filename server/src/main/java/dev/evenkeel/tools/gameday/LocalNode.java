@@ -1,6 +1,6 @@
 package dev.evenkeel.tools.gameday;
 
-import dev.evenkeel.platform.runtime.DirectoryTrees;
+import dev.evenkeel.platform.file.DirectoryTrees;
 import dev.evenkeel.tools.cluster.Member;
 import dev.evenkeel.tools.gameday.disk.VolatileDisk;
 import java.io.IOException;

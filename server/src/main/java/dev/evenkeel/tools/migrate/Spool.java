@@ -1,6 +1,6 @@
 package dev.evenkeel.tools.migrate;
 
-import dev.evenkeel.platform.runtime.DurableDirectories;
+import dev.evenkeel.platform.file.DurableDirectories;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;

@@ -3,21 +3,16 @@ package dev.evenkeel.tools.migrate;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.data.text.SyntaxException;
-import dev.evenkeel.platform.runtime.DurableDirectories;
+import dev.evenkeel.platform.file.DurableDirectories;
+import dev.evenkeel.platform.file.DurableFiles;
+import dev.evenkeel.platform.file.LockFile;
 import dev.evenkeel.tools.client.JsonText;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.EnumMap;
-import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -42,8 +37,7 @@ final class StateDirectory implements AutoCloseable {
   }
 
   private final Path directory;
-  private final FileChannel lockFile;
-  private final Map<Lock, FileLock> held = new EnumMap<>(Lock.class);
+  private final LockFile lockFile;
 
   StateDirectory(Path path) throws IOException {
     directory = path.toAbsolutePath();
@@ -53,22 +47,12 @@ final class StateDirectory implements AutoCloseable {
       // The spool contains items.
       Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
     }
-    lockFile =
-        FileChannel.open(
-            directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    lockFile = LockFile.open(directory.resolve("lock"));
   }
 
   /// Returns whether this instance now holds the lock.
   boolean tryLock(Lock lock) throws IOException {
-    try {
-      FileLock acquired = held.containsKey(lock) ? null : lockFile.tryLock(lock.position, 1, false);
-      if (acquired != null) {
-        held.put(lock, acquired);
-      }
-    } catch (OverlappingFileLockException _) {
-      // Another instance in this process holds the lock.
-    }
-    return held.containsKey(lock);
+    return lockFile.tryLock(lock.position);
   }
 
   /// Like [#tryLock(Lock)], but retries until a timeout.
@@ -77,14 +61,11 @@ final class StateDirectory implements AutoCloseable {
     while (!tryLock(lock) && System.nanoTime() - deadline < 0) {
       Thread.sleep(Migration.POLL_INTERVAL);
     }
-    return held.containsKey(lock);
+    return tryLock(lock);
   }
 
   void unlock(Lock lock) throws IOException {
-    FileLock released = held.remove(lock);
-    if (released != null) {
-      released.release();
-    }
+    lockFile.unlock(lock.position);
   }
 
   boolean isCutoverRunning() throws IOException {
@@ -96,7 +77,7 @@ final class StateDirectory implements AutoCloseable {
   /// Returns the migration's ID, which is created at the first call.
   String id() throws IOException {
     if (!Files.exists(directory.resolve("id"))) {
-      replace("id", UUID.randomUUID().toString().getBytes(UTF_8));
+      DurableFiles.replace(directory.resolve("id"), UUID.randomUUID().toString().getBytes(UTF_8));
     }
     return Files.readString(directory.resolve("id"));
   }
@@ -114,24 +95,12 @@ final class StateDirectory implements AutoCloseable {
   }
 
   void write(MigrationState state) throws IOException {
-    replace("state.json", JsonText.bytes(state.toJson()));
+    DurableFiles.replace(directory.resolve("state.json"), JsonText.bytes(state.toJson()));
   }
 
   /// Opens the spool, and discards everything from `end` on.
   Spool spool(long end) throws IOException {
     return new Spool(directory.resolve("spool"), end, SPOOL_FILE_BYTES);
-  }
-
-  private void replace(String name, byte[] content) throws IOException {
-    Path temporary = directory.resolve(name + ".new");
-    Files.write(
-        temporary,
-        content,
-        StandardOpenOption.CREATE,
-        StandardOpenOption.TRUNCATE_EXISTING,
-        StandardOpenOption.SYNC);
-    Files.move(temporary, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
-    DurableDirectories.sync(directory);
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.evenkeel.tools.transfer;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.platform.file.DurableFiles;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.JsonText;
@@ -17,7 +18,6 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,7 +34,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
 import java.util.zip.GZIPOutputStream;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 
 /// Exports a table to a file with a parallel scan.
@@ -99,13 +98,13 @@ public final class Export {
   /// Writes the table to a stream. This kind of export cannot be resumed.
   public void run(OutputStream out) throws IOException, ClientException, InterruptedException {
     if (form != Form.CSV) {
-      scan(out, null);
+      scan(out, () -> {});
       return;
     }
     Path items = Files.createTempFile("evenkeel-export", ".jsonl");
     try {
       try (OutputStream spool = Files.newOutputStream(items)) {
-        scan(spool, null);
+        scan(spool, () -> {});
       }
       CsvExport.write(items, table, out);
     } finally {
@@ -145,7 +144,7 @@ public final class Export {
     try (FileChannel channel =
         FileChannel.open(part, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
       channel.truncate(bytes).position(bytes);
-      scan(Channels.newOutputStream(channel), resumePoint);
+      scan(Channels.newOutputStream(channel), () -> checkpoint(part, resumePoint));
     }
     Path complete = part;
     boolean isGzip = file.toString().toLowerCase(Locale.ROOT).endsWith(GZIP);
@@ -160,7 +159,7 @@ public final class Export {
         }
       }
     }
-    Files.move(complete, file, StandardCopyOption.REPLACE_EXISTING);
+    DurableFiles.publish(complete, file);
     resumePoint.remove();
     Files.deleteIfExists(part);
   }
@@ -173,7 +172,7 @@ public final class Export {
     return names;
   }
 
-  private void scan(OutputStream out, @Nullable ResumePoint resumePoint)
+  private void scan(OutputStream out, Checkpoint checkpoint)
       throws IOException, ClientException, InterruptedException {
     if (form == Form.ARRAY && bytes == 0) {
       append(out, "[".getBytes(US_ASCII));
@@ -184,7 +183,7 @@ public final class Export {
       for (String segment : segments()) {
         running.add(
             workers.submit(() -> {
-              read(segment, out, resumePoint);
+              read(segment, out, checkpoint);
               return null;
             }));
       }
@@ -195,9 +194,7 @@ public final class Export {
       workers.shutdownNow();
       lock.lock();
       try {
-        if (resumePoint != null) {
-          checkpoint(resumePoint);
-        }
+        checkpoint.save();
       } finally {
         lock.unlock();
       }
@@ -227,7 +224,7 @@ public final class Export {
     progress.bytes().set(bytes);
   }
 
-  private void read(String segment, OutputStream out, @Nullable ResumePoint resumePoint)
+  private void read(String segment, OutputStream out, Checkpoint checkpoint)
       throws IOException, ClientException, InterruptedException {
     DynamoClient segmentClient = client.withRetryTimeout(retryTimeout);
     Map<String, AttributeValue> request = new LinkedHashMap<>();
@@ -250,9 +247,8 @@ public final class Export {
         append(out, isFirst ? Arrays.copyOfRange(text, 1, text.length) : text);
         progress.items().addAndGet(page.items.size());
         positions.put(segment, position);
-        if (resumePoint != null
-            && System.nanoTime() - lastCheckpointNanos > CHECKPOINT_INTERVAL.toNanos()) {
-          checkpoint(resumePoint);
+        if (System.nanoTime() - lastCheckpointNanos > CHECKPOINT_INTERVAL.toNanos()) {
+          checkpoint.save();
         }
       } finally {
         lock.unlock();
@@ -286,7 +282,12 @@ public final class Export {
     }
   }
 
-  private void checkpoint(ResumePoint resumePoint) throws IOException {
+  private interface Checkpoint {
+    void save() throws IOException;
+  }
+
+  private void checkpoint(Path part, ResumePoint resumePoint) throws IOException {
+    DurableFiles.sync(part);
     Map<String, AttributeValue> state = new LinkedHashMap<>(positions);
     state.put(BYTES, AttributeValue.N.of(bytes));
     state.put(ITEMS, AttributeValue.N.of(progress.items().get()));

@@ -111,6 +111,7 @@ public final class Import {
         if (isResumable
             && System.nanoTime() - lastCheckpointNanos >= checkpointInterval.toNanos()) {
           writer.drain();
+          rejectFile.sync();
           resumePoint.save(state(rejectFile));
           lastCheckpointNanos = System.nanoTime();
         }

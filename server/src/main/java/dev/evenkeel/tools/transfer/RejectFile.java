@@ -2,6 +2,7 @@ package dev.evenkeel.tools.transfer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.evenkeel.platform.file.DurableFiles;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -59,6 +60,12 @@ final class RejectFile implements AutoCloseable {
     byte[] encoded = text.getBytes(UTF_8);
     out.write(encoded);
     bytes += encoded.length;
+  }
+
+  void sync() throws IOException {
+    if (out != null) {
+      DurableFiles.sync(file);
+    }
   }
 
   long count() {

@@ -2,6 +2,7 @@ package dev.evenkeel.tools.transfer;
 
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.text.SyntaxException;
+import dev.evenkeel.platform.file.DurableFiles;
 import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.Responses;
@@ -10,7 +11,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -41,18 +41,15 @@ final class ResumePoint {
     }
   }
 
-  /// Atomically replaces the saved state.
+  /// Replaces the saved state. The data that it describes must already be durable.
   void save(Map<String, AttributeValue> state) throws IOException {
     Map<String, AttributeValue> saved = new LinkedHashMap<>(state);
     saved.put(JOB, new AttributeValue.S(job));
-    Path temporary = file.resolveSibling(file.getFileName() + ".new");
-    Files.write(temporary, JsonText.bytes(AttributeValue.M.of(saved)));
-    Files.move(
-        temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    DurableFiles.replace(file, JsonText.bytes(AttributeValue.M.of(saved)));
   }
 
   /// Deletes the saved state when the transfer is complete or starts again.
   void remove() throws IOException {
-    Files.deleteIfExists(file);
+    DurableFiles.delete(file);
   }
 }

@@ -2,7 +2,7 @@ package dev.evenkeel.tools.cli.gameday;
 
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
-import dev.evenkeel.platform.runtime.DirectoryTrees;
+import dev.evenkeel.platform.file.DirectoryTrees;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.cluster.Timing;

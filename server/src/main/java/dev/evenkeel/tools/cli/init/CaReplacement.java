@@ -1,6 +1,7 @@
 package dev.evenkeel.tools.cli.init;
 
 import dev.evenkeel.config.CommandException;
+import dev.evenkeel.platform.file.DurableFiles;
 import dev.evenkeel.platform.pem.CertificateAuthority;
 import dev.evenkeel.platform.pem.PemCertificates;
 import dev.evenkeel.platform.pem.PemText;
@@ -78,7 +79,7 @@ record CaReplacement(Path root, Inventory inventory) {
     PrivateFiles.replace(root.resolve(ClusterDirectory.CA_KEY), PemText.of(next.key()));
     PrivateFiles.replace(
         root.resolve(ClusterDirectory.CA_CERTIFICATE), PemText.of(next.certificate()));
-    Files.delete(root.resolve(NEXT));
+    DurableFiles.delete(root.resolve(NEXT));
     return foreign;
   }
 
@@ -86,7 +87,7 @@ record CaReplacement(Path root, Inventory inventory) {
   void finish() throws IOException, GeneralSecurityException {
     X509Certificate removed = certificate(PREVIOUS);
     changeBundles(trusted -> trusted.remove(removed));
-    Files.delete(root.resolve(PREVIOUS));
+    DurableFiles.delete(root.resolve(PREVIOUS));
   }
 
   private X509Certificate certificate(String file) throws IOException, GeneralSecurityException {

@@ -1,18 +1,13 @@
 package dev.evenkeel.tools.cli.init;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import dev.evenkeel.platform.file.DurableDirectories;
+import dev.evenkeel.platform.file.DurableFiles;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Objects;
-import java.util.Set;
 
 /// Writes files and their parent directories so that only the owner can ever read them.
 final class PrivateFiles {
@@ -20,7 +15,7 @@ final class PrivateFiles {
 
   /// Fails if the file exists.
   static void create(Path file, String text) throws IOException {
-    create(file, text, "rw-------");
+    create(file, text, DurableFiles.PRIVATE);
   }
 
   static void createExecutable(Path file, String text) throws IOException {
@@ -29,29 +24,27 @@ final class PrivateFiles {
 
   /// Replaces a file atomically.
   static void replace(Path file, String text) throws IOException {
-    Path next = Path.of(file + ".new");
-    Files.deleteIfExists(next);
-    create(next, text);
-    Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+    write(file, text, DurableFiles.PRIVATE);
   }
 
   private static void create(Path file, String text, String mode) throws IOException {
-    Files.createDirectories(
-        Objects.requireNonNull(file.toAbsolutePath().getParent()), permissions("rwx------"));
-    try (FileChannel channel =
-        FileChannel.open(
-            file,
-            Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-            permissions(mode))) {
-      ByteBuffer bytes = UTF_8.encode(text);
-      while (bytes.hasRemaining()) {
-        channel.write(bytes);
-      }
-      channel.force(true);
+    if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+      throw new FileAlreadyExistsException(file.toString());
     }
+    write(file, text, mode);
   }
 
-  private static FileAttribute<?> permissions(String mode) {
-    return PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(mode));
+  private static void write(Path file, String text, String mode) throws IOException {
+    createParents(file.toAbsolutePath());
+    DurableFiles.replace(file, mode, next -> Files.writeString(next, text));
+  }
+
+  private static void createParents(Path path) throws IOException {
+    Path parent = Objects.requireNonNull(path.getParent());
+    if (!Files.isDirectory(parent)) {
+      createParents(parent);
+      Files.createDirectories(parent, DurableFiles.permissions(parent, "rwx------"));
+      DurableDirectories.create(parent);
+    }
   }
 }

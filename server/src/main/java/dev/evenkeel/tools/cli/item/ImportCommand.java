@@ -23,7 +23,6 @@ import java.nio.charset.UnsupportedCharsetException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -156,7 +155,7 @@ public final class ImportCommand extends ClientCommand implements Import.Listene
     try {
       Files.copy(context().in(), spooled);
       Import.Outcome outcome = importer.run(spooled, options, false, transferProgress);
-      Path rejectFile = outcome.rejectFile() == null ? null : outcome.rejectFile().getFileName();
+      Path rejectFile = outcome.rejectFile() == null ? null : unusedName(outcome.rejectFile());
       return report(
           new Import.Outcome(outcome.items(), outcome.rejected(), outcome.repeated(), rejectFile));
     } finally {
@@ -164,11 +163,20 @@ public final class ImportCommand extends ClientCommand implements Import.Listene
       // Rejected lines move to the working directory, even if the import has failed.
       try (DirectoryStream<Path> rejected = Files.newDirectoryStream(directory)) {
         for (Path each : rejected) {
-          Files.move(each, each.getFileName(), StandardCopyOption.REPLACE_EXISTING);
+          Files.move(each, unusedName(each));
         }
       }
       Files.deleteIfExists(directory);
     }
+  }
+
+  /// An earlier file may have the only copy of the lines that it has taken from standard input.
+  private static Path unusedName(Path file) {
+    Path name = file.getFileName();
+    for (int number = 2; Files.exists(name); number++) {
+      name = Path.of(number + "-" + file.getFileName());
+    }
+    return name;
   }
 
   private int report(Import.Outcome outcome) {

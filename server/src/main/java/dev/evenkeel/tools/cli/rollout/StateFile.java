@@ -2,21 +2,16 @@ package dev.evenkeel.tools.cli.rollout;
 
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.data.text.SyntaxException;
-import dev.evenkeel.platform.runtime.DurableDirectories;
+import dev.evenkeel.platform.file.DurableFiles;
+import dev.evenkeel.platform.file.LockFile;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.rollout.SavedRollout;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -59,15 +54,7 @@ final class StateFile {
 
   /// Replaces the state atomically and durably.
   void write(SavedRollout rollout) throws IOException {
-    Path temporary = beside(".new");
-    Files.write(
-        temporary,
-        JsonText.bytes(rollout.toJson()),
-        StandardOpenOption.CREATE,
-        StandardOpenOption.TRUNCATE_EXISTING,
-        StandardOpenOption.SYNC);
-    Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-    DurableDirectories.sync(Objects.requireNonNull(file.getParent()));
+    DurableFiles.replace(file, JsonText.bytes(rollout.toJson()));
   }
 
   void request(Request request) throws IOException {
@@ -94,34 +81,27 @@ final class StateFile {
 
   /// Returns null if another process is running the rollout.
   @Nullable Lock tryLock() throws IOException {
-    FileChannel channel =
-        FileChannel.open(
-            beside(".lock"),
-            StandardOpenOption.CREATE,
-            StandardOpenOption.READ,
-            StandardOpenOption.WRITE);
-    if (channel.tryLock() == null) {
-      channel.close();
+    LockFile lock = LockFile.open(beside(".lock"));
+    if (!lock.tryLock()) {
+      lock.close();
       return null;
     }
-    return new Lock(channel);
+    return new Lock(lock);
   }
 
   /// The exclusive right to run the rollout.
-  record Lock(FileChannel channel) implements AutoCloseable {
+  record Lock(LockFile file) implements AutoCloseable {
     private static String identify(ProcessHandle process) {
       return process.pid() + " " + process.info().startInstant().orElse(Instant.EPOCH);
     }
 
     void recordCommand(ProcessHandle command) throws IOException {
-      channel.truncate(0).write(StandardCharsets.UTF_8.encode(identify(command)), 0);
+      file.note(identify(command));
     }
 
     /// Returns the restart command of an earlier run if it is still running.
     Optional<ProcessHandle> runningCommand() throws IOException {
-      ByteBuffer content = ByteBuffer.allocate(100);
-      channel.read(content, 0);
-      String saved = StandardCharsets.UTF_8.decode(content.flip()).toString();
+      String saved = file.note();
       return saved.matches("[0-9]{1,9} .*")
           ? ProcessHandle.of(Long.parseLong(saved.substring(0, saved.indexOf(' '))))
               .filter(process -> identify(process).equals(saved))
@@ -130,7 +110,7 @@ final class StateFile {
 
     @Override
     public void close() throws IOException {
-      channel.close();
+      file.close();
     }
   }
 

@@ -1,12 +1,12 @@
 package dev.evenkeel.tools.cli.server;
 
 import dev.evenkeel.config.CommandException;
+import dev.evenkeel.platform.file.DurableFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
@@ -61,11 +61,8 @@ final class ReadyFile {
 
   void write(String endpoint) throws CommandException {
     written = endpoint + "\n";
-    Path temporary = path.resolveSibling(path.getFileName() + ".new");
     try {
-      Files.writeString(temporary, written);
-      Files.move(
-          temporary, path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+      DurableFiles.replace(path, written.getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {
       throw cannotWrite(path, e);
     }

@@ -3,6 +3,7 @@ package dev.evenkeel.tools.cli.server;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.config.SettingKeys;
+import dev.evenkeel.platform.file.DurableFiles;
 import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.cli.shell.SettingOptions;
 import dev.evenkeel.tools.cli.shell.TextTable;
@@ -13,7 +14,6 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -108,17 +108,16 @@ public final class RecoverCommand implements Callable<Integer> {
     }
   }
 
-  /// A report contains the catalogue and recent writes. Only its owner can read a temporary file.
+  /// A report contains the catalogue and recent writes.
   private static void write(Path file, Survivor node) throws IOException {
-    Path next = Files.createTempFile(file.toAbsolutePath().resolveSibling("."), "report", null);
-    try {
-      try (OutputStream out = Files.newOutputStream(next)) {
-        node.writeReport(out);
-      }
-      Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
-    } finally {
-      Files.deleteIfExists(next);
-    }
+    DurableFiles.replace(
+        file,
+        DurableFiles.PRIVATE,
+        next -> {
+          try (OutputStream out = Files.newOutputStream(next)) {
+            node.writeReport(out);
+          }
+        });
   }
 
   private static String reason(IOException failure) {

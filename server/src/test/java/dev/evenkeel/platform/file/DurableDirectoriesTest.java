@@ -1,4 +1,4 @@
-package dev.evenkeel.platform.runtime;
+package dev.evenkeel.platform.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package dev.evenkeel.platform.runtime;
+package dev.evenkeel.platform.file;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
