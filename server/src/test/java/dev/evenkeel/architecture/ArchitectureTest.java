@@ -81,7 +81,7 @@ class ArchitectureTest {
   /// The others implement `Disk` and `ObjectStore`, and swap a link in a game day.
   @Test
   void filesAreReplacedInOneWay() {
-    assertThat(sources.matching(text -> text.contains("ATOMIC_MOVE")))
+    assertThat(new SourceRules(SOURCES).matching(text -> text.contains("ATOMIC_MOVE")))
         .map(file -> file.substring(file.lastIndexOf('/') + 1))
         .containsExactlyInAnyOrder(
             "DurableFiles.java", "FileDisk.java", "FileObjectStore.java", "LocalCluster.java");

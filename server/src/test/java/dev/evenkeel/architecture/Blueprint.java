@@ -18,9 +18,9 @@ final class Blueprint {
   static final Map<String, Set<String>> LIBRARIES = new TreeMap<>();
 
   /// Packages that are exempt from the determinism rules, including their subpackages: the real
-  /// environment and the system's edges. All others run in the simulation. `RocksBulk` is exempt
-  /// because it writes files for RocksDB, which simulations do not use. `Operand` is exempt because
-  /// it parses IP address literals, which involves no lookup.
+  /// environment and the system's edges. All others run in the simulation. Three classes of the
+  /// store are exempt because they handle the files of RocksDB, which simulations do not use.
+  /// `Operand` is exempt because it parses IP address literals, which involves no lookup.
   static final Set<String> OUTSIDE =
       Set.of(
           "node",
@@ -29,6 +29,8 @@ final class Blueprint {
           "frontend.http",
           "frontend.auth",
           "engine.storage.RocksBulk",
+          "engine.storage.ClosedStore",
+          "engine.storage.Manifest",
           "frontend.policy.Operand",
           "platform.runtime",
           "platform.file",
@@ -68,7 +70,7 @@ final class Blueprint {
 
     // The protocol is pure: it has no clock, thread, disk or socket.
     allowOnly("engine.paxos");
-    allowOnly("engine.storage");
+    allowOnly("engine.storage", "platform.file");
     allowOnly("engine.vector", "data.model");
     allowOnly("engine.wal", "platform.environment", "platform.telemetry");
     allow("engine.rpc");

@@ -1,15 +1,12 @@
 package dev.evenkeel.engine.storage;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -23,15 +20,6 @@ record RocksFiles(RocksDB database, ReferenceCount references, RocksFailure fail
   /// No stored key starts with the byte 0xff.
   static final KeyRange ALL_KEYS = new KeyRange(new byte[0], new byte[] {(byte) 0xff});
 
-  private static final String MANIFEST = "MANIFEST-";
-
-  // A manifest is a sequence of blocks. Each holds records of the form
-  // masked CRC32C (4) ‖ length (2) ‖ type (1) ‖ payload, in little-endian order.
-  private static final int BLOCK_BYTES = 32 << 10;
-  private static final int HEADER_BYTES = 7;
-  private static final int MASK_ROTATION = 15;
-  private static final int MASK_DELTA = 0xa282ead8;
-
   @Override
   public SortedMap<String, Long> list() throws IOException {
     begin();
@@ -40,8 +28,8 @@ record RocksFiles(RocksDB database, ReferenceCount references, RocksFailure fail
       TableFile.all(database).forEach(file -> files.put(file.name(), file.bytes()));
       RocksDB.LiveFiles live = database.getLiveFiles(false);
       for (String path : live.files) {
-        if (path.contains(MANIFEST)) {
-          files.put(path.substring(path.indexOf(MANIFEST)), live.manifestFileSize);
+        if (path.contains(Manifest.PREFIX)) {
+          files.put(path.substring(path.indexOf(Manifest.PREFIX)), live.manifestFileSize);
         }
       }
       return files;
@@ -55,7 +43,7 @@ record RocksFiles(RocksDB database, ReferenceCount references, RocksFailure fail
   @Override
   public void verify(String name, UncachedReader reader) throws IOException {
     try {
-      if (name.startsWith(MANIFEST)) {
+      if (name.startsWith(Manifest.PREFIX)) {
         verifyManifest(name, reader);
       } else {
         for (TableFile file : tables()) {
@@ -80,8 +68,8 @@ record RocksFiles(RocksDB database, ReferenceCount references, RocksFailure fail
     if (bytes == null) {
       return;
     }
-    int damagedAt = firstDamagedRecord(reader.read(name, Math.toIntExact(bytes)), bytes);
-    if (damagedAt >= 0) {
+    int damagedAt = new Manifest(reader.read(name, Math.toIntExact(bytes))).intactBytes();
+    if (damagedAt < bytes) {
       throw failure.ofMetadata(name + " is damaged at offset " + damagedAt);
     }
     // A new manifest is created before it is named, and becomes the live one after that.
@@ -95,39 +83,12 @@ record RocksFiles(RocksDB database, ReferenceCount references, RocksFailure fail
 
   private static boolean isNewManifest(String named, String live, UncachedReader reader) {
     try {
-      return named.matches(MANIFEST + "[0-9]+")
+      return named.matches(Manifest.PREFIX + "[0-9]+")
           && named.compareTo(live) > 0
           && reader.read(named, 1).length > 0;
     } catch (IOException _) {
       return false;
     }
-  }
-
-  /// Returns the offset of the first damaged record, or −1 if there is none.
-  private static int firstDamagedRecord(byte[] manifest, long bytes) {
-    ByteBuffer in = ByteBuffer.wrap(manifest).order(ByteOrder.LITTLE_ENDIAN);
-    int at = 0;
-    while (at < bytes) {
-      int left = BLOCK_BYTES - at % BLOCK_BYTES;
-      if (left < HEADER_BYTES) {
-        at += left;
-        continue;
-      }
-      if (at + HEADER_BYTES > manifest.length) {
-        return at;
-      }
-      int length = Short.toUnsignedInt(in.getShort(at + Integer.BYTES));
-      if (at + HEADER_BYTES + length > manifest.length) {
-        return at;
-      }
-      CRC32C crc = new CRC32C();
-      crc.update(manifest, at + HEADER_BYTES - 1, length + 1);
-      if (Integer.rotateRight((int) crc.getValue(), MASK_ROTATION) + MASK_DELTA != in.getInt(at)) {
-        return at;
-      }
-      at += HEADER_BYTES + length;
-    }
-    return -1;
   }
 
   @Override

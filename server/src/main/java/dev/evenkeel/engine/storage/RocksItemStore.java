@@ -98,13 +98,16 @@ public final class RocksItemStore implements ItemStore {
       RocksSettings settings, RocksTuning tuning, Consumer<IOException> onFailure)
       throws IOException {
     try {
-      RocksDB database = RocksDB.open(tuning.options(), settings.directory().toString());
+      RocksDB database = new ClosedStore(settings.directory()).open(tuning.options());
       RocksBulk.deleteLeftovers(settings.directory());
       return new RocksItemStore(
           new RocksFailure(settings.directory(), onFailure), tuning, database);
     } catch (RocksDBException e) {
       tuning.close();
       throw new RocksFailure(settings.directory(), _ -> {}).of("open", e);
+    } catch (IOException e) {
+      tuning.close();
+      throw e;
     }
   }
 
@@ -116,12 +119,14 @@ public final class RocksItemStore implements ItemStore {
       return new RocksItemStore(
           failure,
           tuning,
-          RocksDB.openReadOnly(
-              tuning.options().setCreateIfMissing(false).setParanoidChecks(false),
-              directory.toString()));
+          new ClosedStore(directory)
+              .openReadOnly(tuning.options().setCreateIfMissing(false).setParanoidChecks(false)));
     } catch (RocksDBException e) {
       tuning.close();
       throw failure.of("open", e);
+    } catch (IOException e) {
+      tuning.close();
+      throw e;
     }
   }
 

@@ -55,7 +55,7 @@ public final class StoreSalvage {
       throws IOException {
     RocksFailure failure = new RocksFailure(directory, _ -> {});
     try (RocksTuning tuning = new RocksTuning(RocksSettings.of(directory), memory);
-        RocksDB original = RocksDB.open(tuning.lenient().options(), directory.toString())) {
+        RocksDB original = new ClosedStore(directory).open(tuning.lenient().options())) {
       List<TableFile> damaged = RocksFiles.damaged(TableFile.all(original), message);
       StoreSalvage salvage = new StoreSalvage(original, failure);
       if (!damaged.isEmpty()) {
@@ -80,14 +80,14 @@ public final class StoreSalvage {
 
   /// Returns the key ranges to rewrite.
   private List<KeyRange> startCopy(List<TableFile> damaged, Path copy, Options options)
-      throws RocksDBException {
+      throws IOException, RocksDBException {
     if (damaged.stream().anyMatch(file -> file.level() == 0)) {
       return List.of(RocksFiles.ALL_KEYS);
     }
     try (Checkpoint checkpoint = Checkpoint.create(original)) {
       checkpoint.createCheckpoint(copy.toString());
     }
-    try (RocksDB linked = RocksDB.open(options, copy.toString())) {
+    try (RocksDB linked = new ClosedStore(copy).open(options)) {
       for (TableFile file : damaged) {
         linked.deleteFilesInRanges(
             linked.getDefaultColumnFamily(), List.of(file.keys().from(), file.keys().to()), false);

@@ -1,5 +1,6 @@
 package dev.evenkeel.node.directory;
 
+import dev.evenkeel.engine.storage.ClosedStore;
 import dev.evenkeel.engine.storage.CorruptStoreException;
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.engine.storage.RocksItemStore;
@@ -147,12 +148,13 @@ public final class Quarantine implements NodeRepair {
         });
   }
 
-  /// Completes a salvage once the node is open, and starts recording damage to its log.
+  /// Cleans up once the node is open, and starts recording damage to its log.
   ///
   /// @param stopped called if the log fails, after which the node stores nothing until it is
   ///   reopened
   public StorageNode watch(StorageNode node, Consumer<StoppedStoreException> stopped)
       throws IOException {
+    new ClosedStore(directory.resolve(StoreDirectory.NAME)).deleteUnlisted();
     if (wasQuarantined()) {
       node.disableBootstrap();
     }

@@ -8,6 +8,7 @@ import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.Table;
+import dev.evenkeel.engine.storage.ClosedStore;
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.engine.storage.KeyRange;
 import dev.evenkeel.engine.storage.RocksItemStore;
@@ -20,8 +21,6 @@ import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.replication.replica.OfflineReplay;
 import dev.evenkeel.replication.replica.ReplicaState;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -68,7 +67,7 @@ final class DumpedReplicas {
   /// @param onLogDamage see [OfflineReplay#run]
   void add(Path home, Path copy, Consumer<IOException> onLogDamage)
       throws IOException, CommandException {
-    link(home.resolve(StoreDirectory.NAME), copy);
+    new ClosedStore(home.resolve(StoreDirectory.NAME)).linkInto(copy);
     ItemStore store = lifecycle.add(RocksItemStore.openLeniently(RocksSettings.of(copy), memory));
     try (RealEnvironment environment = RealEnvironment.open(home, _ -> {})) {
       for (ReplicaState state : OfflineReplay.run(environment.disk(), store, onLogDamage)) {
@@ -85,20 +84,6 @@ final class DumpedReplicas {
             home + " belongs to cluster " + id + ", not to cluster " + cluster);
       }
       cluster = id;
-    }
-  }
-
-  private static void link(Path store, Path copy) throws IOException {
-    try (DirectoryStream<Path> files =
-        Files.newDirectoryStream(store, "{*.sst,MANIFEST-*," + RocksItemStore.ROOT + "}")) {
-      for (Path file : files) {
-        Path target = copy.resolve(file.getFileName());
-        if (file.toString().endsWith(".sst")) {
-          Files.createSymbolicLink(target, file);
-        } else {
-          Files.write(target, Files.readAllBytes(file));
-        }
-      }
     }
   }
 

@@ -134,7 +134,7 @@ class QuarantineTest {
 
   @Test
   void remembersDamageEvenIfMarkerCannotBeWritten() throws IOException {
-    Files.createDirectory(home.resolve("damaged.new"));
+    Files.createDirectories(home.resolve("damaged.new/obstacle"));
     Quarantine quarantine = quarantine();
 
     quarantine.onDamage(damage);

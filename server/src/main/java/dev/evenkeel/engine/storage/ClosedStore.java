@@ -1,0 +1,143 @@
+package dev.evenkeel.engine.storage;
+
+import dev.evenkeel.platform.file.DurableFiles;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.Options;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+
+/// The files of a store before RocksDB opens them. Methods block.
+///
+/// Opening a store deletes the sorted files that its manifest does not list. They are usually left
+/// from a crash, but they hold the data if the manifest has lost its end. So they get the suffix
+/// `.unlisted` instead, until the log has shown that the store is complete.
+public record ClosedStore(Path directory) {
+  private static final String SORTED = "*.sst";
+  private static final String UNLISTED = ".unlisted";
+
+  /// The least that RocksDB accepts. Listing the files does not need them open.
+  private static final int OPEN_FILES = 20;
+
+  /// Opens the store for writing. Nothing else may do so.
+  RocksDB open(Options options) throws IOException, RocksDBException {
+    @Nullable Path manifest = verify();
+    if (manifest != null) {
+      keepUnlisted(manifest);
+    }
+    return RocksDB.open(options, directory.toString());
+  }
+
+  RocksDB openReadOnly(Options options) throws IOException, RocksDBException {
+    var _ = verify();
+    return RocksDB.openReadOnly(options, directory.toString());
+  }
+
+  /// Returns the manifest, or null if there is none.
+  private @Nullable Path verify() throws IOException {
+    RocksFailure failure = new RocksFailure(directory, _ -> {});
+    if (!Files.exists(directory.resolve(RocksItemStore.ROOT)) && !list(SORTED).isEmpty()) {
+      throw failure.ofMetadata(RocksItemStore.ROOT + " is missing");
+    }
+    @Nullable Path file = Manifest.find(directory);
+    Manifest manifest = new Manifest(file == null ? new byte[0] : read(file));
+    if (file != null && manifest.isDamaged()) {
+      throw failure.ofMetadata(
+          file.getFileName()
+              + " is damaged at offset "
+              + manifest.intactBytes()
+              + ", so no file was changed; check the device, and if there are no peers to rebuild the node, restore a backup or rescue the tables with 'evenkeel dump'");
+    }
+    return file;
+  }
+
+  private static byte[] read(Path file) throws IOException {
+    try {
+      return Files.readAllBytes(file);
+    } catch (IOException e) {
+      throw new IOException("cannot read " + file + ": " + e.getMessage(), e);
+    }
+  }
+
+  private void keepUnlisted(Path manifest) throws IOException, RocksDBException {
+    Set<Path> unlisted = new TreeSet<>(list(SORTED));
+    if (unlisted.isEmpty()) {
+      return;
+    }
+    try (Options options =
+            new Options()
+                .setMaxOpenFiles(OPEN_FILES)
+                .setSkipStatsUpdateOnDbOpen(true)
+                .setParanoidChecks(false);
+        RocksDB database = RocksDB.openReadOnly(options, directory.toString())) {
+      for (TableFile listed : TableFile.all(database)) {
+        unlisted.remove(directory.resolve(listed.name()));
+      }
+    }
+    for (Path file : unlisted) {
+      // RocksDB reuses the number of an unlisted file, and only the first can have data that the
+      // log lacks.
+      if (!Files.exists(kept(file))) {
+        DurableFiles.move(file, kept(file));
+      }
+    }
+    if (!unlisted.isEmpty()) {
+      keepCopy(manifest);
+    }
+  }
+
+  /// RocksDB replaces the manifest when it opens the store.
+  private static void keepCopy(Path manifest) {
+    try {
+      Files.copy(manifest, kept(manifest));
+    } catch (IOException _) {
+      // An earlier start has kept it, or the disk is full. The node must start anyway.
+    }
+  }
+
+  private static Path kept(Path file) {
+    return file.resolveSibling(file.getFileName() + UNLISTED);
+  }
+
+  /// Call once the node has replayed its log without finding a gap.
+  public void deleteUnlisted() throws IOException {
+    for (Path file : list("*" + UNLISTED)) {
+      Files.delete(file);
+    }
+  }
+
+  /// Fills an empty directory with a store for rescuing data, whose sorted files are symbolic links
+  /// to these. A flipped bit in the manifest or the root file is corrected there.
+  public void linkInto(Path copy) throws IOException {
+    @Nullable Path named = Manifest.find(directory);
+    List<Path> manifests = named == null ? list(Manifest.PREFIX + "*[0-9]") : List.of(named);
+    if (manifests.size() != 1) {
+      throw new IOException(directory + " has no usable manifest");
+    }
+    byte[] content = read(manifests.getFirst());
+    new Manifest(content).correctFlippedBits();
+    Path name = manifests.getFirst().getFileName();
+    Files.write(copy.resolve(name), content);
+    Files.writeString(copy.resolve(RocksItemStore.ROOT), name + "\n");
+    for (Path file : list(SORTED)) {
+      Files.createSymbolicLink(copy.resolve(file.getFileName()), file.toAbsolutePath());
+    }
+  }
+
+  private List<Path> list(String pattern) throws IOException {
+    List<Path> found = new ArrayList<>();
+    if (Files.isDirectory(directory)) {
+      try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, pattern)) {
+        files.forEach(found::add);
+      }
+    }
+    return found;
+  }
+}
