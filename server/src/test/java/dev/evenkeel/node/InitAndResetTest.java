@@ -195,6 +195,32 @@ class InitAndResetTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"nothing, one two three", "item, one two added", "protection, one two"})
+  void interruptedTableIsReplacedOnlyIfNobodyHasChangedIt(String change, String expected)
+      throws Exception {
+    write("things.json", THINGS.replace("'DeletionProtectionEnabled':true,", ""));
+    try (KeyedNode node = start("zones=1")) {
+      AccessClient root = node.root();
+      root.call(
+              "TagResource",
+              "{'ResourceArn':'"
+                  + AccessClient.TABLE
+                  + "things','Tags':[{'Key':'evenkeel:init-incomplete','Value':''}]}")
+          .ok();
+      switch (change) {
+        case "item" -> root.call("TransactWriteItems", TRANSACTION).ok();
+        case "protection" ->
+            root.call("UpdateTable", "{'TableName':'things','DeletionProtectionEnabled':true}")
+                .ok();
+        default -> {}
+      }
+      write("things.csv", "p,v\na,one\nb,two\nc,three\n");
+      node.restart();
+      assertThat(values(node.root(), "")).containsExactlyInAnyOrder(expected.split(" "));
+    }
+  }
+
   @Test
   void interruptedResetIsCompletedAtTheNextStart() throws Exception {
     try (KeyedNode node = start("test-controls=true")) {
