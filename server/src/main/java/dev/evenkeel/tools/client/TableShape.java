@@ -1,6 +1,9 @@
 package dev.evenkeel.tools.client;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.evenkeel.data.model.AttributeValue;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,6 +45,19 @@ public record TableShape(
           "ResourceInUseException",
           "table '" + name + "' was deleted and created again meanwhile; run the command again");
     }
+  }
+
+  /// Returns a BatchWriteItem request that Evenkeel applies only to this table, however long the
+  /// network delays it. AWS has no such condition.
+  public byte[] bind(byte[] request, Target server) {
+    if (id.isEmpty() || Target.awsRegion(server.endpoint()) != null) {
+      return request;
+    }
+    byte[] member = ("{\"EvenkeelTableId\":" + id + ",").getBytes(UTF_8);
+    return ByteBuffer.allocate(member.length + request.length - 1)
+        .put(member)
+        .put(request, 1, request.length - 1)
+        .array();
   }
 
   /// Returns an index described as a table, with its base table's counts, or null if it does not

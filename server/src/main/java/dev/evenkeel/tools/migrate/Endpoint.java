@@ -59,6 +59,10 @@ public final class Endpoint {
     return URI.create("https://streams" + (isDualStack ? "-" : ".") + service + domain);
   }
 
+  Target target() {
+    return target;
+  }
+
   /// Returns when the last write with an unknown outcome ended, in epoch milliseconds, or 0.
   long unknownWriteMillis() {
     return unknownWriteMillis;
@@ -69,9 +73,18 @@ public final class Endpoint {
     return Responses.members(send(operation, JsonText.bytes(request)).parse());
   }
 
-  RawJson send(String operation, byte[] request) throws MigrationException, InterruptedException {
+  /// Sends a request that changes nothing.
+  RawJson send(String operation, byte[] request) throws IOException, InterruptedException {
+    return send(operation, request, () -> {});
+  }
+
+  /// @param guard runs before each attempt, and fails if the change is no longer allowed. Days can
+  ///   pass between two attempts.
+  RawJson send(String operation, byte[] request, Workers.Task guard)
+      throws IOException, InterruptedException {
     URI url = operation.startsWith(STREAMS) ? streamsUrl(target.endpoint()) : target.endpoint();
     for (int retries = 0; ; retries++) {
+      guard.run();
       try {
         Target signed = new Target(url, target.region(), currentCredentials(), target.trust());
         byte[] response = new DynamoClient(signed, Duration.ZERO).callRaw(operation, request);

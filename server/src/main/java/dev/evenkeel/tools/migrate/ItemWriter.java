@@ -8,6 +8,7 @@ import dev.evenkeel.tools.client.DynamoJson;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.RawJson;
 import dev.evenkeel.tools.client.Responses;
+import dev.evenkeel.tools.client.TableShape;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -28,7 +29,8 @@ final class ItemWriter {
   private static final int REQUESTS_MAX = 16;
 
   private final RemoteTable table;
-  private final List<String> keyNames;
+  private final TableShape shape;
+  private final Workers.Task guard;
   private final Semaphore requests = new Semaphore(REQUESTS_MAX, true);
 
   /// @param json the item to put, or the key to delete
@@ -43,9 +45,11 @@ final class ItemWriter {
     }
   }
 
-  ItemWriter(RemoteTable table, List<String> keyNames) {
+  /// @param guard runs before each attempt, and fails if the table may no longer be written
+  ItemWriter(RemoteTable table, TableShape shape, Workers.Task guard) {
     this.table = table;
-    this.keyNames = keyNames;
+    this.shape = shape;
+    this.guard = guard;
   }
 
   /// Returns once the target has acknowledged all writes, which must have distinct keys.
@@ -84,7 +88,7 @@ final class ItemWriter {
       if (batch.size() == 1) {
         Map<String, AttributeValue> key =
             new LinkedHashMap<>(Responses.members(batch.getFirst().json.parse()));
-        key.keySet().retainAll(keyNames);
+        key.keySet().retainAll(shape.keys());
         throw new MigrationException(
             String.format(
                 Locale.ROOT,
@@ -102,7 +106,8 @@ final class ItemWriter {
   private void send(byte[] request) throws IOException, InterruptedException {
     byte[] remaining = request;
     for (int retries = 0; ; retries++) {
-      RawJson response = table.endpoint().send(Endpoint.WRITE, remaining);
+      byte[] bound = shape.bind(remaining, table.endpoint().target());
+      RawJson response = table.endpoint().send(Endpoint.WRITE, bound, guard);
       AttributeValue unprocessed = RawJson.optional(response.members(), "UnprocessedItems");
       if (unprocessed == null
           || Responses.elements(Responses.members(unprocessed).get(table.name())).isEmpty()) {

@@ -17,8 +17,8 @@ import java.util.concurrent.locks.ReentrantLock;
 /// Copies the items and applies the stream's changes on background threads, from [#start] until
 /// [#close]. The caller must hold [StateDirectory.Lock#WRITER], and call [#poll] regularly.
 final class Pipeline implements AutoCloseable {
-  /// A write starts only this soon after a check of the target's tag. A check before every write
-  /// would exceed AWS's limit for reading tags.
+  /// An attempt to write starts only this soon after a check of the target's tag. A check before
+  /// every write would exceed AWS's limit for reading tags.
   static final Duration LEASE = Duration.ofSeconds(1);
 
   private static final long SAVE_INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
@@ -64,7 +64,9 @@ final class Pipeline implements AutoCloseable {
     RemoteTable.Description source = requireSameTables();
     spool = directory.spool(state.spooled());
     reader = migration.reader(source);
-    writer = new ItemWriter(migration.target(), source.shape().keys());
+    writer =
+        new ItemWriter(
+            migration.target(), migration.target().describe().shape(), this::requireLease);
     isCopying = !state.isCopied();
     sourceItems = source.shape().items();
   }
@@ -180,6 +182,10 @@ final class Pipeline implements AutoCloseable {
       return;
     }
     migration.target().require(state.binding.targetId());
+    writer.write(writes);
+  }
+
+  private void requireLease() throws IOException, InterruptedException {
     leasing.lockInterruptibly();
     try {
       long now = System.nanoTime();
@@ -190,7 +196,6 @@ final class Pipeline implements AutoCloseable {
     } finally {
       leasing.unlock();
     }
-    writer.write(writes);
   }
 
   private void copyAndApply() throws IOException, InterruptedException {

@@ -12,16 +12,24 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
 
 /// The control-plane operations on the source or the target. Each change waits until it is
 /// effective, and is safe to repeat.
-public record RemoteTable(Endpoint endpoint, String name) {
+///
+/// @param firstId the ID that this process first saw under the name, or an empty string. It never
+///   uses a later table.
+public record RemoteTable(Endpoint endpoint, String name, AtomicReference<String> firstId) {
   /// The key of the tag that marks the target of an unfinished migration.
   static final String MARK = "evenkeel:migration";
 
   private static final int MARK_POLLS_MAX = 7;
   private static final Backoff POLLING = Backoff.ofMillis(10, 2_000);
+
+  public RemoteTable(Endpoint endpoint, String name) {
+    this(endpoint, name, new AtomicReference<>(""));
+  }
 
   /// A `TableDescription`.
   record Description(Map<String, AttributeValue> members) {
@@ -72,8 +80,11 @@ public record RemoteTable(Endpoint endpoint, String name) {
   }
 
   Description describe() throws IOException, InterruptedException {
-    return new Description(
-        Responses.members(endpoint.call("DescribeTable", object("TableName", name)).get("Table")));
+    Description table =
+        new Description(
+            Responses.members(
+                endpoint.call("DescribeTable", object("TableName", name)).get("Table")));
+    return require(firstId.updateAndGet(id -> id.isEmpty() ? table.id() : id), table);
   }
 
   boolean exists() throws IOException, InterruptedException {
@@ -90,7 +101,10 @@ public record RemoteTable(Endpoint endpoint, String name) {
 
   /// Fails if the name now belongs to another table. Requests address a table only by its name.
   Description require(String id) throws IOException, InterruptedException {
-    Description table = describe();
+    return require(id, describe());
+  }
+
+  private Description require(String id, Description table) throws MigrationException {
     if (!table.id().equals(id)) {
       throw new MigrationException(
           this + " was deleted and created again; start a new migration with an empty target");
@@ -205,7 +219,7 @@ public record RemoteTable(Endpoint endpoint, String name) {
     }
     try {
       // The responses of the tag operations are empty, which is not valid JSON.
-      endpoint.send(operation, JsonText.bytes(request));
+      endpoint.send(operation, JsonText.bytes(request), this::exists);
     } catch (MigrationException e) {
       // A server rejects the retry of a request whose response was lost.
       if (!isEffective.holds()) {

@@ -1,21 +1,16 @@
 package dev.evenkeel.tools.migrate;
 
 import dev.evenkeel.data.model.AttributeValue;
-import dev.evenkeel.tools.client.DynamoJson;
+import dev.evenkeel.tools.client.ItemHash;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.RawJson;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.SequencedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
@@ -68,7 +63,8 @@ final class Verification {
     List<String> keyNames = from.shape().keys();
     source = migration.reader(from);
     target = new ItemReader(migration.target(), keyNames, Double.POSITIVE_INFINITY);
-    this.repairs = repairs ? new ItemWriter(migration.target(), keyNames) : null;
+    this.repairs =
+        repairs ? new ItemWriter(migration.target(), to.shape(), this::requireSameTables) : null;
     ttlAttribute = migration.source().ttlAttribute();
   }
 
@@ -126,7 +122,8 @@ final class Verification {
     for (RawJson json : items) {
       AttributeValue.M item = json.item();
       if (!isExpired(item, startSeconds)) {
-        buckets.addAndGet(bucket(table.keyOf(item)), isSource ? hash(item) : -hash(item));
+        buckets.addAndGet(
+            bucket(table.keyOf(item)), isSource ? ItemHash.of(item) : -ItemHash.of(item));
         sourceItems.addAndGet(isSource ? 1 : 0);
       }
     }
@@ -169,7 +166,6 @@ final class Verification {
       }
     }
     if (repairs != null && !writes.isEmpty()) {
-      requireSameTables();
       repairs.write(writes);
     }
   }
@@ -187,29 +183,6 @@ final class Verification {
   }
 
   private static int bucket(AttributeValue.M key) {
-    return Math.floorMod(hash(key), BUCKETS);
-  }
-
-  private static long hash(AttributeValue.M item) {
-    try {
-      byte[] canonical = JsonText.bytes(DynamoJson.of(sorted(item)));
-      return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(canonical)).getLong();
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK supports SHA-256", e);
-    }
-  }
-
-  /// Sorts the members of all maps. Numbers and sets are already canonical.
-  private static AttributeValue sorted(AttributeValue value) {
-    return switch (value) {
-      case AttributeValue.M(var members) -> {
-        SequencedMap<String, AttributeValue> sorted = new TreeMap<>();
-        members.forEach((name, member) -> sorted.put(name, sorted(member)));
-        yield new AttributeValue.M(sorted);
-      }
-      case AttributeValue.L(var elements) ->
-          new AttributeValue.L(elements.stream().map(Verification::sorted).toList());
-      default -> value;
-    };
+    return Math.floorMod(ItemHash.of(key), BUCKETS);
   }
 }

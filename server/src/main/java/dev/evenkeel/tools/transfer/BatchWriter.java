@@ -7,6 +7,7 @@ import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.DynamoJson;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.Responses;
+import dev.evenkeel.tools.client.TableShape;
 import java.io.ByteArrayOutputStream;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -43,7 +44,7 @@ final class BatchWriter implements AutoCloseable {
   private static final Set<String> ITEM_ERRORS =
       Set.of("ValidationException", "ItemCollectionSizeLimitExceededException", UNPARSABLE);
 
-  private final String table;
+  private final TableShape table;
   private final Duration retryTimeout;
   private final BiConsumer<Entry, String> onRejected;
   private final TransferProgress progress;
@@ -64,7 +65,7 @@ final class BatchWriter implements AutoCloseable {
   /// @param onRejected called, from any thread, for each item that the server rejects
   BatchWriter(
       DynamoClient client,
-      String table,
+      TableShape table,
       Duration retryTimeout,
       TransferProgress progress,
       BiConsumer<Entry, String> onRejected) {
@@ -173,10 +174,11 @@ final class BatchWriter implements AutoCloseable {
     long deadline = System.nanoTime() + retryTimeout.toNanos();
     int before = Integer.MAX_VALUE;
     for (int retries = 0; ; retries++) {
-      Map<String, AttributeValue> response = client.call("BatchWriteItem", remaining);
+      Map<String, AttributeValue> response =
+          client.call("BatchWriteItem", table.bind(remaining, client.target()));
       AttributeValue unprocessed =
           response.getOrDefault("UnprocessedItems", AttributeValue.Null.INSTANCE);
-      int count = Responses.elements(Responses.members(unprocessed).get(table)).size();
+      int count = Responses.elements(Responses.members(unprocessed).get(table.name())).size();
       if (count == 0) {
         return;
       }
@@ -198,7 +200,7 @@ final class BatchWriter implements AutoCloseable {
       out.writeStartObject();
       out.writeName("RequestItems");
       out.writeStartObject();
-      out.writeName(table);
+      out.writeName(table.name());
       out.writeStartArray();
       for (Entry entry : entries) {
         if (entry.item() != null) {

@@ -106,7 +106,8 @@ final class InputsTest {
 
   /// Whether a difference is intentional. Tags are validated by [TagRules] with specific messages,
   /// and the ListImports token is never read. Auto scaling strings are validated by the operations
-  /// instead of by their shapes. AT_TIMESTAMP is newer than the model.
+  /// instead of by their shapes. AT_TIMESTAMP is newer than the model, and EvenkeelTableId is an
+  /// extension.
   static boolean isIntentional(String difference) {
     return difference.contains(IMPORTS_TOKEN)
         || difference.contains("[\\u0020-\\uD7FF")
@@ -114,6 +115,7 @@ final class InputsTest {
         || difference.contains("(?!((^[ ]+")
         || difference.contains("^arn:.+:application-autoscaling:")
         || difference.contains("AT_TIMESTAMP")
+        || difference.contains("EvenkeelTableId")
         || difference.startsWith("GetShardIterator.Timestamp")
         || difference.endsWith("SequenceNumber, Timestamp]")
         || difference.contains(".Tags[]")

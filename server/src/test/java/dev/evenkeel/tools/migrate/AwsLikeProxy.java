@@ -144,9 +144,10 @@ public final class AwsLikeProxy implements AutoCloseable {
         list ->
             object(table.getKey(), isWrite ? list : object("Keys", list, "ConsistentRead", true));
     int half = all.size() / 2;
+    Map<String, AttributeValue> first = new HashMap<>(request.values());
+    first.put("RequestItems", part.apply(all.subList(0, half)));
     Map<String, AttributeValue> response =
-        new HashMap<>(
-            forward(operation, object("RequestItems", part.apply(all.subList(0, half)))).values());
+        new HashMap<>(forward(operation, AttributeValue.M.of(first)).values());
     String member = isWrite ? "UnprocessedItems" : "UnprocessedKeys";
     boolean isProcessed = members(response.get(member)).isEmpty();
     response.put(member, part.apply(all.subList(isProcessed ? half : 0, all.size())));

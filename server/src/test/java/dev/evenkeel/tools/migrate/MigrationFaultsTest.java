@@ -1,10 +1,12 @@
 package dev.evenkeel.tools.migrate;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.node.AccessClient;
 import dev.evenkeel.node.NodeLauncher;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
@@ -29,6 +31,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("slow")
 @Tag("long")
@@ -115,6 +119,56 @@ class MigrationFaultsTest extends MigrationFixture {
     source.fill(0, 3, 2);
     migration.assertExit(1, "evenkeel: ");
     assertThat(target.items()).isEmpty();
+  }
+
+  /// The route either holds the write and delivers it late, or fails it so that it is retried.
+  @ParameterizedTest
+  @CsvSource({"recreated, late", "recreated, retried", "cut over, retried"})
+  void aStalledWriteLeavesALiveTableAlone(String fate, String delivery) throws Exception {
+    source.create("").fill(0, 3, 1);
+    AwsLikeProxy route = proxyTarget();
+    Invocation migration = follow();
+    CountDownLatch stalled = new CountDownLatch(1);
+    CountDownLatch back = new CountDownLatch(1);
+    route.interceptor =
+        (operation, _) -> {
+          boolean isFirstWrite = operation.equals(Endpoint.WRITE) && back.getCount() > 0;
+          if (isFirstWrite) {
+            stalled.countDown();
+          }
+          if (stalled.getCount() == 0 && back.getCount() > 0) {
+            back.await();
+            if (!isFirstWrite) {
+              // The regular check of the tables must not be what saves the target.
+              Thread.sleep(Long.MAX_VALUE);
+            } else if (delivery.equals("retried")) {
+              throw new ClientException("InternalServerError", "no route", 500, false);
+            }
+          }
+        };
+    source.delete(0);
+    stalled.await();
+
+    if (fate.equals("recreated")) {
+      recreate(target);
+    } else {
+      String arn = AccessClient.TABLE + target.name();
+      target
+          .client()
+          .callRaw(
+              "UntagResource",
+              "{\"ResourceArn\":\"%s\",\"TagKeys\":[\"%s\"]}"
+                  .formatted(arn, RemoteTable.MARK)
+                  .getBytes(UTF_8));
+    }
+    Thread.sleep(Pipeline.LEASE);
+    target.fill(0, 3, 2);
+    back.countDown();
+
+    migration.assertExit(
+        delivery.equals("late") ? 4 : 1,
+        fate.equals("recreated") ? "created again" : "it was cut over");
+    assertThat(target.items()).hasSize(3);
   }
 
   @Test

@@ -51,6 +51,11 @@ final class BatchWriteItem implements Operation.WithCaller {
       INPUT.optional("ReturnConsumedCapacity", ItemShapes.RETURN_CONSUMED_CAPACITY);
   private static final Member<String> RETURN_ITEM_COLLECTION_METRICS =
       INPUT.optional("ReturnItemCollectionMetrics", ItemShapes.RETURN_ITEM_COLLECTION_METRICS);
+
+  /// An extension: the `TableId` that the table must have. A delayed request then cannot reach a
+  /// later table of the same name.
+  private static final Member<String> TABLE_ID = INPUT.optional("EvenkeelTableId", Shape.string());
+
   private static final Structure SHAPE = INPUT.build();
 
   private final ItemService service;
@@ -96,7 +101,7 @@ final class BatchWriteItem implements Operation.WithCaller {
   @Override
   public Response run(Members in, Caller caller) {
     in.need(REQUEST_ITEMS).keySet().forEach(table -> service.count(caller, table, true));
-    List<Request> requests = requests(in.need(REQUEST_ITEMS));
+    List<Request> requests = requests(in.need(REQUEST_ITEMS), in.get(TABLE_ID));
     List<WriteOutcome.Part> parts =
         service.router().writeEach(requests.stream().map(Request::write).toList());
     rejectIfFailed(parts);
@@ -153,7 +158,8 @@ final class BatchWriteItem implements Operation.WithCaller {
     return failure instanceof WriteOutcome.Rejected(var error) && !WriteFailures.isThrottle(error);
   }
 
-  private List<Request> requests(Map<String, List<Members>> requestItems) {
+  private List<Request> requests(
+      Map<String, List<Members>> requestItems, @Nullable String tableId) {
     int count = 0;
     for (List<Members> ofTable : requestItems.values()) {
       count += ofTable.size();
@@ -166,6 +172,11 @@ final class BatchWriteItem implements Operation.WithCaller {
     BatchKeys keys = new BatchKeys();
     requestItems.forEach((tableName, ofTable) -> {
       Table table = service.tableEntry(tableName);
+      if (tableId != null && !tableId.equals(table.identity().uuid())) {
+        throw ApiException.of(
+            ApiException.Kind.RESOURCE_NOT_FOUND,
+            "table '" + tableName + "' was deleted and created again meanwhile");
+      }
       for (Members each : ofTable) {
         requests.add(request(tableName, table, each, keys));
       }
