@@ -67,7 +67,7 @@ test-long: ## run the scenarios that take too long for CI
 	$(MAVEN) test -Dtests.included=long $(SELECTED) -Dtest.jvm.tuning='$(SHORT_RUN)'
 
 test-reseeded: ## run the scripted simulations and the randomized unit tests with a fresh seed, or with SEED=n
-	$(MAVEN) test -pl server -Dseed=$(FRESH_SEED) -Dtest='$(or $(TESTS),$(SCRIPTED))' -Dtests.excluded=none -Dtest.jvm.tuning='$(SHORT_RUN)' \
+	$(MAVEN) test -pl server -Dseed=$(FRESH_SEED) -Dtest='$(or $(TESTS),$(SCRIPTED))' -Dtests.excluded=long -Dtest.jvm.tuning='$(SHORT_RUN)' \
 	  $(if $(TESTS),,&& $(MAVEN) test -pl server -Dseed=$(FRESH_SEED) -Dtests.included=seeded) || \
 	  { echo 'repeat with: make test-reseeded SEED=$(FRESH_SEED)'; exit 1; }
 

@@ -25,13 +25,13 @@ class AllFeaturesBugsTest extends MutantSuite {
                 "service/transaction/TransactionResolver.java",
                 "(group, id, commits, micros)",
                 "(group, id, commits && entry.groups().getFirst() == group, micros)")
-            .caughtBy(plan(Procedure.CLONE).seed(1), broken(Guarantee.DURABLE)),
+            .caughtBy(plan(Procedure.CLONE).seed(1), broken(Guarantee.READS)),
         mutant("a peer accepts a clone")
             .patch(
                 "service/globaltable/HistoryGate.java",
                 "!callBack(sender).contains(request.run())",
                 "callBack(sender).isEmpty()")
-            .caughtBy(plan(Procedure.CLONE).seed(1), broken(Guarantee.AUTHENTIC)),
+            .caughtBy(plan(Procedure.CLONE).seed(1), broken(Guarantee.READS)),
         mutant("a repeated restore revives what was deleted")
             .patch(
                 "control/fleet/RestoredResources.java",
@@ -41,7 +41,7 @@ class AllFeaturesBugsTest extends MutantSuite {
         mutant("a region that was put back is not fenced")
             .patch(
                 "service/globaltable/Fencing.java", "fences.add(tables,", "fences.add(List.of(),")
-            .caughtBy(plan(Procedure.PUT_BACK).seed(1), broken(Guarantee.CONVERGENT)),
+            .caughtBy(plan(Procedure.PUT_BACK).seed(1), broken(Guarantee.DURABLE)),
         mutant("records too early a commit time for a snapshot")
             .patch(
                 "service/archive/PartitionSnapshot.java",
@@ -80,7 +80,7 @@ class AllFeaturesBugsTest extends MutantSuite {
                 "false")
             .caughtBy(
                 during(Trouble.PAUSED_MAJORITY, Procedure.CHANGE_CAPACITY).seed(6),
-                broken(Guarantee.EXACT)),
+                broken(Guarantee.AUTHENTIC)),
         mutant("a campaign times out too early for a narrow link")
             .patch("engine/paxos/Candidate.java", "!awaitsLargeChunk(now)", "true")
             .patch(

@@ -113,6 +113,9 @@ class SlowRequestsTest {
   @Test
   void aLostQuorumIsNotBlamedOnTheSurvivor() {
     calls.createTable("other");
+    // The router must know the table before the catalogue becomes unavailable.
+    calls.once(all.get(3), "Scan", "{\"TableName\":\"other\"}");
+    calls.sleep(2 * SECOND);
     followers.forEach(node -> node.machine().pause(60 * SECOND));
     calls.sleep(5 * SECOND);
     write(6);

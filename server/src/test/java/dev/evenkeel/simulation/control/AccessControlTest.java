@@ -85,8 +85,11 @@ class AccessControlTest {
     createRole();
     tenant.expectEverywhere(alice, "");
     Credentials session = Tenant.credentials(tenant.call(router, alice, "sts:AssumeRole", SESSION));
-    for (int minute = 0; minute < 15; minute++) {
-      assertThat(tenant.read(router, session, Tenant.TABLE, "bob")).isEmpty();
+    // The session lasts 15 minutes on clocks that drift by up to 5%.
+    for (int minute = 0; minute < 16; minute++) {
+      if (minute < 15) {
+        assertThat(tenant.read(router, session, Tenant.TABLE, "bob")).isEmpty();
+      }
       calls.sleep(30 * Calls.SECOND);
       calls.sleep(30 * Calls.SECOND);
     }
