@@ -22,6 +22,11 @@ public record Fields(String source, Map<String, AttributeValue> members) {
     return AttributeValue.M.of(members);
   }
 
+  /// Whether an optional member is present.
+  public boolean has(String name) {
+    return members.containsKey(name);
+  }
+
   public String text(String name) throws ClientException {
     return Responses.text(require(name, members.get(name), AttributeValue.S.class));
   }
@@ -54,7 +59,7 @@ public record Fields(String source, Map<String, AttributeValue> members) {
     return list;
   }
 
-  private List<AttributeValue> elements(String name) throws ClientException {
+  public List<AttributeValue> elements(String name) throws ClientException {
     return Responses.elements(require(name, members.get(name), AttributeValue.L.class));
   }
 

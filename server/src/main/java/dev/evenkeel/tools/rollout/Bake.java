@@ -1,8 +1,7 @@
 package dev.evenkeel.tools.rollout;
 
-import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.tools.client.ClientException;
-import dev.evenkeel.tools.client.Responses;
+import dev.evenkeel.tools.client.Fields;
 import dev.evenkeel.tools.cluster.Member;
 import dev.evenkeel.tools.cluster.Sample;
 import dev.evenkeel.tools.cluster.Timing;
@@ -285,26 +284,34 @@ final class Bake {
 
   /// Compares what canaries and applications have recently reported about each endpoint.
   private void compareClientReports() throws RolloutException, InterruptedException {
-    List<Map<String, AttributeValue>> paths;
+    Fields response;
     try {
-      paths = Responses.objects(context.cluster().admin("DescribeCanaries").get("paths"));
+      response = new Fields("DescribeCanaries", context.cluster().admin("DescribeCanaries"));
     } catch (ClientException _) {
       return;
     }
-    reject(
-        rules.failures(
-            "recent requests of canaries and applications", sum(paths, upgraded), sum(paths, old)));
+    try {
+      reject(
+          rules.failures(
+              "recent requests of canaries and applications",
+              sum(response, upgraded),
+              sum(response, old)));
+    } catch (ClientException e) {
+      throw RolloutException.rollBack(e.reason());
+    }
   }
 
-  private static Sample sum(List<Map<String, AttributeValue>> paths, Side side) {
+  private static Sample sum(Fields canaries, Side side) throws ClientException {
     Set<String> urls = side.members.stream().map(Member::url).collect(Collectors.toSet());
-    return paths.stream()
-        .filter(path -> urls.contains(Responses.text(path.get("endpoint"))))
-        .map(path ->
-            new Sample(
-                Responses.number(path.get("requests")),
-                Responses.number(path.get("failures")),
-                Sample.NONE.latencies()))
+    return canaries
+        .list(
+            "paths",
+            path ->
+                urls.contains(path.text("endpoint"))
+                    ? new Sample(
+                        path.number("requests"), path.number("failures"), Sample.NONE.latencies())
+                    : Sample.NONE)
+        .stream()
         .reduce(Sample.NONE, Sample::plus);
   }
 

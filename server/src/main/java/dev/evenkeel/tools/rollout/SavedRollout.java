@@ -2,9 +2,10 @@ package dev.evenkeel.tools.rollout;
 
 import static dev.evenkeel.tools.client.JsonText.object;
 import static dev.evenkeel.tools.client.Responses.number;
-import static dev.evenkeel.tools.client.Responses.text;
 
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.tools.client.ClientException;
+import dev.evenkeel.tools.client.Fields;
 import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.cluster.ClusterClient;
 import dev.evenkeel.tools.cluster.Member;
@@ -124,86 +125,93 @@ public record SavedRollout(
 
   /// @throws IOException if the value is not a state that this release can read
   public static SavedRollout fromJson(AttributeValue json) throws IOException {
-    Map<String, AttributeValue> saved = Responses.members(json);
-    if (number(saved.get("format")) != FORMAT) {
+    Fields saved = new Fields("the rollout", Responses.members(json));
+    if (number(saved.members().get("format")) != FORMAT) {
       throw new IOException("it is not the state of a rollout, or was written by a later release");
     }
     try {
       RolloutPlan plan = plan(saved);
       return new SavedRollout(
-          text(saved.get("endpoint")),
-          text(saved.get("command")),
-          text(saved.get("directory")),
+          saved.text("endpoint"),
+          saved.text("command"),
+          saved.text("directory"),
           plan,
           progress(saved, plan.members()));
+    } catch (ClientException e) {
+      throw new IOException("it is damaged: a member is missing or has the wrong type", e);
     } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
       throw new IOException("it is damaged: " + e.getMessage(), e);
     }
   }
 
-  private static RolloutPlan plan(Map<String, AttributeValue> saved) {
+  private static RolloutPlan plan(Fields saved) throws ClientException {
+    List<List<Member>> stages = new ArrayList<>();
+    for (AttributeValue stage : saved.elements("stages")) {
+      stages.add(
+          new Fields(saved.source(), Map.of("stage", stage)).list("stage", SavedRollout::member));
+    }
     return new RolloutPlan(
-        text(saved.get("id")),
-        new ClusterClient.Identity(
-            text(saved.get("clusterId")), (int) number(saved.get("clusterVersion"))),
-        text(saved.get("from")),
-        text(saved.get("to")),
+        saved.text("id"),
+        new ClusterClient.Identity(saved.text("clusterId"), (int) saved.number("clusterVersion")),
+        saved.text("from"),
+        saved.text("to"),
         new RolloutPlan.Limits(
-            Duration.ofSeconds(number(saved.get("bakeSeconds"))),
-            Duration.ofSeconds(number(saved.get("timeoutSeconds"))),
-            number(saved.get("slowdownPercent")) / 100.0,
-            Responses.elements(saved.get("ignored")).stream().map(Responses::text).toList()),
-        Responses.elements(saved.get("stages")).stream()
-            .map(stage -> Responses.objects(stage).stream().map(SavedRollout::member).toList())
-            .toList());
+            Duration.ofSeconds(saved.number("bakeSeconds")),
+            Duration.ofSeconds(saved.number("timeoutSeconds")),
+            saved.number("slowdownPercent") / 100.0,
+
+            // Release 0.3.0 could ignore nothing.
+            saved.has("ignored") ? saved.texts("ignored") : List.of()),
+        stages);
   }
 
-  private static Member member(Map<String, AttributeValue> saved) {
+  private static Member member(Fields saved) throws ClientException {
     return new Member(
-        (int) number(saved.get("node")),
-        text(saved.get("zone")),
-        text(saved.get("host")),
-        text(saved.get("url")));
+        (int) saved.number("node"), saved.text("zone"), saved.text("host"), saved.text("url"));
   }
 
-  private static Progress progress(Map<String, AttributeValue> saved, List<Member> members) {
+  private static Progress progress(Fields saved, List<Member> members) throws ClientException {
     SortedMap<String, Sample> reference = new TreeMap<>();
-    for (Map<String, AttributeValue> sample : Responses.objects(saved.get("reference"))) {
+    for (Fields sample : saved.list("reference", each -> each)) {
       NavigableMap<Long, Long> latencies = new TreeMap<>();
-      Responses.elements(sample.get("latencies")).stream()
+      sample.elements("latencies").stream()
           .map(Responses::elements)
           .forEach(bucket -> latencies.put(number(bucket.get(0)), number(bucket.get(1))));
       reference.put(
-          text(sample.get("kind")),
-          new Sample(number(sample.get("requests")), number(sample.get("failures")), latencies));
+          sample.text("kind"),
+          new Sample(sample.number("requests"), sample.number("failures"), latencies));
     }
     return new Progress(
-        Progress.Phase.valueOf(text(saved.get("phase"))),
-        text(saved.get("reason")),
-        (int) number(saved.get("baked")),
-        Responses.elements(saved.get("changed")).stream()
-            .map(index -> members.get((int) number(index)))
-            .toList(),
-        Responses.objects(saved.get("restarts")).stream()
-            .map(each ->
-                new Progress.Restart(
-                    members.get((int) number(each.get("member"))),
-                    text(each.get("version")),
-                    text(each.get("run"))))
+        Progress.Phase.valueOf(saved.text("phase")),
+        saved.text("reason"),
+        (int) saved.number("baked"),
+        saved.elements("changed").stream().map(index -> members.get((int) number(index))).toList(),
+        saved
+            .list(
+                "restarts",
+                each ->
+                    new Progress.Restart(
+                        members.get((int) each.number("member")),
+                        each.text("version"),
+                        each.text("run")))
+            .stream()
             .findFirst()
             .orElse(null),
         reference,
-        traffic(Responses.members(saved.get("baseline"))));
+
+        // Release 0.3.0 saved no baseline.
+        saved.has("baseline")
+            ? traffic(saved.object("baseline"))
+            : new Traffic(new Outcomes(new TreeMap<>()), 0, 0));
   }
 
-  private static Traffic traffic(Map<String, AttributeValue> saved) {
+  private static Traffic traffic(Fields saved) throws ClientException {
     SortedMap<String, SortedMap<String, Long>> counts = new TreeMap<>();
-    for (Map<String, AttributeValue> row : Responses.objects(saved.get("outcomes"))) {
+    for (Fields row : saved.list("outcomes", each -> each)) {
       counts
-          .computeIfAbsent(text(row.get("operation")), _ -> new TreeMap<>())
-          .put(text(row.get("outcome")), number(row.get("count")));
+          .computeIfAbsent(row.text("operation"), _ -> new TreeMap<>())
+          .put(row.text("outcome"), row.number("count"));
     }
-    return new Traffic(
-        new Outcomes(counts), number(saved.get("successes")), number(saved.get("millis")));
+    return new Traffic(new Outcomes(counts), saved.number("successes"), saved.number("millis"));
   }
 }

@@ -2,14 +2,12 @@ package dev.evenkeel.tools.cli.replica;
 
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
-import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
-import dev.evenkeel.tools.client.Responses;
+import dev.evenkeel.tools.client.Fields;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -65,11 +63,12 @@ final class RemoveLostCommand extends ReplicaCommand {
     }
     int status = ExitCodes.OK;
     for (ReplicaLines each : affected) {
-      List<String> regions = lostOf(each).stream().map(replica -> text(replica, "region")).toList();
+      List<String> regions = lostOf(each).stream().map(ReplicaLines.Replica::region).toList();
       try {
-        Map<String, AttributeValue> result =
-            call(client, "RemoveLostReplicas", "TableName", each.name(), "Regions", regions);
-        if (Responses.isTrue(result.get("incomplete"))) {
+        Fields result =
+            callTyped(client, "RemoveLostReplicas", "TableName", each.name(), "Regions", regions);
+        // Release 0.3.0 omits the member.
+        if (result.has("incomplete") && result.bool("incomplete")) {
           print(
               each.name()
                   + ": incomplete: no filled replica remains; the items that this region has"
@@ -96,19 +95,17 @@ final class RemoveLostCommand extends ReplicaCommand {
     }
   }
 
-  private List<Map<String, AttributeValue>> lostOf(ReplicaLines each) {
-    return each.replicas().stream()
-        .filter(replica -> lost.contains(text(replica, "region")))
-        .toList();
+  private List<ReplicaLines.Replica> lostOf(ReplicaLines each) {
+    return each.replicas().stream().filter(replica -> lost.contains(replica.region())).toList();
   }
 
-  private static String risk(Map<String, AttributeValue> replica) {
+  private static String risk(ReplicaLines.Replica replica) {
     return "writes in "
-        + text(replica, "region")
+        + replica.region()
         + " since "
         + ReplicaLines.time(replica, "receivedUpTo", "an unknown time")
         + " may be lost"
-        + (text(replica, "problem").isEmpty()
+        + (replica.problem().isEmpty()
             ? "; the region still responds, so use 'evenkeel replicas remove' instead"
             : "");
   }

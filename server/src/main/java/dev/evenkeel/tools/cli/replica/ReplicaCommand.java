@@ -6,6 +6,7 @@ import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.cli.shell.TextTable;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
+import dev.evenkeel.tools.client.Fields;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.Responses;
 import java.util.List;
@@ -21,6 +22,12 @@ abstract class ReplicaCommand extends ClientCommand {
   static Map<String, AttributeValue> call(DynamoClient client, String operation, Object... members)
       throws ClientException, InterruptedException {
     return client.call(DynamoClient.ADMIN + operation, JsonText.object(members).values());
+  }
+
+  /// Like [#call], for a response that decides something.
+  static Fields callTyped(DynamoClient client, String operation, Object... members)
+      throws ClientException, InterruptedException {
+    return new Fields(operation, call(client, operation, members));
   }
 
   static String text(Map<String, AttributeValue> object, String member) {

@@ -1,6 +1,8 @@
 package dev.evenkeel.tools.cli.replica;
 
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.tools.client.ClientException;
+import dev.evenkeel.tools.client.Fields;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.Responses;
 import java.util.List;
@@ -10,25 +12,33 @@ import java.util.stream.Stream;
 
 /// Formats the description of a global table.
 ///
-/// @param table an element of the response to `DescribeReplicas`
-record ReplicaLines(Map<String, AttributeValue> table) {
+/// @param findings empty unless the description is of one table
+record ReplicaLines(
+    String name,
+    String status,
+    String problem,
+    boolean isVerifying,
+    long damaged,
+    List<Replica> replicas,
+    List<Map<String, AttributeValue>> findings) {
   static final List<String> HEADINGS =
       List.of("TABLE", "REPLICA", "STATUS", "LAG", "RECEIVED UP TO", "VERIFIED");
 
-  String name() {
-    return ReplicaCommand.text(table, "table");
-  }
+  /// @param details the members that are only shown, and are absent while they are unknown
+  record Replica(String region, String problem, Map<String, AttributeValue> details) {}
 
-  String status() {
-    return ReplicaCommand.text(table, "status");
-  }
-
-  List<Map<String, AttributeValue>> replicas() {
-    return Responses.objects(table.get("replicas"));
-  }
-
-  long damaged() {
-    return Responses.number(table.get("damaged"));
+  /// @param table an element of the response to `DescribeReplicas`
+  static ReplicaLines parse(Fields table) throws ClientException {
+    return new ReplicaLines(
+        table.text("table"),
+        table.text("status"),
+        table.text("problem"),
+        table.bool("verifying"),
+        table.number("damaged"),
+        table.list(
+            "replicas",
+            each -> new Replica(each.text("region"), each.text("problem"), each.members())),
+        table.has("findings") ? table.list("findings", Fields::members) : List.of());
   }
 
   List<List<String>> rows() {
@@ -36,14 +46,14 @@ record ReplicaLines(Map<String, AttributeValue> table) {
         .map(replica ->
             List.of(
                 name(),
-                ReplicaCommand.text(replica, "region"),
+                replica.region,
                 status().equals("REMOVED")
                     ? "unknown"
-                    : !ReplicaCommand.text(replica, "problem").isEmpty()
+                    : !replica.problem.isEmpty()
                         ? "unreachable"
-                        : ReplicaCommand.text(replica, "status"),
-                replica.containsKey("lagMillis")
-                    ? lag(Responses.number(replica.get("lagMillis")))
+                        : ReplicaCommand.text(replica.details, "status"),
+                replica.details.containsKey("lagMillis")
+                    ? lag(Responses.number(replica.details.get("lagMillis")))
                     : "unknown",
                 time(replica, "receivedUpTo", "unknown"),
                 time(replica, "verified", "not yet") + progress(replica)))
@@ -54,19 +64,19 @@ record ReplicaLines(Map<String, AttributeValue> table) {
     return millis < 10_000 ? millis + " ms" : millis / 1_000 + " s";
   }
 
-  static String time(Map<String, AttributeValue> replica, String member, String absent) {
-    return ReplicaCommand.text(replica, member).isEmpty()
+  static String time(Replica replica, String member, String absent) {
+    return ReplicaCommand.text(replica.details, member).isEmpty()
         ? absent
-        : ReplicaCommand.text(replica, member);
+        : ReplicaCommand.text(replica.details, member);
   }
 
-  private static String progress(Map<String, AttributeValue> replica) {
+  private static String progress(Replica replica) {
     int percent = percent(replica);
     return percent == 100 ? "" : " (comparing: " + percent + "%)";
   }
 
-  static int percent(Map<String, AttributeValue> replica) {
-    return replica.get("compared") instanceof AttributeValue.N(var share)
+  static int percent(Replica replica) {
+    return replica.details.get("compared") instanceof AttributeValue.N(var share)
         ? share.movePointRight(2).intValue()
         : 0;
   }
@@ -77,17 +87,15 @@ record ReplicaLines(Map<String, AttributeValue> table) {
       return List.of(
           name() + ": this replica has been removed from its global table, and rejects writes");
     }
-    return Stream.concat(Stream.of(table), replicas().stream())
-        .map(each -> ReplicaCommand.text(each, "problem"))
-        .filter(problem -> !problem.isEmpty())
-        .map(problem -> name() + ": " + problem)
+    return Stream.concat(Stream.of(problem), replicas.stream().map(Replica::problem))
+        .filter(each -> !each.isEmpty())
+        .map(each -> name + ": " + each)
         .toList();
   }
 
   /// Returns one line for each damaged item, or their number if the description names none.
   List<String> damage() {
-    List<String> lines =
-        Responses.objects(table.get("findings")).stream().map(this::finding).toList();
+    List<String> lines = findings.stream().map(this::finding).toList();
     return lines.isEmpty() && damaged() > 0
         ? List.of(name() + ": items differ between regions; see 'evenkeel replicas " + name() + "'")
         : lines;

@@ -8,6 +8,7 @@ import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.cli.shell.ProgressLine;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
+import dev.evenkeel.tools.client.Fields;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.cluster.Timing;
@@ -89,8 +90,8 @@ public final class ReplicasCommand extends ReplicaCommand {
         : call(client, "DescribeReplicas", "TableName", table);
   }
 
-  static List<ReplicaLines> tables(Map<String, AttributeValue> response) {
-    return Responses.objects(response.get("tables")).stream().map(ReplicaLines::new).toList();
+  static List<ReplicaLines> tables(Map<String, AttributeValue> response) throws ClientException {
+    return new Fields("DescribeReplicas", response).list("tables", ReplicaLines::parse);
   }
 
   /// A command for one table that waits for its work to end.
@@ -152,7 +153,7 @@ public final class ReplicasCommand extends ReplicaCommand {
                 "the verification is waiting, and continues in the background: "
                     + state.obstacles().getFirst());
           }
-          if (!Responses.isTrue(state.table().get("verifying"))) {
+          if (!state.isVerifying()) {
             return Optional.of(state);
           }
           showProgress(state);
@@ -289,10 +290,12 @@ public final class ReplicasCommand extends ReplicaCommand {
       long count = 0;
       String token = "";
       do {
-        Map<String, AttributeValue> response =
-            call(client, "RepairReplicas", "TableName", table(), "From", from, "NextToken", token);
-        count += Responses.number(response.get("rewritten"));
-        token = text(response, "nextToken");
+        Fields response =
+            callTyped(
+                client, "RepairReplicas", "TableName", table(), "From", from, "NextToken", token);
+        count += response.number("rewritten");
+        // Release 0.3.0 repairs everything in one call.
+        token = response.has("nextToken") ? response.text("nextToken") : "";
       } while (!token.isEmpty());
       print("rewrote " + count + (count == 1 ? " item" : " items") + " from " + from);
       return report(verify(client));
