@@ -89,13 +89,13 @@ final class AccessRules {
         topology::waitingFor,
         settings.access().isMonitoringPrivate(),
         Principals.ofKeyFile(keys),
-        () -> expectsKeys || keys.areConfigured(),
+        () -> expectsKeys || isClosedBy(keys),
         diagnostics::whileStarting);
   }
 
   Gate gate(AccessKeys keys, Database database, Clock clock) {
     Iam iam = database.iam();
-    BooleanSupplier needsSignature = () -> requiresKeys() || keys.areConfigured();
+    BooleanSupplier needsSignature = () -> requiresKeys() || isClosedBy(keys);
     return new Gate(
         Authenticator.whenConfigured(needsSignature, iam.credentials(), settings.region(), clock),
         new Sessions(iam.credentials(), iam.signOuts(), needsSignature, clock),
@@ -131,6 +131,20 @@ final class AccessRules {
           "allow-anonymous is set: anyone who can connect to "
               + settings.bind()
               + " can read and change all data; use this setting only for local tests");
+    }
+  }
+
+  /// A cluster that has had keys never opens itself. Its last key can go without anyone intending
+  /// that, when a node learns of a removal but not of the key that replaced it.
+  private boolean isClosedBy(AccessKeys keys) {
+    return keys.areConfigured() || (settings.member() != null && keys.haveExisted());
+  }
+
+  /// Fails if the cluster could serve nobody.
+  void requireKeysIfEverUsed(AccessKeys keys) throws CommandException {
+    if (keys.isEmpty() && isClosedBy(keys)) {
+      throw CommandException.failure(
+          "all access keys of this cluster have been removed or lost; run 'evenkeel keys add' with the settings of a storage node, and start it again");
     }
   }
 

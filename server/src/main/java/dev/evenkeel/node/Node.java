@@ -5,11 +5,13 @@ import dev.evenkeel.config.MemberSettings;
 import dev.evenkeel.config.ServerTls;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.control.fleet.RegionFleet;
+import dev.evenkeel.control.startup.RecoveryFence;
 import dev.evenkeel.control.status.HealthMonitor;
 import dev.evenkeel.control.status.RegionStatus;
 import dev.evenkeel.control.trigger.TriggerOptions;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.RetentionLimits;
+import dev.evenkeel.engine.rpc.Affiliation;
 import dev.evenkeel.frontend.api.table.TableOperations;
 import dev.evenkeel.frontend.auth.AccessKeys;
 import dev.evenkeel.frontend.auth.ArchivedKeys;
@@ -21,8 +23,8 @@ import dev.evenkeel.frontend.http.NodeState;
 import dev.evenkeel.frontend.http.Starting;
 import dev.evenkeel.frontend.iam.Iam;
 import dev.evenkeel.node.diagnostics.Diagnostics;
-import dev.evenkeel.node.directory.CloneGuard;
 import dev.evenkeel.node.directory.DataDirectory;
+import dev.evenkeel.node.directory.DirectoryStart;
 import dev.evenkeel.node.directory.PendingRestore;
 import dev.evenkeel.node.topology.MultiProcessTopology;
 import dev.evenkeel.node.topology.SingleProcessTopology;
@@ -124,6 +126,8 @@ final class Node implements Launcher.Running {
       Consumer<Runnable> stoppable)
       throws CommandException {
     Node node = new Node(settings, neighbours, resettable);
+    AutoCloseable flushLog = Logs::flush;
+    node.lifecycle.add(flushLog);
     stoppable.accept(node::close);
     if (settings.testing().hasShortRetention()) {
       LOGGER.log(
@@ -162,17 +166,19 @@ final class Node implements Launcher.Running {
   }
 
   private void openComponents(InetSocketAddress bind) throws IOException, CommandException {
-    AutoCloseable flushLog = Logs::flush;
-    lifecycle.add(flushLog);
+
     boolean isNew = DataDirectory.isNew(settings.dataDirectory());
-    @Nullable DataDirectory locked = settings.usesDisk() ? lockDirectory() : null;
+    @Nullable DataDirectory locked =
+        settings.usesDisk() ? lifecycle.add(DataDirectory.open(settings.dataDirectory())) : null;
     Path directory = locked == null ? settings.dataDirectory().toAbsolutePath() : locked.path();
-    @Nullable PendingRestore pending = locked == null ? null : PendingRestore.read(locked);
+    @Nullable DirectoryStart start = locked == null ? null : new DirectoryStart(locked, settings);
+    @Nullable PendingRestore pending = start == null ? null : start.begin();
     MemberSettings member = settings.member();
     AccessRules access = AccessRules.check(settings, bind.getAddress(), keyDirectory(directory));
-    @Nullable ServerTls files = settings.tls();
-    tls = files == null ? null : EndpointTls.open(files.certificate(), files.key());
-    RecoveryFence fence = new RecoveryFence(locked, this::mustStop);
+    tls = openTls();
+    RecoveryFence fence =
+        new RecoveryFence(
+            start == null ? null : start.disk(), Thread::startVirtualThread, this::mustStop);
     AccessKeys accessKeys = openKeys(directory);
     Topology topology = topology(directory);
     StartupWatch watch = lifecycle.add(new StartupWatch(settings, topology, telemetry));
@@ -186,11 +192,14 @@ final class Node implements Launcher.Running {
             : openStarting(bind, access.starting(accessKeys, topology, diagnostics));
     // Opened before all its users, so that it is closed after them.
     @Nullable ObjectStore objects = ArchiveWiring.open(settings, lifecycle);
-    @Nullable ObjectStore archive = fence.guard(objects, settings);
+    @Nullable ObjectStore archive =
+        objects == null || member == null ? objects : fence.guard(objects, RealEnvironment.CLOCK);
     @Nullable ArchivedKeys archivedKeys = KeyTasks.archived(settings, accessKeys, archive, isNew);
     Iam.Options iam = AccessWiring.options(settings, directory, accessKeys, topology, neighbours);
     Rejoin rejoin = lifecycle.add(new Rejoin(topology));
-    Topology.Opened opened = topology.open(fence);
+    Topology.Opened opened =
+        topology.open(hasData ->
+            fence.watch(locked == null ? Affiliation.inMemory() : locked.affiliation(hasData)));
     // By now, a node with join addresses has the identity of any existing cluster.
     boolean isNewCluster =
         member != null && !member.joins().isEmpty() && opened.affiliation().identity().isEmpty();
@@ -202,15 +211,12 @@ final class Node implements Launcher.Running {
     RealEnvironment environment = opened.environment();
 
     TaskRunner runner = lifecycle.add(new TaskRunner(environment, telemetry));
-    if (member != null && !member.isMultiNode()) {
-      lifecycle.add(
-          rejoin.watch(database, opened.affiliation(), runner, () -> mustStop(Topology.RESTART)));
-    }
+    watchForOwnCluster(rejoin, database, opened, runner);
     topology.shareKeys(accessKeys, environment.tasks(), runner);
     access.provideKeys(accessKeys, topology, environment.tasks(), isNewCluster);
     topology.ready();
-    if (locked != null) {
-      new CloneGuard(locked).record(settings);
+    if (start != null) {
+      start.onAccepted();
     }
     NodeState state = startHealthMonitor(database, topology, environment, runner);
     tuneProcess(database, runner);
@@ -220,18 +226,22 @@ final class Node implements Launcher.Running {
     begunRestore = pending == null ? null : pending.complete(this::restore);
     KeyTasks keyTasks = new KeyTasks(settings, accessKeys, topology, database);
     keyTasks.applyRecordedRemovals();
+    access.requireKeysIfEverUsed(accessKeys);
     loadInitialTables(database);
     serve(started, early, bind, locked == null ? null : directory);
     database.announceServing();
+    fence.onServing(database.nodes()::replicas);
     watch.started();
     keyTasks.start(runner, archivedKeys);
     finishStart(database, opened, runner, objects, warmsUp);
   }
 
-  private DataDirectory lockDirectory() throws CommandException {
-    DataDirectory locked = lifecycle.add(DataDirectory.open(settings.dataDirectory()));
-    new CloneGuard(locked).check(settings);
-    return locked;
+  private void watchForOwnCluster(
+      Rejoin rejoin, Database database, Topology.Opened opened, TaskRunner runner) {
+    if (settings.member() instanceof MemberSettings member && !member.isMultiNode()) {
+      lifecycle.add(
+          rejoin.watch(database, opened.affiliation(), runner, () -> mustStop(Topology.RESTART)));
+    }
   }
 
   private Backend newBackend(
@@ -287,6 +297,11 @@ final class Node implements Launcher.Running {
   private HttpEndpoint openStarting(InetSocketAddress bind, Starting state) throws IOException {
     return lifecycle.add(
         HttpEndpoint.openStarting(httpOptions(bind), state, telemetry, RealEnvironment.CLOCK));
+  }
+
+  private @Nullable EndpointTls openTls() throws IOException, CommandException {
+    @Nullable ServerTls files = settings.tls();
+    return files == null ? null : EndpointTls.open(files.certificate(), files.key());
   }
 
   private AccessKeys openKeys(Path directory) throws IOException {

@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -116,8 +117,15 @@ public final class NodeLauncher implements Launcher {
   }
 
   @Override
-  public Survivor survivor(Settings settings) throws IOException, CommandException {
-    return NodeRecovery.open(settings);
+  public Survivor survivor(Settings settings, Survivor.Options options)
+      throws IOException, CommandException {
+    return NodeRecovery.open(settings, options);
+  }
+
+  @Override
+  public List<String> unblock(Settings settings, Set<Integer> stopped, boolean isConfirmed)
+      throws IOException, CommandException {
+    return Unblocking.run(settings, stopped, isConfirmed);
   }
 
   static void report(Throwable bug) {

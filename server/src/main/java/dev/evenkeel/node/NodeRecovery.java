@@ -1,7 +1,6 @@
 package dev.evenkeel.node;
 
 import dev.evenkeel.cluster.catalogue.RegionId;
-import dev.evenkeel.cluster.message.Roster;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.MemberSettings;
 import dev.evenkeel.config.Settings;
@@ -9,18 +8,23 @@ import dev.evenkeel.control.recovery.FencedArchive;
 import dev.evenkeel.control.recovery.Recovery;
 import dev.evenkeel.control.recovery.Remains;
 import dev.evenkeel.control.recovery.Reports;
-import dev.evenkeel.engine.rpc.NodeIdentity;
+import dev.evenkeel.engine.storage.ClosedStore;
+import dev.evenkeel.engine.storage.CorruptStoreException;
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.engine.storage.RocksItemStore;
 import dev.evenkeel.engine.storage.RocksSettings;
 import dev.evenkeel.engine.storage.StoreMemory;
+import dev.evenkeel.frontend.auth.AccessKey;
+import dev.evenkeel.frontend.auth.AccessKeys;
 import dev.evenkeel.node.directory.DataDirectory;
+import dev.evenkeel.node.directory.DirectoryStart;
 import dev.evenkeel.node.directory.RecoveryFiles;
-import dev.evenkeel.node.directory.RosterFile;
 import dev.evenkeel.node.directory.ScratchDirectory;
 import dev.evenkeel.node.directory.StoreDirectory;
 import dev.evenkeel.platform.environment.Disk;
 import dev.evenkeel.platform.environment.ObjectStore;
+import dev.evenkeel.platform.file.DirectoryTrees;
+import dev.evenkeel.platform.file.DurableFiles;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.replication.storagenode.NodeFile;
@@ -28,21 +32,20 @@ import dev.evenkeel.tools.cli.server.Survivor;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Runs `evenkeel recover` on the data directory of a stopped node, which it holds until it is
 /// closed.
 final class NodeRecovery implements Survivor {
-  private static final int CONNECT_MILLIS = 2_000;
+  /// With less free space than this, temporary files go to the system's directory for them.
+  private static final long SCRATCH_BYTES_MIN = 1L << 30;
 
   private final Settings settings;
   private final MemberSettings member;
@@ -52,24 +55,31 @@ final class NodeRecovery implements Survivor {
   private final StoreMemory memory;
   private final ScratchDirectory scratch;
   private final Reports reports;
+  private final Survivor.Options options;
+  private final Path temporary;
 
-  private NodeRecovery(Settings settings, MemberSettings member, Lifecycle lifecycle)
+  private NodeRecovery(
+      Settings settings, MemberSettings member, Survivor.Options options, Lifecycle lifecycle)
       throws IOException, CommandException {
     this.settings = settings;
     this.member = member;
+    this.options = options;
     this.lifecycle = lifecycle;
     DataDirectory directory = lifecycle.add(DataDirectory.open(settings.dataDirectory()));
     this.files = new RecoveryFiles(directory);
     this.home = directory.path();
+    new DirectoryStart(directory, settings).decide().requireRecoverable();
     files.requireRecoverable();
+    this.temporary = createTemporary();
     requireOwner();
     this.memory = lifecycle.add(StoreDirectory.memory());
-    this.scratch = new ScratchDirectory(home);
+    this.scratch = new ScratchDirectory(temporary);
     List<Remains> remains = remains(directory.affiliation(true).identity().id());
     this.reports = new Reports(lifecycle.add(scratch.open()).store(), member.number(), remains);
   }
 
-  static Survivor open(Settings settings) throws IOException, CommandException {
+  static Survivor open(Settings settings, Survivor.Options options)
+      throws IOException, CommandException {
     @Nullable MemberSettings member = settings.member();
     if (member == null || member.isRouterOnly()) {
       throw CommandException.usage(
@@ -83,17 +93,36 @@ final class NodeRecovery implements Survivor {
     }
     Lifecycle lifecycle = new Lifecycle();
     try {
-      return new NodeRecovery(settings, member, lifecycle);
+      return new NodeRecovery(settings, member, options, lifecycle);
     } catch (IOException | CommandException e) {
       lifecycle.close();
       throw e;
     }
   }
 
+  /// Returns a private directory that is deleted at the end. In the data directory, the next run or
+  /// start deletes a leftover.
+  private Path createTemporary() throws IOException {
+    Path own = home.resolve(ScratchDirectory.NAME);
+    DirectoryTrees.delete(own);
+    Path created =
+        options.scratch() instanceof Path given
+            ? Files.createTempDirectory(given, "evenkeel-recover")
+            : freeBytes() < SCRATCH_BYTES_MIN
+                ? Files.createTempDirectory("evenkeel-recover")
+                : Files.createDirectory(own, DurableFiles.permissions(own, "rwx------"));
+    AutoCloseable delete = () -> DirectoryTrees.delete(created);
+    lifecycle.add(delete);
+    return created;
+  }
+
+  private long freeBytes() throws IOException {
+    return Files.getFileStore(home).getUsableSpace();
+  }
+
   /// The node could not use files that another user has created.
   private void requireOwner() throws IOException, CommandException {
-    UserPrincipal user = Files.getOwner(files.begin());
-    files.discardUnfinished();
+    UserPrincipal user = Files.getOwner(temporary);
     if (!user.equals(files.owner())) {
       throw CommandException.failure(
           "run this command as the user "
@@ -104,15 +133,9 @@ final class NodeRecovery implements Survivor {
   }
 
   private List<Remains> remains(String cluster) throws IOException {
-    Disk disk = environment(home).disk();
+    Disk disk = RealEnvironment.diskAt(home);
     long identity = NodeFile.identity(disk);
-    if (identity != 0 && NodeIdentity.node(identity) != member.number()) {
-      throw new IOException(
-          "this data directory belongs to node "
-              + NodeIdentity.node(identity)
-              + ", not to node "
-              + member.number());
-    }
+
     String name = "node " + member.number();
     @Nullable ItemStore current = store(home);
     String id = clusterOf(current, cluster);
@@ -126,19 +149,21 @@ final class NodeRecovery implements Survivor {
                 name + " (" + path.getFileName() + ")",
                 clusterOf(store, id),
                 0,
-                environment(path).disk(),
+                RealEnvironment.diskAt(path),
                 store));
       }
     }
     return all;
   }
 
-  private @Nullable ItemStore store(Path directory) {
+  /// Returns null if the store is missing or damaged, which the plan reports. Other failures must
+  /// not count as a loss.
+  private @Nullable ItemStore store(Path directory) throws IOException {
+    Path copy = Files.createTempDirectory(temporary, "store");
     try {
-      return lifecycle.add(
-          RocksItemStore.openReadOnly(directory.resolve(StoreDirectory.NAME), memory));
-    } catch (IOException _) {
-      // The plan reports this.
+      new ClosedStore(directory.resolve(StoreDirectory.NAME)).linkInto(copy);
+      return lifecycle.add(RocksItemStore.openReadOnly(copy, memory));
+    } catch (CorruptStoreException _) {
       return null;
     }
   }
@@ -168,14 +193,70 @@ final class NodeRecovery implements Survivor {
   }
 
   @Override
-  public Survivor.Plan plan(boolean usesArchive) throws IOException {
-    Recovery.Plan plan = recovery(usesArchive).plan();
-    return new Survivor.Plan(plan.cluster().plan(), plan.rows(), plan.notes());
+  public Survivor.Plan plan() throws IOException {
+    Recovery.Plan plan = recovery().plan();
+    Recovery.Effects effects = plan.effects();
+    long needed = effects.bytes().getOrDefault(member.number(), 0L);
+    long free = freeBytes();
+    List<String> summary = new ArrayList<>(plan.summary());
+    if (!options.usesArchive() && settings.isArchiveConfigured()) {
+      summary.add(
+          "WARNING: the archive is treated as unreachable, so the writes that only it has are given up.");
+    }
+    summary.addAll(keyWarnings(effects.removedKeys()));
+    summary.add(
+        String.format(
+            Locale.ROOT,
+            "%sThis node needs about %,d MB for its new store, and has %,d MB free.",
+            needed > free ? "WARNING: " : "",
+            Math.ceilDiv(needed, 1 << 20),
+            free >> 20));
+    return new Survivor.Plan(
+        plan.cluster().plan(),
+        summary,
+        plan.rows(),
+        plan.notes(),
+        effects.lostNodes(),
+        effects.rebuiltIndexes(),
+        effects.disabledTriggers(),
+        needed,
+        free);
+  }
+
+  /// Each node keeps the access keys in its own files, and the catalogue has only their removals.
+  private List<String> keyWarnings(Map<String, Long> removals) {
+    String remedy =
+        " Before you start this node, run 'evenkeel keys add' with its settings, unless another survivor has a root key.";
+    AccessKeys keys;
+    try {
+      keys = AccessKeys.open(home.resolve(DataDirectory.KEYS), RealEnvironment.CLOCK);
+    } catch (IOException e) {
+      return List.of(
+          "WARNING: this node's access keys are lost: "
+              + e.getMessage()
+              + ". Move their directory away."
+              + remedy);
+    }
+    List<AccessKey> left = keys.listAfter(removals);
+    List<String> removed =
+        keys.list().stream().filter(key -> !left.contains(key)).map(AccessKey::id).toList();
+    List<String> lines = new ArrayList<>();
+    if (!removed.isEmpty()) {
+      lines.add(
+          "Access keys that were removed while this node was down: "
+              + String.join(", ", removed)
+              + ". It lacks any that were added then.");
+    }
+    if ((keys.haveExisted() || !removals.isEmpty())
+        && left.stream().allMatch(key -> key.grant() != null)) {
+      lines.add("WARNING: no root key survives here." + remedy);
+    }
+    return lines;
   }
 
   @Override
-  public void confirm(String id, boolean usesArchive) throws IOException, CommandException {
-    Recovery recovery = recovery(usesArchive);
+  public void confirm(String id) throws IOException, CommandException {
+    Recovery recovery = recovery();
     Path target = files.begin();
     try {
       Recovery.Plan plan;
@@ -190,7 +271,7 @@ final class NodeRecovery implements Survivor {
                 + id
                 + "' is not the current plan, so nothing was changed. Pass the same reports and archive on every survivor. If the plan keeps changing, nodes are still writing to the archive; stop them");
       }
-      NodeFile.create(environment(target).disk(), settings.region(), plan.identity());
+      NodeFile.create(RealEnvironment.diskAt(target), settings.region(), plan.identity());
       files.hold();
       @Nullable ObjectStore archive = recovery.archive();
       if (archive != null) {
@@ -202,9 +283,12 @@ final class NodeRecovery implements Survivor {
     }
   }
 
-  private Recovery recovery(boolean usesArchive) throws IOException {
-    requireOthersStopped();
-    return new Recovery(environment(home), reports, usesArchive ? openArchive() : null, scratch);
+  private Recovery recovery() throws IOException {
+    // A running node is not lost, and its data must not be given up by accident.
+    new NodePorts(home, member, options.stopped())
+        .requireStoppedExcept(reports.nodes(), "stop it, and pass its report if it has any data");
+    return new Recovery(
+        environment(home), reports, options.usesArchive() ? openArchive() : null, scratch);
   }
 
   private @Nullable ObjectStore openArchive() throws IOException {
@@ -213,37 +297,6 @@ final class NodeRecovery implements Survivor {
       FencedArchive.requireAvailable(archive);
     }
     return archive;
-  }
-
-  /// A running node is not lost, and its data must not be given up by accident.
-  private void requireOthersStopped() throws IOException {
-    Roster roster = new RosterFile(home).read();
-    Map<Integer, Roster.Location> others = new TreeMap<>(roster.nodes());
-    member
-        .nodes()
-        .forEach((node, peer) ->
-            others.put(node, new Roster.Location(peer.zone(), peer.host(), peer.port())));
-    others.keySet().removeAll(roster.removed());
-    reports.nodes().forEach(others::remove);
-    for (Map.Entry<Integer, Roster.Location> other : others.entrySet()) {
-      if (isListening(other.getValue())) {
-        throw new IOException(
-            "node "
-                + other.getKey()
-                + " is running at "
-                + other.getValue().address()
-                + "; stop it, and pass its report if it has any data");
-      }
-    }
-  }
-
-  private static boolean isListening(Roster.Location node) {
-    try (Socket socket = new Socket()) {
-      socket.connect(new InetSocketAddress(node.host(), node.port()), CONNECT_MILLIS);
-      return true;
-    } catch (IOException _) {
-      return false;
-    }
   }
 
   @Override

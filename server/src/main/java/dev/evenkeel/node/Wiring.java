@@ -488,7 +488,7 @@ final class Wiring {
             catalogue,
             nodes,
             items.indexWait());
-    environment.memory().byName().forEach(this::registerGauges);
+    environment.memory().forEach(this::registerGauges);
     MemoryPool memory = environment.memory().requests();
     return new MeteredDispatcher(
         new Operations(served, iam.authorizer(), ErrorMembers::write, Wiring::unexpected, memory),

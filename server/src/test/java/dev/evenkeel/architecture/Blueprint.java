@@ -164,6 +164,7 @@ final class Blueprint {
         "control.autoadmin.table",
         "service.archive",
         "service.globaltable.peer");
+    allow("control.startup", "control.recovery");
     allow("control.testing", "frontend.api.item", "frontend.api.admin", "replication.storagenode");
     allow("control.availability", "frontend.api");
     allow("control.trigger", "control.availability", "control.membership", "frontend.api.stream");
@@ -216,7 +217,7 @@ final class Blueprint {
         "tools.cli.support",
         "tools.bench");
 
-    allow("node.directory", "service.scrub", "platform.runtime", "config");
+    allow("node.directory", "control.startup", "service.scrub", "platform.runtime", "config");
     allow("node.diagnostics", "frontend.http", "platform.runtime", "config");
     allow("node.dump", "node.directory", "frontend.format");
     allow("node.topology", "node.directory", "frontend.auth");

@@ -61,11 +61,19 @@ final class FileSamples {
     }
   }
 
-  /// The file is read and rewritten in one step, which increments the start count.
+  /// The file is read and rewritten in one step, which increments the start count and adds a random
+  /// run. Earlier releases ignore the runs.
   private static Decoded node(String text) {
     Decoded decoded = new Decoded(text);
     text.lines().forEach(line -> decoded.mark("node file line " + line.replaceAll("=.*", "")));
-    return decoded.writes(text.replace("life=1\n", "life=2\n").getBytes(UTF_8), () -> start(text));
+    return decoded.writes(
+        text.replace("life=1\n", "life=2\n").getBytes(UTF_8), () -> withoutNewRun(start(text)));
+  }
+
+  private static byte[] withoutNewRun(byte[] file) {
+    return new String(file, UTF_8)
+        .replaceFirst("runs=[0-9a-f]{16}\n|(?<=runs=)[0-9a-f]{16},", "")
+        .getBytes(UTF_8);
   }
 
   private static byte[] start(String text) throws IOException {

@@ -114,17 +114,24 @@ public record Sample(String format, byte[] key, byte[] bytes) {
             });
   }
 
+  /// Only a sample of cluster version 5 or later can have references, which make it shorter.
   private Decoded expression() throws IOException {
     WireReader in = new WireReader(bytes);
-    WireWriter out = new WireWriter(bytes.length);
-    if (name().equals("update")) {
-      Update update = ExpressionDecoder.update(in);
+    Object value =
+        name().equals("update") ? ExpressionDecoder.update(in) : ExpressionDecoder.condition(in);
+    byte[] expanded = encodeExpression(value, Long.MAX_VALUE);
+    return versioned(
+        value, () -> expanded.length > bytes.length ? encodeExpression(value, 0) : expanded);
+  }
+
+  private static byte[] encodeExpression(Object value, long repeatedBytesMax) {
+    WireWriter out = new WireWriter(0).repeating(repeatedBytesMax);
+    if (value instanceof Update update) {
       ExpressionEncoder.write(update, out);
-      return versioned(update, out::finish);
+    } else {
+      ExpressionEncoder.write((Condition) value, out);
     }
-    Condition condition = ExpressionDecoder.condition(in);
-    ExpressionEncoder.write(condition, out);
-    return versioned(condition, out::finish);
+    return out.finish();
   }
 
   /// Replaces each decimal or hexadecimal number in a file or object name with `#`.

@@ -16,7 +16,8 @@ public enum Guarantee {
   JOBS_END("Every job ends"),
   HONEST("Healthy means restorable"),
   TRIGGERED("A trigger delivers every change"),
-  READS("A read returns what was written");
+  READS("A read returns what was written"),
+  KEPT("The last copy is never destroyed");
 
   private final String title;
 

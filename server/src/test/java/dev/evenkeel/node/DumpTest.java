@@ -1,8 +1,10 @@
 package dev.evenkeel.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.evenkeel.config.ExitCodes;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,6 +45,35 @@ class DumpTest {
             server.shell.run("dump", server.data.toString(), copy.toString(), "--output", output))
         .isEqualTo(ExitCodes.FAILURE);
     assertThat(server.shell.err()).contains("in-data", "in-copy", "dump each copy on its own");
+  }
+
+  @Test
+  void unblocksOnlyAZoneWhoseFilesAreIntactAgain() throws Exception {
+    StoppedServer server = new StoppedServer(directory);
+    List<Path> manifests =
+        StoppedServer.files(server.data).stream()
+            .filter(file -> file.toString().contains("MANIFEST-"))
+            .limit(2)
+            .toList();
+    for (Path manifest : manifests) {
+      flipFirstType(manifest);
+    }
+    assertThatThrownBy(() -> server.start(server.data)).hasMessageContaining("evenkeel unblock");
+    assertThat(dump(server, "zone-a", "rescued")).as(server.shell::out).isZero();
+    String[] unblock = {"unblock", "--yes", "--data-dir", server.data.toString()};
+    assertThat(server.shell.run(unblock)).isEqualTo(ExitCodes.FAILURE);
+
+    flipFirstType(manifests.getFirst());
+    assertThat(server.run(unblock)).contains("zone-a are intact").doesNotContain("zone-b");
+    try (var _ = server.start(server.data)) {
+      assertThat(server.run("get", "things", "7")).contains("xxx");
+    }
+  }
+
+  private static void flipFirstType(Path manifest) throws IOException {
+    byte[] bytes = Files.readAllBytes(manifest);
+    bytes[6] ^= 4;
+    Files.write(manifest, bytes);
   }
 
   @Test

@@ -71,10 +71,9 @@ class PendingRestoreTest {
     Path data = prepare("unknown");
     for (int start = 0; start < 2; start++) {
       assertThatThrownBy(() -> new KeyedNode(data, archive()))
-          .hasMessageContainingAll(
-              "contains no other region", "delete " + data.resolve("restore-request"));
+          .hasMessageContainingAll("contains no other region", "evenkeel unblock");
     }
-    Files.delete(data.resolve("restore-request"));
+    assertThat(new Shell().run("unblock", "--data-dir", data.toString(), "--yes")).isZero();
     prepare("unknown");
     new KeyedNode(data, archive()).close();
   }

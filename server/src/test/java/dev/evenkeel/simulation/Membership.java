@@ -37,6 +37,10 @@ final class Membership {
     this.saved = original.saved;
   }
 
+  Roster saved() {
+    return saved;
+  }
+
   String zone() {
     return zone;
   }

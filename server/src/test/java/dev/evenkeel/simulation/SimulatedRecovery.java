@@ -40,7 +40,7 @@ public final class SimulatedRecovery {
   public SimulatedRecovery(Calls calls, Collection<ZonedNode> nodes) {
     this.calls = calls;
     this.region = calls.region;
-    region.nodes().forEach(node -> node.checksFence = true);
+    region.nodes().forEach(node -> node.guards().checksFence = true);
     nodes.forEach(node -> survivors.put(node, node.copyDirectory()));
     for (ZonedNode node : nodes) {
       ByteArrayOutputStream report = new ByteArrayOutputStream();

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.cluster.message.HealthVerdict;
 import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.Roster;
 import dev.evenkeel.cluster.routing.Zones;
-import dev.evenkeel.control.recovery.FencedArchive;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.rpc.Affiliation;
@@ -67,8 +67,7 @@ public final class ZonedNode {
   /// Null unless the region is [ZonedRegion#growing].
   private @Nullable Membership membership;
 
-  /// Set by a recovery, so that other runs count only their own requests to the archive.
-  boolean checksFence;
+  private final StartGuards guards;
 
   /// Changes whenever the data directory is copied.
   private String fingerprint = "original";
@@ -142,6 +141,7 @@ public final class ZonedNode {
   ZonedNode(ZonedRegion region, SimulatedNetwork network, int number) {
     this.region = region;
     this.number = number;
+    this.guards = new StartGuards(region, this);
     this.machine =
         new SimulatedNode<>(
             region.simulator(),
@@ -161,6 +161,14 @@ public final class ZonedNode {
 
   public int number() {
     return number;
+  }
+
+  public StartGuards guards() {
+    return guards;
+  }
+
+  Roster savedRoster() {
+    return membership == null ? Roster.NONE : membership.saved();
   }
 
   /// Returns the nodes that the latest incarnation knows.
@@ -226,24 +234,11 @@ public final class ZonedNode {
 
   private Database open(Environment environment, ItemStore store) throws IOException {
     region.setClock((SimulatedClock) environment.clock());
+    guards.decide(environment.disk());
     NodeFile file = NodeFile.open(environment, region.name(), number, false);
-    Hello.Sender hello =
-        new Hello.Sender(
-            region.name(),
-            file.identity(),
-            file.startCount(),
-            environment.entropy().stream("process").nextLong(),
-            zone().isEmpty());
+    Hello.Sender hello = file.sender(zone().isEmpty());
     Affiliation affiliation = affiliation();
-    Runnable fence = () -> region.simulator().after(0, "replaced", this::stop);
-    affiliation.onReplaced(fence);
-    ObjectStore archive =
-        checksFence
-            ? new FencedArchive(region.archive(), affiliation::identity, environment.clock(), fence)
-            : region.archive();
-    if (archive instanceof FencedArchive fenced) {
-      environment.tasks().fork("fence-check", fenced::checkAtStart);
-    }
+    ObjectStore archive = guards.watch(environment, affiliation);
     NetworkMessenger<NodeMessage> messenger =
         new NetworkMessenger<>(
             environment,
@@ -252,6 +247,7 @@ public final class ZonedNode {
             RpcLimits.DEFAULT,
             hello,
             affiliation);
+    guards.watch(environment, file, messenger);
     // A shared instance would keep every former incarnation in memory through its listeners.
     Zones zones = membership == null ? new Zones(region.zones().zones()) : membership.open();
     knownZones = zones;
@@ -301,6 +297,7 @@ public final class ZonedNode {
                   .withGlobal(region.global(environment))
                   .withArchive(archive, region.archived(), ScratchStore::inMemory)
                   .options());
+      guards.onServing(environment.disk(), database);
       started.accept(database);
       region.opened(this, environment, database);
       return database;
@@ -498,6 +495,9 @@ public final class ZonedNode {
   }
 
   private void startFailed(IOException reason) {
+    if (!guards.stopReason().isEmpty()) {
+      return;
+    }
     if (!machine.hadStorageFailure()) {
       throw new AssertionError(
           "node %d refuses to start: %s".formatted(number, reason.getMessage()), reason);

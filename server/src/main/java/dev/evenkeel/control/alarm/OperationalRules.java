@@ -6,6 +6,7 @@ import dev.evenkeel.control.membership.RegionView;
 import dev.evenkeel.data.monitoring.AlarmKind;
 import dev.evenkeel.data.monitoring.Symptom;
 import dev.evenkeel.engine.paxos.PeerDisks;
+import dev.evenkeel.engine.rpc.ClusterId;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.replication.storagenode.Peers;
 import java.time.Duration;
@@ -66,6 +67,14 @@ public record OperationalRules(
         archive.get(),
         "the archive is full, unreachable or damaged; check 'evenkeel status'",
         symptoms);
+    if (region.localNodes().messenger().rival() instanceof ClusterId rival) {
+      symptoms.add(
+          new Symptom(
+              AlarmKind.RECOVERED_TWICE,
+              Symptom.REGION,
+              rival.asRival(),
+              "the survivors confirmed different plans"));
+    }
     region.peers().stable().forEach((node, status) -> addOfNode(node, status, symptoms));
     features.forEach(feature -> symptoms.addAll(feature.get()));
     return new Findings(symptoms, isKnown, outage);

@@ -71,6 +71,11 @@ public final class FencedArchive implements ObjectStore {
     }
   }
 
+  /// Whether the archive shows that a recovery has replaced the cluster.
+  public static boolean excludes(ObjectStore objects, ClusterId own) throws IOException {
+    return excludes(current(objects, own), own);
+  }
+
   private static boolean excludes(ClusterId current, ClusterId own) {
     return current.region().equals(own.region()) && !current.equals(own) && !own.replaces(current);
   }

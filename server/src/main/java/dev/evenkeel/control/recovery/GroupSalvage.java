@@ -218,6 +218,6 @@ final class GroupSalvage {
               locks.merge(OrphanedLocks.owner(value), (long) key.length + value.length, Long::sum));
     }
     return new SalvagedGroup(
-        state, members, origin, isComplete, completeMicros, offline.schema(), locks);
+        state, members, origin, isComplete, completeMicros, offline.schema(), locks, List.of());
   }
 }

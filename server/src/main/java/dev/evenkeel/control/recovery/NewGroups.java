@@ -4,6 +4,7 @@ import dev.evenkeel.cluster.catalogue.ReservedGroups;
 import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.data.model.PartitionSchema;
 import dev.evenkeel.data.model.Replication;
+import dev.evenkeel.data.model.Table;
 import dev.evenkeel.engine.paxos.Configuration;
 import dev.evenkeel.engine.paxos.Member;
 import dev.evenkeel.engine.rpc.ClusterId;
@@ -36,6 +37,12 @@ record NewGroups(
       }
       OfflinePartition partition = new OfflinePartition(work.store(), group.state());
       partition.skipTo(cluster.recoveries() * SLOTS_PER_HISTORY);
+      if (table.table() instanceof Table owner) {
+        for (Remnant remnant : group.remnants()) {
+          remnant.replay(
+              work.survivors(), (key, value) -> partition.load(owner.schema(), key, value, micros));
+        }
+      }
       if (ReservedGroups.has(group.group())) {
         partition.recount();
       }

@@ -4,15 +4,18 @@ import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.RegionHistory;
 import dev.evenkeel.cluster.catalogue.RegionId;
+import dev.evenkeel.cluster.catalogue.RemovedKeys;
 import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.cluster.catalogue.SystemTable;
 import dev.evenkeel.cluster.catalogue.SystemTableSnapshot;
 import dev.evenkeel.cluster.catalogue.Timeline;
+import dev.evenkeel.cluster.catalogue.TriggerStore;
 import dev.evenkeel.cluster.message.Roster;
 import dev.evenkeel.control.membership.NodeRegistry;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Table;
+import dev.evenkeel.data.model.Trigger;
 import dev.evenkeel.engine.rpc.ClusterId;
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.platform.environment.Environment;
@@ -23,12 +26,12 @@ import dev.evenkeel.service.archive.ScratchStore;
 import dev.evenkeel.service.globaltable.peer.Fences;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -51,7 +54,23 @@ public record Recovery(
   /// @param identity this node's new identity
   /// @param rows a heading, and a row for each group
   public record Plan(
-      ClusterId cluster, long identity, List<List<String>> rows, List<String> notes) {}
+      ClusterId cluster,
+      long identity,
+      List<List<String>> rows,
+      List<String> summary,
+      List<String> notes,
+      Effects effects) {}
+
+  /// @param rebuiltIndexes as `TABLE/INDEX`
+  /// @param disabledTriggers their UUIDs
+  /// @param removedKeys see [RemovedKeys]
+  /// @param bytes the approximate size of each survivor's new store
+  public record Effects(
+      List<Integer> lostNodes,
+      List<String> rebuiltIndexes,
+      List<String> disabledTriggers,
+      Map<String, Long> removedKeys,
+      Map<Integer, Long> bytes) {}
 
   public Plan plan() throws IOException {
     try (ScratchStore store = scratch.open()) {
@@ -126,26 +145,45 @@ public record Recovery(
     @Nullable String id = RegionId.in(system).get();
     if (id == null) {
       throw new IOException(
-          "no copy of the catalogue has survived; pass the report of a node that has one, or the cluster's --archive");
+          "no copy of the catalogue has survived; pass the report of a node that has one, or the cluster's --archive. 'evenkeel dump' rescues tables without a catalogue");
     }
-    noteInputs(work, system, ofSystem.isComplete());
+    List<Integer> lost = lostNodes(system);
+    noteInputs(work, ofSystem.isComplete());
     finalizeUpgrade(system, work.notes());
     TableSalvage salvage = new TableSalvage(work, system);
     SalvagedPartitions ledger = salvage.ledger();
     List<TableSalvage.Salvaged> all = new ArrayList<>(salvage.tables());
     Settlement settlement = new Settlement(work, ledger, all, salvage::isDropped);
     settlement.run();
-    all.addFirst(new TableSalvage.Salvaged("(transaction ledger)", ledger, null));
-    all.addFirst(new TableSalvage.Salvaged("(catalogue)", ofSystem, null));
-    noteLosses(all, work.notes());
+    all.addFirst(new TableSalvage.Salvaged("(transaction ledger)", ledger));
+    all.addFirst(new TableSalvage.Salvaged("(catalogue)", ofSystem));
+    PlanText text = new PlanText(work.survivors(), all);
+    work.notes().addAll(text.losses());
     fenceReplicas(system, work.notes());
 
-    List<List<String>> rows = rows(all);
+    List<List<String>> rows = text.rows();
     @Nullable ArchivedCopies copies = work.archive();
+    List<String> triggers =
+        new TriggerStore(system)
+            .all().stream()
+                .filter(each -> each.state() == Trigger.State.ENABLED)
+                .map(Trigger::uuid)
+                .toList();
+    Effects effects =
+        new Effects(
+            lost, salvage.rebuiltIndexes, triggers, new RemovedKeys(system).all(), bytes(all));
+    List<String> summary =
+        text.summary(effects, archive != null && (copies == null || copies.newestMicros() == 0));
     // No plan can be confirmed while the cluster still runs somewhere and writes to the archive.
     long fingerprint =
         reports.fingerprint(
-            rows + " " + work.notes() + " " + (copies == null ? 0 : copies.newestMicros()));
+            rows
+                + " "
+                + summary
+                + " "
+                + work.notes()
+                + " "
+                + (copies == null ? 0 : copies.newestMicros()));
     ClusterId cluster = ClusterId.parse(id).recoveredBy(HexFormat.of().toHexDigits(fingerprint));
     if (archive != null) {
       FencedArchive.requireNoRival(archive, cluster);
@@ -157,38 +195,45 @@ public record Recovery(
     for (TableSalvage.Salvaged table : all) {
       groups.form(table);
     }
-    return new Plan(cluster, groups.identity(reports.self()), rows, work.notes());
+    return new Plan(cluster, groups.identity(reports.self()), rows, summary, work.notes(), effects);
   }
 
-  private void noteInputs(Workspace work, SystemTable system, boolean isCatalogueComplete)
-      throws IOException {
+  private List<Integer> lostNodes(SystemTable system) throws IOException {
     Roster roster = NodeRegistry.in(system).getOrElse(Roster.NONE);
     for (int node : reports.nodes()) {
       if (roster.removed().contains(node)) {
         throw new IOException("node " + node + " was decommissioned, so it cannot take part");
       }
     }
-    List<Integer> lost =
-        roster.nodes().keySet().stream().filter(node -> !reports.nodes().contains(node)).toList();
+    return roster.nodes().keySet().stream()
+        .filter(node -> !reports.nodes().contains(node))
+        .toList();
+  }
+
+  private Map<Integer, Long> bytes(List<TableSalvage.Salvaged> all) {
+    Map<Integer, Long> bytes = new TreeMap<>();
+    reports.nodes().forEach(node -> bytes.put(node, 0L));
+    all.stream()
+        .flatMap(table -> table.partitions().groups.stream())
+        .forEach(
+            group -> group.members().forEach(node -> bytes.merge(node, group.bytes(), Long::sum)));
+    return bytes;
+  }
+
+  private void noteInputs(Workspace work, boolean isCatalogueComplete) throws IOException {
     List<String> notes = work.notes();
-    notes.add(
-        "Surviving nodes: "
-            + listed(reports.nodes())
-            + ". Nodes that are given up with their data: "
-            + (lost.isEmpty() ? "none" : listed(lost))
-            + ".");
     reports.sources().stream()
         .filter(each -> !each.problem.isEmpty())
         .forEach(each -> notes.add("On " + each.name + ", " + each.problem + "."));
     @Nullable ArchivedCopies copies = work.archive();
-    notes.add(
-        copies == null
-            ? "No archive is used."
-            : copies.newestMicros() == 0
-                ? "The archive has no log of this cluster."
-                : "The archive was last written at "
-                    + time(copies.newestMicros())
-                    + ". A new timeline starts, and the old one stays.");
+    if (copies != null && copies.newestMicros() > 0) {
+      notes.add(
+          "The archive was last written at "
+              + PlanText.time(copies.newestMicros())
+              + ". A new timeline starts, and the old one stays.");
+    } else if (archive == null) {
+      notes.add("No archive is used.");
+    }
     if (!isCatalogueComplete) {
       notes.add(
           "The last changes to tables, backups, users and keys may be undone. Repeat recent deletions and revocations.");
@@ -203,30 +248,6 @@ public record Recovery(
       version.raise(state.withTarget(required).completed(environment.clock().wallMillis()));
       notes.add(
           "The cluster version rises to " + required + ", so earlier releases can no longer join.");
-    }
-  }
-
-  private static void noteLosses(List<TableSalvage.Salvaged> all, List<String> notes) {
-    for (TableSalvage.Salvaged table : all) {
-      List<Long> empty =
-          table
-              .partitions()
-              .active()
-              .filter(SalvagedGroup::isEmpty)
-              .map(SalvagedGroup::group)
-              .toList();
-      if (!empty.isEmpty()) {
-        notes.add(
-            "WARNING: these partitions of "
-                + table.name()
-                + " start EMPTY, because no copy has survived: "
-                + listed(empty)
-                + ".");
-      }
-    }
-    if (all.stream().allMatch(table -> table.partitions().isComplete())) {
-      notes.add(
-          "Every group still has a quorum. Start the surviving nodes instead, unless that has failed.");
     }
   }
 
@@ -252,39 +273,6 @@ public record Recovery(
             Roster.NONE,
             it ->
                 new Roster(it.version() + SKIPPED_ROSTERS, it.nodes(), it.leaving(), it.removed()));
-  }
-
-  private static List<List<String>> rows(List<TableSalvage.Salvaged> all) {
-    List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("TABLE", "PARTITION", "BEST STATE", "SLOT", "NEW MEMBERS", "MAY BE LOST"));
-    for (TableSalvage.Salvaged table : all) {
-      for (SalvagedGroup group : table.partitions().groups) {
-        rows.add(
-            List.of(
-                table.name(),
-                group.group() + (group.state().isSplit() ? " (split)" : ""),
-                group.isEmpty() ? "none" : group.origin(),
-                Long.toString(group.state().appliedSlot()),
-                listed(group.members()),
-                loss(group)));
-      }
-    }
-    return rows;
-  }
-
-  private static String loss(SalvagedGroup group) {
-    if (group.isComplete()) {
-      return "nothing";
-    }
-    return group.isEmpty()
-        ? "everything"
-        : group.completeMicros() == 0
-            ? "any writes"
-            : "writes after " + time(group.completeMicros());
-  }
-
-  private static Instant time(long micros) {
-    return Instant.ofEpochMilli(TimeUnit.MICROSECONDS.toMillis(micros));
   }
 
   static String listed(Collection<?> values) {

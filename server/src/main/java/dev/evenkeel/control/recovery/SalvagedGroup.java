@@ -13,6 +13,7 @@ import java.util.Map;
 /// @param isComplete whether the state provably has every acknowledged write
 /// @param completeMicros the time up to which it has every write in any case
 /// @param locks the bytes that each open transaction has locked
+/// @param remnants what fills the group, if its state is empty
 record SalvagedGroup(
     ReplicaState state,
     List<Integer> members,
@@ -20,12 +21,33 @@ record SalvagedGroup(
     boolean isComplete,
     long completeMicros,
     PartitionSchema schema,
-    Map<Transaction, Long> locks) {
+    Map<Transaction, Long> locks,
+    List<Remnant> remnants) {
   long group() {
     return state.partition().group();
   }
 
   boolean isEmpty() {
     return origin.isEmpty();
+  }
+
+  SalvagedGroup filledFrom(List<Remnant> found) {
+    return new SalvagedGroup(
+        state,
+        List.of(found.getFirst().source().node),
+        origin,
+        false,
+        completeMicros,
+        schema,
+        locks,
+        found);
+  }
+
+  /// Returns the approximate size of the data, without compression.
+  long bytes() {
+    return (state.isSplit()
+            ? 0
+            : state.totals().pairs().stream().mapToLong(each -> each.bytes()).sum())
+        + remnants.stream().mapToLong(Remnant::bytes).sum();
   }
 }

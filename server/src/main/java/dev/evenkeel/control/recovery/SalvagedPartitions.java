@@ -31,11 +31,19 @@ final class SalvagedPartitions {
 
   private final Workspace work;
   private final Partitioning listed;
+  private final boolean usesRemnants;
   private final Map<Long, Split> splits = new LinkedHashMap<>();
   private boolean isComplete = true;
 
-  /// Blocks.
   SalvagedPartitions(Workspace work, Partitioning listed) throws IOException {
+    this(work, listed, false);
+  }
+
+  /// Blocks.
+  ///
+  /// @param usesRemnants whether some items of a partition are better than none
+  SalvagedPartitions(Workspace work, Partitioning listed, boolean usesRemnants) throws IOException {
+    this.usesRemnants = usesRemnants;
     this.work = work;
     this.listed = listed;
     listed.splits().forEach(split -> splits.put(split.parent(), split));
@@ -78,6 +86,13 @@ final class SalvagedPartitions {
     SalvagedGroup group = salvage.finish(split);
     @Nullable SplitRecord end = SplitRecord.load(work.store(), partition);
     if (end == null) {
+      List<Remnant> remnants = work.survivors().remnants(partition);
+      if (usesRemnants
+          && group.state().newestCommit() == 0
+          && !group.isComplete()
+          && !remnants.isEmpty()) {
+        group = group.filledFrom(remnants);
+      }
       keep(group);
       successors.put(group.group(), List.of(group));
       return List.of(group);

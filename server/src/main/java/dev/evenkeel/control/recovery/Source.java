@@ -19,6 +19,7 @@ import dev.evenkeel.replication.storagenode.KnownStarts;
 import dev.evenkeel.replication.storagenode.NodeFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -49,6 +50,7 @@ final class Source {
   final int node;
   final SortedMap<Long, StoppedReplicas.Replica> replicas = new TreeMap<>();
   final Map<Transaction, Long> commits = new LinkedHashMap<>();
+  final List<Remnant> remnants = new ArrayList<>();
   String name = "";
   String cluster = "";
 
@@ -85,6 +87,10 @@ final class Source {
           found.isLogIntact() ? "" : "the log is damaged, and only its intact records are used";
       voter = found.isLogIntact() ? remains.identity() : 0;
       readStarts(remains);
+      for (ReplicaState state : found.incomplete()) {
+        remnants.add(Remnant.survey(this, state, store));
+      }
+      remnants.removeIf(each -> each.items() == 0);
       for (StoppedReplicas.Replica replica : found.finish()) {
         replicas.put(replica.group(), replica);
         for (StoredKeys.Range range : reported(replica.state())) {
@@ -179,6 +185,7 @@ final class Source {
           TransactionCodec.write(each.getKey(), out);
           out.int64(each.getValue());
         });
+    out.list(remnants, each -> each.write(out));
     return out.finish();
   }
 
@@ -218,6 +225,9 @@ final class Source {
     }
     for (int left = in.count(); left > 0; left--) {
       commits.put(TransactionCodec.transaction(in), in.int64());
+    }
+    for (int left = in.count(); left > 0; left--) {
+      remnants.add(Remnant.read(this, in));
     }
   }
 

@@ -34,6 +34,7 @@ final class Survivors {
   final Map<Transaction, Long> commits = new LinkedHashMap<>();
 
   private final SortedMap<Long, List<Held>> groups = new TreeMap<>();
+  private final List<Source> sources;
   private final Set<Long> voters = new HashSet<>();
 
   /// One child of each group that is known to have been split.
@@ -47,6 +48,7 @@ final class Survivors {
   Survivors(Reports reports) throws IOException {
     this.nodes = reports.nodes();
     this.self = reports.self();
+    this.sources = reports.sources();
     for (Source source : reports.sources()) {
       reports.sources().forEach(source::compareStarts);
       voters.add(source.voter);
@@ -92,6 +94,18 @@ final class Survivors {
             Stream.ofNullable(each.replica.state()).map(state -> new Copy(each.source, state)))
         .sorted(Comparator.comparingLong(copy -> -copy.state.appliedSlot()))
         .toList();
+  }
+
+  /// Returns the remnants in a partition's key range, from the source that has the most items in
+  /// them.
+  List<Remnant> remnants(Partition partition) {
+    return sources.stream()
+        .map(source ->
+            source.remnants.stream()
+                .filter(each -> PartitionKeys.overlap(each.state().partition(), partition))
+                .toList())
+        .max(Comparator.comparingLong(all -> all.stream().mapToLong(Remnant::items).sum()))
+        .orElse(List.of());
   }
 
   /// Returns a child of the group, or null if no store shows that the group was split.

@@ -39,6 +39,9 @@ final class TableSalvage {
   /// More IDs than the lost nodes can have allocated without any survivor noticing.
   private static final int SKIPPED_IDS = 100_000;
 
+  /// The indexes that are backfilled again, as `TABLE/INDEX`.
+  final List<String> rebuiltIndexes = new ArrayList<>();
+
   private final Workspace work;
   private final SystemTable system;
   private final Catalogue catalogue;
@@ -48,7 +51,16 @@ final class TableSalvage {
   /// A table or an index.
   ///
   /// @param schema what its active partitions must be given, or null if they stay as they are
-  record Salvaged(String name, SalvagedPartitions partitions, @Nullable PartitionSchema schema) {}
+  /// @param table null unless it is a table whose partitions may have lost something
+  record Salvaged(
+      String name,
+      SalvagedPartitions partitions,
+      @Nullable PartitionSchema schema,
+      @Nullable Table table) {
+    Salvaged(String name, SalvagedPartitions partitions) {
+      this(name, partitions, null, null);
+    }
+  }
 
   TableSalvage(Workspace work, SystemTable system) {
     this.work = work;
@@ -132,7 +144,7 @@ final class TableSalvage {
     SalvagedPartitions found = new SalvagedPartitions(work, table.schema().partitioning());
     if (found.partitioning().equals(table.schema().partitioning())
         && found.active().allMatch(each -> each.schema().isRetired())) {
-      all.add(new Salvaged(table.name() + " (deleted)", found, null));
+      all.add(new Salvaged(table.name() + " (deleted)", found));
     } else {
       drop(found);
       deleted.remove(table);
@@ -141,13 +153,18 @@ final class TableSalvage {
   }
 
   private Table salvage(Table listed) throws IOException {
-    SalvagedPartitions found = new SalvagedPartitions(work, listed.schema().partitioning());
+    // The other regions refill a global table, and could not tell how old salvaged items are.
+    SalvagedPartitions found =
+        new SalvagedPartitions(
+            work,
+            listed.schema().partitioning(),
+            listed.global() == null && listed.servesItems() && !listed.isInternal());
     Table table = listed.withPartitioning(listed.id(), _ -> found.partitioning());
     long generation =
         found.active().mapToLong(each -> each.schema().generation()).max().orElseThrow();
     if (table.status() == Table.Status.DELETING
         || generation == PartitionSchema.RETIRED.generation()) {
-      all.add(new Salvaged(table.name() + " (deleted)", found, null));
+      all.add(new Salvaged(table.name() + " (deleted)", found));
       table
           .derivedState()
           .globalIndexes()
@@ -166,7 +183,7 @@ final class TableSalvage {
       indexes.add(intact == null ? replace(table, index) : intact);
     }
     if (isIntact && kept.equals(indexes)) {
-      all.add(position, new Salvaged(table.name(), found, null));
+      all.add(position, new Salvaged(table.name(), found));
       return table.withDerivedState(
           _ -> with(derived, derived.generation(), kept, derived.streams()));
     }
@@ -174,7 +191,8 @@ final class TableSalvage {
     long next = Math.max(generation, derived.generation()) + 2;
     TableStreams streams = streams(table, found);
     all.add(
-        position, new Salvaged(table.name(), found, with(derived, next, kept, streams).schema()));
+        position,
+        new Salvaged(table.name(), found, with(derived, next, kept, streams).schema(), table));
     return resumed(table.withDerivedState(_ -> with(derived, next + 1, indexes, streams)));
   }
 
@@ -225,7 +243,7 @@ final class TableSalvage {
       drop(found);
       return null;
     }
-    all.add(new Salvaged(table.name() + "/" + index.name(), found, null));
+    all.add(new Salvaged(table.name() + "/" + index.name(), found));
     return index.withPartitioning(_ -> found.partitioning());
   }
 
@@ -252,13 +270,7 @@ final class TableSalvage {
           _ -> scalings.find(new ProvisionedUnits(table, index, writes)));
     }
     if (!table.isInternal()) {
-      work.notes()
-          .add(
-              "Index "
-                  + index.name()
-                  + " of table "
-                  + table.name()
-                  + " is backfilled again, and rejects reads until then.");
+      rebuiltIndexes.add(table.name() + "/" + index.name());
     }
     return next;
   }

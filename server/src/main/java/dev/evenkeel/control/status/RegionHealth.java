@@ -9,6 +9,7 @@ import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.control.alarm.OperationalRules;
 import dev.evenkeel.control.fleet.RegionFleet;
 import dev.evenkeel.control.health.HealthProblems;
+import dev.evenkeel.engine.rpc.ClusterId;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.engine.rpc.UnreachablePeer;
 import dev.evenkeel.replication.storagenode.LocalNodes;
@@ -104,6 +105,11 @@ public final class RegionHealth {
     Map<Integer, Peers.NodeStatus> stable = new LinkedHashMap<>();
     nodes.peers().stable().forEach((node, status) -> stable.put(NodeIdentity.node(node), status));
     Recoveries recoveries = new Recoveries(verdict.state(), zones.zones().keySet(), stable);
+    if (nodes.messenger().rival() instanceof ClusterId rival) {
+      problems.addFirst(
+          new Problem("recovery", "rival", rival.asRival(), "writes are accepted again"));
+      return new Report(State.FAILING, problems, serves, recoveries::of);
+    }
     return new Report(isAtRisk ? State.AT_RISK : verdict.state(), problems, serves, recoveries::of);
   }
 

@@ -42,6 +42,7 @@ public enum Feature {
   DATED_EVENT_IDS(4, "IDs of stream records that stay unique after a copy is put back"),
   REMOVED_KEYS(4, "recording the removal of access keys in the catalogue"),
   EXPRESSION_REFERENCES(5, "sending a repeated value of an expression once"),
+  START_HISTORY(5, "naming a node's earlier starts to its peers"),
   DEFERRED_MATCHES(5, "reading large results of a vector search after the merge");
 
   /// The version of a cluster that has never been finalized, and the oldest that this release

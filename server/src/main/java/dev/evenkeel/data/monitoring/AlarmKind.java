@@ -13,6 +13,7 @@ public enum AlarmKind {
   HIGH_LATENCY("HighLatency", true, 660),
   CANARY_FAILING("CanaryFailing", true, 20),
   CANARY_SILENT("CanarySilent", false, 0),
+  RECOVERED_TWICE("RecoveredTwice", true, 0),
   SCRUB_FINDING("ScrubFinding", true, 0),
   ARCHIVE_PROBLEM("ArchiveProblem", false, 300),
   UNDER_REPLICATED("UnderReplicated", false, 600),

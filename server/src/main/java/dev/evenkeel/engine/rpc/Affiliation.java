@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /// Holds this process's [ClusterIdentity] and saves it when it changes. An ID never changes once it
 /// is set, and the required version never falls. Thread-safe.
@@ -29,6 +31,8 @@ public final class Affiliation {
   private volatile Runnable changeListener = () -> {};
   private volatile Runnable claimListener = () -> {};
   private volatile Runnable replacementListener = () -> {};
+  private volatile Consumer<ClusterId> rivalListener = _ -> {};
+  private final AtomicReference<@Nullable ClusterId> rival = new AtomicReference<>();
 
   /// @param versionMax the highest cluster version that this process supports
   public Affiliation(ClusterIdentity saved, int versionMax, Store store) {
@@ -126,5 +130,23 @@ public final class Affiliation {
 
   void replaced() {
     replacementListener.run();
+  }
+
+  /// Returns the first cluster that this process has met and that [ClusterId#rivals] its own, or
+  /// null.
+  public @Nullable ClusterId rival() {
+    return rival.get();
+  }
+
+  /// Records the other cluster if it is a rival.
+  public void meetRival(ClusterId other) {
+    if (other.rivals(ClusterId.parse(identity().id())) && rival.compareAndSet(null, other)) {
+      rivalListener.accept(other);
+    }
+  }
+
+  /// The listener must not block.
+  public void onRival(Consumer<ClusterId> listener) {
+    rivalListener = listener;
   }
 }

@@ -32,6 +32,20 @@ public record ClusterId(String region, int recoveries, String plan) {
     return region.equals(other.region) && recoveries > other.recoveries;
   }
 
+  /// Whether separate recoveries have formed the two clusters, so that neither replaces the other.
+  public boolean rivals(ClusterId other) {
+    return region.equals(other.region)
+        && recoveries == other.recoveries
+        && !plan.equals(other.plan);
+  }
+
+  /// Explains to the operator of a rival of this cluster why it rejects writes.
+  public String asRival() {
+    return "writes are rejected, because other nodes were recovered separately, with plan "
+        + plan
+        + "; stop one side and rescue its tables with 'evenkeel dump', then stop the other and run 'evenkeel unblock' on its nodes";
+  }
+
   @Override
   public String toString() {
     return recoveries == 0 ? region : region + "r" + recoveries + "p" + plan;

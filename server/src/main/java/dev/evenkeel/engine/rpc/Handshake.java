@@ -170,7 +170,7 @@ final class Handshake {
               + " data directory");
     }
     boolean isOtherProcess = theirs.process() != known.process();
-    if (theirs.startCount() == known.startCount() && isOtherProcess) {
+    if ((theirs.startCount() == known.startCount() && isOtherProcess) || theirs.hasMissed(known)) {
       return connected && responsive
           ? cloned(theirs)
           : rejection(

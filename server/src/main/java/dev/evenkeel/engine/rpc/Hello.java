@@ -3,6 +3,8 @@ package dev.evenkeel.engine.rpc;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.rpc.ClusterIdentity.Stage;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 
 /// The first message that two nodes exchange. Fields are only ever added, and unknown fields are
 /// ignored.
@@ -19,8 +21,26 @@ public record Hello(Sender sender, ClusterIdentity cluster, int versionMax, int 
   /// @param process a random number chosen at each start, which distinguishes processes running on
   ///   copies of one directory
   /// @param isRouter whether the process stores nothing; always false before cluster version 3
+  /// @param earlier the values of `process` at the directory's previous starts, the latest first;
+  ///   empty before release 0.5.0
   public record Sender(
-      String region, long identity, long startCount, long process, boolean isRouter) {
+      String region,
+      long identity,
+      long startCount,
+      long process,
+      boolean isRouter,
+      List<Long> earlier) {
+    public Sender(String region, long identity, long startCount, long process, boolean isRouter) {
+      this(region, identity, startCount, process, isRouter, List.of());
+    }
+
+    /// Whether this directory is known not to have had an earlier start of its node. An old copy
+    /// reaches any start count if it is started often enough.
+    boolean hasMissed(Sender start) {
+      long back = startCount - start.startCount;
+      return back >= 1 && back <= earlier.size() && earlier.get((int) back - 1) != start.process;
+    }
+
     int node() {
       return NodeIdentity.node(identity);
     }
@@ -54,6 +74,9 @@ public record Hello(Sender sender, ClusterIdentity cluster, int versionMax, int 
       out.text(10, cluster.id());
       out.varint(11, target);
     }
+    if (Feature.START_HISTORY.isIn(versionMax)) {
+      sender.earlier.forEach(process -> out.fixed64(12, process));
+    }
   }
 
   static Hello decode(MessageInput in) throws IOException {
@@ -67,6 +90,7 @@ public record Hello(Sender sender, ClusterIdentity cluster, int versionMax, int 
     Stage stage = Stage.UNIDENTIFIED;
     String id = "";
     int target = 0;
+    List<Long> earlier = new ArrayList<>();
     while (in.next()) {
       switch (in.field()) {
         case 1 -> region = in.text();
@@ -79,6 +103,7 @@ public record Hello(Sender sender, ClusterIdentity cluster, int versionMax, int 
         case 9 -> stage = Stage.of(in.count());
         case 10 -> id = in.text();
         case 11 -> target = in.count();
+        case 12 -> earlier.add(in.fixed64());
         default -> {}
       }
     }
@@ -86,7 +111,7 @@ public record Hello(Sender sender, ClusterIdentity cluster, int versionMax, int 
       throw new IOException("invalid version range in hello: " + versionMin + " to " + versionMax);
     }
     return new Hello(
-        new Sender(region, identity, startCount, process, isRouter),
+        new Sender(region, identity, startCount, process, isRouter, List.copyOf(earlier)),
         new ClusterIdentity(stage, id, versionMin),
         versionMax,
         target);

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// Sends and receives messages between the nodes of a cluster. See the package documentation for
 /// the delivery guarantees.
@@ -79,6 +80,11 @@ public interface Messenger<M> extends AutoCloseable {
   /// Returns the nodes that should have a direct connection but do not, ordered by node number.
   default List<UnreachablePeer> unreachablePeers() {
     return List.of();
+  }
+
+  /// See [Affiliation#rival].
+  default @Nullable ClusterId rival() {
+    return null;
   }
 
   /// Fails all pending calls and closes all connections.

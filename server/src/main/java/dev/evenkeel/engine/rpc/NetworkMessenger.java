@@ -273,6 +273,11 @@ public final class NetworkMessenger<M> implements Messenger<M> {
     return links().filter(Link::isRelayed).map(Link::identity).collect(toCollection(TreeSet::new));
   }
 
+  @Override
+  public @Nullable ClusterId rival() {
+    return affiliation.rival();
+  }
+
   private Stream<Link<M>> links() {
     return peers.values().stream().map(Peer::link).filter(Objects::nonNull);
   }
@@ -339,6 +344,7 @@ public final class NetworkMessenger<M> implements Messenger<M> {
         if (theirs.cluster().replaces(affiliation.identity())) {
           affiliation.replaced();
         } else {
+          affiliation.meetRival(ClusterId.parse(theirs.cluster().id()));
           affiliation.claimed();
         }
       }

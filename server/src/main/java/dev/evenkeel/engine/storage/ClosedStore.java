@@ -2,6 +2,7 @@ package dev.evenkeel.engine.storage;
 
 import dev.evenkeel.platform.file.DurableFiles;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,6 +39,18 @@ public record ClosedStore(Path directory) {
   RocksDB openReadOnly(Options options) throws IOException, RocksDBException {
     var _ = verify();
     return RocksDB.openReadOnly(options, directory.toString());
+  }
+
+  /// Reads every block, and fails if one is damaged.
+  public void verifyAll() throws IOException {
+    try (Options options = new Options();
+        RocksDB database = openReadOnly(options)) {
+      for (TableFile file : TableFile.all(database)) {
+        file.verify();
+      }
+    } catch (RocksDBException e) {
+      throw new RocksFailure(directory, _ -> {}).of("verification", e);
+    }
   }
 
   /// Returns the manifest, or null if there is none.
@@ -119,7 +132,7 @@ public record ClosedStore(Path directory) {
     @Nullable Path named = Manifest.find(directory);
     List<Path> manifests = named == null ? list(Manifest.PREFIX + "*[0-9]") : List.of(named);
     if (manifests.size() != 1) {
-      throw new IOException(directory + " has no usable manifest");
+      throw new RocksFailure(directory, _ -> {}).ofMetadata("the manifest is missing");
     }
     byte[] content = read(manifests.getFirst());
     new Manifest(content).correctFlippedBits();
@@ -127,6 +140,9 @@ public record ClosedStore(Path directory) {
     Files.write(copy.resolve(name), content);
     Files.writeString(copy.resolve(RocksItemStore.ROOT), name + "\n");
     for (Path file : list(SORTED)) {
+      if (!Files.isReadable(file)) {
+        throw new AccessDeniedException(file.toString());
+      }
       Files.createSymbolicLink(copy.resolve(file.getFileName()), file.toAbsolutePath());
     }
   }

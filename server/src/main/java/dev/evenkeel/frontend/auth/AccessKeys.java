@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -52,6 +53,8 @@ public final class AccessKeys {
 
   /// Whether the keys have disappeared with their file, and none has been added since.
   private volatile boolean isFileLost;
+
+  private volatile boolean haveExisted;
 
   private AccessKeys(@Nullable KeyFiles files, Clock clock, SecureRandom random) {
     this.files = files;
@@ -185,6 +188,17 @@ public final class AccessKeys {
     return !isEmpty() || isFileLost;
   }
 
+  /// Whether there is or ever was a key.
+  public boolean haveExisted() {
+    return haveExisted;
+  }
+
+  /// Returns the keys that remain after some removals, given by ID with their times.
+  public List<AccessKey> listAfter(Map<String, Long> removals) {
+    Set<String> left = ring.merge(KeyRing.ofRemovals(removals)).keys().keySet();
+    return listed.stream().filter(key -> left.contains(key.id())).toList();
+  }
+
   public boolean isEmpty() {
     return listed.isEmpty();
   }
@@ -280,6 +294,7 @@ public final class AccessKeys {
   }
 
   private void load(KeyRing next) {
+    haveExisted |= next.changes().keySet().stream().anyMatch(AccessKeys::isListed);
     ring = next;
     keys = next.keys();
     listed = keys.values().stream().filter(key -> isListed(key.id())).toList();

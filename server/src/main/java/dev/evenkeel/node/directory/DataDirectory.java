@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 /// evenkeel.format   the cluster version that a release must support to open the directory;
 ///                   releases before version 3 know only format 1
 /// cluster           the [ClusterIdentity]: its stage and ID; missing before version 3
-/// place             see [CloneGuard]
+/// place             see `Place`
 /// restore-request   see [PendingRestore]
 /// reset             present while a reset deletes the data
 /// ```

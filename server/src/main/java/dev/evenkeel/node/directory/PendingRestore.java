@@ -1,12 +1,11 @@
 package dev.evenkeel.node.directory;
 
 import dev.evenkeel.config.CommandException;
-import dev.evenkeel.platform.file.DurableDirectories;
+import dev.evenkeel.platform.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The request of `evenkeel restore region`, from before the first start until the catalogue has
@@ -17,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 ///                 | time in epoch ms, or "latest" ‖ " " ‖ region ID, which may be empty
 /// ```
 public record PendingRestore(Path file, String region, @Nullable Instant at) {
-  private static final String NAME = "restore-request";
+  public static final String NAME = "restore-request";
   private static final String KEYS = "keys";
   private static final String LATEST = "latest";
 
@@ -67,7 +66,7 @@ public record PendingRestore(Path file, String region, @Nullable Instant at) {
           request[1].strip(),
           request[0].equals(LATEST) ? null : Instant.ofEpochMilli(Long.parseLong(request[0])));
     } catch (NumberFormatException _) {
-      throw failure(file, "a restore into this data directory stopped before it could begin");
+      throw failure("a restore into this data directory stopped before it could begin");
     }
   }
 
@@ -77,18 +76,15 @@ public record PendingRestore(Path file, String region, @Nullable Instant at) {
     try {
       description = restorer.restore(region, at);
     } catch (CommandException e) {
-      throw failure(file, String.valueOf(e.getMessage()));
+      throw failure(String.valueOf(e.getMessage()));
     }
-    Files.delete(file);
-    DurableDirectories.sync(Objects.requireNonNull(file.getParent()));
+    DurableFiles.delete(file);
     return description;
   }
 
-  private static CommandException failure(Path file, String cause) {
+  private static CommandException failure(String cause) {
     return CommandException.failure(
         cause
-            + "\nRun 'evenkeel restore region' again, or delete "
-            + file
-            + " to start without the restore.");
+            + "\nRun 'evenkeel restore region' again, or 'evenkeel unblock' to start without the restore.");
   }
 }

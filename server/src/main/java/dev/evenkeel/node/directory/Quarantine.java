@@ -8,9 +8,12 @@ import dev.evenkeel.engine.storage.RocksSettings;
 import dev.evenkeel.engine.storage.StoppedStoreException;
 import dev.evenkeel.engine.storage.StoreMemory;
 import dev.evenkeel.engine.wal.CorruptLogException;
+import dev.evenkeel.engine.wal.Log;
 import dev.evenkeel.engine.wal.LogOptions;
+import dev.evenkeel.platform.environment.Disk;
 import dev.evenkeel.platform.file.DurableDirectories;
 import dev.evenkeel.platform.file.DurableFiles;
+import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.replication.storagenode.NodeFile;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.service.scrub.NodeRepair;
@@ -161,7 +164,7 @@ public final class Quarantine implements NodeRepair {
     marking.lock();
     try {
       if (damage == null) {
-        DurableFiles.delete(directory.resolve(MARKER));
+        unmark();
       }
     } finally {
       marking.unlock();
@@ -238,6 +241,20 @@ public final class Quarantine implements NodeRepair {
       }
     }
     return false;
+  }
+
+  /// Reads all files of the closed node, and fails if one is damaged.
+  public void verify() throws IOException {
+    Disk disk = RealEnvironment.diskAt(directory);
+    if (NodeFile.identity(disk) == 0) {
+      throw new IOException("the file " + NodeFile.NAME + " is missing or damaged");
+    }
+    Log.replay(disk, LogOptions.DEFAULT, (_, _, _, _, _) -> {});
+    new ClosedStore(directory.resolve(StoreDirectory.NAME)).verifyAll();
+  }
+
+  public void unmark() throws IOException {
+    DurableFiles.delete(directory.resolve(MARKER));
   }
 
   /// Whether the node must get a new identity.
@@ -350,7 +367,7 @@ public final class Quarantine implements NodeRepair {
         DurableFiles.move(from, quarantineDirectory.resolve(name));
       }
     }
-    DurableFiles.delete(directory.resolve(MARKER));
+    unmark();
     LOGGER.log(System.Logger.Level.WARNING, result);
     if (!reason.startsWith(INTACT)) {
       repaired.set(result);

@@ -1,6 +1,7 @@
 package dev.evenkeel.node.directory;
 
 import dev.evenkeel.config.CommandException;
+import dev.evenkeel.control.startup.StartDecision;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.rpc.ClusterId;
 import dev.evenkeel.engine.rpc.ClusterIdentity;
@@ -27,43 +28,32 @@ import org.jspecify.annotations.Nullable;
 ///   store/ node confirmed  the new files, and the ID of the new cluster
 ///   old/                   collects the previous files during the next start, and becomes:
 /// before-recovery-<plan>/  log/ store/ node cluster damaged*
-/// replaced                 the node belongs to a cluster that a recovery has replaced
 /// ```
 public record RecoveryFiles(DataDirectory directory) {
   private static final String UNFINISHED = "recovery.new";
-  private static final String STAGED = "recovery";
-  private static final String CONFIRMED = "confirmed";
+  private static final String STAGED = StartDecision.RECOVERY;
+  private static final String CONFIRMED = StartDecision.CONFIRMED;
   private static final String OLD = "old";
-  private static final String REPLACED = "replaced";
-  private static final List<String> NEW_FILES = List.of(StoreDirectory.NAME, NodeFile.NAME);
 
-  /// Why a former member must not run.
-  public static final String FORMER_MEMBER =
-      "'evenkeel recover' has replaced this node's cluster; move the data directory away, and start the node with an empty one";
+  private static final List<String> NEW_FILES = List.of(StoreDirectory.NAME, NodeFile.NAME);
 
   private Path path(String name) {
     return directory.path().resolve(name);
   }
 
-  /// Switches to the files of a confirmed recovery.
-  ///
-  /// @throws CommandException if the node must not start
-  public void prepareStart() throws IOException, CommandException {
-    requireNotReplaced();
+  /// Switches to the files of a confirmed recovery, if there is one.
+  void prepareStart() throws IOException, CommandException {
+
     @Nullable ClusterId cluster = confirmed();
     if (cluster != null) {
       activate(cluster);
-    } else if (Files.exists(path(STAGED))) {
-      throw CommandException.failure(
-          "a recovery is in progress; complete it with 'evenkeel recover'. If no node has confirmed a plan, you can cancel it by deleting "
-              + path(STAGED));
     }
     discardUnfinished();
   }
 
   /// @throws CommandException if the directory's files cannot be used for a recovery
   public void requireRecoverable() throws IOException, CommandException {
-    requireNotReplaced();
+
     @Nullable ClusterId cluster = confirmed();
     if (cluster != null
         && (Files.exists(path(STAGED).resolve(OLD)) || Files.exists(previous(cluster)))) {
@@ -72,19 +62,9 @@ public record RecoveryFiles(DataDirectory directory) {
     }
   }
 
-  private void requireNotReplaced() throws CommandException {
-    if (Files.exists(path(REPLACED))) {
-      throw CommandException.failure(FORMER_MEMBER);
-    }
-  }
-
   /// Returns the user that the node runs as.
   public UserPrincipal owner() throws IOException {
     return Files.getOwner(path(DataDirectory.MARKER));
-  }
-
-  public void markReplaced() throws IOException {
-    DataDirectory.write(directory.path(), REPLACED, FORMER_MEMBER);
   }
 
   /// Returns the directories with quarantined files.

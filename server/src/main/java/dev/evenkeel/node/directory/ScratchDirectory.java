@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// Opens temporary on-disk stores, each in a directory that is deleted when the store closes.
 /// Leftovers of a crashed process are deleted on the next start.
 public final class ScratchDirectory implements ScratchStore.Opener {
-  static final String NAME = "restoring";
+  public static final String NAME = "restoring";
 
   /// Memory budget per store. It can be small because a store is only used for one long scan.
   private static final long MEMORY_BYTES = 64L << 20;

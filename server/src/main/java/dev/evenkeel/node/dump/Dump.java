@@ -17,18 +17,18 @@ import dev.evenkeel.frontend.format.TextFormats;
 import dev.evenkeel.node.directory.DataDirectory;
 import dev.evenkeel.node.directory.StoreDirectory;
 import dev.evenkeel.platform.file.DirectoryTrees;
-import dev.evenkeel.platform.file.DurableDirectories;
+import dev.evenkeel.platform.file.DurableFiles;
 import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.replication.partition.OrphanedLocks;
 import dev.evenkeel.service.transaction.LedgerOutcome;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -71,7 +71,8 @@ public final class Dump {
         }
         DataDirectory.lockForReading(root, lifecycle);
       }
-      if (!list(Files.createDirectories(output)).isEmpty()) {
+      if (!list(Files.createDirectories(output, DurableFiles.permissions(output, "rwx------")))
+          .isEmpty()) {
         throw CommandException.failure(output + " is not empty; choose another --output");
       }
       Path copies = Files.createTempDirectory(output, ".stores");
@@ -145,6 +146,7 @@ public final class Dump {
       throw CommandException.failure("no readable replica was found");
     }
     replicas.requireOneHistory();
+    reportAge();
     List<BinaryItem> catalogue = new ArrayList<>();
     Set<String> problems = new TreeSet<>();
     replicas.read(SystemPartition.ID, items(SystemPartition.ID), catalogue::add, problems);
@@ -161,6 +163,27 @@ public final class Dump {
       if (!ReservedGroups.has(id)) {
         write(id, "id-" + id, "");
       }
+    }
+  }
+
+  /// A node that was down or cut off has missed the writes since then.
+  private void reportAge() {
+    long micros =
+        replicas.tables().stream()
+            .flatMap(table -> replicas.of(table).stream())
+            .mapToLong(replica -> replica.state().newestCommit())
+            .max()
+            .orElseThrow();
+    if (micros > 0) {
+      Instant last = Instant.EPOCH.plus(micros, ChronoUnit.MICROS).truncatedTo(ChronoUnit.SECONDS);
+      Duration age = Duration.between(last, Instant.now());
+      report.accept(
+          "The last write in these directories is from "
+              + last
+              + (age.isNegative()
+                  ? ""
+                  : ", " + age.toHours() + " h " + age.toMinutesPart() + " min ago")
+              + ". Other nodes may have later ones.");
     }
   }
 
@@ -189,10 +212,9 @@ public final class Dump {
       settleTransactions(replica, problems);
     }
     Path part = output.resolve(name + ".part");
+    Files.createFile(part, DurableFiles.permissions(part, DurableFiles.PRIVATE));
     long[] count = new long[1];
-    try (FileChannel file =
-            FileChannel.open(part, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-        OutputStream out = new BufferedOutputStream(Channels.newOutputStream(file))) {
+    try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(part))) {
       replicas.read(
           table,
           items(table),
@@ -201,13 +223,15 @@ public final class Dump {
             count[0]++;
           },
           problems);
-      out.flush();
-      file.force(true);
     }
-    Path file =
-        Files.move(
-            part, output.resolve(name + (problems.isEmpty() ? ".jsonl" : "~incomplete.jsonl")));
-    DurableDirectories.sync(output);
+    Path file = output.resolve(name + (problems.isEmpty() ? ".jsonl" : "~incomplete.jsonl"));
+    if (Files.exists(file)) {
+      throw new IOException(
+          "two tables have the file name "
+              + file.getFileName()
+              + "; use a file system that distinguishes upper and lower case");
+    }
+    DurableFiles.publish(part, file);
     report.accept(file + ": " + count[0] + (count[0] == 1 ? " item" : " items") + keys);
     problems.forEach(text -> problem(name + ": " + text));
   }

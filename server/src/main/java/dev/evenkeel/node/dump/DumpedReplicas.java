@@ -91,11 +91,13 @@ final class DumpedReplicas {
     return tables.keySet();
   }
 
-  /// Returns the most recent replicas first. The children of a split continue at their parent's
-  /// slot.
+  /// Returns the most recent complete replicas first. The children of a split continue at their
+  /// parent's slot.
   List<Replica> of(long table) {
     return tables.getOrDefault(table, List.of()).stream()
-        .sorted(Comparator.comparingLong(replica -> -replica.state.appliedSlot()))
+        .sorted(
+            Comparator.comparing((Replica replica) -> !replica.state.hasItems())
+                .thenComparingLong(replica -> -replica.state.appliedSlot()))
         .toList();
   }
 

@@ -7,9 +7,10 @@ import dev.evenkeel.cluster.message.Roster;
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.MemberSettings;
+import dev.evenkeel.control.startup.SelfFencing;
+import dev.evenkeel.control.startup.StaleCopyGuard;
 import dev.evenkeel.engine.rpc.Affiliation;
 import dev.evenkeel.engine.rpc.HandshakeRejection;
-import dev.evenkeel.engine.rpc.Hello;
 import dev.evenkeel.engine.rpc.NetworkMessenger;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.engine.rpc.RpcLimits;
@@ -327,14 +328,13 @@ public final class MultiProcessTopology implements Topology {
 
   private NetworkMessenger<NodeMessage> messenger(
       RealEnvironment environment, NodeFile file, Affiliation affiliation) {
-    long process = environment.entropy().stream("process").nextLong();
+
     return new NetworkMessenger<>(
         environment,
         setup.telemetry.ofNode(member.number()),
         new NodeMessageCodec(),
         RpcLimits.DEFAULT,
-        new Hello.Sender(
-            setup.region, file.identity(), file.startCount(), process, member.isRouterOnly()),
+        file.sender(member.isRouterOnly()),
         affiliation);
   }
 

@@ -36,7 +36,7 @@ final class PeerDiscovery {
   /// other addresses, once per this many delays.
   private static final int DELAYS_WHILE_CONNECTED = 4;
 
-  /// Longer than [SelfFencing] takes to stop a node that its peers reject.
+  /// Longer than `SelfFencing` takes to stop a node that its peers reject.
   private static final Duration REJECTION_WAIT = Duration.ofSeconds(20);
 
   private final MemberSettings member;

@@ -191,8 +191,7 @@ public final class SingleProcessTopology implements Topology {
               + " zones in "
               + directory
               + ", too many to rebuild from the others; restore the data directory"
-              + " from a backup, or restore the damaged files in all zones but one and remove"
-              + " those zones' 'damaged' markers");
+              + " from a backup, or restore the damaged files in all zones but one and run 'evenkeel unblock'. 'evenkeel dump' rescues what is readable");
     }
     for (Quarantine each : damaged) {
       each.quarantineIfMarked();

@@ -1,8 +1,11 @@
 package dev.evenkeel.platform.environment;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +51,37 @@ public interface Disk {
 
   /// Returns the number of bytes that can still be written to the device.
   long freeBytes() throws IOException;
+
+  /// Reads a small file. Returns an empty string if it does not exist.
+  default String readText(String name) throws IOException {
+    if (!exists(name)) {
+      return "";
+    }
+    try (File file = open(name)) {
+      ByteBuffer bytes = ByteBuffer.allocate(Math.toIntExact(file.size()));
+      file.read(0, bytes);
+      return new String(bytes.array(), UTF_8);
+    }
+  }
+
+  /// Replaces a small file in the top directory, atomically and durably. Blocks.
+  default void replace(String name, String text) throws IOException {
+    String next = name + ".new";
+    if (exists(next)) {
+      delete(next);
+    }
+    CompletableFuture<@Nullable IOException> synced = new CompletableFuture<>();
+    try (File file = open(next)) {
+      file.write(0, ByteBuffer.wrap(text.getBytes(UTF_8)));
+      file.sync(synced::complete);
+      IOException failure = synced.join();
+      if (failure != null) {
+        throw failure;
+      }
+    }
+    rename(next, name);
+    syncDirectory("");
+  }
 
   /// An open file. Not thread-safe.
   interface File extends AutoCloseable {

@@ -1,7 +1,6 @@
 package dev.evenkeel.platform.memory;
 
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.function.BiConsumer;
 
 /// The pools that bound what requests and their consequences take from a node's heap. Each stage
 /// has its own, so that none waits for memory that an earlier stage holds.
@@ -40,18 +39,12 @@ public record Memory(
         new MemoryPool(share / 2, 0));
   }
 
-  public Map<String, MemoryPool> byName() {
-    return new TreeMap<>(
-        Map.of(
-            "requests",
-            requests,
-            "replicas",
-            replicas,
-            "backlog",
-            backlog,
-            "indexes",
-            indexes,
-            "triggers",
-            triggers));
+  /// Passes on each pool with its name.
+  public void forEach(BiConsumer<String, MemoryPool> action) {
+    action.accept("requests", requests);
+    action.accept("replicas", replicas);
+    action.accept("backlog", backlog);
+    action.accept("indexes", indexes);
+    action.accept("triggers", triggers);
   }
 }

@@ -45,6 +45,11 @@ public final class RealEnvironment implements Environment, AutoCloseable {
     }
   }
 
+  /// Returns the files in a directory, for code that runs before an environment is open.
+  public static Disk diskAt(Path directory) throws IOException {
+    return FileDisk.open(directory);
+  }
+
   /// Opens an environment without a network that stores its files in the given directory, creating
   /// it if necessary.
   ///

@@ -1,12 +1,17 @@
 package dev.evenkeel.replication.replica;
 
+import dev.evenkeel.cluster.message.ItemWrite;
 import dev.evenkeel.cluster.message.ReplicationState;
 import dev.evenkeel.cluster.message.Request;
+import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.codec.KeyText;
+import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.codec.SchemaCodec;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.PartitionSchema;
 import dev.evenkeel.data.model.Split;
+import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.engine.paxos.Ballot;
 import dev.evenkeel.engine.paxos.Configuration;
 import dev.evenkeel.engine.paxos.Entry;
@@ -122,6 +127,31 @@ public final class OfflinePartition {
           ChosenEntry.apply(
               new Entry(state.appliedSlot() + 1, Ballot.NONE, value), state, store, batch, _ -> {});
       store.writeBlocking(batch);
+    }
+  }
+
+  /// Puts or deletes an item, with its local index entries. Ignores keys outside the partition's
+  /// items.
+  ///
+  /// @param item null for a deletion
+  public void load(TableSchema table, byte[] key, byte @Nullable [] item, long micros)
+      throws IOException {
+    if (!StoredKeys.isItem(key) || !PartitionKeys.isIn(partition, key)) {
+      return;
+    }
+    byte @Nullable [] keyed = item == null ? store.get(key) : item;
+    if (keyed != null) {
+      ItemWrite.Change change =
+          item == null
+              ? ItemWrite.Change.Delete.INSTANCE
+              : new ItemWrite.Change.Put(BinaryItem.wrap(item));
+      change(
+          new Request.Write(partition.group(), ItemWrite.of(table, BinaryItem.wrap(keyed), change)),
+          micros);
+      if ((store.get(key) == null) != (item == null)) {
+        throw new IOException(
+            "cannot write " + KeyText.of(key) + " of partition " + partition.group());
+      }
     }
   }
 }

@@ -1,8 +1,11 @@
 package dev.evenkeel.replication.replica;
 
+import dev.evenkeel.data.codec.PartitionKeys;
+import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.engine.paxos.Entry;
 import dev.evenkeel.engine.paxos.Value;
 import dev.evenkeel.engine.storage.Batch;
+import dev.evenkeel.engine.storage.Cursor;
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.engine.wal.Log;
 import dev.evenkeel.engine.wal.LogOptions;
@@ -19,7 +22,8 @@ import java.util.function.Consumer;
 public final class OfflineReplay {
   private OfflineReplay() {}
 
-  /// Returns the replicas whose items the store then holds.
+  /// Returns the replicas whose items the store then holds, including those that were being
+  /// rebuilt.
   ///
   /// @param onDamage receives the reason if a part of the log cannot be applied
   public static List<ReplicaState> run(Disk disk, ItemStore copy, Consumer<IOException> onDamage)
@@ -41,6 +45,8 @@ public final class OfflineReplay {
     for (GroupRecovery.RecoveredReplica replica : replicas) {
       if (replica.state().hasItems()) {
         states.add(applyAccepted(replica, copy));
+      } else if (!replica.state().isSplit() && hasSomeItems(replica.state(), copy)) {
+        states.add(replica.state());
       }
     }
     return states;
@@ -59,5 +65,14 @@ public final class OfflineReplay {
       store.writeBlocking(batch);
     }
     return state;
+  }
+
+  private static boolean hasSomeItems(ReplicaState state, ItemStore store) {
+    StoredKeys.Range items = PartitionKeys.items(state.partition());
+    try (Cursor cursor = store.scanOnce(items.from(), items.to())) {
+      return cursor.next();
+    } catch (IOException _) {
+      return true;
+    }
   }
 }

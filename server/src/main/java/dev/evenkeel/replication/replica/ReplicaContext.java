@@ -100,6 +100,10 @@ public record ReplicaContext(
     /// archived.
     boolean waitsForArchive();
 
+    /// Whether the cluster was recovered twice, so that client writes would make the two diverge
+    /// further.
+    boolean hasRival();
+
     /// Called when the log contains corrupt data.
     void onCorruption(IOException cause);
   }

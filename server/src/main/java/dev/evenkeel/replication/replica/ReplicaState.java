@@ -152,6 +152,16 @@ public final class ReplicaState {
     return phase == Phase.SERVING || phase == Phase.ENDED;
   }
 
+  /// Returns the slot after which the replica's log begins.
+  public long logBase() {
+    return membership.base();
+  }
+
+  /// See [#accepts].
+  public long barrier() {
+    return order.barrier;
+  }
+
   /// Whether a split has been applied.
   public boolean isSplit() {
     return phase == Phase.ENDED;

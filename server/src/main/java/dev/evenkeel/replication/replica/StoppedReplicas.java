@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the replicas of a stopped node from files that may be damaged. Unlike [GroupRecovery], it
@@ -171,5 +172,15 @@ public final class StoppedReplicas implements LogSalvage.Visitor {
                 group.horizon,
                 group.stored != null && group.stored.phase() == ReplicaState.Phase.REMOVED)));
     return replicas;
+  }
+
+  /// Returns the replicas that may have some of their items: those with damaged blocks, and those
+  /// that were being rebuilt.
+  public List<ReplicaState> incomplete() {
+    return groups.values().stream()
+        .filter(group -> !group.isUsable)
+        .flatMap(group -> Stream.ofNullable(group.stored))
+        .filter(state -> !state.isSplit() && state.phase() != ReplicaState.Phase.REMOVED)
+        .toList();
   }
 }

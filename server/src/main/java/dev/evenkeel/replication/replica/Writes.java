@@ -493,6 +493,9 @@ final class Writes {
     if (rejection == null && host.waitsForArchive() && replica.limiter().isClientTable()) {
       return new WriteOutcome.Unavailable("the archive is too far behind the log");
     }
+    if (rejection == null && host.hasRival() && replica.limiter().isClientTable()) {
+      return new WriteOutcome.Unavailable("the cluster was recovered twice; see 'evenkeel status'");
+    }
     ApiException error = evaluator.isRetired() ? ApiException.resourceNotFound() : overloadError;
     return rejection == null && error != null ? new WriteOutcome.Rejected(error) : rejection;
   }

@@ -6,12 +6,10 @@ import dev.evenkeel.engine.rpc.Hello;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.platform.environment.Disk;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
-import org.jspecify.annotations.Nullable;
 
 /// The files that expose an old copy of a data directory. Methods block.
 ///
@@ -40,13 +38,8 @@ public record KnownStarts(Disk disk) {
   }
 
   private String text() {
-    try (Disk.@Nullable File file = disk.exists(NAME) ? disk.open(NAME) : null) {
-      if (file == null) {
-        return "";
-      }
-      ByteBuffer bytes = ByteBuffer.allocate(Math.toIntExact(file.size()));
-      file.read(0, bytes);
-      return new String(bytes.array(), UTF_8);
+    try {
+      return disk.readText(NAME);
     } catch (IOException _) {
       return "";
     }
@@ -57,7 +50,7 @@ public record KnownStarts(Disk disk) {
         starts.stream()
             .map(each -> each.identity() + " " + each.startCount() + " " + each.process() + "\n")
             .collect(Collectors.joining());
-    NodeFile.replace(disk, NAME, withChecksum(lines).getBytes(UTF_8));
+    disk.replace(NAME, withChecksum(lines));
   }
 
   private static String withChecksum(String lines) {
@@ -68,7 +61,7 @@ public record KnownStarts(Disk disk) {
 
   /// Marks the directory for as long as it keeps this identity.
   public void markStale(long identity) throws IOException {
-    NodeFile.replace(disk, staleName(identity), new byte[0]);
+    disk.replace(staleName(identity), "");
   }
 
   public boolean isStale(long identity) throws IOException {

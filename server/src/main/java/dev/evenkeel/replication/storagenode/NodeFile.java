@@ -1,5 +1,6 @@
 package dev.evenkeel.replication.storagenode;
 
+import dev.evenkeel.engine.rpc.Hello;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.engine.wal.ExpectedContents;
 import dev.evenkeel.engine.wal.LogOptions;
@@ -8,9 +9,12 @@ import dev.evenkeel.platform.environment.Environment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The identity of the node that owns a data directory, stored in the file `node` as `name=value`
@@ -20,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// region=local          the region that the node belongs to
 /// identity=…            node number and incarnation; generated once, when the directory is new
 /// life=…                the number of times that the node has started
+/// runs=…                the random numbers of the latest starts in a multi-node cluster
 /// alone=true|false      whether all nodes of the region ran in this process
 /// begun=true|false      whether the log and the store were created; if so, they must exist
 /// ```
@@ -35,17 +40,21 @@ import org.jspecify.annotations.Nullable;
 /// @param awaitsEarlierSupport whether support that an earlier run gave to other nodes may still be
 ///   valid; false if those nodes ran in the same process
 /// @param expected what the log must contain; unless that is nothing, the store must exist too
+/// @param runs a random number for this start and each of the previous ones, the latest first
 public record NodeFile(
     String region,
     long identity,
     long startCount,
     boolean awaitsEarlierSupport,
-    ExpectedContents expected) {
+    ExpectedContents expected,
+    List<Long> runs) {
   /// The name of the file in the data directory.
   public static final String NAME = "node";
 
   private static final String STORE = "store";
   private static final String BEGUN = "begun";
+  private static final String RUNS = "runs";
+  private static final int RUNS_MAX = 16;
   private static final int BYTES_MAX = 4_096;
   private static final long INCARNATIONS = 1L << 48;
 
@@ -69,13 +78,7 @@ public record NodeFile(
     Map<String, String> known = isNew ? Map.of() : read(disk);
     long incarnation = 1 + environment.entropy().stream("identity").nextLong(INCARNATIONS - 1);
     long identity = isNew ? NodeIdentity.of(number, incarnation) : number(known, "identity");
-    if (NodeIdentity.node(identity) != number) {
-      throw new IOException(
-          "this data directory belongs to node "
-              + NodeIdentity.node(identity)
-              + ", not to node "
-              + number);
-    }
+    requireNumber(identity, number);
     if (!isNew && !region.equals(known.get("region"))) {
       throw new IOException(
           "this data directory belongs to region " + known.get("region") + ", not to " + region);
@@ -91,8 +94,39 @@ public record NodeFile(
     if (expected != ExpectedContents.SEGMENT) {
       next.put(BEGUN, Boolean.toString(expected == ExpectedContents.RANGE));
     }
+    List<Long> runs = runs(environment.entropy().stream("process").nextLong(), known);
+    if (!alone) {
+      next.put(
+          RUNS, runs.stream().map(HexFormat.of()::toHexDigits).collect(Collectors.joining(",")));
+    }
     write(disk, next);
-    return new NodeFile(region, identity, startCount, !wasAlone, expected);
+    return new NodeFile(region, identity, startCount, !wasAlone, expected, runs);
+  }
+
+  /// An earlier release drops the list when it starts, so the list never has a gap.
+  private static List<Long> runs(long own, Map<String, String> known) {
+    Stream<Long> earlier =
+        Stream.of(known.getOrDefault(RUNS, "").split(",", -1))
+            .takeWhile(each -> each.matches("[0-9a-f]{16}"))
+            .map(HexFormat::fromHexDigitsToLong);
+    return Stream.concat(Stream.of(own), earlier).limit(RUNS_MAX).toList();
+  }
+
+  /// Returns how this process introduces itself to its peers.
+  public Hello.Sender sender(boolean isRouter) {
+    return new Hello.Sender(
+        region, identity, startCount, runs.getFirst(), isRouter, runs.subList(1, runs.size()));
+  }
+
+  /// Fails if an identity is that of another node. An unknown one, 0, passes.
+  public static void requireNumber(long identity, int number) throws IOException {
+    if (identity != 0 && NodeIdentity.node(identity) != number) {
+      throw new IOException(
+          "this data directory belongs to node "
+              + NodeIdentity.node(identity)
+              + ", not to node "
+              + number);
+    }
   }
 
   /// Creates the file for a node that has a store, and no log or votes yet.
@@ -127,7 +161,7 @@ public record NodeFile(
 
   /// Returns a copy for a node that is reopened while the other nodes in its process keep running.
   public NodeFile forReopen() {
-    return new NodeFile(region, identity, startCount, true, expected);
+    return new NodeFile(region, identity, startCount, true, expected, runs);
   }
 
   private static ExpectedContents expected(@Nullable String begun) {
@@ -178,25 +212,6 @@ public record NodeFile(
   private static void write(Disk disk, Map<String, String> values) throws IOException {
     StringBuilder text = new StringBuilder();
     values.forEach((name, value) -> text.append(name).append('=').append(value).append('\n'));
-    replace(disk, NAME, text.toString().getBytes(StandardCharsets.UTF_8));
-  }
-
-  /// Replaces a small file atomically and durably.
-  static void replace(Disk disk, String name, byte[] content) throws IOException {
-    String next = name + ".new";
-    if (disk.exists(next)) {
-      disk.delete(next);
-    }
-    CompletableFuture<@Nullable IOException> synced = new CompletableFuture<>();
-    try (Disk.File file = disk.open(next)) {
-      file.write(0, ByteBuffer.wrap(content));
-      file.sync(synced::complete);
-      IOException failure = synced.join();
-      if (failure != null) {
-        throw failure;
-      }
-    }
-    disk.rename(next, name);
-    disk.syncDirectory("");
+    disk.replace(NAME, text.toString());
   }
 }

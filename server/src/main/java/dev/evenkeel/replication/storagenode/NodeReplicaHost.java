@@ -101,4 +101,9 @@ record NodeReplicaHost(StorageNode node, ReplicaConditions conditions, AtomicLon
   public boolean waitsForArchive() {
     return node.checkpointer().waitsForArchive();
   }
+
+  @Override
+  public boolean hasRival() {
+    return node.messenger().rival() != null;
+  }
 }

@@ -2,6 +2,7 @@ package dev.evenkeel.service.scrub;
 
 import dev.evenkeel.cluster.catalogue.ScrubFinding;
 import dev.evenkeel.cluster.message.HealthVerdict;
+import dev.evenkeel.data.codec.KeyText;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.engine.storage.CorruptStoreException;

@@ -9,6 +9,7 @@ import dev.evenkeel.cluster.message.ScrubMessage.Entry;
 import dev.evenkeel.cluster.message.ScrubMessage.Report;
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.codec.GlobalIndexEntry;
+import dev.evenkeel.data.codec.KeyText;
 import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.AttributeValue.Bytes;

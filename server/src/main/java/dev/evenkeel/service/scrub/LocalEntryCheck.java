@@ -4,6 +4,7 @@ import dev.evenkeel.cluster.catalogue.ScrubFinding;
 import dev.evenkeel.cluster.message.ScrubMessage;
 import dev.evenkeel.cluster.message.Total;
 import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.codec.KeyText;
 import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.Limits;

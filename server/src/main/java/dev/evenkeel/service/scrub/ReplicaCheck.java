@@ -7,6 +7,7 @@ import dev.evenkeel.cluster.message.ScrubMessage.CheckReplicas;
 import dev.evenkeel.cluster.message.ScrubMessage.Digest;
 import dev.evenkeel.cluster.message.ScrubMessage.Outcome;
 import dev.evenkeel.cluster.message.ScrubMessage.Report;
+import dev.evenkeel.data.codec.KeyText;
 import dev.evenkeel.data.model.AttributeValue.Bytes;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Table;

@@ -59,6 +59,7 @@ import dev.evenkeel.tools.cli.server.LocalFlags;
 import dev.evenkeel.tools.cli.server.RecoverCommand;
 import dev.evenkeel.tools.cli.server.RestoreCommand;
 import dev.evenkeel.tools.cli.server.StartCommand;
+import dev.evenkeel.tools.cli.server.UnblockCommand;
 import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.cli.shell.Version;
 import dev.evenkeel.tools.cli.support.SupportBundleCommand;
@@ -144,6 +145,7 @@ public final class RootCommand implements Runnable {
     commands.add("init", () -> InitCommand.line(launcher, context));
     commands.add("restore", () -> RestoreCommand.line(launcher, context));
     commands.add("recover", () -> new RecoverCommand(launcher, context));
+    commands.add("unblock", () -> new UnblockCommand(launcher, context));
     commands.add("rehearse", () -> new RehearseCommand(launcher));
     commands.group("Data commands");
     commands.add("tables", () -> new TablesCommand(context));
@@ -162,6 +164,28 @@ public final class RootCommand implements Runnable {
     commands.add("dump", () -> new DumpCommand(launcher, context));
     commands.add("import-errors", () -> new ImportErrorsCommand(context));
     commands.add("trigger", () -> TriggerCommand.line(context));
+    addOperations(commands, context);
+    commands.group("Access commands");
+    commands.add("keys", () -> KeysCommand.line(launcher, context));
+    commands.add("policy", () -> PolicyCommand.line(context));
+    commands.group("Global table commands");
+    commands.add("peers", () -> PeersCommand.line(context));
+    commands.add("replicas", () -> ReplicasCommand.line(context));
+    commands.group("Testing commands");
+    commands.add("bench", () -> new BenchCommand(context));
+    commands.add("gameday", () -> new GameDayCommand(context));
+    commands.add("reset", () -> new ResetCommand(context));
+    commands.add("fault", () -> new FaultCommand(context));
+    commands.add("ttl", () -> TtlCommand.line(context));
+    commands.add("link", () -> new LinkCommand(context));
+    commands.add("isolate", () -> new IsolateCommand(context));
+    commands.group("Other commands");
+    commands.add("completion", () -> new CompletionCommand(context, commands::all));
+    commands.add("help", () -> new HelpCommand(context, commands::all));
+    return commands;
+  }
+
+  private static void addOperations(Subcommands commands, CommandContext context) {
     commands.group("Cluster commands");
     commands.add("nodes", () -> new NodesCommand(context));
     commands.add("jobs", () -> new JobsCommand(context));
@@ -188,24 +212,6 @@ public final class RootCommand implements Runnable {
     commands.add("canary", () -> CanaryCommand.line(context));
     commands.add("csm-agent", () -> new CsmAgentCommand(context));
     commands.add("support-bundle", () -> new SupportBundleCommand(context));
-    commands.group("Access commands");
-    commands.add("keys", () -> KeysCommand.line(launcher, context));
-    commands.add("policy", () -> PolicyCommand.line(context));
-    commands.group("Global table commands");
-    commands.add("peers", () -> PeersCommand.line(context));
-    commands.add("replicas", () -> ReplicasCommand.line(context));
-    commands.group("Testing commands");
-    commands.add("bench", () -> new BenchCommand(context));
-    commands.add("gameday", () -> new GameDayCommand(context));
-    commands.add("reset", () -> new ResetCommand(context));
-    commands.add("fault", () -> new FaultCommand(context));
-    commands.add("ttl", () -> TtlCommand.line(context));
-    commands.add("link", () -> new LinkCommand(context));
-    commands.add("isolate", () -> new IsolateCommand(context));
-    commands.group("Other commands");
-    commands.add("completion", () -> new CompletionCommand(context, commands::all));
-    commands.add("help", () -> new HelpCommand(context, commands::all));
-    return commands;
   }
 
   @Override

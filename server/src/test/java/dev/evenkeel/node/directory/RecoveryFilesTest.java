@@ -3,6 +3,8 @@ package dev.evenkeel.node.directory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.evenkeel.config.SettingsFixture;
+import dev.evenkeel.control.startup.StartDecision;
 import dev.evenkeel.engine.rpc.ClusterId;
 import dev.evenkeel.engine.rpc.ClusterIdentity;
 import java.io.IOException;
@@ -47,7 +49,8 @@ class RecoveryFilesTest {
       for (String attempt : List.of("withdrawn", "new")) {
         write(files.begin(), attempt, "store/file", "node");
         files.hold();
-        assertThatThrownBy(files::prepareStart).hasMessageContaining("a recovery is in progress");
+        assertThatThrownBy(new DirectoryStart(directory, SettingsFixture.of(home))::begin)
+            .hasMessageContaining("a recovery is in progress");
         files.confirm(RECOVERED);
       }
       Files.createDirectories(home.resolve("recovery/old"));
@@ -72,10 +75,10 @@ class RecoveryFilesTest {
   @Test
   void formerMemberNeitherStartsNorRecovers() throws Exception {
     try (DataDirectory directory = DataDirectory.open(home)) {
-      RecoveryFiles files = new RecoveryFiles(directory);
-      files.markReplaced();
-      assertThatThrownBy(files::prepareStart).hasMessage(RecoveryFiles.FORMER_MEMBER);
-      assertThatThrownBy(files::requireRecoverable).hasMessage(RecoveryFiles.FORMER_MEMBER);
+      write(home, "the message of release 0.4.0", "replaced");
+      StartDecision decision = new DirectoryStart(directory, SettingsFixture.of(home)).decide();
+      assertThatThrownBy(decision::requireStartable).hasMessageContaining("may hold NEWER DATA");
+      assertThatThrownBy(decision::requireRecoverable).hasMessageContaining("has replaced");
     }
   }
 }

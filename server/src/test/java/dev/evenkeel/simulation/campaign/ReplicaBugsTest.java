@@ -216,7 +216,7 @@ class ReplicaBugsTest extends MutantSuite {
         mutant("an embedded node loses its promises to peers when reopened")
             .patch(
                 "replication/storagenode/NodeFile.java",
-                "return new NodeFile(region, identity, startCount, true, expected);",
+                "return new NodeFile(region, identity, startCount, true, expected, runs);",
                 "return this;")
             .caughtBy(
                 "StoreReopenerTest.reopenedNodeRejectsOtherCandidatesForAWhile",

@@ -38,6 +38,7 @@ class ConnectionOptionsTest {
           "keys",
           "restore region",
           "recover",
+          "unblock",
           "dump",
           "migrate",
           "rehearse",

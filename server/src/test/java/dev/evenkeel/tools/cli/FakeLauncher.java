@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -109,7 +110,12 @@ public final class FakeLauncher implements Launcher {
   }
 
   @Override
-  public Survivor survivor(Settings settings) {
+  public Survivor survivor(Settings settings, Survivor.Options options) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public List<String> unblock(Settings settings, Set<Integer> stopped, boolean isConfirmed) {
     throw new UnsupportedOperationException();
   }
 }

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Formats the cluster's status as a one-screen summary, with problems first.
 final class StatusScreen {
+
   private static final int PROBLEMS_MAX = 5;
   private static final int NODES_MAX = 12;
   private static final int JOBS_MAX = 5;
@@ -92,7 +93,8 @@ final class StatusScreen {
     }
     Map<String, AttributeValue> archive = Responses.members(reported);
     if (archive.isEmpty()) {
-      lines.add("  no archive: data cannot be restored if all nodes are lost (see --archive)");
+      lines.add(
+          "  WARNING: no archive, so losing two nodes can lose data for good (see --archive)");
       return;
     }
     String problem = Responses.text(archive.get("problem"));

@@ -34,7 +34,8 @@ record Instructions(Path root, Inventory inventory, CommandContext context) {
     if (!isLocal()) {
       String archive = inventory.settings().getOrDefault(SettingKeys.ARCHIVE.name(), "");
       if (archive.isEmpty()) {
-        warn("backups are disabled, because you did not pass --archive");
+        warn(
+            "there is no archive, because you did not pass --archive: backups are disabled, and losing two nodes can lose data for good");
       } else if (archive.startsWith("file:")) {
         print("Mount the archive on every machine, and add it to the service's ReadWritePaths.");
       } else {

@@ -210,7 +210,7 @@ public final class KeysCommand {
       print("removed " + id);
       if (keys.isEmpty()) {
         print(
-            "No access keys remain. A server that listens on 127.0.0.1 now accepts any credentials; a server that listens on another address rejects every request.");
+            "No access keys remain. A single process that listens on 127.0.0.1 now accepts any credentials; a cluster, or a server on another address, rejects every request.");
       }
     }
   }

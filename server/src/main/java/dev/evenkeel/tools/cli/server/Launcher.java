@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +53,17 @@ public interface Launcher {
       throws CommandException;
 
   /// Reads the data directory of a stopped node for a recovery.
-  Survivor survivor(Settings settings) throws IOException, CommandException;
+  Survivor survivor(Settings settings, Survivor.Options options)
+      throws IOException, CommandException;
+
+  /// Checks that the records that block a stopped node may be removed, and describes the effect of
+  /// removing each.
+  ///
+  /// @param stopped nodes that count as stopped even if their port is open
+  /// @param isConfirmed whether to remove them
+  /// @throws IOException if a check fails, in which case nothing has changed
+  List<String> unblock(Settings settings, Set<Integer> stopped, boolean isConfirmed)
+      throws IOException, CommandException;
 
   /// A node that is serving requests.
   interface Running extends AutoCloseable {

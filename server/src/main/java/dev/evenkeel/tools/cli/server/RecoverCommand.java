@@ -1,12 +1,16 @@
 package dev.evenkeel.tools.cli.server;
 
+import static dev.evenkeel.tools.client.JsonText.object;
+
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.config.SettingKeys;
+import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.platform.file.DurableFiles;
 import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.cli.shell.SettingOptions;
 import dev.evenkeel.tools.cli.shell.TextTable;
+import dev.evenkeel.tools.client.JsonText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -14,7 +18,9 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -34,6 +40,9 @@ import picocli.CommandLine.Parameters;
       "Without --confirm or --report, it shows the plan and changes nothing."
     })
 public final class RecoverCommand implements Callable<Integer> {
+  private static final List<String> COLUMNS =
+      List.of("table", "partition", "bestState", "slot", "newMembers", "mayBeLost");
+
   private final Launcher launcher;
   private final CommandContext context;
 
@@ -59,6 +68,17 @@ public final class RecoverCommand implements Callable<Integer> {
       description = "Ignore an unavailable archive, and give up the writes that only it has.")
   private boolean ignoresArchive;
 
+  @Option(names = "--json", description = "Print the plan as JSON.")
+  private boolean json;
+
+  @Option(
+      names = "--scratch",
+      paramLabel = "DIR",
+      description =
+          "Directory for temporary files (default: the data directory, unless its disk is nearly full).")
+  private @Nullable Path scratch;
+
+  @Mixin private StoppedOption stopped = new StoppedOption();
   @Mixin private SettingOptions options = new SettingOptions(SettingKeys.all());
 
   public RecoverCommand(Launcher launcher, CommandContext context) {
@@ -71,7 +91,11 @@ public final class RecoverCommand implements Callable<Integer> {
     if (report != null && (confirmed != null || !reports.isEmpty())) {
       throw CommandException.usage("--report cannot be combined with --confirm or other reports");
     }
-    try (Survivor node = launcher.survivor(options.reader(context).read())) {
+    if (json && (report != null || confirmed != null)) {
+      throw CommandException.usage("--json applies only to showing the plan");
+    }
+    Survivor.Options choices = new Survivor.Options(!ignoresArchive, scratch, stopped.nodes);
+    try (Survivor node = launcher.survivor(options.reader(context).read(), choices)) {
       for (Path each : reports) {
         read(each, node);
       }
@@ -84,15 +108,17 @@ public final class RecoverCommand implements Callable<Integer> {
                     + report
                     + ". Copy it to the other survivors. This node cannot start until you confirm a plan.");
       } else if (confirmed != null) {
-        node.confirm(confirmed, !ignoresArchive);
+        node.confirm(confirmed);
         context
             .out()
             .println(
                 "Confirmed plan "
                     + confirmed
                     + ". Once every survivor has confirmed it, start them all. Then replace the lost nodes with empty ones.");
+      } else if (json) {
+        context.out().println(JsonText.text(toJson(node.plan())));
       } else {
-        print(node.plan(!ignoresArchive));
+        print(node.plan());
       }
       return ExitCodes.OK;
     } catch (IOException e) {
@@ -120,7 +146,7 @@ public final class RecoverCommand implements Callable<Integer> {
         });
   }
 
-  private static String reason(IOException failure) {
+  static String reason(IOException failure) {
     return switch (failure) {
       case NoSuchFileException _ -> failure.getMessage() + " not found";
       case AccessDeniedException _ -> "permission denied for " + failure.getMessage();
@@ -129,6 +155,8 @@ public final class RecoverCommand implements Callable<Integer> {
   }
 
   private void print(Survivor.Plan plan) {
+    plan.summary().forEach(context.out()::println);
+    context.out().println();
     TextTable table = new TextTable(Integer.MAX_VALUE);
     plan.rows().forEach(table::add);
     table.lines().forEach(context.out()::println);
@@ -140,5 +168,33 @@ public final class RecoverCommand implements Callable<Integer> {
         .println(
             "Nothing was changed. To apply this plan, repeat the command on every survivor with --confirm "
                 + plan.id());
+  }
+
+  private static AttributeValue toJson(Survivor.Plan plan) {
+    return object(
+        "plan",
+        plan.id(),
+        "summary",
+        plan.summary(),
+        "lostNodes",
+        plan.lostNodes(),
+        "rebuiltIndexes",
+        plan.rebuiltIndexes(),
+        "disabledTriggers",
+        plan.disabledTriggers(),
+        "neededBytes",
+        plan.neededBytes(),
+        "freeBytes",
+        plan.freeBytes(),
+        "partitions",
+        plan.rows().stream().skip(1).map(RecoverCommand::toJson).toList(),
+        "notes",
+        plan.notes());
+  }
+
+  private static AttributeValue toJson(List<String> row) {
+    Map<String, AttributeValue> members = new LinkedHashMap<>();
+    COLUMNS.forEach(name -> members.put(name, new AttributeValue.S(row.get(members.size()))));
+    return AttributeValue.M.of(members);
   }
 }

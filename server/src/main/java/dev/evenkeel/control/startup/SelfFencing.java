@@ -1,4 +1,4 @@
-package dev.evenkeel.node.topology;
+package dev.evenkeel.control.startup;
 
 import dev.evenkeel.engine.rpc.HandshakeRejection;
 import dev.evenkeel.platform.environment.Clock;
@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 /// same node number until they detect that its connection is dead.
 ///
 /// Another cluster never stops a node that has reached its own, and never by connecting to it.
-final class SelfFencing {
+public final class SelfFencing {
   private static final System.Logger LOGGER = System.getLogger(SelfFencing.class.getName());
 
   /// Longer than it takes to detect that a silent node is gone.
@@ -40,7 +40,7 @@ final class SelfFencing {
   /// @param connected supplies the currently connected peers
   /// @param isEstablished whether this is a storage node that has reached its cluster
   /// @param stop called with the reason if this node must not run
-  SelfFencing(
+  public SelfFencing(
       Clock clock,
       Supplier<Collection<Long>> connected,
       BooleanSupplier isEstablished,
@@ -52,7 +52,7 @@ final class SelfFencing {
   }
 
   /// Handles a rejected connection. Thread-safe.
-  void onRejected(HandshakeRejection rejection) {
+  public void onRejected(HandshakeRejection rejection) {
     long now = clock.monotonicNanos();
     lock.lock();
     try {

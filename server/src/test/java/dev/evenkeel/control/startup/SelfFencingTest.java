@@ -1,4 +1,4 @@
-package dev.evenkeel.node.topology;
+package dev.evenkeel.control.startup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,19 +1,18 @@
-package dev.evenkeel.service.scrub;
+package dev.evenkeel.data.codec;
 
-import dev.evenkeel.data.codec.StoredKeys;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Locale;
 
 /// Describes stored keys to operators.
-final class KeyText {
+public final class KeyText {
   private static final int PREFIX_BYTES = Long.BYTES + 1;
 
   private KeyText() {}
 
   /// Returns the kind of a key and its readable part. Strings appear as they are, and other bytes
   /// in hexadecimal.
-  static String of(byte[] key) {
+  public static String of(byte[] key) {
     if (key.length < PREFIX_BYTES) {
       return escaped(key);
     }

@@ -1,4 +1,4 @@
-package dev.evenkeel.node.topology;
+package dev.evenkeel.control.startup;
 
 import dev.evenkeel.engine.rpc.HandshakeRejection;
 import dev.evenkeel.engine.rpc.Hello;
@@ -10,39 +10,34 @@ import dev.evenkeel.replication.storagenode.NodeFile;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.ReentrantLock;
 
 /// Keeps a storage node's [KnownStarts], so that an old copy stays rejected when processes restart.
-final class StaleCopyGuard {
+public final class StaleCopyGuard {
   private static final System.Logger LOGGER = System.getLogger(StaleCopyGuard.class.getName());
   private static final Duration SAVE_INTERVAL = Duration.ofSeconds(1);
 
   private final KnownStarts files;
   private final NodeFile self;
   private final NetworkMessenger<?> messenger;
-  private final AtomicBoolean isMarked = new AtomicBoolean();
+
+  /// A second rejection must not stop the node before the first one is recorded.
+  private final ReentrantLock marking = new ReentrantLock();
 
   /// Accessed only by the task.
   private List<Hello.Sender> saved;
 
   /// Must be called before the messenger starts.
-  ///
-  /// @throws IOException if this directory is known to be an old copy
-  StaleCopyGuard(Disk disk, NodeFile self, NetworkMessenger<?> messenger) throws IOException {
+  public StaleCopyGuard(Disk disk, NodeFile self, NetworkMessenger<?> messenger) {
     this.files = new KnownStarts(disk);
     this.self = self;
     this.messenger = messenger;
-    if (files.isStale(self.identity())) {
-      throw new IOException(
-          "it runs on an old copy of its data directory: start the node with an empty one. If you have put back"
-              + " the directories of all nodes, restart the routers and delete the file "
-              + KnownStarts.staleName(self.identity()));
-    }
+
     saved = files.read(self.region());
     messenger.remember(saved);
   }
 
-  BackgroundTask task() {
+  public BackgroundTask task() {
     return BackgroundTask.every("start-recorder", SAVE_INTERVAL, this::save);
   }
 
@@ -55,14 +50,17 @@ final class StaleCopyGuard {
   }
 
   /// Blocks, but only when the node is about to stop.
-  void onRejected(HandshakeRejection rejection) {
-    if (rejection.isOldCopy() && !isMarked.getAndSet(true)) {
+  public void onRejected(HandshakeRejection rejection) {
+    if (rejection.isOldCopy()) {
+      marking.lock();
       try {
         files.markStale(self.identity());
       } catch (IOException e) {
         LOGGER.log(
             System.Logger.Level.WARNING,
             "cannot mark the data directory as an old copy: " + e.getMessage());
+      } finally {
+        marking.unlock();
       }
     }
   }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class CloneGuardTest {
+class DirectoryStartTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -27,9 +27,11 @@ class CloneGuardTest {
   void rejectsOnlyACloneThatWouldContactTheOriginal(
       String settings, boolean isRejected, @TempDir Path data) throws Exception {
     try (DataDirectory directory = DataDirectory.open(data)) {
-      CloneGuard guard = new CloneGuard(directory);
-      guard.record(
-          node(data, "zone=a join=127.0.0.1:9002 listen=127.0.0.1:9001 archive=file:/original"));
+
+      new DirectoryStart(
+              directory,
+              node(data, "zone=a join=127.0.0.1:9002 listen=127.0.0.1:9001 archive=file:/original"))
+          .onAccepted();
       new RosterFile(data)
           .write(
               Roster.NONE
@@ -37,7 +39,7 @@ class CloneGuardTest {
                   .with(2, new Roster.Location("b", "127.0.0.1", 9_002)));
       Settings next = node(data, settings);
 
-      assertThat(String.valueOf(catchThrowable(() -> guard.check(next))))
+      assertThat(String.valueOf(catchThrowable(() -> new DirectoryStart(directory, next).begin())))
           .contains(isRejected ? "would join the original cluster at 127.0.0.1:9002" : "null");
       assertThat(data.resolve("place")).hasContent("127.0.0.1:9001 file:/original");
     }
@@ -46,8 +48,11 @@ class CloneGuardTest {
   @Test
   void acceptsAMoveThatAnEarlierReleaseHasRecorded(@TempDir Path data) throws Exception {
     try (DataDirectory directory = DataDirectory.open(data)) {
-      CloneGuard guard = new CloneGuard(directory);
-      guard.record(node(data, "zone=a join=127.0.0.1:9002 listen=127.0.0.1:9001 archive=file:/a"));
+
+      new DirectoryStart(
+              directory,
+              node(data, "zone=a join=127.0.0.1:9002 listen=127.0.0.1:9001 archive=file:/a"))
+          .onAccepted();
       new RosterFile(data)
           .write(
               Roster.NONE
@@ -56,8 +61,8 @@ class CloneGuardTest {
 
       Settings moved =
           node(data, "zone=a join=127.0.0.1:9002 listen=127.0.0.1:8001 archive=file:/b");
-      guard.check(moved);
-      guard.record(moved);
+      new DirectoryStart(directory, moved).begin();
+      new DirectoryStart(directory, moved).onAccepted();
 
       assertThat(data.resolve("place")).content().startsWith("127.0.0.1:8001 ");
     }
@@ -66,9 +71,10 @@ class CloneGuardTest {
   @Test
   void anUnwritableFileDoesNotStopTheNode(@TempDir Path data) throws Exception {
     try (DataDirectory directory = DataDirectory.open(data)) {
-      Files.createDirectory(data.resolve("place.new"));
+      Files.createDirectories(data.resolve("place.new/obstacle"));
 
-      new CloneGuard(directory).record(node(data, "zone=a join=127.0.0.1:9002 listen=127.0.0.1:1"));
+      new DirectoryStart(directory, node(data, "zone=a join=127.0.0.1:9002 listen=127.0.0.1:1"))
+          .onAccepted();
 
       assertThat(data.resolve("place")).doesNotExist();
     }

@@ -1,0 +1,63 @@
+package dev.evenkeel.control.startup;
+
+import dev.evenkeel.cluster.message.Roster;
+import dev.evenkeel.platform.environment.Disk;
+import java.io.IOException;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// Where a node of a multi-node cluster runs. A clone would find the original cluster in its
+/// roster, and be taken there for a node that has moved. But such a node keeps its archive.
+///
+/// ```
+/// place = the node's address ‖ " " ‖ its archive, as of its last successful start
+/// ```
+///
+/// @param named the nodes whose addresses are in the settings
+public record Place(int node, Roster.Location location, String archive, Set<Integer> named) {
+  private static final System.Logger LOGGER = System.getLogger(Place.class.getName());
+
+  static final String FILE = "place";
+
+  /// Call only once the cluster has accepted the node, so that a start in the wrong place leaves no
+  /// trace. Blocks.
+  public void record(Disk disk) {
+    String text = location.address() + " " + archive;
+    try {
+      if (!recorded(disk).equals(text)) {
+        disk.replace(FILE, text + "\n");
+      }
+    } catch (IOException e) {
+      warn(e);
+    }
+  }
+
+  /// Returns a node of the original cluster that this one would contact as a clone, or null.
+  Roster.@Nullable Location original(Disk disk, Roster roster) {
+    String before = recorded(disk);
+    // An earlier release records a move only in the roster.
+    boolean hasMoved =
+        !before.startsWith(location.address() + " ") && !location.equals(roster.nodes().get(node));
+    SortedMap<Integer, Roster.Location> unnamed = new TreeMap<>(roster.nodes());
+    unnamed.keySet().removeAll(named);
+    return before.contains(" ") && hasMoved && !before.endsWith(" " + archive) && !unnamed.isEmpty()
+        ? unnamed.firstEntry().getValue()
+        : null;
+  }
+
+  private static String recorded(Disk disk) {
+    try {
+      return disk.readText(FILE).strip();
+    } catch (IOException e) {
+      warn(e);
+      return "";
+    }
+  }
+
+  /// A full disk must not keep the node from starting.
+  private static void warn(IOException failure) {
+    LOGGER.log(System.Logger.Level.WARNING, "cannot use the file '" + FILE + "': " + failure);
+  }
+}

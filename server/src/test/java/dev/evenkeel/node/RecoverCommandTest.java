@@ -1,0 +1,202 @@
+package dev.evenkeel.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.evenkeel.config.ExitCodes;
+import dev.evenkeel.config.SettingsFixture;
+import dev.evenkeel.platform.runtime.ReservedPort;
+import dev.evenkeel.tools.client.Fields;
+import dev.evenkeel.tools.client.JsonText;
+import dev.evenkeel.tools.client.Responses;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Runs `evenkeel recover` and `evenkeel unblock` on the real files of a one-node cluster.
+@Tag("extended")
+class RecoverCommandTest {
+  private static final int ITEMS = 300;
+  private static final String TABLE =
+      """
+      {'TableName':'things','BillingMode':'PAY_PER_REQUEST',
+       'AttributeDefinitions':[{'AttributeName':'p','AttributeType':'S'},{'AttributeName':'s','AttributeType':'N'},
+         {'AttributeName':'n','AttributeType':'N'}],
+       'KeySchema':[{'AttributeName':'p','KeyType':'HASH'},{'AttributeName':'s','KeyType':'RANGE'}],
+       'LocalSecondaryIndexes':[{'IndexName':'local','Projection':{'ProjectionType':'KEYS_ONLY'},
+         'KeySchema':[{'AttributeName':'p','KeyType':'HASH'},{'AttributeName':'n','KeyType':'RANGE'}]}]}
+      """;
+
+  @TempDir private Path data;
+  @TempDir private Path files;
+
+  private final Shell shell = new Shell();
+  private final String self = "1=a@127.0.0.1:" + ReservedPort.next();
+
+  /// @param isSalvaged whether the node has already dropped the block, and waits for peers to
+  ///   rebuild its replica
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void keepsTheReadableItemsOfADamagedReplica(boolean isSalvaged) throws Exception {
+    try (KeyedNode node = start()) {
+      node.root().call("CreateTable", TABLE).ok();
+      AccessClient.await(
+          "the table", () -> node.root().call("Scan", "{'TableName':'things'}").status() == 200);
+      IntStream.range(0, ITEMS).forEach(number -> put(node, number));
+    }
+    // After a recovery, the log no longer reaches the first write.
+    recover();
+    try (KeyedNode node = start()) {
+      put(node, ITEMS);
+    }
+    Path file =
+        StoppedServer.files(data.resolve("store")).stream()
+            .filter(each -> each.toString().endsWith(".sst"))
+            .max(Comparator.comparingLong(each -> each.toFile().length()))
+            .orElseThrow();
+    byte[] bytes = Files.readAllBytes(file);
+    bytes[bytes.length / 2] ^= 1;
+    Files.write(file, bytes);
+    if (isSalvaged) {
+      Files.writeString(data.resolve("damaged"), "salvage: " + file);
+      start().close();
+    }
+
+    assertThat(shell.run("dump", data.toString(), "--output", files.toString()))
+        .as(shell::err)
+        .isEqualTo(ExitCodes.INCOMPLETE);
+    assertThat(shell.out()).startsWith("The last write in these directories is from ");
+    Path dumped = files.resolve("things~incomplete.jsonl");
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(dumped)))
+        .isEqualTo("rw-------");
+    int readable = Files.readAllLines(dumped).size();
+    assertThat(readable).isBetween(ITEMS - 20, ITEMS);
+
+    assertThat(recover())
+        .contains(
+            "lose items to damage: things.",
+            isSalvaged ? "Others may be missing" : "between item key-");
+    try (KeyedNode node = start()) {
+      for (String index : List.of("", ",'IndexName':'local','Select':'ALL_ATTRIBUTES'")) {
+        assertThat(
+                node.root()
+                    .call("Scan", "{'TableName':'things','ConsistentRead':true" + index + "}")
+                    .ok()
+                    .all("p\":\\{\"S"))
+            .hasSize(readable)
+            .contains("key-" + ITEMS);
+      }
+    }
+  }
+
+  @Test
+  void staysClosedIfItsOnlyKeyWasReplacedMeanwhile() throws Exception {
+    Path keys = data.resolve("keys/access-keys.json");
+    byte[] outdated;
+    String removed;
+    try (KeyedNode node = start()) {
+      outdated = Files.readAllBytes(keys);
+      removed = node.root().id();
+      node.run(node.addKey(), "keys", "remove", removed);
+      AccessClient.await("the recorded removal", () -> node.removedKeys().containsKey(removed));
+    }
+    Files.write(keys, outdated);
+
+    assertThat(recover()).contains(removed, "no root key survives", "evenkeel keys add");
+    for (int start = 0; start < 2; start++) {
+      assertThatThrownBy(
+              () -> new NodeLauncher().start(SettingsFixture.of(data, settings()), _ -> {}))
+          .hasMessageContaining("run 'evenkeel keys add'");
+    }
+    try (KeyedNode node = start()) {
+      assertThat(node.run(node.root(), "keys", "remove", node.root().id()).status()).isZero();
+      AccessClient.await(
+          "the removal", () -> node.root().read("things").equals("UnrecognizedClientException"));
+    }
+  }
+
+  @Test
+  void tellsAProxyFromARunningNodeAndUnblocksOnlyWhenConfirmed() throws Exception {
+    start().close();
+    try (ServerSocket port = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
+      String nodes = self + ",2=b@127.0.0.1:" + port.getLocalPort();
+      Path marker = Files.writeString(data.resolve("replaced"), "");
+      assertThat(run(nodes, "unblock", "--yes")).contains("node 2 is running", "--stopped 2");
+      assertThat(run(nodes, "unblock", "--stopped", "2"))
+          .contains("WITHOUT the writes", "Nothing was changed");
+      assertThat(marker).exists();
+      assertThat(run(nodes, "unblock", "--stopped", "2", "--yes")).contains("is unblocked");
+
+      Thread.startVirtualThread(() -> closeConnections(port));
+      Fields plan =
+          new Fields(
+              "recover",
+              Responses.members(
+                  JsonText.parse(run(nodes, "recover", "--json", "--scratch", files.toString()))));
+      assertThat(plan.list("partitions", row -> row.text("mayBeLost"))).startsWith("nothing");
+      assertThat(plan.number("neededBytes")).isPositive();
+      assertThat(files).isEmptyDirectory();
+    }
+  }
+
+  /// Acts like a proxy whose node is down.
+  private static void closeConnections(ServerSocket port) {
+    try {
+      while (true) {
+        port.accept().close();
+      }
+    } catch (IOException _) {
+      // The test has ended.
+    }
+  }
+
+  private String[] settings() {
+    return new String[] {
+      "node=1", "nodes=" + self, "partitions=1", "no-canary=true", "capacity=count"
+    };
+  }
+
+  private KeyedNode start() throws Exception {
+    return new KeyedNode(data, settings());
+  }
+
+  private static void put(KeyedNode node, int number) {
+    node.root()
+        .call(
+            "PutItem",
+            "{'TableName':'things','Item':{'p':{'S':'key-%d'},'s':{'N':'1'},'n':{'N':'2'},'v':{'S':'%s'}}}"
+                .formatted(number, "x".repeat(2_000)))
+        .ok();
+  }
+
+  /// Confirms the plan, and returns it.
+  private String recover() {
+    String plan = run(self, "recover").strip();
+    assertThat(run(self, "recover", "--confirm", plan.substring(plan.lastIndexOf(' ') + 1)))
+        .as(plan)
+        .startsWith("Confirmed");
+    return plan;
+  }
+
+  private String run(String nodes, String... command) {
+    var _ =
+        shell.run(
+            Stream.concat(
+                    Stream.of(command),
+                    Stream.of("--data-dir", data.toString(), "--node", "1", "--nodes", nodes))
+                .toArray(String[]::new));
+    return shell.out() + shell.err();
+  }
+}

@@ -1,0 +1,103 @@
+package dev.evenkeel.simulation.control;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.guarantees.Guarantee;
+import dev.evenkeel.simulation.SimulatedRecovery;
+import dev.evenkeel.simulation.ZonedNode;
+import dev.evenkeel.simulation.campaign.RegionCalls;
+import dev.evenkeel.simulation.campaign.Silence;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/// An operator recovers nodes that were only cut off. Every acknowledged write must still be
+/// somewhere, and the nodes must say so.
+@ExtendWith(Silence.class)
+@Tag("extended")
+class MistakenRecoveryTest {
+  private final LostQuorum run = new LostQuorum(1, 3);
+  private final Calls calls = run.calls;
+
+  @BeforeEach
+  void loseArchive() {
+    run.write(3);
+    run.archive.isUnreachable = true;
+  }
+
+  @Test
+  void healthyNodesKeepTheirLaterWrites() throws IOException {
+    run.node(1).stop();
+    SimulatedRecovery recovery = new SimulatedRecovery(calls, List.of(run.node(1)));
+    recovery.confirm(null);
+    List<ZonedNode> healthy = List.of(run.node(2), run.node(3));
+    healthy.forEach(this::restart);
+    calls.await("the healthy nodes serve", () -> healthy.stream().allMatch(ZonedNode::serves));
+    run.write(10);
+    Set<String> acknowledged = calls.scan("left");
+
+    recovery.startSurvivors();
+    calls.await("the healthy nodes stop", () -> healthy.stream().noneMatch(ZonedNode::serves));
+    run.node(1).stop();
+    for (ZonedNode node : healthy) {
+      assertThat(node.guards().stopReason())
+          .contains("still serving, and holds NEWER DATA", "evenkeel dump", "evenkeel unblock");
+      node.guards().unblock();
+      node.resume(false);
+    }
+    run.node(1).resume(true);
+
+    calls.await("all nodes serve", calls.region::serves);
+    Guarantee.KEPT.require(
+        acknowledged.size() == 13 && calls.scan("left").equals(acknowledged), "writes are lost");
+  }
+
+  @Test
+  void separatelyRecoveredNodesStopWritingAndPage() throws IOException {
+    calls.region.nodes().forEach(ZonedNode::stop);
+    List<ZonedNode> rivals = List.of(run.node(1), run.node(2));
+    for (ZonedNode node : rivals) {
+      SimulatedRecovery recovery = new SimulatedRecovery(calls, List.of(node));
+      recovery.confirm(null);
+      recovery.startSurvivors();
+    }
+    calls.sleep(20 * Calls.SECOND);
+    for (ZonedNode node : rivals) {
+      assertThat(put(node)).contains("recovered twice");
+      assertThat(call(node, "Scan", "{'TableName':'left'}")).contains("\"Count\":3");
+      assertThat(call(node, "ListAlarms", "{}")).contains("RecoveredTwice");
+    }
+
+    ZonedNode winner = run.node(1);
+    run.node(2).stop();
+    restart(winner);
+    assertThat(put(winner)).as("after a restart").contains("recovered twice");
+    winner.stop();
+    winner.guards().unblock();
+    winner.resume(false);
+    assertThat(put(winner)).isEqualTo("{}");
+  }
+
+  private void restart(ZonedNode node) {
+    node.stop();
+    node.resume(false);
+  }
+
+  private String put(ZonedNode node) {
+    return call(
+        node,
+        "PutItem",
+        "{'TableName':'left','Item':{'p':{'S':'new'}},'ConditionExpression':'attribute_not_exists(p)'}");
+  }
+
+  private String call(ZonedNode node, String operation, String body) {
+    calls.await("the node serves", node::serves);
+    return new RegionCalls(calls.simulator, calls.region)
+        .once(node, operation, body.replace('\'', '"'))
+        .body();
+  }
+}
