@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Starts a node on the volume of the node with the same number in another cluster.
+/// `MisplacedDirectoryTest` simulates the usual case.
 @Tag("chaos")
 @Tag("deep")
 class ForeignVolumeTest {
@@ -23,7 +24,7 @@ class ForeignVolumeTest {
   @TempDir private Path directory;
 
   @ParameterizedTest(name = "release 0.2.0: {0}, nodes: {1}")
-  @CsvSource({"false, 3", "false, 1", "true, 3", "true, 1"})
+  @CsvSource({"false, 1", "true, 3", "true, 1"})
   void nodeExitsAndNeitherClusterChanges(boolean isOld, int size) throws Exception {
     Executable theirBuild = isOld ? Executable.withoutClusterIds() : CURRENT;
     int[] theirAddresses = Arrays.copyOf(THEIRS, size);

@@ -238,7 +238,8 @@ final class Node implements Launcher.Running {
 
   private void watchForOwnCluster(
       Rejoin rejoin, Database database, Topology.Opened opened, TaskRunner runner) {
-    if (settings.member() instanceof MemberSettings member && !member.isMultiNode()) {
+    @Nullable MemberSettings member = settings.member();
+    if (member != null && !member.isMultiNode()) {
       lifecycle.add(
           rejoin.watch(database, opened.affiliation(), runner, () -> mustStop(Topology.RESTART)));
     }

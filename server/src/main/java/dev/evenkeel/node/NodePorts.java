@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /// Finds out whether other nodes are running, for the commands that work on a stopped one. Methods
 /// block.
@@ -41,8 +42,8 @@ record NodePorts(Path home, MemberSettings member, Set<Integer> stopped) {
 
   /// Fails if a node runs at the address that this one had before.
   void requireOriginalStopped(String advice) throws IOException {
-    if (new RosterFile(home).read().nodes().get(member.number())
-        instanceof Roster.Location before) {
+    Roster.@Nullable Location before = new RosterFile(home).read().nodes().get(member.number());
+    if (before != null) {
       requireStopped(member.number(), before, advice);
     }
   }

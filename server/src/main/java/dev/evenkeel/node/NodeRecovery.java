@@ -105,8 +105,9 @@ final class NodeRecovery implements Survivor {
   private Path createTemporary() throws IOException {
     Path own = home.resolve(ScratchDirectory.NAME);
     DirectoryTrees.delete(own);
+    @Nullable Path given = options.scratch();
     Path created =
-        options.scratch() instanceof Path given
+        given != null
             ? Files.createTempDirectory(given, "evenkeel-recover")
             : freeBytes() < SCRATCH_BYTES_MIN
                 ? Files.createTempDirectory("evenkeel-recover")

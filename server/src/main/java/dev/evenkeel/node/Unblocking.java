@@ -89,7 +89,8 @@ final class Unblocking {
   }
 
   private Step check(Obstacle.Kind kind, Change removal) throws IOException {
-    if (!(settings.member() instanceof MemberSettings member)) {
+    @Nullable MemberSettings member = settings.member();
+    if (member == null) {
       throw needsSettings();
     }
     NodePorts ports = new NodePorts(directory.path(), member, stopped);

@@ -67,7 +67,8 @@ public record OperationalRules(
         archive.get(),
         "the archive is full, unreachable or damaged; check 'evenkeel status'",
         symptoms);
-    if (region.localNodes().messenger().rival() instanceof ClusterId rival) {
+    @Nullable ClusterId rival = region.localNodes().messenger().rival();
+    if (rival != null) {
       symptoms.add(
           new Symptom(
               AlarmKind.RECOVERED_TWICE,

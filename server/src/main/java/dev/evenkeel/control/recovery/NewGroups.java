@@ -37,7 +37,8 @@ record NewGroups(
       }
       OfflinePartition partition = new OfflinePartition(work.store(), group.state());
       partition.skipTo(cluster.recoveries() * SLOTS_PER_HISTORY);
-      if (table.table() instanceof Table owner) {
+      @Nullable Table owner = table.table();
+      if (owner != null) {
         for (Remnant remnant : group.remnants()) {
           remnant.replay(
               work.survivors(), (key, value) -> partition.load(owner.schema(), key, value, micros));

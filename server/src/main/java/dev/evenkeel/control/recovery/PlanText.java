@@ -2,7 +2,6 @@ package dev.evenkeel.control.recovery;
 
 import static dev.evenkeel.control.recovery.Recovery.listed;
 
-import dev.evenkeel.data.model.Table;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,7 +66,7 @@ record PlanText(Survivors survivors, List<TableSalvage.Salvaged> all) {
   /// Returns the names of the clients' tables that have such a partition.
   private List<String> tables(Predicate<SalvagedGroup> condition) {
     return all.stream()
-        .filter(each -> each.table() instanceof Table table && !table.isInternal())
+        .filter(each -> each.table() != null && !each.table().isInternal())
         .filter(each -> each.partitions().active().anyMatch(condition))
         .map(TableSalvage.Salvaged::name)
         .toList();

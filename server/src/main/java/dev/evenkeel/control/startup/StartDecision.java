@@ -48,7 +48,8 @@ public record StartDecision(List<Obstacle> obstacles) {
                 KnownStarts.staleName(identity),
                 "it runs on an old copy of its data directory: start the node with an empty one. If you have put back the directories of all nodes, stop all nodes and routers, and run 'evenkeel unblock'"));
       }
-      if (place.original(disk, roster) instanceof Roster.Location original) {
+      Roster.@Nullable Location original = place.original(disk, roster);
+      if (original != null) {
         found.add(
             new Obstacle(
                 Obstacle.Kind.CLONE,

@@ -105,7 +105,8 @@ public final class RegionHealth {
     Map<Integer, Peers.NodeStatus> stable = new LinkedHashMap<>();
     nodes.peers().stable().forEach((node, status) -> stable.put(NodeIdentity.node(node), status));
     Recoveries recoveries = new Recoveries(verdict.state(), zones.zones().keySet(), stable);
-    if (nodes.messenger().rival() instanceof ClusterId rival) {
+    @Nullable ClusterId rival = nodes.messenger().rival();
+    if (rival != null) {
       problems.addFirst(
           new Problem("recovery", "rival", rival.asRival(), "writes are accepted again"));
       return new Report(State.FAILING, problems, serves, recoveries::of);

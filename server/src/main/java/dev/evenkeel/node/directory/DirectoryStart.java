@@ -32,7 +32,8 @@ public record DirectoryStart(DataDirectory directory, Settings settings) {
 
   /// Call this once the node's cluster has accepted it.
   public void onAccepted() throws IOException {
-    if (place() instanceof Place place) {
+    @Nullable Place place = place();
+    if (place != null) {
       place.record(disk());
     }
   }

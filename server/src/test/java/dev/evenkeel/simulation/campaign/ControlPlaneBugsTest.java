@@ -20,6 +20,14 @@ class ControlPlaneBugsTest extends MutantSuite {
 
   private static List<Mutant> sizeLimits() {
     return List.of(
+        mutant("an old copy catches up with its start count")
+            .patch("engine/rpc/Handshake.java", "theirs.hasMissed(known)", "false")
+            .caughtBy("MisplacedDirectoryTest.anOldCopyNeverServes", "after a power loss"),
+        mutant("rival recoveries accept writes")
+            .patch("replication/replica/Writes.java", "host.hasRival()", "false")
+            .caughtBy(
+                "MistakenRecoveryTest.separatelyRecoveredNodesStopWritingAndPage",
+                "recovered twice"),
         mutant("returns all items of a read transaction")
             .patch(
                 "replication/replica/MultiReads.java",
