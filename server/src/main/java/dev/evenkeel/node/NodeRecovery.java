@@ -9,10 +9,10 @@ import dev.evenkeel.control.recovery.Recovery;
 import dev.evenkeel.control.recovery.Remains;
 import dev.evenkeel.control.recovery.Reports;
 import dev.evenkeel.engine.storage.ClosedStore;
-import dev.evenkeel.engine.storage.CorruptStoreException;
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.engine.storage.RocksItemStore;
 import dev.evenkeel.engine.storage.RocksSettings;
+import dev.evenkeel.engine.storage.StoppedStoreException;
 import dev.evenkeel.engine.storage.StoreMemory;
 import dev.evenkeel.frontend.auth.AccessKey;
 import dev.evenkeel.frontend.auth.AccessKeys;
@@ -32,6 +32,7 @@ import dev.evenkeel.tools.cli.server.Survivor;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipal;
@@ -157,14 +158,20 @@ final class NodeRecovery implements Survivor {
     return all;
   }
 
-  /// Returns null if the store is missing or damaged, which the plan reports. Other failures must
-  /// not count as a loss.
+  /// Returns null if the store is missing or damaged, which the plan reports. Wrong permissions and
+  /// a lack of resources must not count as a loss.
   private @Nullable ItemStore store(Path directory) throws IOException {
     Path copy = Files.createTempDirectory(temporary, "store");
     try {
       new ClosedStore(directory.resolve(StoreDirectory.NAME)).linkInto(copy);
       return lifecycle.add(RocksItemStore.openReadOnly(copy, memory));
-    } catch (CorruptStoreException _) {
+    } catch (IOException e) {
+      if (StoppedStoreException.isResourceLimit(e)
+          || e instanceof AccessDeniedException
+          || e.getCause() instanceof AccessDeniedException
+          || Files.getFileStore(copy).getUsableSpace() == 0) {
+        throw e;
+      }
       return null;
     }
   }
