@@ -7,6 +7,7 @@ import dev.evenkeel.control.recovery.Recovery;
 import dev.evenkeel.control.recovery.Remains;
 import dev.evenkeel.control.recovery.Reports;
 import dev.evenkeel.data.model.Feature;
+import dev.evenkeel.engine.rpc.ClusterId;
 import dev.evenkeel.engine.rpc.ClusterIdentity;
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.engine.storage.MemoryItemStore;
@@ -140,6 +141,21 @@ public final class SimulatedRecovery {
   public void bringBack(Collection<ZonedNode> lost) {
     lost.forEach(node -> node.resume(false));
     calls.await("the former members stop", () -> lost.stream().allMatch(ZonedNode::isStopped));
+  }
+
+  /// Unblocks and starts the former members of the stopped region. The survivors start empty.
+  public void undo(ClusterId original) {
+    runOn(
+        survivors.keySet().iterator().next(),
+        (_, _, _) -> {
+          FencedArchive.fence(region.archive(), original);
+          for (ZonedNode node : region.nodes()) {
+            node.guards().unblock();
+          }
+          return true;
+        });
+    region.nodes().forEach(node -> node.resume(survivors.containsKey(node)));
+    calls.await("all processes serve", region::serves);
   }
 
   /// Starts all other processes with empty disks.

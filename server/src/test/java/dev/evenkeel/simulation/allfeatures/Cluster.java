@@ -137,6 +137,13 @@ final class Cluster {
     return table(Site.TABLE);
   }
 
+  void repairFromPeer() {
+    calls.ok(
+        "RepairReplicas",
+        "{'TableName':'global','From':'%s'}"
+            .formatted(deployment.any(deployment.others(this)).name()));
+  }
+
   List<ZonedNode> storageNodes() {
     return region.nodes().stream().filter(node -> !node.zone().isEmpty()).toList();
   }

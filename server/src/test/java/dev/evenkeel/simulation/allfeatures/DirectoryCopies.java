@@ -75,9 +75,7 @@ final class DirectoryCopies {
     if (all.hasUnreliableClocks) {
       // The manual keeps clients away in this case. The repair is rejected until the refill has
       // ended.
-      cluster.calls.ok(
-          "RepairReplicas",
-          "{'TableName':'global','From':'%s'}".formatted(all.any(all.others(cluster)).name()));
+      cluster.repairFromPeer();
     }
     cluster.abandoned.addAll(cluster.everUsed);
     cluster.everUsed.clear();

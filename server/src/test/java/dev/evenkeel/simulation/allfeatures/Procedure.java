@@ -28,6 +28,7 @@ public enum Procedure {
   REPLACE_NODE(cluster -> new NodeChanges(cluster).replace()),
   FREE_DISK_SPACE(FullDisks::run),
   RECOVER(cluster -> new QuorumLoss(cluster).run()),
+  UNDO_RECOVERY(MistakenRecovery::run),
   SCRUB_REPAIR(cluster -> new ScrubRepair(cluster).run());
 
   @SuppressWarnings("ImmutableEnumChecker") // The lambdas have no state.

@@ -55,9 +55,7 @@ final class QuorumLoss {
     recovery.replaceLost();
     if (all.hasUnreliableClocks) {
       // As after putting a region back, the manual keeps clients away and repairs the replica.
-      cluster.calls.ok(
-          "RepairReplicas",
-          "{'TableName':'global','From':'%s'}".formatted(all.any(all.others(cluster)).name()));
+      cluster.repairFromPeer();
     }
     cluster.abandoned.addAll(cluster.everUsed);
     cluster.everUsed.clear();
