@@ -77,7 +77,8 @@ class RecoverCommandTest {
     assertThat(shell.run("dump", data.toString(), "--output", files.toString()))
         .as(shell::err)
         .isEqualTo(ExitCodes.INCOMPLETE);
-    assertThat(shell.out()).startsWith("The last write in these directories is from ");
+    assertThat(shell.out())
+        .contains("last change to these tables is " + (isSalvaged ? "unknown" : "from 20"));
     Path dumped = files.resolve("things~incomplete.jsonl");
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(dumped)))
         .isEqualTo("rw-------");
@@ -87,7 +88,7 @@ class RecoverCommandTest {
     assertThat(recover())
         .contains(
             "lose items to damage: things.",
-            isSalvaged ? "Others may be missing" : "between item key-");
+            isSalvaged ? "Others may be missing" : "between the key 'key-");
     try (KeyedNode node = start()) {
       for (String index : List.of("", ",'IndexName':'local','Select':'ALL_ATTRIBUTES'")) {
         assertThat(

@@ -44,7 +44,7 @@ record Remnant(Source source, ReplicaState state, long items, long bytes, String
                 .collect(
                     Collectors.joining(
                         "; ",
-                        "Missing, in the order of a scan: ",
+                        "Missing are the keys that a scan returned ",
                         gaps.size() > GAPS_NAMED_MAX ? "; and more." : "."));
     return new Remnant(source, state, sizes.getCount(), sizes.getSum(), missing);
   }
@@ -54,9 +54,13 @@ record Remnant(Source source, ReplicaState state, long items, long bytes, String
     return "between "
         + (Arrays.equals(gap.from(), all.from())
             ? "the start"
-            : KeyText.of(Arrays.copyOf(gap.from(), gap.from().length - 1)))
+            : quoted(Arrays.copyOf(gap.from(), gap.from().length - 1)))
         + " and "
-        + (Arrays.equals(gap.to(), all.to()) ? "the end" : KeyText.of(gap.to()));
+        + (Arrays.equals(gap.to(), all.to()) ? "the end" : quoted(gap.to()));
+  }
+
+  private static String quoted(byte[] key) {
+    return KeyText.of(key).replaceFirst("^item (.*)", "the key '$1'");
   }
 
   void write(WireWriter out) {

@@ -74,7 +74,14 @@ final class Handshake {
           ours.sender().region());
     }
     if (theirs.cluster().conflictsWith(ours.cluster())) {
-      return belongs(theirs) + ", but " + belongs(ours) + FOREIGN_ADVICE;
+      boolean isRecovery =
+          ClusterId.parse(theirs.cluster().id())
+              .region()
+              .equals(ClusterId.parse(ours.cluster().id()).region());
+      return belongs(theirs)
+          + ", but "
+          + belongs(ours)
+          + (isRecovery ? ": 'evenkeel recover' has separated them" : FOREIGN_ADVICE);
     }
     if (ours.cluster().stage() == Stage.NEW && theirs.cluster().hasId() && !claims(theirs)) {
       return belongs(theirs) + ", but " + describe(ours) + " has not joined a cluster yet";

@@ -66,7 +66,7 @@ public record ClosedStore(Path directory) {
           file.getFileName()
               + " is damaged at offset "
               + manifest.intactBytes()
-              + ", so no file was changed; check the device, and if there are no peers to rebuild the node, restore a backup or rescue the tables with 'evenkeel dump'");
+              + "; check the device, and if there are no peers to rebuild the node, restore a backup or rescue the tables with 'evenkeel dump'");
     }
     return file;
   }

@@ -146,12 +146,13 @@ public final class Dump {
       throw CommandException.failure("no readable replica was found");
     }
     replicas.requireOneHistory();
-    reportAge();
     List<BinaryItem> catalogue = new ArrayList<>();
     Set<String> problems = new TreeSet<>();
     replicas.read(SystemPartition.ID, items(SystemPartition.ID), catalogue::add, problems);
     if (problems.isEmpty()) {
-      for (Table table : new SystemTableSnapshot(catalogue).tables()) {
+      List<Table> tables = new SystemTableSnapshot(catalogue).tables();
+      reportAge(tables.stream().filter(table -> !table.isInternal()).map(Table::id));
+      for (Table table : tables) {
         write(table);
       }
       return;
@@ -159,6 +160,7 @@ public final class Dump {
     problem(
         "tables and indexes are named by their IDs, because the catalogue cannot be read: "
             + String.join("; ", problems));
+    reportAge(replicas.tables().stream().filter(id -> !ReservedGroups.has(id)));
     for (long id : replicas.tables()) {
       if (!ReservedGroups.has(id)) {
         write(id, "id-" + id, "");
@@ -167,18 +169,20 @@ public final class Dump {
   }
 
   /// A node that was down or cut off has missed the writes since then.
-  private void reportAge() {
+  private void reportAge(Stream<Long> tables) {
     long micros =
-        replicas.tables().stream()
+        tables
             .flatMap(table -> replicas.of(table).stream())
             .mapToLong(replica -> replica.state().newestCommit())
             .max()
-            .orElseThrow();
-    if (micros > 0) {
+            .orElse(0);
+    if (micros == 0) {
+      report.accept("The time of the last change to these tables is unknown.");
+    } else {
       Instant last = Instant.EPOCH.plus(micros, ChronoUnit.MICROS).truncatedTo(ChronoUnit.SECONDS);
       Duration age = Duration.between(last, Instant.now());
       report.accept(
-          "The last write in these directories is from "
+          "The last change to these tables is from "
               + last
               + (age.isNegative()
                   ? ""

@@ -107,7 +107,8 @@ public record RemoteTable(Endpoint endpoint, String name, AtomicReference<String
   private Description require(String id, Description table) throws MigrationException {
     if (!table.id().equals(id)) {
       throw new MigrationException(
-          this + " was deleted and created again; start a new migration with an empty target");
+          this
+              + " was deleted and created again, so this migration has ended; a new one needs an empty target");
     }
     return table;
   }

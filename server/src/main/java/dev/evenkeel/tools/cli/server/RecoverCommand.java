@@ -150,7 +150,10 @@ public final class RecoverCommand implements Callable<Integer> {
     return switch (failure) {
       case NoSuchFileException _ -> failure.getMessage() + " not found";
       case AccessDeniedException _ -> "permission denied for " + failure.getMessage();
-      default -> String.valueOf(failure.getMessage());
+      default ->
+          String.valueOf(failure.getMessage()).contains("No space left")
+              ? "the disk is full; free some space, or pass --scratch if it is the temporary directory's, and repeat the command"
+              : String.valueOf(failure.getMessage());
     };
   }
 
