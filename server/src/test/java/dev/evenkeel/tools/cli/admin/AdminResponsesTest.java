@@ -79,6 +79,8 @@ class AdminResponsesTest {
         "jobs | {'Jobs':[{'job':5}]} | member 'kind' is missing",
         "alarms | {'evaluated':true} | member 'alarms' is missing",
         "scrub --status | {'verified':'','cycle':{}} | member 'number' is missing",
+        "replicas | {'tables':[{'table':'t','status':'ACTIVE','problem':''}]} | member 'verifying' is missing",
+        "replicas | {'tables':[{'table':'t','status':'ACTIVE','problem':'','verifying':false}]} | member 'damaged' is missing",
         "archive verify | {} | member 'request' is missing",
         "status --text | {'fleet':[{}]} | /status: member 'node' is missing"
       })
@@ -93,7 +95,7 @@ class AdminResponsesTest {
   void removalPreviewWarnsIfTheOnlySurvivorIsBeingFilled(String status, String lost, boolean warns)
       throws IOException {
     String response =
-        "{'tables':[{'table':'t','status':'%s','replicas':[{'region':'east'},{'region':'west'}]}]}"
+        "{'tables':[{'table':'t','status':'%s','problem':'','verifying':false,'damaged':0,'replicas':[{'region':'east','problem':''},{'region':'west','problem':''}]}]}"
             .formatted(status);
     assertThat(run("replicas remove-lost " + lost, response)).isEqualTo(2);
     assertThat(output.toString(UTF_8).contains("still being filled")).isEqualTo(warns);
