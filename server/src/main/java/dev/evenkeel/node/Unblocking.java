@@ -15,7 +15,6 @@ import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.file.DirectoryTrees;
 import dev.evenkeel.platform.file.DurableDirectories;
 import dev.evenkeel.platform.task.Lifecycle;
-import dev.evenkeel.tools.cli.server.Launcher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +47,7 @@ final class Unblocking {
     this.directory = lifecycle.add(DataDirectory.open(settings.dataDirectory()));
   }
 
-  /// See [Launcher#unblock].
+  /// See `Launcher.unblock`.
   static List<String> run(Settings settings, Set<Integer> stopped, boolean isConfirmed)
       throws IOException, CommandException {
     if (DataDirectory.isNew(settings.dataDirectory())) {
