@@ -62,6 +62,10 @@ final class SystemRecordSamples {
           Map.entry("ledger", "cluster.catalogue.LedgerRecord#CODEC"),
           Map.entry("capacity", "control.autoadmin.table.CapacityDecision#CODEC"));
 
+  /// The pages of a running cluster by key, as far as they were decoded. If this is unbound, a
+  /// record refers to the golden pages.
+  static final ScopedValue<Map<String, BinaryItem>> LIVE_PAGES = ScopedValue.newInstance();
+
   private SystemRecordSamples() {}
 
   static Decoded record(BinaryItem item) throws IOException {
@@ -69,6 +73,9 @@ final class SystemRecordSamples {
     String constant = CODECS.get(pattern);
     if (constant == null) {
       throw Sample.unknown("the system key " + pattern);
+    }
+    if (LIVE_PAGES.isBound() && pattern.equals("page/*/*")) {
+      LIVE_PAGES.get().put(SystemTable.key(item), item);
     }
     Decoded decoded = decode(codec(constant, item), item).mark("system key " + pattern);
     markAttributes(constant.replaceAll(".*\\.|#CODEC", ""), item.toMap(), decoded);
@@ -81,13 +88,16 @@ final class SystemRecordSamples {
       Field field = Internals.type(parts[0]).getDeclaredField(parts[1]);
       field.setAccessible(true);
       return PagedSamples.codec(
-          Objects.requireNonNull(field.get(null)), item, SystemRecordSamples::goldenRecords);
+          Objects.requireNonNull(field.get(null)), item, SystemRecordSamples::pages);
     } catch (ReflectiveOperationException e) {
       throw new LinkageError(constant, e);
     }
   }
 
-  private static List<BinaryItem> goldenRecords() {
+  private static List<BinaryItem> pages() {
+    if (LIVE_PAGES.isBound()) {
+      return List.copyOf(LIVE_PAGES.get().values());
+    }
     return Golden.all().stream()
         .map(Golden::sample)
         .filter(sample -> sample.format().equals("system-record"))

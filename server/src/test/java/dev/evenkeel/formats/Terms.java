@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Everything that a reader must know to understand some samples. A term is the [Class] of a
@@ -20,6 +21,8 @@ public final class Terms {
 
   /// Whether to decode the formats that a sample carries as opaque bytes.
   private final boolean isDeep;
+
+  private final Map<String, BinaryItem> pages = new TreeMap<>();
 
   Terms(boolean isDeep) {
     this.isDeep = isDeep;
@@ -41,7 +44,7 @@ public final class Terms {
   /// everything that is nested in it.
   public List<String> missingFor(Sample sample) {
     Terms used = new Terms(true);
-    used.add(sample);
+    ScopedValue.where(SystemRecordSamples.LIVE_PAGES, pages).run(() -> used.add(sample));
     return used.all.stream().filter(term -> !all.contains(term)).map(Terms::name).toList();
   }
 
