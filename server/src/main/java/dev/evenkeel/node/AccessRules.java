@@ -141,7 +141,11 @@ final class AccessRules {
   }
 
   /// Fails if the cluster could serve nobody.
-  void requireKeysIfEverUsed(AccessKeys keys) throws CommandException {
+  void requireKeysIfEverUsed(AccessKeys keys, Topology topology, Tasks tasks)
+      throws IOException, CommandException {
+    if (isMultiNode() && isClosedBy(keys)) {
+      awaitKeys(keys, topology, tasks);
+    }
     if (keys.isEmpty() && isClosedBy(keys)) {
       throw CommandException.failure(
           "all access keys of this cluster have been removed or lost; run 'evenkeel keys add' with the settings of a storage node, and start it again");

@@ -44,10 +44,12 @@ record KeyTasks(Settings settings, AccessKeys accessKeys, Topology topology, Dat
 
   /// Call this before serving, because restored or recovered keys may have missed a removal.
   void applyRecordedRemovals() {
-    boolean hadKeys = !accessKeys.isEmpty();
+    if (accessKeys.isEmpty() && settings.member() == null) {
+      return;
+    }
     try {
       if (accessKeys.shareRemovals(_ -> database.iam().store().addRemovedKeys(Map.of()))) {
-        if (hadKeys && accessKeys.isEmpty() && settings.member() == null) {
+        if (accessKeys.isEmpty() && settings.member() == null) {
           // Without any key, a single process accepts everyone. Nobody knows this one's secret.
           LOGGER.log(
               System.Logger.Level.WARNING,

@@ -226,7 +226,7 @@ final class Node implements Launcher.Running {
     begunRestore = pending == null ? null : pending.complete(this::restore);
     KeyTasks keyTasks = new KeyTasks(settings, accessKeys, topology, database);
     keyTasks.applyRecordedRemovals();
-    access.requireKeysIfEverUsed(accessKeys);
+    access.requireKeysIfEverUsed(accessKeys, topology, environment.tasks());
     loadInitialTables(database);
     serve(started, early, bind, locked == null ? null : directory);
     database.announceServing();

@@ -98,7 +98,7 @@ final class Unblocking {
       case REPLACED -> {
         ports.requireStoppedExcept(
             self, "stop all nodes of both the recovered and the original cluster");
-        Change unfence = checkArchive(true);
+        Change unfence = Objects.requireNonNullElse(findFence(), () -> {});
         yield new Step(
             "This node's own cluster continues, WITHOUT the writes that the recovered cluster has accepted. Rescue those with 'evenkeel dump', and start the recovered nodes only with empty directories.",
             () -> {
@@ -113,9 +113,9 @@ final class Unblocking {
             removal);
       }
       case RECOVERING -> {
-        var _ = checkArchive(false);
         yield new Step(
-            "The recovery is cancelled on this node. Delete its report on all survivors, and confirm no plan that uses it.",
+            "The recovery is cancelled on this node. Delete its report on all survivors, and confirm no plan that uses it."
+                + checkUnconfirmed(),
             removal);
       }
       case OLD_COPY -> {
@@ -134,18 +134,27 @@ final class Unblocking {
     };
   }
 
-  /// Returns the change that gives the archive back to this node's cluster.
-  ///
-  /// @param mayBeRecovered whether the archive may show a confirmed recovery
-  private Change checkArchive(boolean mayBeRecovered) throws IOException {
+  /// Returns a warning if the archive cannot show whether a plan was confirmed, or an empty string.
+  private String checkUnconfirmed() throws IOException {
+    try {
+      if (findFence() == null) {
+        return "";
+      }
+    } catch (IOException e) {
+      return " WARNING: make sure that no survivor has confirmed a plan, because the archive cannot be checked: "
+          + e.getMessage();
+    }
+    throw new IOException(
+        "the archive shows that a survivor has confirmed a plan; confirm it here too");
+  }
+
+  /// Returns the change that gives the archive back to this node's cluster, or null if no recovery
+  /// has taken it.
+  private @Nullable Change findFence() throws IOException {
     @Nullable ObjectStore archive = ArchiveWiring.open(settings, lifecycle);
     ClusterId own = ClusterId.parse(DataDirectory.readCluster(directory.path()).id());
     if (archive == null || own.region().isEmpty() || !FencedArchive.excludes(archive, own)) {
-      return () -> {};
-    }
-    if (!mayBeRecovered) {
-      throw new IOException(
-          "the archive shows that a survivor has confirmed a plan; confirm it here too");
+      return null;
     }
     return () -> FencedArchive.fence(archive, own);
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.config.SettingsFixture;
+import dev.evenkeel.platform.file.DirectoryTrees;
 import dev.evenkeel.platform.runtime.ReservedPort;
 import dev.evenkeel.tools.client.Fields;
 import dev.evenkeel.tools.client.JsonText;
@@ -110,7 +111,7 @@ class RecoverCommandTest {
     try (KeyedNode node = start()) {
       outdated = Files.readAllBytes(keys);
       removed = node.root().id();
-      node.run(node.addKey(), "keys", "remove", removed);
+      assertThat(node.run(node.addKey(), "keys", "remove", removed).text()).startsWith("removed");
       AccessClient.await("the recorded removal", () -> node.removedKeys().containsKey(removed));
     }
     Files.write(keys, outdated);
@@ -126,6 +127,19 @@ class RecoverCommandTest {
       AccessClient.await(
           "the removal", () -> node.root().read("things").equals("UnrecognizedClientException"));
     }
+  }
+
+  @Test
+  void staysClosedIfItMissedTheFirstKey() throws Exception {
+    try (KeyedNode node = start()) {
+      AccessClient.await("the record of a key", () -> !node.removedKeys().isEmpty());
+    }
+    DirectoryTrees.delete(data.resolve("keys"));
+
+    assertThat(recover()).contains("no root key survives");
+    assertThatThrownBy(
+            () -> new NodeLauncher().start(SettingsFixture.of(data, settings()), _ -> {}))
+        .hasMessageContaining("run 'evenkeel keys add'");
   }
 
   @Test

@@ -10,6 +10,9 @@ import java.util.TreeMap;
 ///
 /// A removal is an access key's ID and a time in epoch milliseconds.
 public final class RemovedKeys {
+  /// Not a valid ID. Its entry shows that the cluster has had keys, even if none was removed.
+  public static final String ANY_KEY = "any-key";
+
   private static final int REMOVALS_MAX = 1_000;
 
   private static final Codec<Map<String, Long>> CODEC =

@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -77,7 +78,9 @@ final class RestoredResources {
     identities.refresh();
     recordEarlierRestore(entities, available, tables);
     if (!isDryRun) {
-      var _ = identities.addRemovedKeys(new RemovedKeys(access).all());
+      Map<String, Long> removals = new TreeMap<>(new RemovedKeys(access).all());
+      removals.remove(RemovedKeys.ANY_KEY);
+      var _ = identities.addRemovedKeys(removals);
       Set<String> existing = new HashSet<>();
       entities.forEach(each -> existing.add(RestoreReceipts.key(each)));
       available.forEach(each -> existing.add(RestoreReceipts.key(each)));

@@ -9,6 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /// Describes to the operator what a recovery keeps and loses.
+///
+/// @param all starts with the catalogue
 record PlanText(Survivors survivors, List<TableSalvage.Salvaged> all) {
   private static final int NAMES_MAX = 20;
 
@@ -39,7 +41,10 @@ record PlanText(Survivors survivors, List<TableSalvage.Salvaged> all) {
         lines);
     List<String> incomplete = tables(group -> !group.isComplete());
     add("Tables that may lose their last writes", incomplete, lines);
-    if (incomplete.isEmpty()) {
+    if (!all.getFirst().partitions().isComplete()) {
+      lines.add(
+          "WARNING: the catalogue may be outdated. Tables that it does not list yet are left out; 'evenkeel dump' rescues their surviving replicas.");
+    } else if (incomplete.isEmpty()) {
       lines.add("No table loses a write.");
     }
     add(

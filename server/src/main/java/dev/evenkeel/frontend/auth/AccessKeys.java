@@ -1,5 +1,6 @@
 package dev.evenkeel.frontend.auth;
 
+import dev.evenkeel.cluster.catalogue.RemovedKeys;
 import dev.evenkeel.frontend.policy.BuiltInPolicy;
 import dev.evenkeel.platform.environment.Clock;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -252,10 +254,18 @@ public final class AccessKeys {
   /// @param store adds the times of removals by ID, and returns all that it has
   public boolean shareRemovals(UnaryOperator<Map<String, Long>> store) throws IOException {
     KeyRing before = ring;
-    if (before.equals(KeyRing.NONE)) {
+    Map<String, Long> removals = before.removals();
+    if (haveExisted) {
+      // The store keeps only the latest entries.
+      removals.put(RemovedKeys.ANY_KEY, Long.MAX_VALUE);
+    }
+    removals = new TreeMap<>(store.apply(removals));
+    if (removals.remove(RemovedKeys.ANY_KEY) != null && !haveExisted) {
+      removals.put(RemovedKeys.ANY_KEY, EARLIEST_MILLIS);
+    } else if (before.equals(KeyRing.NONE)) {
       return false;
     }
-    return !merge(KeyRing.ofRemovals(store.apply(before.removals()))).equals(before);
+    return !merge(KeyRing.ofRemovals(removals)).equals(before);
   }
 
   /// Stores the changes that [#merge] could not store. Blocks on disk I/O.

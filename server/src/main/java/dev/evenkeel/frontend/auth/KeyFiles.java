@@ -18,10 +18,13 @@ import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /// File storage for [AccessKeys]. Every method may block on disk I/O.
 final class KeyFiles {
+  /// A file lock fails instead of waiting if the same process holds it.
+  private static final ReentrantLock IN_PROCESS = new ReentrantLock();
 
   /// Upper bound on the size of a master key file in any text encoding.
   private static final int MASTER_BYTES_MAX = 1_024;
@@ -114,13 +117,14 @@ final class KeyFiles {
     }
   }
 
-  /// Runs `change` under a lock that excludes writers in other processes.
+  /// Runs `change` under a lock that excludes all other writers.
   void exclusively(Change change) throws IOException {
     createKeyDirectory();
     if (!Files.exists(keys) && !isLost() && !Files.exists(unwritten)) {
       Files.write(unwritten, new byte[0]);
       DurableDirectories.sync(directory);
     }
+    IN_PROCESS.lock();
     try (LockFile lock = LockFile.open(lockFile)) {
       lock.lock();
       transferOwnership(lockFile);
@@ -128,6 +132,8 @@ final class KeyFiles {
       if (Files.exists(keys)) {
         DurableFiles.delete(unwritten);
       }
+    } finally {
+      IN_PROCESS.unlock();
     }
   }
 

@@ -1,8 +1,12 @@
 package dev.evenkeel.node.dump;
 
+import dev.evenkeel.cluster.catalogue.Catalogue;
+import dev.evenkeel.cluster.catalogue.DeletedTables;
 import dev.evenkeel.cluster.catalogue.ReservedGroups;
 import dev.evenkeel.cluster.catalogue.SystemPartition;
+import dev.evenkeel.cluster.catalogue.SystemTable;
 import dev.evenkeel.cluster.catalogue.SystemTableSnapshot;
+import dev.evenkeel.cluster.catalogue.Tombstones;
 import dev.evenkeel.cluster.catalogue.Transfer;
 import dev.evenkeel.cluster.message.Transaction;
 import dev.evenkeel.config.CommandException;
@@ -155,6 +159,7 @@ public final class Dump {
       for (Table table : tables) {
         write(table);
       }
+      writeUnlisted(new SystemTableSnapshot(catalogue));
       return;
     }
     problem(
@@ -163,6 +168,26 @@ public final class Dump {
     reportAge(replicas.tables().stream().filter(id -> !ReservedGroups.has(id)));
     for (long id : replicas.tables()) {
       if (!ReservedGroups.has(id)) {
+        write(id, "id-" + id, "");
+      }
+    }
+  }
+
+  /// The catalogue's replica can be older than a table.
+  private void writeUnlisted(SystemTable system) throws IOException {
+    Catalogue catalogue = Catalogue.open(system);
+    List<Long> deleted = new DeletedTables(system).all().stream().map(Table::id).toList();
+    for (long id : replicas.tables()) {
+      List<Long> groups =
+          replicas.of(id).stream().map(each -> each.state().partition().group()).toList();
+      if (!ReservedGroups.has(id)
+          && catalogue.owner(id) == null
+          && !deleted.contains(id)
+          && !new Tombstones(system).among(groups).containsAll(groups)) {
+        problem(
+            "id-"
+                + id
+                + ": this table or index is newer than the catalogue, so its name is unknown");
         write(id, "id-" + id, "");
       }
     }

@@ -7,8 +7,6 @@ import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.platform.environment.Disk;
 import dev.evenkeel.platform.environment.Environment;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,7 +53,7 @@ public record NodeFile(
   private static final String BEGUN = "begun";
   private static final String RUNS = "runs";
   private static final int RUNS_MAX = 16;
-  private static final int BYTES_MAX = 4_096;
+
   private static final long INCARNATIONS = 1L << 48;
 
   /// Reads the file, or creates it in a new directory, and increments the start count.
@@ -78,6 +76,9 @@ public record NodeFile(
     Map<String, String> known = isNew ? Map.of() : read(disk);
     long incarnation = 1 + environment.entropy().stream("identity").nextLong(INCARNATIONS - 1);
     long identity = isNew ? NodeIdentity.of(number, incarnation) : number(known, "identity");
+    if (identity == 0) {
+      throw new IOException("the file " + NAME + " has no valid identity");
+    }
     requireNumber(identity, number);
     if (!isNew && !region.equals(known.get("region"))) {
       throw new IOException(
@@ -186,19 +187,14 @@ public record NodeFile(
   }
 
   private static Map<String, String> read(Disk disk) throws IOException {
-    try (Disk.File file = disk.open(NAME)) {
-      ByteBuffer bytes = ByteBuffer.allocate(BYTES_MAX);
-      file.read(0, bytes);
-      Map<String, String> values = new LinkedHashMap<>();
-      String text = new String(bytes.array(), 0, bytes.position(), StandardCharsets.UTF_8);
-      for (String line : text.split("\n", -1)) {
-        int at = line.indexOf('=');
-        if (at > 0) {
-          values.put(line.substring(0, at), line.substring(at + 1));
-        }
+    Map<String, String> values = new LinkedHashMap<>();
+    for (String line : disk.readText(NAME).split("\n", -1)) {
+      int at = line.indexOf('=');
+      if (at > 0) {
+        values.put(line.substring(0, at), line.substring(at + 1));
       }
-      return values;
     }
+    return values;
   }
 
   private static long number(Map<String, String> values, String name) throws IOException {

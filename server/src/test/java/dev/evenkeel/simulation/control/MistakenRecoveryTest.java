@@ -33,7 +33,8 @@ class MistakenRecoveryTest {
   void healthyNodesKeepTheirLaterWrites() throws IOException {
     run.node(1).stop();
     SimulatedRecovery recovery = new SimulatedRecovery(calls, List.of(run.node(1)));
-    recovery.confirm(null);
+    assertThat(recovery.confirm(null).summary())
+        .anyMatch(line -> line.contains("the catalogue may be outdated"));
     List<ZonedNode> healthy = List.of(run.node(2), run.node(3));
     healthy.forEach(this::restart);
     calls.await("the healthy nodes serve", () -> healthy.stream().allMatch(ZonedNode::serves));

@@ -93,6 +93,10 @@ public final class StatusCommand implements Callable<Integer> {
       context.out().print(status);
       context.out().flush();
       problems(parse(status)).forEach(problem -> context.err().println("evenkeel: " + problem));
+      if (parse(status).get("archive") instanceof AttributeValue.M(var archive)
+          && archive.isEmpty()) {
+        context.err().println("evenkeel: " + StatusScreen.NO_ARCHIVE);
+      }
     }
   }
 

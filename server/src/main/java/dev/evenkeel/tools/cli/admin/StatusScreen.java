@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Formats the cluster's status as a one-screen summary, with problems first.
 final class StatusScreen {
+  static final String NO_ARCHIVE =
+      "WARNING: no archive, so losing two nodes can lose data for good (see --archive)";
 
   private static final int PROBLEMS_MAX = 5;
   private static final int NODES_MAX = 12;
@@ -93,8 +95,7 @@ final class StatusScreen {
     }
     Map<String, AttributeValue> archive = Responses.members(reported);
     if (archive.isEmpty()) {
-      lines.add(
-          "  WARNING: no archive, so losing two nodes can lose data for good (see --archive)");
+      lines.add("  " + NO_ARCHIVE);
       return;
     }
     String problem = Responses.text(archive.get("problem"));
