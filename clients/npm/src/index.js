@@ -4,7 +4,9 @@ const fs = require('node:fs');
 const os = require('node:os');
 const path = require('node:path');
 const { setTimeout: sleep } = require('node:timers/promises');
+const { post } = require('./post.js');
 const { findProgram } = require('./program.js');
+const { configureSdk } = require('./sdk.js');
 
 // Generous, because a source checkout builds itself on first start.
 const START_TIMEOUT_MILLIS = 600_000;
@@ -38,22 +40,17 @@ function connect(endpoint = process.env.AWS_ENDPOINT_URL_DYNAMODB) {
    * @param {string} action
    * @param {object} request
    */
-  async function post(action, request) {
-    const response = await fetch(new URL(`/admin/v1/${action}`, endpoint), {
-      method: 'POST',
-      headers: { 'Content-Type': 'application/json' },
-      body: JSON.stringify(request),
-    });
-    const body = await response.text();
-    if (!response.ok) {
-      throw new Error(`Evenkeel rejected ${action}: ${reason(body) ?? `status ${response.status}`}`);
+  async function call(action, request) {
+    const { status, body } = await post(new URL(`/admin/v1/${action}`, endpoint), request);
+    if (status !== 200) {
+      throw new Error(`Evenkeel rejected ${action}: ${reason(body) ?? `status ${status}`}`);
     }
   }
   return {
     endpoint,
-    reset: () => post('reset', {}),
+    reset: () => call('reset', {}),
     fault: (kind, { table, operation, count, fraction, millis } = {}) =>
-      post('fault-add', {
+      call('fault-add', {
         Kind: kind,
         TableName: table,
         Operation: operation,
@@ -61,7 +58,7 @@ function connect(endpoint = process.env.AWS_ENDPOINT_URL_DYNAMODB) {
         Fraction: fraction,
         Millis: millis,
       }),
-    clearFaults: () => post('fault-clear', {}),
+    clearFaults: () => call('fault-clear', {}),
   };
 }
 
@@ -88,8 +85,8 @@ async function start({ init, args = [] } = {}) {
   if (!args.some((arg) => /^--?port(=|$)/.test(arg))) {
     flags.push('--port', '0');
   }
-  if (init) {
-    flags.push('--init', init);
+  if (init?.length) {
+    flags.push('--init', [init].flat().join(','));
   }
   const errors = fs.openSync(log, 'w');
   const child = spawn(program, ['start', ...flags, ...args], {
@@ -129,4 +126,4 @@ async function start({ init, args = [] } = {}) {
   return { ...connect(fs.readFileSync(ready, 'utf8').trim()), stop };
 }
 
-module.exports = { connect, start };
+module.exports = { configureSdk, connect, start };

@@ -1,24 +1,29 @@
-/** @import { Options } from '../types/index.js' */
-const path = require('node:path');
+/** @import { SetupOptions } from '../types/index.js' */
 const { TestEnvironment } = require('jest-environment-node');
-const { configureSdk, freshEndpoint } = require('./setup.js');
+const { configureSdk } = require('./sdk.js');
+const { freshEndpoint } = require('./setup.js');
 
 /** A Jest environment that gives each worker its own server, and resets the server before each test file. */
 class EvenkeelEnvironment extends TestEnvironment {
-  /** @type {Options} */
+  /** @type {SetupOptions} */
   #options;
+  /** @type {string} */
+  #root;
 
   /** @param {ConstructorParameters<typeof TestEnvironment>} parameters */
   constructor(...parameters) {
     super(...parameters);
     const { rootDir, testEnvironmentOptions } = parameters[0].projectConfig;
-    const { init, args } = /** @type {Options} */ (testEnvironmentOptions);
-    this.#options = { init: init && path.resolve(rootDir, init), args };
+    this.#root = rootDir;
+    this.#options = testEnvironmentOptions;
   }
 
   async setup() {
     await super.setup();
-    configureSdk(this.global.process.env, await freshEndpoint('jest', this.#options));
+    const endpoint = await freshEndpoint('jest', this.#root, this.#options);
+    configureSdk(endpoint, this.#options.services, this.global.process.env);
+    // Child processes inherit the real variables, not the copy that Jest gives to tests.
+    configureSdk(endpoint, this.#options.services);
   }
 }
 

@@ -1,5 +1,6 @@
 // The code that the setups for Jest and Vitest share.
 /** @import { Options, Server } from '../types/index.js' */
+const path = require('node:path');
 const { start } = require('./index.js');
 
 /** @type {Map<string, Promise<Server>>} */
@@ -8,10 +9,12 @@ const servers = new Map();
 /**
  * Returns the endpoint of a worker's server in its initial state. The first call starts the server.
  * @param {string} worker
+ * @param {string} root the directory that the paths of the options are relative to
  * @param {Options} options
  * @returns {Promise<string>}
  */
-async function freshEndpoint(worker, options) {
+async function freshEndpoint(worker, root, { init, args }) {
+  const options = { init: [init || []].flat().map((each) => path.resolve(root, each)), args };
   const key = JSON.stringify([worker, options]);
   const existing = servers.get(key);
   const pending = existing ?? start(options);
@@ -23,23 +26,4 @@ async function freshEndpoint(worker, options) {
   return server.endpoint;
 }
 
-/**
- * Sets the environment variables that point the AWS SDK at a server.
- * @param {NodeJS.ProcessEnv} variables
- * @param {string} endpoint
- */
-function configureSdk(variables, endpoint) {
-  // A profile would take precedence over the credentials below.
-  delete variables.AWS_PROFILE;
-  delete variables.AWS_SESSION_TOKEN;
-  Object.assign(variables, {
-    AWS_ENDPOINT_URL_DYNAMODB: endpoint,
-    AWS_ENDPOINT_URL_DYNAMODB_STREAMS: endpoint,
-    AWS_IGNORE_CONFIGURED_ENDPOINT_URLS: 'false',
-    AWS_REGION: variables.AWS_REGION || 'local',
-    AWS_ACCESS_KEY_ID: 'any',
-    AWS_SECRET_ACCESS_KEY: 'any',
-  });
-}
-
-module.exports = { configureSdk, freshEndpoint };
+module.exports = { freshEndpoint };

@@ -1,9 +1,10 @@
-// Runs before each test file. See vitest.mjs.
-import { configureSdk } from './setup.js';
+// Runs before each test file, and before the project's own setup files. See vitest.mjs.
+import { post } from './post.js';
+import { configureSdk } from './sdk.js';
 
-const response = await fetch(`${process.env.VITEST_EVENKEEL_POOL}/${process.env.VITEST_POOL_ID}`, { method: 'POST' });
-const body = await response.text();
-if (!response.ok) {
+const { status, body } = await post(new URL(`${process.env.VITEST_EVENKEEL_POOL}/${process.env.VITEST_POOL_ID}`), {});
+if (status !== 200) {
   throw new Error(body);
 }
-configureSdk(process.env, body);
+const { endpoint, services } = JSON.parse(body);
+configureSdk(endpoint, services);

@@ -1,25 +1,37 @@
 /** @import { AddressInfo } from 'node:net' */
-/** @import { Options } from '../types/index.js' */
+/** @import { SetupOptions } from '../types/index.js' */
 import { once } from 'node:events';
 import { createServer } from 'node:http';
-import path from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { blockSdk } from './sdk.js';
 import { freshEndpoint } from './setup.js';
 
 /**
  * Vitest runs each test file in a new process. The main process therefore owns the servers, and each test file
  * requests the endpoint for its worker ID from a pool on the loopback interface.
- * @param {Options} [options]
+ * @param {SetupOptions} [options]
  */
-export function evenkeel({ init, args } = {}) {
+export function evenkeel(options = {}) {
   let root = '';
   return {
     name: 'evenkeel',
-    async config() {
+    /** @param {{ test?: { setupFiles?: string | string[] } }} config */
+    async config(config) {
+      if (!process.env.VITEST) {
+        // Vite itself may share the configuration file.
+        return {};
+      }
+      blockSdk();
+      // Vite would append a returned file to those of the project.
+      config.test ??= {};
+      config.test.setupFiles = [
+        fileURLToPath(new URL('vitest-setup.mjs', import.meta.url)),
+        config.test.setupFiles ?? [],
+      ].flat();
       const pool = createServer((request, response) => {
         response.setHeader('Connection', 'close');
-        freshEndpoint(`${root}${request.url}`, { init: init && path.resolve(root, init), args }).then(
-          (endpoint) => response.end(endpoint),
+        freshEndpoint(`${root}${request.url}`, root, options).then(
+          (endpoint) => response.end(JSON.stringify({ endpoint, services: options.services })),
           (error) => response.writeHead(500).end(error.message),
         );
       });
@@ -28,7 +40,7 @@ export function evenkeel({ init, args } = {}) {
       return {
         test: {
           env: { VITEST_EVENKEEL_POOL: `http://127.0.0.1:${port}` },
-          setupFiles: [fileURLToPath(new URL('vitest-setup.mjs', import.meta.url))],
+          sequence: { setupFiles: 'list' },
         },
       };
     },

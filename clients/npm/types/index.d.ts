@@ -1,8 +1,16 @@
 export interface Options {
-  /** A directory with the initial tables and items. */
-  init?: string;
+  /** Files or directories with the initial tables and items. */
+  init?: string | string[];
   /** More arguments for `evenkeel start`. */
   args?: string[];
+}
+
+/** The APIs that Evenkeel serves in part, besides DynamoDB and its streams. */
+export type Service = 'application-auto-scaling' | 'iam' | 'kms' | 'lambda' | 'sts';
+
+export interface SetupOptions extends Options {
+  /** The other APIs whose clients use Evenkeel too. */
+  services?: Service[];
 }
 
 export type FaultKind =
@@ -53,3 +61,6 @@ export function start(options?: Options): Promise<Server>;
 
 /** Controls a running server. The default is the server that the Jest or Vitest setup provides. */
 export function connect(endpoint?: string): Evenkeel;
+
+/** Points the AWS SDK at a server, with dummy credentials. Call it before the code under test loads. */
+export function configureSdk(endpoint: string, services?: Service[]): void;

@@ -124,10 +124,12 @@ def find_program() -> str:
     return os.environ.get("EVENKEEL_PROGRAM") or str(Path(__file__).parent / "bundle" / "evenkeel")
 
 
-def start(*, init: str | os.PathLike[str] | None = None, args: Sequence[str] = ()) -> Server:
+def start(
+    *, init: str | os.PathLike[str] | Sequence[str | os.PathLike[str]] | None = None, args: Sequence[str] = ()
+) -> Server:
     """Starts an in-memory server on a free port, and waits until it is ready. The server exits with this process.
 
-    `init` is a directory with the initial tables and items. `args` are more arguments for `evenkeel start`.
+    `init` is one or more paths with the initial tables and items. `args` are more arguments for `evenkeel start`.
     """
     program = find_program()
     # The server gets its own data directory and configuration, so that it ignores the project's keys and settings.
@@ -137,8 +139,9 @@ def start(*, init: str | os.PathLike[str] | None = None, args: Sequence[str] = (
     flags = ["--in-memory", "--exit-with-parent", f"--config={config}", f"--data-dir={data}", f"--ready-file={ready}"]
     if not any(arg.partition("=")[0] in ("--port", "-port") for arg in args):
         flags.append("--port=0")
-    if init is not None:
-        flags.append(f"--init={os.fspath(init)}")
+    if init:
+        paths = [init] if isinstance(init, (str, os.PathLike)) else init
+        flags.append(f"--init={','.join(os.fspath(path) for path in paths)}")
     try:
         with log.open("wb") as errors:
             process = subprocess.Popen(

@@ -1,1 +1,1 @@
-module.exports = { testEnvironment: 'evenkeel/jest', testEnvironmentOptions: { init: 'tables' } };
+module.exports = { preset: 'evenkeel', testEnvironmentOptions: { init: 'tables' } };

@@ -1,4 +1,7 @@
+import os
 import socket
+import subprocess
+import sys
 from urllib.parse import urlsplit
 
 import boto3
@@ -43,3 +46,23 @@ def test_fault_applies_until_it_is_cleared(evenkeel):
 def test_invalid_fault_is_rejected(evenkeel):
     with pytest.raises(EvenkeelError, match="rejected fault-add: The fault latency needs a delay"):
         evenkeel.fault("latency")
+
+
+def test_sdk_is_configured_before_the_project_loads(evenkeel_server, variables_at_import):
+    assert variables_at_import["AWS_ENDPOINT_URL_DYNAMODB"] == evenkeel_server.endpoint
+    assert variables_at_import["AWS_ACCESS_KEY_ID"] == "any"
+
+
+@pytest.mark.parametrize("settings", ["", "evenkeel_services = sts"])
+def test_only_a_configured_project_is_changed(tmp_path, settings):
+    (tmp_path / "pytest.ini").write_text(f"[pytest]\n{settings}\n")
+    (tmp_path / "test_a.py").write_text(
+        f"import os\nassert ('AWS_ENDPOINT_URL_STS' in os.environ) == {bool(settings)}\n"
+        f"assert (os.environ['AWS_ACCESS_KEY_ID'] != 'own') == {bool(settings)}\ndef test(): pass"
+    )
+    subprocess.run(
+        [sys.executable, "-m", "pytest", "-p", "evenkeel.pytest_plugin"],
+        cwd=tmp_path,
+        env={**os.environ, "AWS_ACCESS_KEY_ID": "own", "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"},
+        check=True,
+    )
