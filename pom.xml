@@ -40,6 +40,7 @@
     <picocli.version>4.7.7</picocli.version>
     <caffeine.version>3.3.1</caffeine.version>
     <event-ruler.version>2.1.0</event-ruler.version>
+    <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <lucene.version>10.6.0</lucene.version>
     <nimbus.version>10.10</nimbus.version>
     <ion.version>1.12.1</ion.version>

@@ -507,12 +507,8 @@ public final class SettingKeys {
           SettingValue::path,
           "Certificate (PEM) of the CA that issued all node certificates.");
 
-  public static final SettingKey<Path> INIT =
-      optional(
-          "init",
-          "DIR",
-          SettingValue::path,
-          "Create the tables that the JSON files in this directory define, and load TABLE.jsonl or TABLE.csv. Existing tables are left alone.");
+  public static final SettingKey<List<Path>> INIT = add(TestSettings.INIT);
+  public static final SettingKey<Map<String, String>> INIT_VALUES = add(TestSettings.INIT_VALUES);
 
   public static final SettingKey<Boolean> TEST_CONTROLS =
       toggle(

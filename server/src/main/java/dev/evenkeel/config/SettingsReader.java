@@ -229,7 +229,8 @@ public final class SettingsReader {
       }
     }
     return new TestSettings(
-        isSet(INIT) ? get(INIT) : null,
+        isSet(INIT) ? get(INIT) : List.of(),
+        get(SettingKeys.INIT_VALUES),
         getOr(TEST_CONTROLS, get(IN_MEMORY)),
         get(ROOT_STATUS),
         get(SHORT_RETENTION));

@@ -1,21 +1,73 @@
 package dev.evenkeel.config;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
-import org.jspecify.annotations.Nullable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /// The settings for a server that tests use.
 ///
-/// @param init the directory of the initial tables, or null
+/// @param init the files and directories of the initial tables
+/// @param initValues the values of their parameters and variables
 /// @param hasControls whether clients may request faults and resets
 /// @param rootStatus the HTTP status of `GET /`
 /// @param hasShortRetention whether history is deleted after minutes instead of days
 public record TestSettings(
-    @Nullable Path init, boolean hasControls, int rootStatus, boolean hasShortRetention) {
+    List<Path> init,
+    Map<String, String> initValues,
+    boolean hasControls,
+    int rootStatus,
+    boolean hasShortRetention) {
   /// Begins the name of each region with short retention. Data directories and nodes reject another
   /// region's name, so the setting cannot reach a cluster that was not named for it.
   public static final String DISPOSABLE = "disposable-";
 
+  static final SettingKey<List<Path>> INIT =
+      new SettingKey<>(
+          SettingKey.Kind.LIST,
+          "init",
+          "PATH,...",
+          "",
+          TestSettings::paths,
+          "Create the tables, items and triggers in these files or directories: templates, cdk.out, serverless.yml, CreateTable requests and item files. Existing tables are left alone.");
+
+  static final SettingKey<Map<String, String>> INIT_VALUES =
+      new SettingKey<>(
+          SettingKey.Kind.LIST,
+          "init-values",
+          "NAME=VALUE,...",
+          "",
+          TestSettings::values,
+          "Values for the parameters and variables in the files of --init.");
+
+  private static List<Path> paths(SettingValue list) throws CommandException {
+    if (Files.exists(list.path())) {
+      return List.of(list.path());
+    }
+    List<Path> paths = new ArrayList<>();
+    for (String path : list.value().split(",", -1)) {
+      paths.add(new SettingValue(list.source(), path.strip()).path());
+    }
+    return paths;
+  }
+
+  /// A value may contain commas.
+  private static Map<String, String> values(SettingValue list) throws CommandException {
+    Map<String, String> values = new TreeMap<>();
+    for (String entry : list.value().split(",(?=[^,=]+=)", -1)) {
+      String[] parts = entry.split("=", 2);
+      if (parts.length == 2) {
+        values.put(parts[0].strip(), parts[1].strip());
+      } else if (!entry.isBlank()) {
+        throw CommandException.usage(list.source() + ": expected NAME=VALUE");
+      }
+    }
+    return values;
+  }
+
   TestSettings withoutInit() {
-    return new TestSettings(null, hasControls, rootStatus, hasShortRetention);
+    return new TestSettings(List.of(), initValues, hasControls, rootStatus, hasShortRetention);
   }
 }

@@ -1,6 +1,7 @@
 package dev.evenkeel.node;
 
 import dev.evenkeel.config.CommandException;
+import dev.evenkeel.config.Settings;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.frontend.api.Dispatcher;
@@ -9,8 +10,8 @@ import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.Responses;
+import dev.evenkeel.tools.template.Project;
 import dev.evenkeel.tools.transfer.InitialTables;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -21,18 +22,25 @@ final class InitDirectory {
 
   private InitDirectory() {}
 
-  static void load(Path directory, Dispatcher database, boolean isDurable) throws CommandException {
+  static void load(Settings settings, Dispatcher database) throws CommandException {
+    Project.Options options =
+        new Project.Options(
+            settings.region(),
+            settings.testing().initValues(),
+            settings.functions().urls().keySet(),
+            note -> LOGGER.log(System.Logger.Level.INFO, note),
+            warning -> LOGGER.log(System.Logger.Level.WARNING, warning));
     try {
       InitialTables.load(
-          directory,
+          settings.testing().init(),
+          options,
           (operation, request) -> call(database, operation, request),
-          isDurable,
-          warning -> LOGGER.log(System.Logger.Level.WARNING, warning));
+          settings.usesDisk());
     } catch (SyntaxException e) {
       throw CommandException.usage("--init: " + e.reason());
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
-      throw CommandException.failure("the node was stopped while it loaded " + directory);
+      throw CommandException.failure("the node was stopped while it loaded --init");
     }
   }
 
@@ -41,7 +49,10 @@ final class InitDirectory {
       throws ClientException, InterruptedException {
     BlockingQueue<Response> responses = new ArrayBlockingQueue<>(1);
     database.dispatch(
-        database.operation(Operation.DYNAMODB + "." + operation),
+        database.operation(
+            operation.startsWith("Lambda.")
+                ? operation.replace("Lambda", Operation.LAMBDA)
+                : Operation.DYNAMODB + "." + operation),
         JsonText.bytes(request),
         responses::add);
     Response response = responses.take();

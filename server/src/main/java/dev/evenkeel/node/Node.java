@@ -362,10 +362,9 @@ final class Node implements Launcher.Running {
   }
 
   private void loadInitialTables(Database database) throws CommandException {
-    @Nullable Path init = settings.testing().init();
     try {
-      if (init != null) {
-        InitDirectory.load(init, database.dispatcher(), settings.usesDisk());
+      if (!settings.testing().init().isEmpty()) {
+        InitDirectory.load(settings, database.dispatcher());
       }
     } catch (CommandException e) {
       if (resettable == null) {

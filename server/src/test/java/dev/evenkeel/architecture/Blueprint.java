@@ -185,7 +185,8 @@ final class Blueprint {
 
     // The client works with any DynamoDB endpoint and knows nothing about the server.
     allow("tools.client", "platform.pem", "data.text");
-    allow("tools.transfer", "tools.client", "platform.file");
+    allow("tools.template", "tools.client");
+    allow("tools.transfer", "tools.template", "platform.file");
     allow("tools.migrate", "tools.transfer", "data.stream", "platform.runtime");
     allow("tools.canary", "tools.client", "data.monitoring");
     allow("tools.push", "tools.client", "data.monitoring");
@@ -245,6 +246,7 @@ final class Blueprint {
             "tools.push",
             "tools.transfer"));
     LIBRARIES.put("software.amazon.event.ruler", Set.of("control.trigger"));
+    LIBRARIES.put("org.snakeyaml", Set.of("tools.template"));
     LIBRARIES.put("org.apache.lucene", Set.of("engine.vector"));
     LIBRARIES.put("picocli", Set.of("tools.cli", "tools.bench"));
     LIBRARIES.put("io.micrometer", Set.of("platform.telemetry", "frontend.http", "node"));

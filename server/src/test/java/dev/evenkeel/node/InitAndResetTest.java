@@ -276,11 +276,11 @@ class InitAndResetTest {
       quoteCharacter = '~',
       value = {
         "things.json|{'TableName':'things',;'KeySchema':}|things.json: |line 2",
-        "things.json|[{'p':'a'}]|things.json: |items belong in TABLE.jsonl",
+        "things.json|[{'p':'a'}]|things.csv:  |no file defines the table things",
         "things.json|{'TableName':'things','KeySchema':[]}|things.json: |keySchema",
         "zed.json|{'TableName':'things','KeySchema':[]}|zed.json: |also defined in",
         "things.tsv|p\tv;\tx|things.tsv: line 2: |p",
-        "thing.csv|p;a|thing.csv: |no .json file",
+        "thing.csv|p;a|thing.csv: |no file defines",
         "things.jsonl|{'p':'c'};{'q':'d'}|things.jsonl: line 2: |p",
         "things.jsonl|{'p':'c'};;{'p':'d','v':''}|things.jsonl: line 3: |empty"
       })

@@ -49,6 +49,11 @@ public final class ShardReader<R> {
     return position;
   }
 
+  /// Returns null if the next read must get an iterator for the position.
+  public @Nullable String iterator() {
+    return iterator;
+  }
+
   /// Returns the next page, which may be empty although more records follow. Blocks. A call that
   /// fails skips nothing.
   public List<R> read(int limit) throws IOException, InterruptedException {

@@ -30,7 +30,7 @@ public final class StreamConsumer<R> {
   /// Shards whose checkpoint is known to be final, which saves reading it again.
   private final Set<String> finished = new HashSet<>();
 
-  /// The iterators that [#beginAtLatest] has obtained, until their shards are opened.
+  /// The iterators from [#beginAtLatest] and [#resumeWith], until their shards are opened.
   private final Map<String, String> latest = new ConcurrentHashMap<>();
 
   public StreamConsumer(
@@ -110,6 +110,12 @@ public final class StreamConsumer<R> {
       }
     }
     return readable;
+  }
+
+  /// Makes the next [#open] continue with an iterator that was saved with the checkpoint. A new one
+  /// can return any number of empty pages first.
+  public void resumeWith(String shardId, String iterator) {
+    latest.put(shardId, iterator);
   }
 
   /// Returns a reader that continues at a shard's checkpoint. Does not block.

@@ -3,6 +3,9 @@ package dev.evenkeel.platform.runtime;
 import dev.evenkeel.platform.pem.Authorities;
 import dev.evenkeel.platform.pem.PemCertificates;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.ProxySelector;
 import java.net.URI;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -265,26 +268,39 @@ public final class CredentialSource implements AutoCloseable {
   }
 
   private StsClient sts(AwsCredentialsProvider caller) throws IOException {
+    String domain = server.region.startsWith("cn-") ? ".amazonaws.com.cn" : ".amazonaws.com";
+    URI url = server.isAws ? URI.create("https://sts." + server.region + domain) : server.url;
     TrustManager[] trust = trustManagers();
     Apache5HttpClient.Builder http =
         Apache5HttpClient.builder()
             .connectionTimeout(S3Connection.CONNECT_TIMEOUT)
             .socketTimeout(S3Connection.SOCKET_TIMEOUT)
             .tlsTrustManagersProvider(() -> trust)
-            // As for all other requests of a command, only Java's proxy properties apply.
-            .proxyConfiguration(
-                ProxyConfiguration.builder().useEnvironmentVariableValues(false).build());
-    String domain = server.region.startsWith("cn-") ? ".amazonaws.com.cn" : ".amazonaws.com";
+            .proxyConfiguration(proxy(url));
     StsClient client =
         StsClient.builder()
             .region(Region.of(server.region))
-            .endpointOverride(
-                server.isAws ? URI.create("https://sts." + server.region + domain) : server.url)
+            .endpointOverride(url)
             .httpClientBuilder(http)
             .credentialsProvider(caller)
             .build();
     clients.add(client);
     return client;
+  }
+
+  /// Selects the same proxy as all other requests of a command.
+  private static ProxyConfiguration proxy(URI url) {
+    ProxyConfiguration.Builder proxy =
+        ProxyConfiguration.builder().useEnvironmentVariableValues(false);
+    Proxy selected = ProxySelector.getDefault().select(url).getFirst();
+    if (selected.type() == Proxy.Type.HTTP
+        && selected.address() instanceof InetSocketAddress address) {
+      proxy
+          .endpoint(URI.create("http://" + address.getHostString() + ":" + address.getPort()))
+          .username(System.getProperty("https.proxyUser"))
+          .password(System.getProperty("https.proxyPassword"));
+    }
+    return proxy.build();
   }
 
   private TrustManager[] trustManagers() throws IOException {

@@ -1,9 +1,9 @@
 package dev.evenkeel.tools.migrate;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
@@ -17,15 +17,9 @@ public record Cutover(
     Migration migration, Duration settle, Duration timeout, boolean repairs, boolean reverses) {
   private static final int VERIFICATIONS_MAX = 3;
 
-  /// A follower holds the cutover's lock for an instant when it checks that lock.
-  private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(1);
-
   /// Returns when the target is ready, or after the cutover of the opposite direction.
   public void run(Path stateDirectory) throws IOException, InterruptedException {
-    if (!Files.isDirectory(stateDirectory)) {
-      throw new MigrationException(
-          "no migration found in " + stateDirectory + "; pass its directory with --state");
-    }
+    StateDirectory.requireExisting(stateDirectory);
     if (reverses && hasReversed(stateDirectory)) {
       back()
           .reporter()
@@ -43,18 +37,22 @@ public record Cutover(
                     + migration.source()
                     + " is a global table; writes that it has not yet received from other regions will be missing");
       }
+      if (reverses) {
+        migration.source().requireRoomForMark();
+      }
       disableOutdatedTtl();
+      List<String> uncopied = UncopiedSettings.describe(migration);
       drainAndVerify(directory, state);
       state.phase = MigrationState.Phase.SWITCHING;
       directory.write(state);
       if (reverses) {
-        reverse(directory, state);
+        reverse(directory, state, uncopied);
       } else {
         prepareTarget(directory, state);
         state.phase = MigrationState.Phase.COMPLETE;
         directory.write(state);
-        reportReady();
         directory.spool(0);
+        reportReady(uncopied);
       }
     }
   }
@@ -64,7 +62,8 @@ public record Cutover(
     try (StateDirectory directory = new StateDirectory(stateDirectory)) {
       MigrationState saved = directory.read();
       return saved != null
-          && saved.segments.isEmpty()
+          && saved.isReverse()
+          && saved.phase == MigrationState.Phase.RUNNING
           && saved.binding.sourceId().equals(migration.target().describe().id());
     }
   }
@@ -83,26 +82,20 @@ public record Cutover(
       throw new MigrationException(
           "the copy is not complete; wait until 'evenkeel migrate' is following the stream");
     }
-    if (!directory.tryLock(StateDirectory.Lock.CUTOVER, LOCK_TIMEOUT)) {
-      throw new MigrationException("another cutover is running in " + directory);
-    }
-    acquire(directory, StateDirectory.Lock.WRITER);
+    directory.pauseFollower(timeout);
     return migration.resume(directory);
-  }
-
-  private void acquire(StateDirectory directory, StateDirectory.Lock lock)
-      throws IOException, InterruptedException {
-    if (!directory.tryLock(lock, timeout)) {
-      throw new MigrationException(
-          "the process that runs the migration in " + directory + " does not respond; stop it");
-    }
   }
 
   /// On the way back, the target still has the TTL setting that it had as the source.
   private void disableOutdatedTtl() throws IOException, InterruptedException {
     String attribute = migration.target().ttlAttribute();
     if (!attribute.isEmpty() && !attribute.equals(migration.source().ttlAttribute())) {
-      migration.target().setTtl(attribute, false);
+      if (!migration.target().setTtl(attribute, false)) {
+        throw new MigrationException(
+            "cannot disable the outdated TTL of "
+                + migration.target()
+                + ", because AWS allows one change per hour; run the cutover again later");
+      }
       migration
           .reporter()
           .print(
@@ -118,8 +111,8 @@ public record Cutover(
       throws IOException, InterruptedException {
     StreamSpooler spooler = new StreamSpooler(migration.source().endpoint(), state);
     long verifiedWrites;
-    try (Pipeline pipeline = Pipeline.start(migration, directory, state, spooler)) {
-      verifiedWrites = verifyWhileQuiet(pipeline, spooler);
+    try (Pipeline pipeline = Pipeline.start(migration, directory, state, spooler, true)) {
+      verifiedWrites = verifyWhileQuiet(pipeline, spooler, state.binding);
       pipeline.requireSameTables();
     }
     if (spooler.writes() != verifiedWrites) {
@@ -129,15 +122,33 @@ public record Cutover(
 
   /// Repeats the verification until neither table was written to during it. Returns the value of
   /// [StreamSpooler#writes] for which the tables are equal.
-  private long verifyWhileQuiet(Pipeline pipeline, StreamSpooler spooler)
+  private long verifyWhileQuiet(
+      Pipeline pipeline, StreamSpooler spooler, MigrationState.Binding binding)
       throws IOException, InterruptedException {
     long writes = drain(pipeline, spooler);
     for (int round = 1; ; round++) {
       long unknownWriteMillis = pipeline.unknownWriteMillis();
-      long differences = new Verification(migration, repairs).run(pipeline::poll);
+      // The pipeline may be any number of empty pages behind, but these iterators are not.
+      StreamSpooler watcher =
+          new StreamSpooler(migration.source().endpoint(), new MigrationState(binding, 0));
+      watcher.begin();
+      long differences;
       long before = writes;
-      writes = drain(pipeline, spooler);
-      boolean wasQuiet = writes == before && pipeline.unknownWriteMillis() == unknownWriteMillis;
+      try (Workers workers = new Workers()) {
+        workers.start(watcher::watch);
+        differences = new Verification(migration, repairs).run(pipeline::poll);
+        watcher.resetQuiet();
+        writes = drain(pipeline, spooler);
+        while (watcher.writes() == 0 && !watcher.isQuiet()) {
+          pipeline.poll();
+          workers.check();
+        }
+        workers.check();
+      }
+      boolean wasQuiet =
+          watcher.writes() == 0
+              && writes == before
+              && pipeline.unknownWriteMillis() == unknownWriteMillis;
       if (wasQuiet && differences == 0) {
         return writes;
       }
@@ -145,7 +156,7 @@ public record Cutover(
         throw new MigrationException(
             String.format(
                 Locale.ROOT,
-                "the tables differ in %s; check that nothing else writes to the target, and pass --repair to copy these items again",
+                "the tables differ in %s; the stream may be late, or something else writes to the target. Pass --repair to copy these items again",
                 Migration.count(differences, "key")));
       }
       if (round == VERIFICATIONS_MAX) {
@@ -206,8 +217,15 @@ public record Cutover(
       migration.target().enableStream(state.binding.streamView());
     }
     String ttlAttribute = migration.source().ttlAttribute();
-    if (!ttlAttribute.isEmpty()) {
-      migration.target().setTtl(ttlAttribute, true);
+    if (!ttlAttribute.isEmpty() && !migration.target().setTtl(ttlAttribute, true)) {
+      migration
+          .reporter()
+          .print(
+              "warning: TTL is OFF for "
+                  + migration.target()
+                  + ", because AWS allows one change per hour; enable it for the attribute '"
+                  + ttlAttribute
+                  + "' after that hour");
     }
     migration.target().unmark();
     if (directory.tryLock(StateDirectory.Lock.FOLLOWER)) {
@@ -216,7 +234,7 @@ public record Cutover(
     }
   }
 
-  private void reverse(StateDirectory directory, MigrationState forward)
+  private void reverse(StateDirectory directory, MigrationState forward, List<String> uncopied)
       throws IOException, InterruptedException {
     RemoteTable source = migration.target();
     RemoteTable target = migration.source();
@@ -232,15 +250,18 @@ public record Cutover(
     StreamSpooler spooler = new StreamSpooler(source.endpoint(), state);
     spooler.begin();
     directory.write(state);
-    reportReady();
-    migration.reporter().print("copying its changes back to " + target);
-    acquire(directory, StateDirectory.Lock.FOLLOWER);
+    reportReady(uncopied);
+    migration
+        .reporter()
+        .print("copying its changes back to " + target + " until 'evenkeel migrate finish'");
+    directory.lock(StateDirectory.Lock.FOLLOWER, timeout);
     directory.unlock(StateDirectory.Lock.CUTOVER);
     back().follow(directory, state, spooler);
     back().followUntilCutover(directory);
   }
 
-  private void reportReady() {
+  private void reportReady(List<String> uncopied) {
+    uncopied.forEach(migration.reporter()::print);
     migration.reporter().print("ready: point your application at " + migration.target());
   }
 }

@@ -15,6 +15,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /// One server, with its credentials. Thread-safe.
@@ -32,6 +33,11 @@ public final class Endpoint {
   private static final int RETRIES_BEFORE_WARNING = 7;
   private static final long WARNING_INTERVAL_MILLIS = 30_000;
 
+  /// AWS allows ten calls of DescribeStream per second, and other consumers need some of them.
+  private static final long LISTING_NANOS = Duration.ofMillis(150).toNanos();
+
+  private final AtomicLong listedNanos = new AtomicLong(System.nanoTime() - LISTING_NANOS);
+  private final URI streams;
   private final Target target;
   private final CredentialSource credentials;
   private final Reporter reporter;
@@ -40,7 +46,10 @@ public final class Endpoint {
   private volatile long unknownWriteMillis;
 
   /// @param target its credentials are ignored
-  public Endpoint(Target target, CredentialSource credentials, Reporter reporter) {
+  /// @param streams the URL of the Streams API, or null to derive it
+  public Endpoint(
+      Target target, @Nullable URI streams, CredentialSource credentials, Reporter reporter) {
+    this.streams = streams == null ? streamsUrl(target.endpoint()) : streams;
     this.target = target;
     this.credentials = credentials;
     this.reporter = reporter;
@@ -73,6 +82,17 @@ public final class Endpoint {
     return Responses.members(send(operation, JsonText.bytes(request)).parse());
   }
 
+  /// Sends a request that the migration can do without, so that a failure must not hold it up.
+  Map<String, AttributeValue> callBriefly(String operation, AttributeValue request)
+      throws ClientException, InterruptedException {
+    return new DynamoClient(signed(target.endpoint()), Duration.ofSeconds(1))
+        .call(operation, JsonText.bytes(request));
+  }
+
+  private Target signed(URI url) throws ClientException {
+    return new Target(url, target.region(), currentCredentials(), target.trust());
+  }
+
   /// Sends a request that changes nothing.
   RawJson send(String operation, byte[] request) throws IOException, InterruptedException {
     return send(operation, request, () -> {});
@@ -82,12 +102,18 @@ public final class Endpoint {
   ///   pass between two attempts.
   RawJson send(String operation, byte[] request, Workers.Task guard)
       throws IOException, InterruptedException {
-    URI url = operation.startsWith(STREAMS) ? streamsUrl(target.endpoint()) : target.endpoint();
+    URI url = operation.startsWith(STREAMS) ? streams : target.endpoint();
     for (int retries = 0; ; retries++) {
+      if (operation.equals(STREAMS + "DescribeStream")) {
+        long now = System.nanoTime();
+        Thread.sleep(
+            Duration.ofNanos(
+                listedNanos.updateAndGet(last -> now + Math.max(0, last + LISTING_NANOS - now))
+                    - now));
+      }
       guard.run();
       try {
-        Target signed = new Target(url, target.region(), currentCredentials(), target.trust());
-        byte[] response = new DynamoClient(signed, Duration.ZERO).callRaw(operation, request);
+        byte[] response = new DynamoClient(signed(url), Duration.ZERO).callRaw(operation, request);
         hasResponded = true;
         return new RawJson(response);
       } catch (ClientException e) {
@@ -116,6 +142,11 @@ public final class Endpoint {
   private boolean prepareRetry(ClientException failure) {
     if (failure.code().equals("ExpiredTokenException") || failure.code().equals(NO_CREDENTIALS)) {
       return hasResponded && credentials.reload();
+    }
+    if (failure.reason().startsWith("Signature expired")
+        || failure.code().equals("RequestExpired")) {
+      // The network or a suspended machine has delayed the request, and the retry is signed again.
+      return hasResponded;
     }
     boolean isRejected = failure.status() > 0 && failure.status() < SERVER_ERROR;
     return failure.isThrottled()

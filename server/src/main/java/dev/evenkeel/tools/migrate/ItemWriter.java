@@ -14,13 +14,22 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /// Writes to the target in parallel batches. Thread-safe.
 final class ItemWriter {
+  static final Rejections FAIL =
+      (key, reason) -> {
+        throw new MigrationException(
+            "cannot write the item "
+                + JsonText.text(DynamoJson.ofItem(key))
+                + ": "
+                + reason
+                + "; correct it in the source, and run the command again");
+      };
+
   private static final int ITEMS_MAX = 25;
 
   /// A batch is sent once it reaches this size, which bounds the memory of the requests in flight.
@@ -32,6 +41,11 @@ final class ItemWriter {
   private final TableShape shape;
   private final Workers.Task guard;
   private final Semaphore requests = new Semaphore(REQUESTS_MAX, true);
+
+  /// Receives each item that the target rejects, on any thread.
+  interface Rejections {
+    void accept(AttributeValue.M key, String reason) throws MigrationException;
+  }
 
   /// @param json the item to put, or the key to delete
   record Write(RawJson json, boolean isDelete) {
@@ -53,7 +67,7 @@ final class ItemWriter {
   }
 
   /// Returns once the target has acknowledged all writes, which must have distinct keys.
-  void write(List<Write> writes) throws IOException, InterruptedException {
+  void write(List<Write> writes, Rejections rejections) throws IOException, InterruptedException {
     List<Workers.Task> batches = new ArrayList<>();
     int from = 0;
     long bytes = 0;
@@ -61,7 +75,7 @@ final class ItemWriter {
       bytes += writes.get(to - 1).json.length();
       if (to - from == ITEMS_MAX || bytes >= BATCH_BYTES || to == writes.size()) {
         List<Write> batch = writes.subList(from, to);
-        batches.add(() -> writeInTurn(batch));
+        batches.add(() -> writeInTurn(batch, rejections));
         from = to;
         bytes = 0;
       }
@@ -69,16 +83,18 @@ final class ItemWriter {
     Workers.runAll(batches);
   }
 
-  private void writeInTurn(List<Write> batch) throws IOException, InterruptedException {
+  private void writeInTurn(List<Write> batch, Rejections rejections)
+      throws IOException, InterruptedException {
     requests.acquire();
     try {
-      writeBatch(batch);
+      writeBatch(batch, rejections);
     } finally {
       requests.release();
     }
   }
 
-  private void writeBatch(List<Write> batch) throws IOException, InterruptedException {
+  private void writeBatch(List<Write> batch, Rejections rejections)
+      throws IOException, InterruptedException {
     try {
       send(request(batch));
     } catch (MigrationException e) {
@@ -87,18 +103,14 @@ final class ItemWriter {
       }
       if (batch.size() == 1) {
         Map<String, AttributeValue> key =
-            new LinkedHashMap<>(Responses.members(batch.getFirst().json.parse()));
+            new LinkedHashMap<>(batch.getFirst().json.item().values());
         key.keySet().retainAll(shape.keys());
-        throw new MigrationException(
-            String.format(
-                Locale.ROOT,
-                "cannot write the item %s: %s; correct it in the source, and run the command again",
-                JsonText.text(AttributeValue.M.of(key)),
-                e.getMessage()));
+        rejections.accept(AttributeValue.M.of(key), String.valueOf(e.getMessage()));
+        return;
       }
       // One invalid item fails the whole request, and the error does not name it.
       for (Write write : batch) {
-        writeBatch(List.of(write));
+        writeBatch(List.of(write), rejections);
       }
     }
   }

@@ -7,11 +7,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.SortedMap;
 
 /// One direction of a table's migration.
 ///
 /// @param readUnits the most read capacity units per second to use on the source; 0 for half of its
-///   provisioned capacity, or no limit if it is an on-demand table
+///   provisioned or maximum capacity, or no limit if it has neither
 public record Migration(RemoteTable source, RemoteTable target, long readUnits, Reporter reporter) {
   static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
@@ -59,10 +60,13 @@ public record Migration(RemoteTable source, RemoteTable target, long readUnits, 
       target.createLike(from);
       requireUnusedTarget(from, directory.id());
     }
-    // AWS reserves the tags with this prefix.
-    tags.keySet().removeIf(key -> !isNew || key.startsWith("aws:"));
-    tags.put(RemoteTable.MARK, directory.id());
-    target.tag(tags);
+    SortedMap<String, String> copied = RemoteTable.ownTags(isNew ? tags : Map.of());
+    while (copied.size() >= RemoteTable.TAGS_MAX) {
+      copied.pollLastEntry();
+    }
+    copied.put(RemoteTable.MARK, directory.id());
+    target.tag(copied);
+    UncopiedSettings.describe(this).forEach(reporter::print);
     if (!source.mark().isEmpty()) {
       throw inOtherMigration(source);
     }
@@ -89,6 +93,7 @@ public record Migration(RemoteTable source, RemoteTable target, long readUnits, 
     if (!mark.isEmpty() && !mark.equals(id)) {
       throw inOtherMigration(target);
     }
+    target.requireRoomForMark();
     if (target.hasItems()) {
       throw new MigrationException(
           target + " already has items; delete it, or choose another name with --to-table");
@@ -133,6 +138,10 @@ public record Migration(RemoteTable source, RemoteTable target, long readUnits, 
     if (state == null) {
       throw new MigrationException(
           "no migration found in " + directory + "; pass its directory with --state");
+    }
+    if (state.phase == MigrationState.Phase.FINISHED) {
+      throw new MigrationException(
+          "the migration in " + directory + " is finished, so it cannot be resumed");
     }
     List<String> saved = List.of(state.binding.sourceId(), state.binding.targetId());
     List<String> actual = List.of(source.describe().id(), target.describe().id());
@@ -182,6 +191,10 @@ public record Migration(RemoteTable source, RemoteTable target, long readUnits, 
       boolean mayWrite =
           !directory.isCutoverRunning() && directory.tryLock(StateDirectory.Lock.WRITER);
       MigrationState saved = directory.read();
+      if (saved != null && saved.phase == MigrationState.Phase.FINISHED) {
+        reporter.print("the migration is finished");
+        return;
+      }
       if (saved != null
           && (saved.phase == MigrationState.Phase.COMPLETE
               || saved.binding.sourceId().equals(targetId))) {
@@ -201,7 +214,7 @@ public record Migration(RemoteTable source, RemoteTable target, long readUnits, 
   /// Runs the pipeline until a cutover begins, and then releases [StateDirectory.Lock#WRITER].
   void follow(StateDirectory directory, MigrationState state, StreamSpooler spooler)
       throws IOException, InterruptedException {
-    try (Pipeline pipeline = Pipeline.start(this, directory, state, spooler)) {
+    try (Pipeline pipeline = Pipeline.start(this, directory, state, spooler, false)) {
       while (!directory.isCutoverRunning()) {
         pipeline.poll();
         reporter.progress(pipeline.progress());
@@ -211,7 +224,7 @@ public record Migration(RemoteTable source, RemoteTable target, long readUnits, 
   }
 
   ItemReader reader(RemoteTable.Description from) {
-    double units = readUnits > 0 ? readUnits : from.provisionedReadUnits() / 2.0;
+    double units = readUnits > 0 ? readUnits : from.readUnitsMax() / 2.0;
     return new ItemReader(
         source, from.shape().keys(), units > 0 ? units : Double.POSITIVE_INFINITY);
   }

@@ -5,6 +5,7 @@ import static dev.evenkeel.tools.client.JsonText.object;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.stream.Checkpoints;
 import dev.evenkeel.data.stream.Position;
+import dev.evenkeel.data.stream.ShardReader;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.Fields;
 import dev.evenkeel.tools.client.Responses;
@@ -28,7 +29,9 @@ final class MigrationState implements Checkpoints {
     RUNNING,
     /// A cutover is changing the tables' tags; see [Migration#resume].
     SWITCHING,
-    COMPLETE
+    COMPLETE,
+    /// The reverse direction has ended without a cutover.
+    FINISHED
   }
 
   /// The tables and the stream that the state is valid for.
@@ -57,10 +60,18 @@ final class MigrationState implements Checkpoints {
   private final Map<String, Position> shards = new ConcurrentHashMap<>();
   private volatile long spooled;
 
+  /// The iterator at the position of each shard that has one. It may have expired.
+  final Map<String, String> iterators = new ConcurrentHashMap<>();
+
   /// @param segments 0 if the tables are already equal
   MigrationState(Binding binding, int segments) {
     this.binding = binding;
     this.segments.addAll(Collections.nCopies(segments, ItemReader.START));
+  }
+
+  /// Whether a cutover has begun this direction.
+  boolean isReverse() {
+    return segments.isEmpty();
   }
 
   boolean isCopied() {
@@ -73,14 +84,16 @@ final class MigrationState implements Checkpoints {
   }
 
   /// Appends a page of a shard to the spool, and advances the shard's position.
-  void spool(Spool spool, List<Change> changes, String shardId, Position next) throws IOException {
+  void spool(Spool spool, List<Change> changes, String shardId, ShardReader<?> reader)
+      throws IOException {
     lock.lock();
     try {
       if (!changes.isEmpty()) {
         spool.append(changes);
         spooled = spool.end();
       }
-      shards.put(shardId, next);
+      shards.put(shardId, reader.position());
+      iterators.compute(shardId, (_, _) -> reader.iterator());
     } finally {
       lock.unlock();
     }
@@ -108,6 +121,7 @@ final class MigrationState implements Checkpoints {
       copy.applied = applied;
       copy.spooled = spooled;
       copy.shards.putAll(shards);
+      copy.iterators.putAll(iterators);
     } finally {
       lock.unlock();
     }
@@ -121,6 +135,8 @@ final class MigrationState implements Checkpoints {
   AttributeValue toJson() {
     Map<String, AttributeValue> positions = new TreeMap<>();
     shards.forEach((id, position) -> positions.put(id, new AttributeValue.S(position.encode())));
+    Map<String, AttributeValue> open = new TreeMap<>();
+    iterators.forEach((id, iterator) -> open.put(id, new AttributeValue.S(iterator)));
     return object(
         "format",
         FORMAT,
@@ -145,7 +161,9 @@ final class MigrationState implements Checkpoints {
         "unknownWriteMillis",
         unknownWriteMillis,
         "shards",
-        AttributeValue.M.of(positions));
+        AttributeValue.M.of(positions),
+        "iterators",
+        AttributeValue.M.of(open));
   }
 
   /// @throws IllegalArgumentException if [#toJson] cannot have returned the value
@@ -172,6 +190,8 @@ final class MigrationState implements Checkpoints {
           .object("shards")
           .members()
           .forEach((id, text) -> state.shards.put(id, Position.decode(Responses.text(text))));
+      Responses.members(fields.members().get("iterators"))
+          .forEach((id, text) -> state.iterators.put(id, Responses.text(text)));
       return state;
     } catch (ClientException e) {
       throw new IllegalArgumentException("a member is missing or has the wrong type", e);

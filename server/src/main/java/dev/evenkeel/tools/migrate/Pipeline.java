@@ -5,6 +5,7 @@ import dev.evenkeel.tools.client.RawJson;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -71,14 +72,20 @@ final class Pipeline implements AutoCloseable {
     sourceItems = source.shape().items();
   }
 
+  /// @param fetches whether to read every changed item from the source. An old record then cannot
+  ///   undo a later write, however many empty pages lie between their records.
   static Pipeline start(
-      Migration migration, StateDirectory directory, MigrationState state, StreamSpooler spooler)
+      Migration migration,
+      StateDirectory directory,
+      MigrationState state,
+      StreamSpooler spooler,
+      boolean fetches)
       throws IOException, InterruptedException {
     Pipeline pipeline = new Pipeline(migration, directory, state, spooler);
     pipeline.save(System.currentTimeMillis());
     pipeline.workers.start(() -> spooler.run(pipeline.spool));
     pipeline.workers.start(pipeline::watch);
-    pipeline.workers.start(pipeline::copyAndApply);
+    pipeline.workers.start(() -> pipeline.copyAndApply(fetches));
     return pipeline;
   }
 
@@ -177,12 +184,13 @@ final class Pipeline implements AutoCloseable {
   }
 
   /// Writes to the target unless it has been replaced or cut over.
-  private void write(List<ItemWriter.Write> writes) throws IOException, InterruptedException {
+  private void write(List<ItemWriter.Write> writes, ItemWriter.Rejections rejections)
+      throws IOException, InterruptedException {
     if (writes.isEmpty()) {
       return;
     }
     migration.target().require(state.binding.targetId());
-    writer.write(writes);
+    writer.write(writes, rejections);
   }
 
   private void requireLease() throws IOException, InterruptedException {
@@ -198,7 +206,7 @@ final class Pipeline implements AutoCloseable {
     }
   }
 
-  private void copyAndApply() throws IOException, InterruptedException {
+  private void copyAndApply(boolean fetches) throws IOException, InterruptedException {
     copy();
     while (true) {
       while (isIdle()) {
@@ -207,7 +215,7 @@ final class Pipeline implements AutoCloseable {
       }
       applying.acquire();
       try {
-        applyStep();
+        applyStep(fetches);
       } finally {
         applying.release();
       }
@@ -220,7 +228,7 @@ final class Pipeline implements AutoCloseable {
       int segment = i;
       ItemReader.PageHandler copyPage =
           (items, next) -> {
-            write(items.stream().map(ItemWriter.Write::put).toList());
+            write(items.stream().map(ItemWriter.Write::put).toList(), ItemWriter.FAIL);
             state.copiedItems.addAndGet(items.size());
             state.segments.set(segment, next);
           };
@@ -231,7 +239,7 @@ final class Pipeline implements AutoCloseable {
   }
 
   /// Applies the last change of each key in the next part of the spool.
-  private void applyStep() throws IOException, InterruptedException {
+  private void applyStep(boolean fetches) throws IOException, InterruptedException {
     Map<AttributeValue.M, Change> latest = new HashMap<>();
     long offset = state.applied;
     long count = 0;
@@ -247,19 +255,22 @@ final class Pipeline implements AutoCloseable {
     }
     applyingMillis = oldestMillis;
     List<ItemWriter.Write> writes = new ArrayList<>();
-    List<AttributeValue.M> toFetch = new ArrayList<>();
+    List<AttributeValue.M> toFetch = Collections.synchronizedList(new ArrayList<>());
     latest.forEach((key, change) -> {
-      switch (change.kind()) {
+      switch (fetches ? Change.Kind.FETCH : change.kind()) {
         case PUT -> writes.add(ItemWriter.Write.put(change.item()));
         case DELETE, EXPIRE -> writes.add(new ItemWriter.Write(change.key(), true));
         case FETCH -> toFetch.add(key);
       }
     });
-    write(writes);
+    // The item of a rejected record may have been corrected since.
+    write(writes, (key, _) -> toFetch.add(key));
     for (List<AttributeValue.M> keys : ItemReader.batches(toFetch, ItemReader.KEYS_MAX)) {
       Map<AttributeValue.M, RawJson> items = reader.get(keys);
       migration.source().require(state.binding.sourceId());
-      write(keys.stream().map(key -> ItemWriter.Write.of(key, items.get(key))).toList());
+      write(
+          keys.stream().map(key -> ItemWriter.Write.of(key, items.get(key))).toList(),
+          ItemWriter.FAIL);
     }
     appliedChanges.addAndGet(count);
     state.applied = offset;

@@ -7,11 +7,13 @@ import dev.evenkeel.platform.task.Backoff;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.client.TableShape;
-import dev.evenkeel.tools.transfer.TableDefinition;
+import dev.evenkeel.tools.template.TableDefinition;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
 
@@ -23,6 +25,8 @@ import java.util.regex.Matcher;
 public record RemoteTable(Endpoint endpoint, String name, AtomicReference<String> firstId) {
   /// The key of the tag that marks the target of an unfinished migration.
   static final String MARK = "evenkeel:migration";
+
+  static final int TAGS_MAX = 50;
 
   private static final int MARK_POLLS_MAX = 7;
   private static final Backoff POLLING = Backoff.ofMillis(10, 2_000);
@@ -68,10 +72,17 @@ public record RemoteTable(Endpoint endpoint, String name, AtomicReference<String
           : "";
     }
 
-    /// Returns 0 for an on-demand table.
-    long provisionedReadUnits() {
-      return Responses.number(
-          Responses.members(members.get("ProvisionedThroughput")).get("ReadCapacityUnits"));
+    /// Returns the provisioned capacity, or the maximum of an on-demand table, or 0 if it has none.
+    long readUnitsMax() {
+      long provisioned =
+          Responses.number(
+              Responses.members(members.get("ProvisionedThroughput")).get("ReadCapacityUnits"));
+      return provisioned > 0
+          ? provisioned
+          : Math.max(
+              0,
+              Responses.number(
+                  Responses.members(members.get("OnDemandThroughput")).get("MaxReadRequestUnits")));
     }
   }
 
@@ -155,12 +166,21 @@ public record RemoteTable(Endpoint endpoint, String name, AtomicReference<String
         : "";
   }
 
-  void setTtl(String attribute, boolean isEnabled) throws IOException, InterruptedException {
+  /// Returns false if AWS rejects the change, because there was another within the hour.
+  boolean setTtl(String attribute, boolean isEnabled) throws IOException, InterruptedException {
     AttributeValue ttl = object("Enabled", isEnabled, "AttributeName", attribute);
-    change(
-        "UpdateTimeToLive",
-        object("TableName", name, "TimeToLiveSpecification", ttl),
-        () -> ttlAttribute().equals(isEnabled ? attribute : ""));
+    try {
+      change(
+          "UpdateTimeToLive",
+          object("TableName", name, "TimeToLiveSpecification", ttl),
+          () -> ttlAttribute().equals(isEnabled ? attribute : ""));
+      return true;
+    } catch (MigrationException e) {
+      if (String.valueOf(e.getMessage()).contains("modified multiple times")) {
+        return false;
+      }
+      throw e;
+    }
   }
 
   Map<String, String> tags() throws IOException, InterruptedException {
@@ -190,6 +210,20 @@ public record RemoteTable(Endpoint endpoint, String name, AtomicReference<String
         () -> tags().keySet().containsAll(tags.keySet()));
   }
 
+  /// Returns a modifiable copy without the mark and the tags that AWS reserves.
+  static SortedMap<String, String> ownTags(Map<String, String> tags) {
+    SortedMap<String, String> own = new TreeMap<>(tags);
+    own.keySet().removeIf(key -> key.equals(MARK) || key.startsWith("aws:"));
+    return own;
+  }
+
+  void requireRoomForMark() throws IOException, InterruptedException {
+    if (ownTags(tags()).size() >= TAGS_MAX) {
+      throw new MigrationException(
+          this + " has 50 tags; remove one, because the migration needs the tag " + MARK);
+    }
+  }
+
   /// Returns the ID of the migration that writes to this table, or an empty string.
   String mark() throws IOException, InterruptedException {
     return tags().getOrDefault(MARK, "");
@@ -215,19 +249,21 @@ public record RemoteTable(Endpoint endpoint, String name, AtomicReference<String
 
   private void change(String operation, AttributeValue request, Condition isEffective)
       throws IOException, InterruptedException {
-    if (isEffective.holds()) {
-      return;
-    }
-    try {
-      // The responses of the tag operations are empty, which is not valid JSON.
-      endpoint.send(operation, JsonText.bytes(request), this::exists);
-    } catch (MigrationException e) {
-      // A server rejects the retry of a request whose response was lost.
-      if (!isEffective.holds()) {
-        throw e;
+    for (int retries = 0; !isEffective.holds(); retries++) {
+      try {
+        // The responses of the tag operations are empty, which is not valid JSON.
+        endpoint.send(operation, JsonText.bytes(request), this::exists);
+        await(isEffective);
+        return;
+      } catch (MigrationException e) {
+        if (e.hasCode("ResourceInUseException")) {
+          endpoint.pause(retries, operation + " must wait for another change of " + this);
+        } else if (!isEffective.holds()) {
+          // Otherwise, this was the retry of a request whose response was lost.
+          throw e;
+        }
       }
     }
-    await(isEffective);
   }
 
   private static void await(Condition condition) throws IOException, InterruptedException {

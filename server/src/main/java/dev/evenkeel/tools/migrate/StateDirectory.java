@@ -64,6 +64,29 @@ final class StateDirectory implements AutoCloseable {
     return tryLock(lock);
   }
 
+  void lock(Lock lock, Duration timeout) throws IOException, InterruptedException {
+    if (!tryLock(lock, timeout)) {
+      throw new MigrationException(
+          "the process that runs the migration in " + this + " does not respond; stop it");
+    }
+  }
+
+  /// Takes [Lock#CUTOVER] and [Lock#WRITER].
+  void pauseFollower(Duration timeout) throws IOException, InterruptedException {
+    // A follower holds this lock for an instant when it checks it.
+    if (!tryLock(Lock.CUTOVER, Duration.ofSeconds(1))) {
+      throw new MigrationException("another cutover is running in " + this);
+    }
+    lock(Lock.WRITER, timeout);
+  }
+
+  static void requireExisting(Path path) throws MigrationException {
+    if (!Files.exists(path.resolve("state.json"))) {
+      throw new MigrationException(
+          "no migration found in " + path + "; pass its directory with --state");
+    }
+  }
+
   void unlock(Lock lock) throws IOException {
     lockFile.unlock(lock.position);
   }

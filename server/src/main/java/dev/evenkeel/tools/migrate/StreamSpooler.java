@@ -52,6 +52,10 @@ final class StreamSpooler {
   /// The time up to which the last finished shard was read. The lag grows until it has a child.
   private volatile long lastFinishedMillis = System.currentTimeMillis();
 
+  private interface Sink {
+    void accept(List<Change> changes, String shardId, ShardReader<?> reader) throws IOException;
+  }
+
   private static final class ShardProgress {
     final AtomicInteger quietPolls = new AtomicInteger();
 
@@ -69,6 +73,7 @@ final class StreamSpooler {
               throw new MigrationException(loss + "; start a new migration with an empty target");
             },
             System::currentTimeMillis);
+    state.iterators.forEach(consumer::resumeWith);
   }
 
   /// Fixes the positions from which changes are replayed.
@@ -82,18 +87,32 @@ final class StreamSpooler {
 
   /// Runs until it fails or is interrupted.
   void run(Spool spool) throws IOException, InterruptedException {
+    follow((changes, shardId, reader) -> state.spool(spool, changes, shardId, reader));
+  }
+
+  /// Like [#run], but only counts the writes. A lost iterator counts too, because it may hide one.
+  void watch() throws IOException, InterruptedException {
+    follow((_, shardId, reader) -> {
+      if (reader.position().isFinished()) {
+        state.finish(shardId);
+      } else if (reader.iterator() == null) {
+        writes.incrementAndGet();
+      }
+    });
+  }
+
+  private void follow(Sink sink) throws IOException, InterruptedException {
     try (Workers readers = new Workers()) {
       while (true) {
-        long startNanos = System.nanoTime();
+
         for (String shardId : consumer.readable()) {
           ShardProgress progress = new ShardProgress();
           if (reading.putIfAbsent(shardId, progress) == null) {
-            readers.start(() -> read(shardId, progress, spool));
+            readers.start(() -> read(shardId, progress, sink));
           }
         }
         quietListings.incrementAndGet();
-        // A listing of many pages must leave most of AWS's rate limit to other consumers.
-        Thread.sleep(Duration.ofNanos(2 * (System.nanoTime() - startNanos)));
+
         if (finishes.tryAcquire(LISTING_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
           finishes.drainPermits();
         }
@@ -104,7 +123,7 @@ final class StreamSpooler {
     }
   }
 
-  private void read(String shardId, ShardProgress progress, Spool spool)
+  private void read(String shardId, ShardProgress progress, Sink sink)
       throws IOException, InterruptedException {
     ShardReader<HttpStream.StreamRecord> reader =
         consumer.open(shardId, Objects.requireNonNull(state.get(shardId)));
@@ -117,7 +136,7 @@ final class StreamSpooler {
         long count = changes.stream().filter(each -> each.kind() != Change.Kind.EXPIRE).count();
         progress.quietPolls.updateAndGet(polls -> count == 0 ? polls + 1 : 0);
         writes.addAndGet(count);
-        state.spool(spool, changes, shardId, reader.position());
+        sink.accept(changes, shardId, reader);
       } finally {
         requests.release();
       }

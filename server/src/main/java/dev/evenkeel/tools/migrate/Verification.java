@@ -166,7 +166,7 @@ final class Verification {
       }
     }
     if (repairs != null && !writes.isEmpty()) {
-      repairs.write(writes);
+      repairs.write(writes, ItemWriter.FAIL);
     }
   }
 

@@ -107,12 +107,7 @@ final class CsvItems implements ItemSource {
             .filter(column -> column.kind() != Kind.TEXT && !column.name().isEmpty())
             .map(column -> column.name() + "=" + column.kind())
             .collect(Collectors.joining(", "));
-    String hints =
-        columns.stream()
-            .map(CsvColumn::hint)
-            .filter(hint -> !hint.isEmpty())
-            .map(hint -> "; " + hint)
-            .collect(Collectors.joining());
+    String hints = hints().stream().map(hint -> "; " + hint).collect(Collectors.joining());
     int above = header.rowsAbove();
     return "CSV with "
         + delimiterName
@@ -174,6 +169,11 @@ final class CsvItems implements ItemSource {
     columns.forEach(column -> types.put(column.name(), column.kind().toString()));
     types.remove("");
     return types;
+  }
+
+  @Override
+  public List<String> hints() {
+    return columns.stream().map(CsvColumn::hint).filter(hint -> !hint.isEmpty()).toList();
   }
 
   @Override

@@ -8,8 +8,9 @@ import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.ItemHash;
 import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.client.TableShape;
+import dev.evenkeel.tools.template.Project;
+import dev.evenkeel.tools.template.TableDefinition;
 import dev.evenkeel.tools.transfer.InitialTables.Server;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -19,9 +20,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// One table of an `--init` directory.
+/// One table of `--init`.
 ///
 /// A durable table that cannot be filled is deleted before any client has seen it. It has a tag
 /// until it is complete, so that the start after a crash replaces it too. Clients may have used it
@@ -33,36 +35,35 @@ final class InitialTable {
 
   private final Path file;
   private final TableDefinition definition;
-  private final List<Path> itemFiles = new ArrayList<>();
+  private final List<Seed> seeds;
 
-  InitialTable(Path file, TableDefinition definition) {
-    this.file = file;
-    this.definition = definition;
+  /// @param items those of all tables
+  InitialTable(Project.Table table, List<Project.Items> items) {
+    this.file = table.file();
+    this.definition = table.definition();
+    this.seeds =
+        items.stream()
+            .filter(each -> each.table().equals(table.definition().name()))
+            .map(Seed::new)
+            .toList();
   }
 
-  String name() {
+  private String name() {
     return definition.name();
   }
 
-  Path file() {
-    return file;
-  }
-
-  void addItems(Path items) {
-    itemFiles.add(items);
-  }
-
-  /// See [InitialTables#load].
-  void load(Server server, boolean isDurable, Consumer<String> warnings)
+  /// Returns the outcome for the user; see [InitialTables#load].
+  String load(Server server, boolean isDurable, Consumer<String> warnings)
       throws SyntaxException, InterruptedException {
     try {
       if (isDurable && !makeRoom(server, warnings)) {
-        return;
+        return "table " + name() + " already exists, and is left alone";
       }
       server.call("CreateTable", request(isDurable));
       Map<String, AttributeValue> table = awaitStable(server);
+      long items;
       try {
-        complete(TableShape.of(table), server, warnings);
+        items = complete(TableShape.of(table), server, warnings);
       } catch (SyntaxException | ClientException e) {
         if (isDurable) {
           delete(server);
@@ -75,30 +76,39 @@ final class InitialTable {
             object(
                 "ResourceArn", arn(table), "TagKeys", List.of(new AttributeValue.S(INCOMPLETE))));
       }
+      return summary(table, items);
     } catch (ClientException e) {
-      throw InitialTables.problem(file, e.reason());
+      throw ProjectFiles.problem(file, "table " + name() + ": " + e.reason());
     }
   }
 
-  private void complete(TableShape table, Server server, Consumer<String> warnings)
+  private String summary(Map<String, AttributeValue> table, long items) {
+    List<String> parts = new ArrayList<>(List.of(items + (items == 1 ? " item" : " items")));
+    Stream.of("LocalSecondaryIndexes", "GlobalSecondaryIndexes", "VectorIndexes")
+        .flatMap(kind -> Responses.objects(table.get(kind)).stream())
+        .forEach(index -> parts.add("index " + Responses.text(index.get("IndexName"))));
+    if (table.containsKey("LatestStreamArn")) {
+      parts.add("a stream");
+    }
+    if (definition.expiry() != null) {
+      parts.add(
+          "TTL on " + Responses.text(Responses.members(definition.expiry()).get("AttributeName")));
+    }
+    return "created table " + name() + ": " + String.join(", ", parts);
+  }
+
+  /// Returns the number of items.
+  private long complete(TableShape table, Server server, Consumer<String> warnings)
       throws SyntaxException, ClientException, InterruptedException {
-    for (Path items : itemFiles) {
-      read(
-          items,
-          table,
-          source -> {
-            StrictWriter writer = new StrictWriter(table, server);
-            for (Entry entry = source.next(); entry != null; entry = source.next()) {
-              writer.add(entry);
-            }
-            writer.flush();
-            source.warnings().forEach(each -> warnings.accept(items + ": " + each));
-          });
+    StrictWriter writer = new StrictWriter(table, server);
+    for (Seed seed : seeds) {
+      seed.read(table, writer::writeAll).forEach(warnings);
     }
     @Nullable AttributeValue expiry = definition.expiry();
-    if (expiry != null && Responses.isTrue(Responses.members(expiry).get("Enabled"))) {
+    if (expiry != null) {
       server.call("UpdateTimeToLive", object("TableName", name(), TableDefinition.EXPIRY, expiry));
     }
+    return writer.items();
   }
 
   private AttributeValue request(boolean isDurable) {
@@ -114,7 +124,7 @@ final class InitialTable {
   /// Deletes the table if it is incomplete and unused. Returns false if it stays.
   private boolean makeRoom(Server server, Consumer<String> warnings)
       throws SyntaxException, ClientException, InterruptedException {
-    Map<String, AttributeValue> table = describe(server);
+    Map<String, AttributeValue> table = describe(name(), server);
     if (table.isEmpty() || Responses.text(table.get("TableStatus")).equals("DELETING")) {
       return awaitStable(server).isEmpty();
     }
@@ -144,11 +154,10 @@ final class InitialTable {
   private boolean hasOtherItems(TableShape table, Server server)
       throws SyntaxException, ClientException, InterruptedException {
     Set<Long> known = new HashSet<>();
-    for (Path items : itemFiles) {
-      read(
-          items,
+    for (Seed seed : seeds) {
+      seed.read(
           table,
-          source -> {
+          (source, _) -> {
             for (Entry entry = source.next(); entry != null; entry = source.next()) {
               Optional.ofNullable(entry.item()).map(ItemHash::of).ifPresent(known::add);
             }
@@ -183,20 +192,20 @@ final class InitialTable {
   /// DescribeTable while the table is neither.
   private Map<String, AttributeValue> awaitStable(Server server)
       throws ClientException, InterruptedException {
-    Map<String, AttributeValue> table = describe(server);
+    Map<String, AttributeValue> table = describe(name(), server);
     while (!table.isEmpty() && !Responses.text(table.get("TableStatus")).equals("ACTIVE")) {
       Thread.sleep(10);
-      table = describe(server);
+      table = describe(name(), server);
     }
     return table;
   }
 
   /// Returns an empty map if the table does not exist.
-  private Map<String, AttributeValue> describe(Server server)
+  static Map<String, AttributeValue> describe(String name, Server server)
       throws ClientException, InterruptedException {
     try {
       return Responses.members(
-          server.call("DescribeTable", object("TableName", name())).get("Table"));
+          server.call("DescribeTable", object("TableName", name)).get("Table"));
     } catch (ClientException e) {
       if (e.isNotFound()) {
         return Map.of();
@@ -207,26 +216,5 @@ final class InitialTable {
 
   private static String arn(Map<String, AttributeValue> table) {
     return Responses.text(table.get("TableArn"));
-  }
-
-  private interface Reader {
-    void read(ItemSource source) throws SyntaxException, IOException, InterruptedException;
-  }
-
-  private static void read(Path items, TableShape table, Reader reader)
-      throws SyntaxException, InterruptedException {
-    try {
-      ItemFile opened = InitialTables.open(items);
-      if (opened.beginning().isBlank()) {
-        return;
-      }
-      try (ItemSource source = opened.items(table, InitialTables.DETECTED)) {
-        reader.read(source);
-      }
-    } catch (SyntaxException e) {
-      throw InitialTables.problem(items, e.reason());
-    } catch (IOException e) {
-      throw InitialTables.unreadable(items, e);
-    }
   }
 }

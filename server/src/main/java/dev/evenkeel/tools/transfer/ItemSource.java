@@ -17,6 +17,11 @@ interface ItemSource extends Closeable {
   /// Describes the detected format for the user.
   String note();
 
+  /// Explains the detected types that may be a surprise. They are a part of [#note] too.
+  default List<String> hints() {
+    return List.of();
+  }
+
   /// Returns the type of each named column, as `--types` spells it. Only CSV has columns.
   default Map<String, String> columnTypes() {
     return Map.of();

@@ -9,12 +9,13 @@ import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoJson;
 import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.client.TableShape;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Writes a file's entries in batches, in order, and fails at the first one that is rejected.
+/// Writes the entries of files in batches, in order, and fails at the first one that is rejected.
 final class StrictWriter {
   private static final Duration THROTTLED_PAUSE = Duration.ofMillis(100);
 
@@ -29,13 +30,45 @@ final class StrictWriter {
   /// The next batch, by key.
   private final Map<String, Put> batch = new LinkedHashMap<>();
 
+  private final RepeatedKeys keys = new RepeatedKeys();
+  private long items;
+
   StrictWriter(TableShape table, InitialTables.Server server) {
     this.table = table;
     this.server = server;
   }
 
+  /// Writes one file.
+  void writeAll(ItemSource source, List<String> warnings)
+      throws SyntaxException, IOException, InterruptedException {
+    long repeated = 0;
+    long firstLine = 0;
+    for (Entry entry = source.next(); entry != null; entry = source.next()) {
+      if (!keys.isRepeated(add(entry))) {
+        items++;
+      } else if (repeated++ == 0) {
+        firstLine = entry.line();
+      }
+    }
+    flush();
+    if (repeated > 0) {
+      warnings.add(
+          "line "
+              + firstLine
+              + " replaced an earlier item with the same key"
+              + (repeated == 1 ? "" : ", and so did " + (repeated - 1) + " more"));
+    }
+  }
+
+  /// Returns the number of distinct keys that were written.
+  long items() {
+    return items;
+  }
+
+  /// Returns the entry's key.
+  ///
   /// @throws SyntaxException with the line of this or an earlier entry
-  void add(Entry entry) throws SyntaxException, InterruptedException {
+  private String add(Entry entry) throws SyntaxException, InterruptedException {
     Entry.Valid valid;
     try {
       valid = entry.validate(table);
@@ -47,9 +80,10 @@ final class StrictWriter {
       flush();
     }
     batch.put(valid.key(), new Put(entry, DynamoJson.ofItem(valid.item())));
+    return valid.key();
   }
 
-  void flush() throws SyntaxException, InterruptedException {
+  private void flush() throws SyntaxException, InterruptedException {
     if (!batch.isEmpty() && !writesWholeBatch()) {
       for (Put put : batch.values()) {
         write(put);

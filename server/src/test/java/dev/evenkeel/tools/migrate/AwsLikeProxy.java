@@ -67,6 +67,15 @@ public final class AwsLikeProxy implements AutoCloseable {
     return streams.values().stream().mapToInt(ImitatedStream::rollovers).sum();
   }
 
+  void expireIterators() {
+    streams.values().forEach(stream -> stream.generation.incrementAndGet());
+  }
+
+  /// See [ImitatedStream#emptyFrom].
+  void emptyFrom(int position) {
+    streams.values().forEach(stream -> stream.emptyFrom = position);
+  }
+
   /// Removes all records from all streams.
   void trim() throws ClientException, InterruptedException {
     lock.lock();

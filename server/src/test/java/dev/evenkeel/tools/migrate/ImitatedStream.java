@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /// Presents the records of a real stream as AWS would: in shards that roll over, are listed late
@@ -30,6 +31,12 @@ final class ImitatedStream {
   private final List<Shard> shards = new ArrayList<>();
   private final List<Shard> open = new ArrayList<>();
   private int listings;
+
+  /// Iterators of earlier generations have expired.
+  final AtomicInteger generation = new AtomicInteger();
+
+  /// From this position on, an iterator that was not taken at `LATEST` returns only empty pages.
+  volatile int emptyFrom = Integer.MAX_VALUE;
 
   private static final class Shard {
     final int number;
@@ -116,7 +123,10 @@ final class ImitatedStream {
           case "AT_SEQUENCE_NUMBER" -> Integer.parseInt(number);
           default -> Integer.parseInt(number) + 1;
         };
-    return object("ShardIterator", arn + "|" + shard.number + "|" + position);
+    boolean isLatest = text(request.get("ShardIteratorType")).equals("LATEST");
+    return object(
+        "ShardIterator",
+        arn + "|" + shard.number + "|" + position + "|" + generation + "|" + isLatest);
   }
 
   /// @param isEmpty whether to return an empty page in any case
@@ -129,15 +139,24 @@ final class ImitatedStream {
     if (from < shard.trimmed) {
       throw new ClientException("TrimmedDataAccessException", "trimmed", 400, false);
     }
-    if (random.nextInt(30) == 0) {
+    boolean isLatest = Boolean.parseBoolean(parts.get(4));
+    if (Integer.parseInt(parts.get(3)) < generation.get()
+        || (!isLatest && random.nextInt(30) == 0)) {
       throw new ClientException("ExpiredIteratorException", "expired", 400, false);
     }
     int count = isEmpty || random.nextInt(5) == 0 ? 0 : RECORDS_PER_PAGE;
-    int to = Math.min(shard.records.size(), from + count);
+    int to =
+        Math.min(
+            shard.records.size(),
+            isLatest ? from + count : Math.clamp(emptyFrom, from, from + count));
     List<AttributeValue> page = shard.records.subList(from, to);
     return to == shard.records.size() && !open.contains(shard)
         ? object("Records", page)
-        : object("Records", page, "NextShardIterator", arn + "|" + shard.number + "|" + to);
+        : object(
+            "Records",
+            page,
+            "NextShardIterator",
+            arn + "|" + shard.number + "|" + to + "|" + generation + "|" + isLatest);
   }
 
   /// Reads all new records of the real stream, and each parent shard before its children.

@@ -116,6 +116,10 @@ abstract class MigrationFixture {
         List.of("migrate", "cutover", source.name(), "--state", state.toString()), options);
   }
 
+  final Invocation finish() {
+    return start(List.of("migrate", "finish", source.name(), "--state", state.toString()));
+  }
+
   final Invocation verify(String... options) {
     return start(List.of("migrate", "verify", source.name()), options);
   }

@@ -45,7 +45,8 @@ public final class MigrateCommand extends MigrationCommand {
   public static CommandLine line(CommandContext context) {
     return new CommandLine(new MigrateCommand(context))
         .addSubcommand(new VerifyCommand(context))
-        .addSubcommand(new CutoverCommand(context));
+        .addSubcommand(new CutoverCommand(context))
+        .addSubcommand(new FinishCommand(context));
   }
 
   @Override

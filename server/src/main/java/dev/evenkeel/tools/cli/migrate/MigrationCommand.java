@@ -72,11 +72,23 @@ abstract class MigrationCommand implements Callable<Integer> {
   private @Nullable String toRegion;
 
   @Option(
+      names = "--from-streams",
+      paramLabel = "URL",
+      description = "Streams API of the source (default: from its URL).")
+  private @Nullable String fromStreams;
+
+  @Option(
+      names = "--to-streams",
+      paramLabel = "URL",
+      description = "Streams API of the target (default: from its URL).")
+  private @Nullable String toStreams;
+
+  @Option(
       names = "--read-units",
       paramLabel = "N",
       description =
           "Read capacity units per second to use on the source (default: half of its provisioned"
-              + " capacity, or no limit for an on-demand table).")
+              + " or maximum capacity, if it has one).")
   private @Nullable Long readUnits;
 
   private final CommandContext context;
@@ -108,12 +120,26 @@ abstract class MigrationCommand implements Callable<Integer> {
     if (readUnits != null && readUnits < 1) {
       throw CommandException.usage("--read-units: " + readUnits + " is not a positive number");
     }
-    try (ConsoleReporter reporter = new ConsoleReporter(context, isConfirmed())) {
+    try (ConsoleReporter reporter = new ConsoleReporter(context, isConfirmed());
+        HttpsProxy _ = new HttpsProxy(context.variables())) {
       run(
           new Migration(
               new RemoteTable(
-                  connect(url("--from", from), fromProfile, fromRegion, reporter), table),
-              new RemoteTable(connect(url("--to", to), toProfile, toRegion, reporter), target),
+                  connect(
+                      url("--from", from),
+                      fromStreams == null ? null : url("--from-streams", fromStreams),
+                      fromProfile,
+                      fromRegion,
+                      reporter),
+                  table),
+              new RemoteTable(
+                  connect(
+                      url("--to", to),
+                      toStreams == null ? null : url("--to-streams", toStreams),
+                      toProfile,
+                      toRegion,
+                      reporter),
+                  target),
               Objects.requireNonNullElse(readUnits, 0L),
               reporter));
       return ExitCodes.OK;
@@ -144,7 +170,11 @@ abstract class MigrationCommand implements Callable<Integer> {
   }
 
   private Endpoint connect(
-      URI url, @Nullable String profile, @Nullable String requestedRegion, Reporter reporter)
+      URI url,
+      @Nullable URI streams,
+      @Nullable String profile,
+      @Nullable String requestedRegion,
+      Reporter reporter)
       throws IOException {
     Map<String, String> variables = context.variables();
     Map<String, String> settings =
@@ -174,7 +204,7 @@ abstract class MigrationCommand implements Callable<Integer> {
             new CredentialSource.Server(url, region, awsRegion != null, authorities));
     credentials.add(source);
     Trust trust = Trust.withPublic(Map.of(), authorities.toArray(Path[]::new));
-    return new Endpoint(new Target(url, region, null, trust), source, reporter);
+    return new Endpoint(new Target(url, region, null, trust), streams, source, reporter);
   }
 
   private static List<String> nonEmpty(@Nullable String... values) {

@@ -1,4 +1,6 @@
-package dev.evenkeel.tools.transfer;
+package dev.evenkeel.tools.template;
+
+import static dev.evenkeel.tools.template.Trees.only;
 
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.AttributeValue.L;
@@ -9,35 +11,52 @@ import dev.evenkeel.tools.client.Responses;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// What is needed to create a table.
 ///
 /// @param request the CreateTable request
-/// @param expiry the `TimeToLiveSpecification`, or null
+/// @param expiry the `TimeToLiveSpecification`, or null if TTL is off
 public record TableDefinition(
     Map<String, AttributeValue> request, @Nullable AttributeValue expiry) {
-  static final String EXPIRY = "TimeToLiveSpecification";
+  public static final String EXPIRY = "TimeToLiveSpecification";
 
+  private static final String STREAM = "StreamSpecification";
   private static final String THROUGHPUT = "ProvisionedThroughput";
   private static final String ON_DEMAND = "OnDemandThroughput";
 
   /// @param json a CreateTable request, or a response of DescribeTable or CreateTable
-  static TableDefinition of(AttributeValue json) throws SyntaxException {
+  /// @param unknown receives the name of each member that is left out
+  static TableDefinition of(AttributeValue json, Consumer<String> unknown) throws SyntaxException {
     Map<String, AttributeValue> whole = Responses.members(json);
     Map<String, AttributeValue> table =
         Responses.members(
             whole.getOrDefault("Table", whole.getOrDefault("TableDescription", json)));
     if (Responses.text(table.get("TableName")).isEmpty() || !table.containsKey("KeySchema")) {
-      throw new SyntaxException(
-          "expected the JSON of CreateTable or DescribeTable, with a TableName and a KeySchema;"
-              + " items belong in TABLE.jsonl or TABLE.csv");
+      throw new SyntaxException("a table needs a TableName and a KeySchema");
     }
     boolean isDescription = !table.equals(whole) || table.containsKey("TableStatus");
-    return new TableDefinition(isDescription ? toRequest(table) : table, whole.get(EXPIRY));
+    Map<String, AttributeValue> request =
+        isDescription ? toRequest(table) : new LinkedHashMap<>(table);
+    request.putAll(only(whole, EXPIRY));
+    request = RequestMembers.typed(request, unknown);
+    Map<String, AttributeValue> stream =
+        new LinkedHashMap<>(Responses.members(request.get(STREAM)));
+    if (stream.containsKey("StreamViewType")) {
+      // CloudFormation has no such member.
+      stream.putIfAbsent("StreamEnabled", new AttributeValue.Bool(true));
+      request.put(STREAM, M.of(stream));
+    }
+    @Nullable AttributeValue expiry = request.remove(EXPIRY);
+    if (expiry != null && !Trees.has(expiry, "Enabled")) {
+      unknown.accept(EXPIRY + " (it has no Enabled)");
+    }
+    return new TableDefinition(
+        request, Responses.isTrue(Responses.members(expiry).get("Enabled")) ? expiry : null);
   }
 
-  String name() {
+  public String name() {
     return Responses.text(request.get("TableName"));
   }
 
@@ -52,7 +71,7 @@ public record TableDefinition(
             "TableName",
             "AttributeDefinitions",
             "KeySchema",
-            "StreamSpecification",
+            STREAM,
             "DeletionProtectionEnabled");
     request.put("BillingMode", new S(isProvisioned ? "PROVISIONED" : "PAY_PER_REQUEST"));
     request.putAll(capacity(table, isProvisioned));
@@ -103,11 +122,5 @@ public record TableDefinition(
 
   private static String summary(Map<String, AttributeValue> table, String name) {
     return Responses.text(Responses.members(table.get(name + "Summary")).get(name));
-  }
-
-  private static Map<String, AttributeValue> only(Map<String, AttributeValue> of, String... names) {
-    Map<String, AttributeValue> kept = new LinkedHashMap<>(of);
-    kept.keySet().retainAll(List.of(names));
-    return kept;
   }
 }

@@ -1,0 +1,80 @@
+package dev.evenkeel.tools.template;
+
+import static dev.evenkeel.tools.client.JsonText.object;
+import static dev.evenkeel.tools.client.Responses.elements;
+import static dev.evenkeel.tools.client.Responses.members;
+import static dev.evenkeel.tools.client.Responses.objects;
+import static dev.evenkeel.tools.template.Trees.at;
+import static dev.evenkeel.tools.template.Trees.only;
+
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.AttributeValue.L;
+import dev.evenkeel.data.model.AttributeValue.M;
+import dev.evenkeel.data.model.AttributeValue.Null;
+import dev.evenkeel.data.model.AttributeValue.S;
+import dev.evenkeel.data.text.SyntaxException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// Translates one table of a NoSQL Workbench model.
+final class WorkbenchModel {
+  private final Set<AttributeValue> attributes = new LinkedHashSet<>();
+
+  private WorkbenchModel() {}
+
+  static void read(Path file, AttributeValue table, Project project) throws SyntaxException {
+    String name =
+        project.addTable(
+            file,
+            new WorkbenchModel().request(table),
+            List.of(),
+            only(members(table), "ProvisionedCapacitySettings").keySet());
+    Set<AttributeValue> items = new LinkedHashSet<>(elements(at(table, "TableData")));
+    objects(at(table, "TableFacets"))
+        .forEach(facet -> items.addAll(elements(facet.get("TableData"))));
+    project.addItems(new Project.Items(file, name, List.copyOf(items)));
+  }
+
+  private AttributeValue request(AttributeValue table) {
+    Map<String, AttributeValue> request = only(members(table), "TableName");
+    request.put("BillingMode", new S("PAY_PER_REQUEST"));
+    request.put("KeySchema", keys(table));
+    for (String kind : List.of("GlobalSecondaryIndexes", "LocalSecondaryIndexes")) {
+      List<AttributeValue> indexes = new ArrayList<>();
+      for (AttributeValue index : elements(at(table, kind))) {
+        indexes.add(
+            object(
+                "IndexName",
+                at(index, "IndexName"),
+                "KeySchema",
+                keys(index),
+                "Projection",
+                at(index, "Projection")));
+      }
+      request.put(kind, indexes.isEmpty() ? Null.INSTANCE : new L(indexes));
+    }
+    request.put("AttributeDefinitions", new L(List.copyOf(attributes)));
+    return M.of(request);
+  }
+
+  private AttributeValue keys(AttributeValue owner) {
+    List<AttributeValue> keys = new ArrayList<>();
+    for (String role : List.of("PartitionKey", "SortKey")) {
+      AttributeValue key = at(owner, "KeyAttributes", role);
+      if (!members(key).isEmpty()) {
+        attributes.add(M.of(only(members(key), "AttributeName", "AttributeType")));
+        keys.add(
+            object(
+                "AttributeName",
+                at(key, "AttributeName"),
+                "KeyType",
+                role.equals("SortKey") ? "RANGE" : "HASH"));
+      }
+    }
+    return new L(keys);
+  }
+}

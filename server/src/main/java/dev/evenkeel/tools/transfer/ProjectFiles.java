@@ -1,0 +1,270 @@
+package dev.evenkeel.tools.transfer;
+
+import static dev.evenkeel.tools.client.JsonText.object;
+import static dev.evenkeel.tools.client.Responses.members;
+
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.AttributeValue.M;
+import dev.evenkeel.data.model.AttributeValue.Null;
+import dev.evenkeel.data.text.SyntaxException;
+import dev.evenkeel.tools.client.JsonText;
+import dev.evenkeel.tools.template.Project;
+import dev.evenkeel.tools.template.Yaml;
+import java.io.IOException;
+import java.io.Reader;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Sorts the files of `--init` into definitions, items and the rest.
+final class ProjectFiles {
+  private static final int DEFINITION_CHARS_MAX = 16 << 20;
+  private static final String CDK = "cdk.out";
+
+  /// Workbooks cannot be read, but the error tells the user how to save them.
+  private static final List<String> ITEM_EXTENSIONS =
+      List.of("jsonl", "ndjson", "csv", "tsv", "xlsx", "xls", "ods");
+
+  private static final Pattern DEFINITION_WORD =
+      Pattern.compile("KeySchema|AWS::|\"DataModel\"|(?m:^service:)");
+  private static final Pattern SEED_WORD =
+      Pattern.compile("(?i)^seeds?[._-]|(^|[._-])(seeds?|items|data)$");
+
+  private final List<Path> given;
+  private final Project project;
+
+  /// Why each remaining JSON or YAML file is not a definition.
+  private final Map<Path, String> rest = new LinkedHashMap<>();
+
+  private interface Step {
+    void run() throws SyntaxException;
+  }
+
+  private ProjectFiles(List<Path> given, Project.Options options) {
+    this.given = given.stream().map(Path::normalize).toList();
+    this.project = new Project(options, ProjectFiles::parse);
+  }
+
+  /// @throws SyntaxException with a reason that names the file and, if possible, the line
+  static Project read(List<Path> paths, Project.Options options) throws SyntaxException {
+    return new ProjectFiles(paths, options).read();
+  }
+
+  private Project read() throws SyntaxException {
+    List<Path> files = new ArrayList<>();
+    for (Path path : given) {
+      list(path, files);
+    }
+    // A serverless.yml may include any other file.
+    List<Path> ordered =
+        files.stream()
+            .distinct()
+            .sorted(Comparator.comparing(file -> !stem(file).equals("serverless")))
+            .toList();
+    for (Path file : ordered) {
+      if (!project.refersTo(file)) {
+        attempt(file, ordered, () -> readDefinition(file));
+      }
+    }
+    for (Path file : ordered) {
+      attempt(file, ordered, () -> project.resolve(file));
+    }
+    for (Path file : rest.keySet()) {
+      assign(file);
+    }
+    for (Project.Items items : project.items()) {
+      if (project.tables().stream()
+          .noneMatch(table -> table.definition().name().equals(items.table()))) {
+        throw problem(items.file(), "no file defines the table " + items.table());
+      }
+    }
+    return project;
+  }
+
+  /// Release 0.4.0 ignored YAML, so a directory that it could load must not fail because of that.
+  private void attempt(Path file, List<Path> all, Step step) throws SyntaxException {
+    try {
+      step.run();
+    } catch (SyntaxException e) {
+      if (!isYaml(file)
+          || given.contains(file)
+          || all.stream().noneMatch(ProjectFiles::isRequest)) {
+        throw problem(file, e.reason());
+      }
+      project.warn(file, "left out the rest of this file: " + e.reason());
+    }
+  }
+
+  private static boolean isRequest(Path file) {
+    try {
+      return extension(file).equals("json")
+          && !Collections.disjoint(
+              members(parse(file)).keySet(), Set.of("KeySchema", "Table", "TableDescription"));
+    } catch (SyntaxException _) {
+      return false;
+    }
+  }
+
+  /// Leaves out hidden files, the lock files of spreadsheet programs, and CDK's own files.
+  private static void list(Path path, List<Path> files) throws SyntaxException {
+    if (!Files.exists(path)) {
+      throw problem(path, "no such file or directory");
+    }
+    if (!Files.isDirectory(path)) {
+      files.add(path);
+      return;
+    }
+    boolean isCdk = Files.isRegularFile(path.resolve(CDK));
+    try (Stream<Path> all = Files.list(path)) {
+      for (Path each : all.sorted().toList()) {
+        String pattern =
+            Files.isDirectory(each)
+                ? (isCdk ? "assembly-.*" : CDK)
+                : (isCdk ? ".*\\.template\\.json" : "(?!\\.|~\\$).*(?<!\\.options)");
+        if (name(each).matches(pattern) && Files.exists(each)) {
+          list(each, files);
+        }
+      }
+    } catch (IOException e) {
+      throw problem(path, reason(e));
+    }
+  }
+
+  private void readDefinition(Path file) throws SyntaxException {
+    String reason = "not a table definition, and no table is named " + stem(file);
+    if (isYaml(file) || extension(file).matches("json|template")) {
+      AttributeValue json = Null.INSTANCE;
+      try {
+        json = parse(file);
+      } catch (SyntaxException e) {
+        if (DEFINITION_WORD.matcher(Seed.open(file).beginning()).find()) {
+          throw e;
+        }
+        reason = e.reason();
+      }
+      if (project.read(file, json) || readBatch(file, json)) {
+        return;
+      }
+    }
+    rest.put(file, reason);
+  }
+
+  /// Returns false unless the content is a request of BatchWriteItem, which may have several
+  /// tables.
+  private boolean readBatch(Path file, AttributeValue json) {
+    Map<String, List<AttributeValue>> byTable = new LinkedHashMap<>();
+    for (WriteRequest request : WriteRequest.allOf(M.of(members(json)))) {
+      byTable
+          .computeIfAbsent(
+              request.table().replaceFirst("^arn:.*:table/", ""), _ -> new ArrayList<>())
+          .add(object(request.table(), List.of(request.json())));
+    }
+    byTable.forEach(
+        (table, requests) -> project.addItems(new Project.Items(file, table, requests)));
+    return !byTable.isEmpty();
+  }
+
+  private void assign(Path file) throws SyntaxException {
+    boolean hasItems = ITEM_EXTENSIONS.contains(extension(file));
+    boolean isJson = extension(file).equals("json");
+    @Nullable String table =
+        hasItems || isJson || extension(file).equals("txt") ? tableOf(file) : null;
+    if (table != null) {
+      project.addItems(new Project.Items(file, table, null));
+    } else if (hasItems && !name(file).endsWith(".gz")) {
+      throw problem(file, "no file defines the table " + stem(file));
+    } else if (given.contains(file) || (isJson && !project.hasTemplate())) {
+      throw problem(file, rest.get(file) + "; name an item file after its table");
+    } else if (hasItems || isJson) {
+      project.warn(file, "left out: " + rest.get(file));
+    } else {
+      project.note(file, "left out: not a table definition or an item file");
+    }
+  }
+
+  /// Returns the one table that matches a file's name best, or null.
+  private @Nullable String tableOf(Path file) {
+    String stem = stem(file);
+    String bare = extension(file).equals("txt") ? stem : SEED_WORD.matcher(stem).replaceAll("");
+    List<Predicate<Project.Table>> rules =
+        List.of(
+            table -> table.definition().name().equals(stem),
+            table -> stem(table.file()).equals(stem),
+            table ->
+                Stream.concat(Stream.of(table.definition().name()), table.aliases().stream())
+                    .anyMatch(name ->
+                        name.equalsIgnoreCase(stem)
+                            || name.equalsIgnoreCase(bare)
+                            || name.equalsIgnoreCase(bare + "Table")),
+            _ -> bare.isEmpty());
+    return rules.stream()
+        .map(rule -> project.tables().stream().filter(rule).toList())
+        .filter(tables -> tables.size() == 1)
+        .map(tables -> tables.getFirst().definition().name())
+        .findFirst()
+        .orElse(null);
+  }
+
+  private static AttributeValue parse(Path file) throws SyntaxException {
+    ItemFile opened = Seed.open(file);
+    try (Reader reader = opened.reader()) {
+      StringBuilder content = new StringBuilder();
+      char[] chunk = new char[8_192];
+      for (int read = reader.read(chunk); read >= 0; read = reader.read(chunk)) {
+        if (content.append(chunk, 0, read).length() > DEFINITION_CHARS_MAX) {
+          throw new SyntaxException("a definition can have at most 16 MB");
+        }
+      }
+      boolean isJson =
+          extension(file).equals("json")
+              || (!isYaml(file) && opened.beginning().strip().startsWith("{"));
+      return isJson ? JsonText.parse(content.toString()) : Yaml.parse(content.toString());
+    } catch (IOException e) {
+      throw new SyntaxException(reason(e));
+    }
+  }
+
+  static SyntaxException problem(Path file, String reason) {
+    return new SyntaxException(file + ": " + reason);
+  }
+
+  static String reason(IOException cause) {
+    return switch (cause) {
+      case AccessDeniedException _ -> "permission denied";
+      case NoSuchFileException _ -> "no such file";
+      default -> "cannot be read: " + cause.getMessage();
+    };
+  }
+
+  private static boolean isYaml(Path file) {
+    return extension(file).matches("ya?ml");
+  }
+
+  private static String name(Path file) {
+    return String.valueOf(file.getFileName());
+  }
+
+  private static String stem(Path file) {
+    return name(file).replaceFirst("(?i)\\.[^.]*(\\.gz)?$", "");
+  }
+
+  private static String extension(Path file) {
+    return name(file)
+        .substring(stem(file).length())
+        .toLowerCase(Locale.ROOT)
+        .replaceAll("\\.gz$|\\.", "");
+  }
+}
