@@ -59,7 +59,7 @@ class LambdaApiTest {
     root = node.root();
   }
 
-  /// Responds with the next of `RESPONSES`: a status, a header's value and a body.
+  /// Responds with the next of `RESPONSES`: a status, a header and a body.
   private static void serve(HttpExchange exchange) throws IOException {
     String[] response = Objects.requireNonNullElse(RESPONSES.poll(), "200||").split("\\|", -1);
     RECEIVED.add(
@@ -69,7 +69,8 @@ class LambdaApiTest {
             + " "
             + new String(exchange.getRequestBody().readAllBytes(), UTF_8));
     if (!response[1].isEmpty()) {
-      exchange.getResponseHeaders().set("X-Amz-Function-Error", response[1]);
+      String[] header = response[1].split(": ", 2);
+      exchange.getResponseHeaders().set(header[0], header[1]);
     }
     exchange.sendResponseHeaders(Integer.parseInt(response[0]), 0);
     exchange.getResponseBody().write(response[2].replace('\'', '"').getBytes(UTF_8));
@@ -209,9 +210,13 @@ class LambdaApiTest {
       delimiter = ';',
       quoteCharacter = '~',
       value = {
-        "audit;200|Unhandled|{};1;the function failed",
+        "audit;200|X-Amz-Function-Error: Unhandled|{};1;the function failed",
         "audit;200||{'errorType':'TypeError','errorMessage':'private'};1;failed with TypeError",
         "audit;500||;0;returned HTTP 500",
+        "audit;502||;0;returned HTTP 502",
+        "audit;502||{'errorType':'Runtime.ExitError','errorMessage':'private'};1;Runtime.ExitError",
+        "audit;200||Task timed out after 3.00 seconds;1;the function timed out",
+        "audit;200|Server: Werkzeug/3.1.3|;1;timed out in SAM",
         "hook;500||;1;returned HTTP 500",
         "hook;429||;0;returned HTTP 429"
       })

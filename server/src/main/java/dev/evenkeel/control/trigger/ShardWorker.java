@@ -233,7 +233,8 @@ final class ShardWorker implements Runnable {
       } catch (MemoryShortage _) {
         reader = runner.open(shardId, round.end(), this::onLoss);
         failures = awaitMemory(failures);
-      } catch (IOException | ApiException e) {
+      } catch (IOException | RuntimeException e) {
+        context.telemetry().bugs().reportIfUnexpected("cannot read " + shardId, e);
         // The reader may be ahead of the round.
         reader = runner.open(shardId, round.end(), this::onLoss);
         onReadFailure(e.getMessage(), failures++);
@@ -260,6 +261,10 @@ final class ShardWorker implements Runnable {
     // The first failures are usually an election, which is no news to the operator.
     if (AFTER_ERRORS.delay(failures).equals(AFTER_ERRORS.max())) {
       String reason = "cannot read " + shardId + ": " + cause;
+      // Records may be waiting, so the lag must grow and raise the alarm.
+      if (backlogMillis == 0) {
+        backlogMillis = context.nowMillis();
+      }
       report(it -> it.failed(reason, context.nowMillis()));
     }
     pause(AFTER_ERRORS.delay(failures));

@@ -80,8 +80,11 @@ public record TriggerStatus(
 
   /// Returns the `LastProcessingResult` of Lambda's API.
   public String result() {
+    if (error.startsWith("the function") && (isFailing || errorMillis > succeededMillis)) {
+      return "PROBLEM: Function call failed";
+    }
     if (isFailing) {
-      return "PROBLEM: " + (error.startsWith("the function") ? "Function call failed" : error);
+      return "PROBLEM: " + error;
     }
     return succeededMillis > 0 ? "OK" : "No records processed";
   }

@@ -188,7 +188,7 @@ public final class Triggers implements AutoCloseable {
     try {
       List<ShardState> shards =
           trigger.positions().haveBegun() ? new CheckpointTable(context, trigger).all() : List.of();
-      boolean hasStream = context.streams().find(trigger.streamArn()) != null;
+      boolean hasStream = context.streams().findRetained(trigger.streamArn()) != null;
       return TriggerStatus.of(trigger, shards, hasStream, guard::isLive, context.nowMillis());
     } catch (IOException e) {
       throw ApiException.internal(String.valueOf(e.getMessage()));

@@ -88,7 +88,12 @@ public final class LocalStream implements StreamSource<LocalStream.Change> {
   public Page<Change> records(String iterator, int limit) throws IOException {
     StreamReader.Records page;
     try {
-      page = reader.records(iterator, limit, PAGE_BYTES_MAX);
+      page =
+          reader.records(
+              stream(),
+              Objects.requireNonNull(ShardIterator.parse(iterator)),
+              limit,
+              PAGE_BYTES_MAX);
     } catch (ApiException e) {
       if (e.kind() == ApiException.Kind.RESOURCE_NOT_FOUND) {
         var _ = stream();
@@ -120,7 +125,7 @@ public final class LocalStream implements StreamSource<LocalStream.Change> {
   /// A stale catalogue or a wrong clock can hide a stream, so its absence must not count as the
   /// loss of a shard.
   private TableStream stream() throws IOException {
-    @Nullable TableStream stream = reader.find(arn);
+    @Nullable TableStream stream = reader.findRetained(arn);
     if (stream == null) {
       throw new MissingStreamException(arn);
     }

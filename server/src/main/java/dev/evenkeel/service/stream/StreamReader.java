@@ -103,6 +103,7 @@ public final class StreamReader {
     Stream.concat(catalogue.tables().stream(), deleted.all().stream())
         .filter(table -> tableName == null || tableName.equals(table.name()))
         .flatMap(table -> streams(table).stream())
+        .filter(this::isPublic)
         .filter(stream -> start == null || stream.cursor().compareTo(start) > 0)
         .forEach(stream -> streams.putIfAbsent(stream.cursor(), stream));
     return List.copyOf(streams.values());
@@ -125,6 +126,20 @@ public final class StreamReader {
   ///
   /// @throws ApiException ValidationException if the string is not a stream ARN
   public @Nullable TableStream find(String arn) {
+    @Nullable TableStream stream = findRetained(arn);
+    return stream != null && isPublic(stream) ? stream : null;
+  }
+
+  /// Authorization sees only existing tables, so for clients a stream with a policy ends with its
+  /// table.
+  private boolean isPublic(TableStream stream) {
+    Table table = stream.table();
+    return catalogue.owner(table.id()) != null
+        || table.derivedState().streams().metadata(stream.settings().label()).policy() == null;
+  }
+
+  /// Like [#find(String)], for a reader that was authorized while the table existed.
+  public @Nullable TableStream findRetained(String arn) {
     StreamCursor cursor = StreamCursor.of(arn);
     TableStream found = find(arn, catalogue.find(cursor.table()));
     return found == null ? find(arn, deleted.find(cursor.table(), cursor.label())) : found;
@@ -140,11 +155,9 @@ public final class StreamReader {
   }
 
   private List<TableStream> streams(Table table) {
-    // Authorization sees only existing tables, so a stream with a policy ends with its table.
-    boolean exists = catalogue.owner(table.id()) != null;
+
     TableStreams streams = table.derivedState().streams();
     return streams.all(clock.wallMillis(), retention).stream()
-        .filter(settings -> exists || streams.metadata(settings.label()).policy() == null)
         .map(settings -> new TableStream(table, settings))
         .toList();
   }
@@ -297,13 +310,16 @@ public final class StreamReader {
     if (iterator == null) {
       throw ApiException.validation("Invalid ShardIterator");
     }
-    long now = clock.wallMillis();
-    if (iterator.isExpired(now)) {
+    if (iterator.isExpired(clock.wallMillis())) {
       throw ApiException.of(
           ApiException.Kind.EXPIRED_ITERATOR,
           "The shard iterator has expired: it is older than 15 minutes");
     }
-    TableStream stream = stream(iterator.streamArn());
+    return records(stream(iterator.streamArn()), iterator, recordsMax, bytesMax);
+  }
+
+  Records records(TableStream stream, ShardIterator iterator, int recordsMax, long bytesMax) {
+    long now = clock.wallMillis();
     long group = group(stream, iterator.shardId());
     ChangesPage page = page(group, iterator.after(), recordsMax, bytesMax);
     requireNotTrimmed(iterator.after(), page);

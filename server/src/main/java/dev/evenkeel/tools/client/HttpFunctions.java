@@ -38,11 +38,16 @@ public final class HttpFunctions implements FunctionTransport, AutoCloseable {
   private static final int RESPONSE_BYTES_MAX = 6 << 20;
 
   private static final int TOO_LARGE = 413;
+  private static final int BAD_GATEWAY = 502;
 
   /// The statuses with which a proxy or an overloaded webhook declines a request.
   private static final Set<Integer> DECLINED = Set.of(401, 403, 404, 408, 429, 502, 503, 504);
 
   private static final Pattern ERROR_TYPE = Pattern.compile("[\\w.$:]{1,100}");
+
+  /// How the runtime interface emulator ends the body of a call that has timed out.
+  private static final Pattern TIMED_OUT =
+      Pattern.compile("Task timed out after [\\d.]{1,10} seconds\\s?$");
 
   private final SortedMap<String, URI> urls;
   private final Duration timeout;
@@ -110,14 +115,23 @@ public final class HttpFunctions implements FunctionTransport, AutoCloseable {
   private static Result result(URI url, String host, HttpResponse<String> response) {
     int status = response.statusCode();
     boolean isLambda = url.getPath().endsWith("/invocations");
-    if (status / 100 != 2) {
-      // Lambda reports a function's own errors with status 200.
+    // The runtime interface emulator omits the header, and sends status 502 if the runtime exits.
+    Map<String, AttributeValue> error = isLambda ? error(response.body()) : Map.of();
+    if (status / 100 != 2 && (status != BAD_GATEWAY || error.isEmpty())) {
       boolean hasRun = isLambda ? status == TOO_LARGE : status >= 400 && !DECLINED.contains(status);
       String reason = host + " returned HTTP " + status;
       return hasRun ? new Failed(status, reason) : new Unavailable(reason);
     }
-    // Lambda's runtime interface emulator omits the header.
-    Map<String, AttributeValue> error = isLambda ? error(response.body()) : Map.of();
+    if (isLambda && TIMED_OUT.matcher(response.body()).find()) {
+      return new Failed(status, "the function timed out");
+    }
+    // SAM, whose server is Werkzeug, reports a timeout only by an empty body. Other runners send
+    // that after a success.
+    if (isLambda
+        && response.body().isBlank()
+        && response.headers().firstValue("Server").orElse("").startsWith("Werkzeug")) {
+      return new Failed(status, "the function timed out in SAM, or returned no value");
+    }
     if (error.isEmpty() && response.headers().firstValue("X-Amz-Function-Error").isEmpty()) {
       return new Returned(response.body());
     }

@@ -161,6 +161,11 @@ class DeliveryTest {
     table.putAll("abcde");
     table.map("audit", "TRIM_HORIZON", ",'FilterCriteria':{'Filters':[" + filters + "]}");
     table.expectBatches("bd");
+    table.calls.ok(
+        "PutItem",
+        "{'TableName':'orders','Item':{'p':{'S':'l'},'v':{'S':'b'},'m':{'M':{'%s':{'N':'1'}}}}}"
+            .formatted("k".repeat(60_000)));
+    table.expectBatches("b");
 
     table.calls.ok("DeleteItem", "{'TableName':'orders','Key':{'p':{'S':'b'}}}");
     table.calls.ok(
@@ -244,6 +249,15 @@ class DeliveryTest {
   }
 
   @Test
+  void theResultStaysAProblemAfterTheOnlyBatchIsDiscarded() {
+    table.handler = _ -> new FunctionTransport.Failed(200, "the function failed");
+    String uuid = table.map("audit", "LATEST", ",'MaximumRetryAttempts':2");
+    table.putAll("a");
+    table.expectBatches("a", "a", "a");
+    table.awaitMember(uuid, "LastProcessingResult", "PROBLEM: Function call failed");
+  }
+
+  @Test
   void aDeletedMappingLeavesNothingAndItsSuccessorBeginsAfresh() {
     String uuid = table.map("audit", "LATEST", "");
     table.putAll("a");
@@ -264,6 +278,12 @@ class DeliveryTest {
   void aDeletedTablesLastRecordsArriveButNotThoseOfItsNamesake() {
     String uuid = table.map("audit", "LATEST", ",'Enabled':false");
     table.putAll("ab");
+    String policy =
+        "{'Version':'2012-10-17','Statement':{'Effect':'Allow','Principal':{'AWS':'000000000000'},'Action':'dynamodb:GetRecords','Resource':'%s'}}"
+            .formatted(table.stream);
+    table.calls.ok(
+        "PutResourcePolicy",
+        "{'ResourceArn':'%s','Policy':'%s'}".formatted(table.stream, policy.replace("'", "\\'")));
     table.calls.delete("orders");
     table.calls.create(
         "orders", ",'StreamSpecification':{'StreamEnabled':true,'StreamViewType':'NEW_IMAGE'}");

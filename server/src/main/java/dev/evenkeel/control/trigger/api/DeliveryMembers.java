@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// The members that CreateEventSourceMapping and UpdateEventSourceMapping share.
 final class DeliveryMembers {
   private static final int FILTERS_MAX = 5;
-  private static final int PATTERN_CHARS_MAX = 4_096;
+
   private static final int AGE_SECONDS_MIN = 60;
   private static final String PARTIAL = "ReportBatchItemFailures";
   private static final Pattern BUCKET_ARN =
@@ -43,7 +43,7 @@ final class DeliveryMembers {
 
   private static final Structure.Builder FILTER = Structure.of("Filter");
   private static final Member<String> PATTERN =
-      FILTER.required("Pattern", Shape.string(1, PATTERN_CHARS_MAX));
+      FILTER.required("Pattern", Shape.string(1, EventFilter.PATTERN_CHARS_MAX));
   private static final Structure.Builder CRITERIA_INPUT = Structure.of("FilterCriteria");
   private static final Member<List<Members>> FILTERS =
       CRITERIA_INPUT.optional("Filters", Shape.list(FILTER.build(), 0, FILTERS_MAX));

@@ -6,6 +6,7 @@ import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Structure;
+import java.util.Objects;
 
 /// Changes a mapping's function or options, or enables or disables it. Its position stays.
 record UpdateEventSourceMapping(Mappings mappings) implements LambdaOperation.OnMapping {
@@ -42,6 +43,14 @@ record UpdateEventSourceMapping(Mappings mappings) implements LambdaOperation.On
       mappings
           .authorizer()
           .check(caller.origin(), "", needs -> Mappings.needsStream(before.streamArn(), needs));
+    }
+    boolean isRedirected =
+        !planned.function().equals(before.function())
+            || !Objects.equals(
+                planned.delivery().failureBucket(), before.delivery().failureBucket());
+    if (isRedirected && mappings.context().streams().find(before.streamArn()) == null) {
+      // The policy of a deleted table's stream can no longer be checked.
+      throw Mappings.invalid("Stream not found: " + before.streamArn());
     }
     mappings.triggers().prepare();
     Trigger after = mappings.change(before.uuid(), current -> updated(current, request));
