@@ -36,7 +36,8 @@ SCRIPTS := .ci/run spec/run evenkeel $(filter-out %.txt %/release-check,$(wildca
   $(addprefix conformance/src/test/packages/,arm64 project)
 # The npm and Python packages, with their tests.
 EXAMPLES := conformance/src/test/applications/examples
-JAVASCRIPT := clients/npm/src clients/npm/eslint.config.mjs $(EXAMPLES)/jest/*.js $(EXAMPLES)/vitest/*.js
+JAVASCRIPT := clients/npm/src clients/npm/eslint.config.mjs $(EXAMPLES)/jest/*.js $(EXAMPLES)/vitest/*.js \
+  examples/shop/src examples/shop/test
 PYTHON := clients/python/evenkeel packaging/wheel.py scripts/release-check
 RUFF := --no-cache --config clients/python/ruff.toml $(PYTHON) $(EXAMPLES)/pytest
 NPM_BIN := clients/npm/node_modules/.bin
@@ -94,6 +95,9 @@ check-launchers: ## check the npm and Python packages with Prettier, ESLint, Typ
 	$(NPM_BIN)/prettier --config clients/npm/prettier.json --check $(JAVASCRIPT) clients/npm/types
 	$(NPM_BIN)/eslint --config clients/npm/eslint.config.mjs --max-warnings 0 $(JAVASCRIPT)
 	$(NPM_BIN)/tsc --project clients/npm
+	npm --prefix examples/shop ci --prefer-offline --no-audit --no-fund
+	$(NPM_BIN)/tsc --checkJs --strict --noEmit --skipLibCheck --module nodenext \
+	  --typeRoots clients/npm/node_modules/@types --types node examples/shop/src/shop.js
 	ruff format --diff $(RUFF)
 	ruff check $(RUFF)
 	mypy --strict --cache-dir target/mypy $(PYTHON)

@@ -45,6 +45,27 @@ class ExamplesTest {
   }
 
   @Test
+  void shop() throws Exception {
+    tool()
+        .require(
+            "it needs Node.js 20",
+            RUN_TIMEOUT,
+            List.of(Path.of("src/test/packages/project").toRealPath().toString(), "jest"));
+    tool()
+        .with("EVENKEEL_PROGRAM", PROGRAM.resolve("evenkeel").toAbsolutePath().toString())
+        .run(
+            RUN_TIMEOUT,
+            List.of(
+                "npm",
+                "--prefix",
+                Path.of("../examples/shop").toRealPath().toString(),
+                "install-ci-test",
+                "--prefer-offline",
+                "--no-audit"))
+        .orFail();
+  }
+
+  @Test
   void shell() throws Exception {
     assertThat(
             tool()
