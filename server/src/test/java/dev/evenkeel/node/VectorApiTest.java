@@ -64,7 +64,7 @@ class VectorApiTest {
     assertThat(search("'TopK'", "'ReturnConsumedCapacity':'TOTAL','TopK'"))
         .isEqualTo(
             "{'SearchResults':[{'Item':{'p':{'S':'one'},'price':{'N':'9007199254740993'},'shop':{'S':'a'},'title':{'S':'t'}},'Score':1.0},{'Item':{'p':{'S':'five'},'price':{'N':'0.1'},'shop':{'S':'a'},'title':{'S':'t'}},'Score':5.0}],'ConsumedCapacity':{'VectorSearchRequestBytes':1024.0}}");
-    assertThat(search("'TopK':2", "'ProjectionExpression':'e[2]','TopK':1"))
+    assertThat(search("'TopK':2", "'ProjectionExpression':'e[2],secret','TopK':1"))
         .isEqualTo("{'SearchResults':[{'Item':{'e':{'L':[{'N':'1'}]}},'Score':1.0}]}");
   }
 
@@ -105,14 +105,16 @@ class VectorApiTest {
           [{'N':'0'} | [{'N':'1e39'} | Search vector contains invalid values
           ,'SearchConditionExpression':'shop = :s','ExpressionAttributeValues':{':s':{'S':'a'}} | "" | must be provided when SearchSchema has a HASH key
           shop = :s | shop = :s AND title = :s | not in SearchSchema. Invalid attribute: title
-          shop = :s | shop > :s | exactly one equality condition
-          shop = :s | shop = :s OR attribute_exists(price) | exactly one equality condition
-          shop = :s | shop = :s AND shop = :s | exactly one equality condition
-          shop = :s | shop = :s AND price = :s | attribute price has type N
-          shop = :s | begins_with(shop, :s) | The function is not supported
-          shop = :s | shop.a = :s | top-level attribute
-          'TopK' | 'ProjectionExpression':'secret','TopK' | does not project attribute secret
-          'near' | 'none' | does not have the specified vector index: none
+          shop = :s | shop <> :s | must use = on the HASH attribute, not inside OR or NOT; HASH attribute: shop
+          shop = :s | shop = :s OR attribute_exists(price) | must use = on the HASH attribute
+          shop = :s | shop = :s AND shop = :s | only one condition on the HASH attribute
+          shop = :s | title = :s | must have all HASH attributes in configured SearchSchema
+          shop = :s | shop = :s AND price = :s | SearchConditionExpression (S) does not match type in search schema (N)
+          shop = :s | begins_with(shop, :s) | not allowed in a search condition; function: begins_with
+          shop = :s | shop.a = :s | cannot have conditions on nested attributes
+          shop = :s | price = shop | Multiple attribute names used in one condition
+          'TopK' | 'ReturnConsumedCapacity':'ODD','TopK' | :'Value 'ODD' at
+          'near' | 'none' | does not have the specified index: none
           """)
   void rejectsInvalidSearches(String from, String to, String message) {
     assertThat(search(from, to)).contains("ValidationException", message);
@@ -310,5 +312,36 @@ class VectorApiTest {
         .contains("--where must be provided");
     assertThat(node.run(root, "tables", "things").text())
         .contains("vector e, 3 dimensions, EUCLIDEAN");
+  }
+
+  @Test
+  void onlyNumbersAreOrdered() {
+    root.call("CreateTable", TABLE.formatted("texts", INDEX).replace("'N'", "'S'")).ok();
+    assertThat(
+            json(
+                root.call(
+                    "SearchVectors",
+                    SEARCH.replace("things", "texts").replace("= :s", "= :s AND price > :s"))))
+        .contains(
+            "only on Number (N) attributes; operator: >, attribute: price, attribute type: S");
+  }
+
+  @Test
+  void anIndexFromTheCommandReturnsEverythingButTheVector() {
+    assertThat(
+            node.run(root, "create", "notes", "p", "--stream", "--vector", "near=e:3:euclidean")
+                .text())
+        .isEmpty();
+    put("notes", "five", "a", "1", "3", "4").ok();
+
+    assertThat(json(root.call("DescribeTable", "{'TableName':'notes'}")))
+        .contains("NEW_AND_OLD_IMAGES");
+    assertThat(
+            json(
+                root.call(
+                    "SearchVectors",
+                    SEARCH.replace("things", "notes").replaceFirst(",'SearchCondition.*", "}"))))
+        .contains("secret", "'Score':5.0")
+        .doesNotContain("'e'");
   }
 }

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// A server that runs, until closed, in a root file system that is read-only except for its data
 /// directory.
@@ -61,6 +62,11 @@ final class Container implements AutoCloseable {
       }
     }
     throw new AssertionError("the server does not start: " + Files.readString(errors));
+  }
+
+  /// Returns the lines after the one with the endpoint.
+  Stream<String> output() {
+    return process.inputReader().lines();
   }
 
   URI endpoint() {

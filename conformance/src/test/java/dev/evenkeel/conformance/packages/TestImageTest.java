@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -55,6 +57,15 @@ class TestImageTest {
         Places places = new Places(server.endpoint())) {
       places.createAndPut();
       String check = "[ \"$(curl -s -o /dev/null -I -w '%{http_code}' $0)\" == 400 ]";
+      assertThat(
+              CompletableFuture.supplyAsync(() ->
+                      server
+                          .output()
+                          .anyMatch(line ->
+                              line.contains(
+                                  "Initializing DynamoDB Local with the following configuration")))
+                  .get(1, TimeUnit.MINUTES))
+          .isTrue();
       List<String> command = List.of("/bin/sh", "-c", check, server.endpoint().toString());
       assertThat(sandbox.command(variables, command).start().waitFor()).isZero();
     }

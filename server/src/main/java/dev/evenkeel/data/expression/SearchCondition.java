@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A SearchConditionExpression, checked against a vector index and divided into its two parts.
@@ -22,7 +23,74 @@ public record SearchCondition(@Nullable AttributeValue hash, @Nullable Condition
   /// The largest double that is a valid number.
   private static final double NUMBER_MAX = Math.nextDown(1e126);
 
-  /// @param given null if the request has no condition
+  /// Performs the checks that do not need the index.
+  ///
+  /// Source: [SearchConditionExpression
+  /// reference](https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/VectorSearchFilterReference.html)
+  public static void checkForm(Condition condition) {
+    int count = checkLeaves(condition);
+    if (count > CONDITIONS_MAX) {
+      throw invalid(
+          "The expression contains too many conditions; number of conditions: "
+              + count
+              + ", maximum: "
+              + CONDITIONS_MAX);
+    }
+  }
+
+  /// Returns their number.
+  private static int checkLeaves(Condition condition) {
+    return switch (condition) {
+      case Condition.And(var terms) -> terms.stream().mapToInt(SearchCondition::checkLeaves).sum();
+      case Condition.Or(var terms) -> terms.stream().mapToInt(SearchCondition::checkLeaves).sum();
+      case Condition.Not(var term) -> checkLeaves(term);
+      case Condition.Comparison(_, var left, var right) ->
+          checkLeaf(
+              left,
+              List.of(right),
+              "Invalid condition in SearchConditionExpression: Multiple attribute names used in one condition");
+      case Condition.Between(var path, var low, var high) ->
+          checkLeaf(
+              path,
+              List.of(low, high),
+              "The BETWEEN operator bounds must be expression attribute values (:value), not attribute names");
+      case Condition.In(var path, var candidates) ->
+          checkLeaf(
+              path,
+              candidates,
+              "The IN operator list must contain only expression attribute values (:value), not attribute names");
+      case Condition.Predicate(var call) ->
+          checkLeaf(
+              call.function() == Function.ATTRIBUTE_EXISTS
+                      || call.function() == Function.ATTRIBUTE_NOT_EXISTS
+                  ? call.argument(0)
+                  : call,
+              List.of(),
+              "");
+    };
+  }
+
+  private static int checkLeaf(Operand left, List<Operand> values, String ifNotValues) {
+    for (Operand operand : Stream.concat(Stream.of(left), values.stream()).toList()) {
+      if (operand instanceof Operand.Call call) {
+        throw invalid(
+            "The function is not allowed in a search condition; function: "
+                + call.function().text());
+      }
+    }
+    if (!(left instanceof Path path)) {
+      throw invalid("A condition must have an attribute on its left and values on its right");
+    }
+    if (path.isNested()) {
+      throw invalid("SearchConditionExpression cannot have conditions on nested attributes");
+    }
+    if (!values.stream().allMatch(Operand.Literal.class::isInstance)) {
+      throw invalid(ifNotValues);
+    }
+    return 1;
+  }
+
+  /// @param given has passed [#checkForm]; null if the request has no condition
   /// @throws ApiException a ValidationException if the index does not support the condition
   public static SearchCondition of(@Nullable Condition given, VectorSpec index) {
     @Nullable KeyAttribute hash = index.hash();
@@ -35,25 +103,16 @@ public record SearchCondition(@Nullable AttributeValue hash, @Nullable Condition
     }
     List<Condition> terms = new ArrayList<>();
     addTerms(given, terms);
-    Reader reader = new Reader(index);
-    List<AttributeValue> hashValues = new ArrayList<>();
+    @Nullable AttributeValue hashValue = hash == null ? null : hashValue(terms, hash.name());
     List<Condition> filters = new ArrayList<>();
     for (Condition term : terms) {
-      Condition checked = reader.condition(term);
+      Condition checked = new Reader(index).condition(term);
       if (hash == null || !term.attributes().contains(hash.name())) {
         filters.add(checked);
-      } else if (term instanceof Condition.Comparison(var operator, _, Operand.Literal(var value))
-          && operator == Condition.Comparator.EQ) {
-        hashValues.add(value);
-      } else {
-        throw notOneEquality(hash);
       }
     }
-    if (hash != null && hashValues.size() != 1) {
-      throw notOneEquality(hash);
-    }
     return new SearchCondition(
-        hash == null ? null : hashValues.getFirst(),
+        hashValue,
         filters.isEmpty()
             ? null
             : filters.size() == 1 ? filters.getFirst() : new Condition.And(filters));
@@ -67,10 +126,24 @@ public record SearchCondition(@Nullable AttributeValue hash, @Nullable Condition
     }
   }
 
-  private static ApiException notOneEquality(KeyAttribute hash) {
-    return invalid(
-        "The HASH attribute must have exactly one equality condition, joined to the others with AND; attribute: "
-            + hash.name());
+  private static AttributeValue hashValue(List<Condition> terms, String name) {
+    List<AttributeValue> values = new ArrayList<>();
+    for (Condition term : terms.stream().filter(it -> it.attributes().contains(name)).toList()) {
+      if (!(term instanceof Condition.Comparison(var operator, _, Operand.Literal(var value)))
+          || operator != Condition.Comparator.EQ) {
+        throw ApiException.validation(
+            "SearchConditionExpression must use = on the HASH attribute, not inside OR or NOT; HASH attribute: "
+                + name);
+      }
+      values.add(value);
+    }
+    if (values.size() != 1) {
+      throw ApiException.validation(
+          values.isEmpty()
+              ? "SearchConditionExpression must have all HASH attributes in configured SearchSchema"
+              : "SearchConditionExpression must contain only one condition on the HASH attribute; to search more than one HASH value, make one SearchVectors call for each value");
+    }
+    return values.getFirst();
   }
 
   private static ApiException invalid(String problem) {
@@ -98,22 +171,8 @@ public record SearchCondition(@Nullable AttributeValue hash, @Nullable Condition
   }
 
   /// Checks the conditions of one expression, and rounds their numbers.
-  private static final class Reader {
-    private final VectorSpec index;
-    private int conditions;
-
-    Reader(VectorSpec index) {
-      this.index = index;
-    }
-
+  private record Reader(VectorSpec index) {
     Condition condition(Condition condition) {
-      boolean isLeaf =
-          !(condition instanceof Condition.And
-              || condition instanceof Condition.Or
-              || condition instanceof Condition.Not);
-      if (isLeaf && ++conditions > CONDITIONS_MAX) {
-        throw invalid("The expression has more than " + CONDITIONS_MAX + " conditions");
-      }
       return switch (condition) {
         case Condition.And(var terms) ->
             new Condition.And(terms.stream().map(this::condition).toList());
@@ -121,43 +180,53 @@ public record SearchCondition(@Nullable AttributeValue hash, @Nullable Condition
             new Condition.Or(terms.stream().map(this::condition).toList());
         case Condition.Not(var term) -> new Condition.Not(condition(term));
         case Condition.Comparison(var operator, var left, var right) ->
-            new Condition.Comparison(operator, left, value(left, right));
+            new Condition.Comparison(
+                operator,
+                operator.orders() ? number(left, operator.text()) : left,
+                value(left, right));
         case Condition.Between(var path, var low, var high) ->
-            new Condition.Between(path, value(path, low), value(path, high));
+            new Condition.Between(number(path, "BETWEEN"), value(path, low), value(path, high));
         case Condition.In(var path, var candidates) ->
             new Condition.In(path, candidates.stream().map(each -> value(path, each)).toList());
         case Condition.Predicate(var call) -> {
-          if (call.function() != Function.ATTRIBUTE_EXISTS
-              && call.function() != Function.ATTRIBUTE_NOT_EXISTS) {
-            throw invalid("The function is not supported; function: " + call.function().text());
-          }
           attribute(call.argument(0));
           yield condition;
         }
       };
     }
 
+    private Operand number(Operand path, String operator) {
+      KeyAttribute attribute = attribute(path);
+      if (attribute.type() != AttributeValue.Type.N) {
+        throw ApiException.validation(
+            "SearchConditionExpression allows this operator only on Number (N) attributes; operator: "
+                + operator
+                + ", attribute: "
+                + attribute.name()
+                + ", attribute type: "
+                + attribute.type());
+      }
+      return path;
+    }
+
     private Operand value(Operand path, Operand operand) {
       KeyAttribute attribute = attribute(path);
-      if (!(operand instanceof Operand.Literal(var value))) {
-        throw notAttributeAndValue();
-      }
+      AttributeValue value = ((Operand.Literal) operand).value();
       if (value.type() != attribute.type()) {
-        throw invalid(
-            "The value has type "
-                + value.type()
-                + ", but attribute "
+        throw ApiException.validation(
+            "Type of '"
                 + attribute.name()
-                + " has type "
-                + attribute.type());
+                + "' attribute in SearchConditionExpression ("
+                + value.type()
+                + ") does not match type in search schema ("
+                + attribute.type()
+                + ")");
       }
       return new Operand.Literal(rounded(value));
     }
 
     private KeyAttribute attribute(Operand operand) {
-      if (!(operand instanceof Path path) || path.isNested()) {
-        throw notAttributeAndValue();
-      }
+      Path path = (Path) operand;
       return index.schema().stream()
           .map(VectorSpec.Element::attribute)
           .filter(each -> each.name().equals(path.head()))
@@ -166,11 +235,6 @@ public record SearchCondition(@Nullable AttributeValue hash, @Nullable Condition
               ApiException.validation(
                   "SearchConditionExpression must not contain any attributes that is not in SearchSchema. Invalid attribute: "
                       + path.head()));
-    }
-
-    private static ApiException notAttributeAndValue() {
-      return invalid(
-          "A condition must have a top-level attribute on its left and values on its right");
     }
   }
 }

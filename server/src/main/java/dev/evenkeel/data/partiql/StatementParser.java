@@ -73,8 +73,21 @@ final class StatementParser {
       case "delete" -> delete();
       case "from" -> updateFrom();
       case "exists" -> exists();
+      case "create" -> throw definition("Create");
+      case "drop" -> throw definition("Drop");
       default -> throw expression();
     };
+  }
+
+  private ApiException definition(String verb) {
+    tokens.next();
+    String object =
+        tokens.acceptKeyword("table")
+            ? "Table"
+            : tokens.acceptKeyword("index") || tokens.acceptWord("INDEX") ? "Index" : "";
+    return object.isEmpty()
+        ? StatementErrors.statement("Unexpected keyword")
+        : ApiException.validation("Unsupported operation: " + verb + object);
   }
 
   private ApiException expression() {

@@ -74,7 +74,7 @@ final class Values {
       case Term.Call(String _, List<Term> _, Token at) -> throw notAValue("Call", location, at);
       case Term.Missing(Token at) -> throw notAValue("Missing", location, at);
       case Term.Attribute(Path path, Token at) ->
-          throw notAValue(path.isNested() ? "Path" : "Id", location, at);
+          throw notAValue(path.isNested() ? "Path" : path.head(), location, at);
       default -> throw notAValue(term.at().text(), location, term.at());
     };
   }

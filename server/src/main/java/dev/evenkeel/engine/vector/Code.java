@@ -9,7 +9,7 @@ import java.util.Arrays;
 /// @param length the Euclidean length of the decoded vector
 /// @param error the Euclidean distance between the decoded and the exact vector
 /// @param offset what the quantizer's centre adds to a dot product with this vector
-/// @param isZero whether this is the zero vector under COSINE, which has no direction
+/// @param isZero whether this is the zero vector
 @SuppressWarnings("ArrayRecordComponent")
 public record Code(
     int[] words, double scale, double length, double error, double offset, boolean isZero) {

@@ -42,10 +42,12 @@ public final class Quantizer {
   public Code encode(float[] vector) {
     double factor = factor(vector);
     double largest = 0;
+    boolean isZero = true;
     double offset = 0;
     for (int i = 0; i < centre.length; i++) {
       double value = vector[i] * factor - centre[i];
       largest = Math.max(largest, Math.abs(value));
+      isZero &= vector[i] == 0;
       offset += centre[i] * (value + centre[i] / 2);
     }
     double scale = largest == 0 ? 1 : largest / STEPS;
@@ -60,8 +62,7 @@ public final class Quantizer {
       errors += (value - steps * scale) * (value - steps * scale);
     }
     double length = Math.sqrt(squares) * scale;
-    return new Code(
-        words, scale, length, Math.sqrt(errors) + ROUNDING * length, offset, factor == 0);
+    return new Code(words, scale, length, Math.sqrt(errors) + ROUNDING * length, offset, isZero);
   }
 
   /// Estimates [DistanceFunction#similarity].

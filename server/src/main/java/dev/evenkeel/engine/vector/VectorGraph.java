@@ -2,6 +2,7 @@ package dev.evenkeel.engine.vector;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.IntFunction;
@@ -32,6 +33,10 @@ public final class VectorGraph {
   private final HnswGraphBuilder builder;
   private int size;
 
+  /// Zero vectors are not linked. In many dimensions they are nearer to every vector than most
+  /// others are, so they would replace its links and fill every search.
+  private final BitSet zeros = new BitSet();
+
   /// The comparisons of the current [#addNext].
   private int comparisons;
 
@@ -52,12 +57,16 @@ public final class VectorGraph {
   /// Links the code with the number [#size], and returns how many comparisons that took.
   public int addNext() throws IOException {
     comparisons = 0;
-    builder.addGraphNode(size++);
+    if (codes.apply(size).isZero()) {
+      zeros.set(size++);
+    } else {
+      builder.addGraphNode(size++);
+    }
     return comparisons;
   }
 
-  /// Returns up to `count` accepted codes near the query, or null if that takes more comparisons
-  /// than `comparedMax`.
+  /// Returns up to `count` accepted codes near the query and as many zero vectors, or null if that
+  /// takes more comparisons than `comparedMax`.
   public @Nullable Nearest search(Code query, int count, IntPredicate accepts, int comparedMax)
       throws IOException {
     Bits accepted =
@@ -82,6 +91,7 @@ public final class VectorGraph {
     for (ScoreDoc each : found.topDocs().scoreDocs) {
       nodes.add(each.doc);
     }
+    zeros.stream().filter(accepts).limit(count).forEach(nodes::add);
     return new Nearest(nodes, found.visitedCount());
   }
 

@@ -98,7 +98,7 @@ public final class Operations implements Dispatcher {
         };
     Reply once = new Reply(operation, called.action, this, reply, receiver);
     try {
-      Members members = called.operation.input().read(body, parsed);
+      Members members = called.operation.input().read(body, parsed, authorizer.arns().region());
       if (called.isAudited) {
         once =
             new Reply(

@@ -4,6 +4,7 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.monitoring.DataOperations;
 import dev.evenkeel.frontend.api.Caller;
 import dev.evenkeel.frontend.api.Dispatcher;
+import dev.evenkeel.frontend.api.MissingOperations;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.admin.AdminOperations;
 import dev.evenkeel.frontend.auth.Authenticator;
@@ -141,7 +142,7 @@ final class Routes {
     String target =
         new String(body, 0, Math.min(body.length, FORM_BYTES_MAX), StandardCharsets.ISO_8859_1);
     String operation = gate.identities().operation(target);
-    if (begin(exchange, exchange, gate.identities(), operation)
+    if (begin(exchange, exchange, gate.identities(), operation, "")
         && authenticate(
             exchange,
             exchange,
@@ -166,7 +167,7 @@ final class Routes {
             dispatcher.dispatch(operation, request.input(body), caller);
           }
         };
-    if (begin(exchange, caller, dispatcher, operation)) {
+    if (begin(exchange, caller, dispatcher, operation, "")) {
       exchange.offload(() -> guarded(exchange, dispatcher, operation, call));
     }
   }
@@ -174,11 +175,13 @@ final class Routes {
   /// Starts counting a request. Returns false if it has been rejected.
   ///
   /// @param caller passes a response on to the exchange
-  private boolean begin(Exchange exchange, Caller caller, Dispatcher dispatcher, String operation) {
+  /// @param target the value of `X-Amz-Target`, or an empty string
+  private boolean begin(
+      Exchange exchange, Caller caller, Dispatcher dispatcher, String operation, String target) {
     boolean known = !operation.isEmpty();
     exchange.start(loop.meter(known ? operation : UNKNOWN_OPERATION), loop.nanos());
     if (!known) {
-      caller.accept(dispatcher.error(ApiException.of(ApiException.Kind.UNKNOWN_OPERATION, null)));
+      caller.accept(dispatcher.error(MissingOperations.error(target)));
     }
     return known;
   }
@@ -245,6 +248,7 @@ final class Routes {
     private final Exchange exchange;
     private final Dispatcher dispatcher;
     private final String operation;
+    private final String target;
 
     /// The decoded body, while the request waits in its queue.
     private byte @Nullable [] waiting;
@@ -252,11 +256,12 @@ final class Routes {
     Call(Exchange exchange, Dispatcher dispatcher, @Nullable String target) {
       this.exchange = exchange;
       this.dispatcher = dispatcher;
+      this.target = target == null ? "" : target;
       this.operation = target == null ? "" : dispatcher.operation(target);
     }
 
     void serve(ParsedHead head, byte[] body, Authenticator authenticator) {
-      if (!begin(exchange, exchange, dispatcher, operation)) {
+      if (!begin(exchange, exchange, dispatcher, operation, target)) {
         return;
       }
       Supplier<Principal> signer = () -> authenticator.authenticate(head, body);

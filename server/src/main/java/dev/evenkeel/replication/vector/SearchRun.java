@@ -185,6 +185,10 @@ public final class SearchRun implements AutoCloseable {
     private final View view;
     private final Quantizer quantizer;
     private final Code query;
+
+    /// Needs no margin, so that many zero vectors do not make the candidates run out.
+    private final double zeroSimilarity;
+
     private double margin;
 
     InMemory(VectorSet set, View view) {
@@ -192,6 +196,8 @@ public final class SearchRun implements AutoCloseable {
       this.view = view;
       this.quantizer = set.quantizer();
       this.query = quantizer.encode(search.vector());
+      this.zeroSimilarity =
+          search.layout().function().similarity(search.vector(), new float[quantizer.dimensions()]);
     }
 
     /// The graph's cost grows as fewer nodes are accepted, and that of the codes falls.
@@ -248,7 +254,9 @@ public final class SearchRun implements AutoCloseable {
     }
 
     private void propose(Node node) {
-      SearchRun.this.propose(node.key, quantizer.similarity(query, node.code, margin));
+      SearchRun.this.propose(
+          node.key,
+          node.code.isZero() ? zeroSimilarity : quantizer.similarity(query, node.code, margin));
     }
 
     private boolean accepts(int at) {

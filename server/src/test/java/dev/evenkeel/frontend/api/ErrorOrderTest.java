@@ -234,7 +234,7 @@ final class ErrorOrderTest {
 
   @Test
   void unimplementedOperationsAreUnknown() {
-    assertThat(database.rejection("CreateGlobalTable", "{'TransactItems':[]}"))
+    assertThat(database.rejection("CreateChair", "{'TransactItems':[]}"))
         .startsWith("UnknownOperationException");
   }
 }

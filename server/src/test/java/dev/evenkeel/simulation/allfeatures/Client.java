@@ -151,6 +151,6 @@ abstract class Client {
     String body = response.body();
     return (body.contains("Validation") || body.contains("Serialization"))
         && !body.contains("backfilling")
-        && !body.contains("specified vector index");
+        && !body.contains("specified index: " + CheckedVectors.INDEX);
   }
 }

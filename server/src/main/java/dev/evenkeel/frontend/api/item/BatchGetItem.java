@@ -197,6 +197,7 @@ final class BatchGetItem implements Operation.WithCaller {
     if (count > Limits.BATCH_GET_KEYS_MAX) {
       throw ApiException.validation("Too many items requested for the BatchGetItem call");
     }
+    parsed.forEach(each -> BatchKeys.requireDistinct(each.keys));
     List<TableRequests> tables = new ArrayList<>();
     BatchKeys keys = new BatchKeys();
     parsed.forEach(each -> tables.add(resolve(each, keys)));

@@ -36,6 +36,13 @@ final class BatchKeys {
     return items.add(item);
   }
 
+  /// Rejects identical keys of one table, which AWS does before it looks for the table.
+  static void requireDistinct(List<?> keys) {
+    if (new HashSet<>(keys).size() < keys.size()) {
+      throw duplicateError();
+    }
+  }
+
   private static ApiException duplicateError() {
     return ApiException.validation("Provided list of item keys contains duplicates");
   }

@@ -168,6 +168,13 @@ final class BatchWriteItem implements Operation.WithCaller {
     if (count > Limits.BATCH_WRITE_REQUESTS_MAX) {
       throw ApiException.validation("Too many items requested for the BatchWriteItem call");
     }
+    for (List<Members> ofTable : requestItems.values()) {
+      BatchKeys.requireDistinct(
+          ofTable.stream()
+              .filter(each -> each.has(DELETE_REQUEST))
+              .map(each -> each.need(DELETE_REQUEST).need(KEY))
+              .toList());
+    }
     List<Request> requests = new ArrayList<>(count);
     BatchKeys keys = new BatchKeys();
     requestItems.forEach((tableName, ofTable) -> {

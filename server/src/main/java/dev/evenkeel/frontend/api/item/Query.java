@@ -166,7 +166,7 @@ public final class Query implements Operation {
             Limits.PAGE_BYTES_MAX,
             parameters.filter(),
             query.fetch(selection));
-    if (in.has(INDEX_NAME) && read.filter() != null && read.fetch() == null) {
+    if (in.has(INDEX_NAME) && read.filter() != null) {
       query.requireFilterProjected(in.need(INDEX_NAME), read.filter().attributes());
     }
     boolean consistent = in.get(CONSISTENT_READ, false);

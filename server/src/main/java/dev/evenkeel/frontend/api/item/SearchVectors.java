@@ -30,6 +30,7 @@ import dev.evenkeel.frontend.api.wire.ResponseBudget;
 import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
 import dev.evenkeel.platform.environment.Tasks;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.SequencedMap;
@@ -121,6 +122,9 @@ final class SearchVectors implements Operation {
         new Parsed(
             in.has(CONDITION) ? expressions.searchCondition(in.need(CONDITION), scope) : null,
             in.has(PROJECTION) ? expressions.projection(in.need(PROJECTION), scope) : null);
+    if (parsed.condition != null) {
+      SearchCondition.checkForm(parsed.condition);
+    }
     scope.checkAllUsed();
     return parsed;
   }
@@ -180,8 +184,13 @@ final class SearchVectors implements Operation {
 
     JsonOut out = JsonOut.start(bytes + OVERHEAD_BYTES, budget).array("SearchResults");
     for (SearchOutcome.Match match : found.matches()) {
-      BinaryItem item = Vectors.withList(match.entry(), spec.attribute());
-      out.object().name("Item").item(projection == null ? item : projection.apply(item));
+      // The vector is returned only if the request names it.
+      out.object()
+          .name("Item")
+          .item(
+              projection == null
+                  ? match.entry().with(Collections.singletonMap(spec.attribute(), null))
+                  : projection.apply(Vectors.withList(match.entry(), spec.attribute())));
       out.decimal("Score", spec.function().score(match.similarity())).end();
     }
     return out.endArray();
@@ -203,7 +212,7 @@ final class SearchVectors implements Operation {
     String name = in.need(INDEX_NAME);
     @Nullable TableIndex index = table.derivedState().index(name);
     if (index == null || !index.isVector() || index.status() == TableIndex.Status.DELETING) {
-      throw ApiException.validation("The table does not have the specified vector index: " + name);
+      throw ApiException.validation("The table does not have the specified index: " + name);
     }
     if (!index.serves()) {
       throw ApiException.validation("Cannot search backfilling vector index: " + name);
@@ -215,26 +224,12 @@ final class SearchVectors implements Operation {
     return Objects.requireNonNull(index.vector());
   }
 
-  /// Returns the attributes to read, or null for all. Every entry has its vector, but returns it
-  /// only if the index projects it or the request names it.
+  /// Returns the attributes to read, or null for all.
   private static @Nullable Set<String> returned(
       GlobalIndex index, @Nullable Projection projection) {
-    if (index.projection() == LocalIndex.Projection.ALL) {
-      return projection == null ? null : projection.topLevelNames();
+    if (projection != null) {
+      return projection.topLevelNames();
     }
-    Set<String> projected = index.projectedNames();
-    if (projection == null) {
-      return projected;
-    }
-    for (String name : projection.topLevelNames()) {
-      if (!projected.contains(name) && !name.equals(spec(index).attribute())) {
-        throw ApiException.validation(
-            "One or more parameter values were invalid: Vector index "
-                + index.name()
-                + " does not project attribute "
-                + name);
-      }
-    }
-    return projection.topLevelNames();
+    return index.projection() == LocalIndex.Projection.ALL ? null : index.projectedNames();
   }
 }

@@ -140,6 +140,7 @@ final class RegisterScalableTarget implements ScalingOperation {
       throw ApiException.validation("Maximum capacity cannot be less than minimum capacity");
     }
     SortedMap<String, String> tags = new TreeMap<>(request.get(TAGS, new LinkedHashMap<>()));
+    Tags.checkKeys(tags.keySet());
     if (before != null && !tags.isEmpty()) {
       throw ApiException.validation(
           "The scalable target already exists; use TagResource to change its tags");

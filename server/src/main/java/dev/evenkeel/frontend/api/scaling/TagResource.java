@@ -33,6 +33,7 @@ final class TagResource implements ScalingOperation {
 
   @Override
   public Response run(Members request) {
+    Tags.checkKeys(request.need(TAGS).keySet());
     scalables.changeTags(
         request.need(ARN),
         tags -> {

@@ -34,6 +34,7 @@ final class UntagResource implements ScalingOperation {
 
   @Override
   public Response run(Members request) {
+    Tags.checkKeys(request.need(KEYS));
     scalables.changeTags(request.need(ARN), tags -> request.need(KEYS).forEach(tags::remove));
     return Response.ok(JsonOut.start());
   }

@@ -69,6 +69,7 @@ final class MapShape<V> extends Shape<SequencedMap<String, V>> {
         violations.addOfPart(violations.asGiven(), "Map keys", key.constraints());
         reported = true;
       }
+      key.checkWithin(entry.getKey(), violations);
       @Nullable V entryValue = entry.getValue();
       if (entryValue instanceof List<?> list
           && list.isEmpty()

@@ -69,18 +69,19 @@ public final class Structure extends Shape<Members> {
   /// @throws ApiException a SerializationException or ValidationException, as described in the
   ///   package documentation
   public Members read(byte[] body) {
-    return read(body, MemoryPool.UNLIMITED.open());
+    return read(body, MemoryPool.UNLIMITED.open(), "");
   }
 
   /// Also reserves the memory of the members, and of the trees and messages that they will become.
   ///
+  /// @param region the region that the ARNs of tables must name, or an empty string for any
   /// @throws MemoryShortage if that is not available
-  public Members read(byte[] body, Reservation memory) {
+  public Members read(byte[] body, Reservation memory, String region) {
     long scratch = ParserMemory.scratchBytes(body);
     memory.add(scratch);
     Members read = parse(body, memory);
     memory.tryResize(memory.bytes() - scratch);
-    Violations violations = new Violations(messages, body);
+    Violations violations = new Violations(messages, body, region);
     check(read, violations);
     violations.throwAny();
     return read;

@@ -2,6 +2,8 @@ package dev.evenkeel.frontend.api.wire;
 
 import dev.evenkeel.data.model.Limits;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import tools.jackson.core.JsonParser;
 
 /// A table name or ARN. The service model only limits it to 1–1024 characters. AWS additionally
@@ -13,6 +15,7 @@ final class TableNameShape extends Shape<String> {
   static final TableNameShape OF_TABLES = new TableNameShape(false);
   static final TableNameShape OF_ITEMS = new TableNameShape(true);
   private static final String ARN_PREFIX = "arn:";
+  private static final Pattern ARN = Pattern.compile("arn:[^:]*:dynamodb:([^:]*):[^:]*:(.*)");
 
   private final boolean ofItems;
 
@@ -42,6 +45,22 @@ final class TableNameShape extends Shape<String> {
     return StringShape.withPattern(
         Violations.ofLength(length, Limits.TABLE_NAME_CHARS_MIN, Limits.TABLE_NAME_CHARS_MAX),
         value);
+  }
+
+  @Override
+  void checkWithin(String value, Violations violations) {
+    if (!ofItems || !value.startsWith(ARN_PREFIX) || value.length() > Limits.TABLE_ARN_CHARS_MAX) {
+      return;
+    }
+    Matcher arn = ARN.matcher(value);
+    if (!arn.matches()) {
+      return;
+    }
+    if (!arn.group(2).startsWith("table/")) {
+      violations.add(value, List.of("Invalid resource type"));
+    } else if (violations.isOtherRegion(arn.group(1))) {
+      violations.add(value, List.of("Invalid AWS region"));
+    }
   }
 
   static boolean isName(String value) {

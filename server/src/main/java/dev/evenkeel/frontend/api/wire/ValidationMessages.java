@@ -79,6 +79,11 @@ public final class ValidationMessages {
       return ApiException.validation(
           "The parameter 'TableName' is required but was not present in the request");
     }
+    if (operation.equals("SearchVectors")
+        && violations.size() == 1
+        && violations.getFirst().member().equals("ReturnConsumedCapacity")) {
+      return ApiException.validation(violations.getFirst().text());
+    }
     if (isItemOperation && violations.stream().noneMatch(Violation::isAbsence)) {
       for (Violation violation : violations) {
         @Nullable String seenFirst = earlyCheckMessage(violation);

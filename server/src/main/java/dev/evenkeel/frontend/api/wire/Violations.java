@@ -19,6 +19,7 @@ public final class Violations {
 
   private final ValidationMessages messages;
   private final byte[] body;
+  private final String region;
 
   /// The path from the request to the value being checked, as in [Violation#path].
   private final Object[] path = new Object[PATH_MAX];
@@ -28,7 +29,9 @@ public final class Violations {
   private @Nullable ApiException postponed;
 
   /// @param body the raw request body
-  Violations(ValidationMessages messages, byte[] body) {
+  /// @param region the region that ARNs must name, or an empty string for any
+  Violations(ValidationMessages messages, byte[] body, String region) {
+    this.region = region;
     this.messages = messages;
     this.body = body;
   }
@@ -59,6 +62,10 @@ public final class Violations {
       constraints.add(lengthAtLeast(min));
     }
     return constraints;
+  }
+
+  boolean isOtherRegion(String name) {
+    return !region.isEmpty() && !region.equals(name);
   }
 
   /// Descends into a member of the current value.

@@ -1,5 +1,7 @@
 package dev.evenkeel.tools.cli.item;
 
+import static dev.evenkeel.tools.client.JsonText.object;
+
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.data.model.AttributeValue;
@@ -16,7 +18,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -33,6 +38,7 @@ import picocli.CommandLine.Parameters;
       "  evenkeel create places country city",
       "  evenkeel create measurements sensor time:N",
       "  evenkeel create places country city --index by_size=country,people:N",
+      "  evenkeel create notes id --stream --vector near=embedding:384",
       "",
       "Keys are strings by default. Use NAME:N for a number or NAME:B for binary.",
     })
@@ -53,6 +59,16 @@ public final class CreateCommand extends ClientCommand {
       paramLabel = "NAME=KEY[,SORT]",
       description = "Add a global secondary index that projects all attributes. Repeatable.")
   private List<String> indexes = List.of();
+
+  @Option(
+      names = "--vector",
+      paramLabel = "NAME=ATTRIBUTE:N[:FUNCTION]",
+      description =
+          "Add a vector index with N dimensions that projects all attributes. The function is cosine (default), euclidean or dot_product. Repeatable.")
+  private List<String> vectors = List.of();
+
+  @Option(names = "--stream", description = "Enable a stream with new and old images.")
+  private boolean hasStream;
 
   private final Map<String, String> types = new LinkedHashMap<>();
 
@@ -79,9 +95,21 @@ public final class CreateCommand extends ClientCommand {
     if (!global.isEmpty()) {
       request.put("GlobalSecondaryIndexes", new AttributeValue.L(global));
     }
+    List<AttributeValue> searchable = new ArrayList<>();
+    for (String vector : vectors) {
+      searchable.add(vectorIndex(vector));
+    }
+    if (!searchable.isEmpty()) {
+      request.put("VectorIndexes", new AttributeValue.L(searchable));
+    }
+    if (hasStream) {
+      request.put(
+          "StreamSpecification",
+          object("StreamEnabled", true, "StreamViewType", "NEW_AND_OLD_IMAGES"));
+    }
     List<AttributeValue> definitions = new ArrayList<>();
     types.forEach(
-        (name, type) -> definitions.add(stringMap("AttributeName", name, "AttributeType", type)));
+        (name, type) -> definitions.add(object("AttributeName", name, "AttributeType", type)));
     request.put("AttributeDefinitions", new AttributeValue.L(definitions));
     client.callOnce("CreateTable", request);
     TIMING.await(
@@ -124,16 +152,31 @@ public final class CreateCommand extends ClientCommand {
       if (other != null && colon >= 0 && !other.equals(type)) {
         throw CommandException.usage("'" + name + "' cannot be both " + other + " and " + type);
       }
-      schema.add(stringMap("AttributeName", name, "KeyType", schema.isEmpty() ? "HASH" : "RANGE"));
+      schema.add(object("AttributeName", name, "KeyType", schema.isEmpty() ? "HASH" : "RANGE"));
     }
     return new AttributeValue.L(schema);
   }
 
-  private static AttributeValue stringMap(
-      String name, String text, String other, String otherText) {
-    Map<String, AttributeValue> members = new LinkedHashMap<>();
-    members.put(name, new AttributeValue.S(text));
-    members.put(other, new AttributeValue.S(otherText));
-    return AttributeValue.M.of(members);
+  private static AttributeValue vectorIndex(String text) throws CommandException {
+    Matcher parts =
+        Pattern.compile("(?i)([^=]+)=(.+):(\\d{1,9})(?::(cosine|euclidean|dot_product))?")
+            .matcher(text);
+    if (!parts.matches()) {
+      throw CommandException.usage(
+          "--vector: invalid index '"
+              + text
+              + "'; use NAME=ATTRIBUTE:N[:FUNCTION], such as near=embedding:384:cosine");
+    }
+    return object(
+        "IndexName",
+        parts.group(1),
+        "VectorAttribute",
+        object("AttributeName", parts.group(2)),
+        "Dimensions",
+        Integer.parseInt(parts.group(3)),
+        "DistanceFunction",
+        Objects.requireNonNullElse(parts.group(4), "cosine").toUpperCase(Locale.ROOT),
+        "Projection",
+        object("ProjectionType", "ALL"));
   }
 }

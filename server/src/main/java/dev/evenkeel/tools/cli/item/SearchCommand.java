@@ -163,6 +163,7 @@ public final class SearchCommand extends ClientCommand {
     for (Map<String, AttributeValue> result : Responses.objects(response.get("SearchResults"))) {
       Map<String, AttributeValue> item =
           new LinkedHashMap<>(Responses.item(Objects.requireNonNull(result.get("Item"))).values());
+      // Release 0.4.0 returns the vector unasked.
       if (selected.isEmpty()) {
         item.remove(attribute);
       }

@@ -29,12 +29,13 @@ public final class LocalFlags {
     List<String> translated = new ArrayList<>();
     String previous = "";
     for (String argument : arguments) {
+      String flag = argument.startsWith("--") ? argument.substring(1) : argument;
       if (previous.equals("-dbPath") && !argument.isEmpty() && !argument.startsWith("-")) {
         translated.add(argument + DATA);
-      } else if (!IGNORED.contains(argument)) {
-        translated.add(RENAMED.getOrDefault(argument, argument));
+      } else if (!IGNORED.contains(flag)) {
+        translated.add(RENAMED.getOrDefault(flag, argument));
       }
-      previous = argument;
+      previous = flag;
     }
     return translated.toArray(String[]::new);
   }

@@ -80,6 +80,13 @@ public class StartCommand implements Callable<Integer> {
       ready.write(Banner.endpoint(node));
     }
     context.out().print(Banner.of(settings, node));
+    if (context.variables().containsKey("REPLACES_DYNAMODB_LOCAL")) {
+      // The test image sets this variable, because container setups wait for the quoted text.
+      context
+          .out()
+          .println(
+              "Ready for scripts that wait for \"Initializing DynamoDB Local with the following configuration:\"");
+    }
     context.out().flush();
     Optional<String> failure = node.await();
     if (failure.isPresent()) {

@@ -10,6 +10,7 @@ class LocalFlagsTest {
   @CsvSource({
     "start -sharedDb -inMemory -port 8001, start --in-memory --port 8001",
     "start -dbPath . -cors * -disableTelemetry, start --data-dir ./evenkeel-data --cors-origin *",
+    "start --sharedDb --inMemory --dbPath d, start --in-memory --data-dir d/evenkeel-data",
     "start -dbPath -sharedDb, start --data-dir",
     "start --data-dir data --zones 1, start --data-dir data --zones 1"
   })
