@@ -2,7 +2,7 @@
 const { ConditionalCheckFailedException, DynamoDB, TransactionCanceledException } = require('@aws-sdk/client-dynamodb');
 
 const STAGE = process.env.STAGE ?? 'dev';
-const dynamodb = new DynamoDB({});
+const dynamodb = new DynamoDB({ maxAttempts: 3 });
 
 /**
  * Stores an order. Repeating the call has no effect.

@@ -23,7 +23,7 @@ const functions = createServer(async (request, response) => {
 });
 
 before(async () => {
-  await once(functions.listen(0, '127.0.0.1').unref(), 'listening');
+  await once(functions.listen(0, '127.0.0.1'), 'listening');
   evenkeel = await start({
     init: ['template.yaml', 'seed'],
     args: ['--functions', `ReserveStock=http://127.0.0.1:${functions.address().port}`],
@@ -32,7 +32,10 @@ before(async () => {
   shop = require('../src/shop.js');
 });
 
-after(() => evenkeel.stop());
+after(async () => {
+  functions.close();
+  await evenkeel?.stop();
+});
 
 test('an order takes its stock once, although writes report errors', { timeout: 120_000 }, async () => {
   await evenkeel.fault('error-after-write', { operation: 'PutItem', count: 1 });
