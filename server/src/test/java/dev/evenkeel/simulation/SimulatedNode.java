@@ -5,6 +5,7 @@ import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.memory.Memory;
 import dev.evenkeel.tools.gameday.disk.CrashLoss;
 import java.io.IOException;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -30,6 +31,7 @@ public final class SimulatedNode<S> {
   private @Nullable Incarnation incarnation;
   private @Nullable SimulatedTasks tasks;
   private @Nullable SimulatedClock clock;
+  private @Nullable Memory memory;
   private @Nullable S service;
   private @Nullable IOException startError;
   private int storageFailuresAtStart;
@@ -210,6 +212,8 @@ public final class SimulatedNode<S> {
     incarnation = now;
     tasks = nowTasks;
     clock = nowClock;
+    Memory nowMemory = Memory.of(simulator.heapBytes());
+    memory = nowMemory;
     Environment environment =
         new SimulatedEnvironment(
             nowClock,
@@ -217,9 +221,13 @@ public final class SimulatedNode<S> {
             disk,
             now::stream,
             network.attach(number, now),
-            Memory.of(simulator.heapBytes()),
+            nowMemory,
             () -> queueDelayNanos);
     nowTasks.fork("open", () -> open(environment));
+  }
+
+  public Memory memory() {
+    return Objects.requireNonNull(memory);
   }
 
   private void open(Environment environment) {

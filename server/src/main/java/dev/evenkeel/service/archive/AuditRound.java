@@ -213,6 +213,7 @@ final class AuditRound {
       // It is too early to tell whether the children of a split are damaged.
       return;
     }
+    found = stillPromised(promise, found);
     for (TableAudit.Damage damage : passes == 0 ? List.<TableAudit.Damage>of() : found) {
       repair(reader.archive(), promise, damage.gap());
     }
@@ -227,6 +228,12 @@ final class AuditRound {
     }
     tables.remove(promise.table.table());
     context.telemetry().probes().hit("archive.audited");
+  }
+
+  /// The retention period moves on during a long pass, and the cleaner deletes what has left it.
+  private List<TableAudit.Damage> stillPromised(Promise promise, List<TableAudit.Damage> found) {
+    @Nullable Promise now = found.isEmpty() ? null : promises().get(promise.table.table());
+    return found.stream().filter(each -> now != null && each.gap().to() > now.sinceMicros).toList();
   }
 
   /// Lists the recorded gaps in a promised period. They raised the alarm when they arose.

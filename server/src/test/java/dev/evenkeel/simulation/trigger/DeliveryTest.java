@@ -7,13 +7,16 @@ import static dev.evenkeel.simulation.trigger.TriggeredTable.letters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.platform.environment.FunctionTransport;
+import dev.evenkeel.platform.memory.MemoryPool;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.SimulatedClock;
 import dev.evenkeel.simulation.SimulatedFunctions;
+import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.campaign.Silence;
 import dev.evenkeel.simulation.control.Calls;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -246,6 +249,28 @@ class DeliveryTest {
 
     table.expectBatches("c");
     assertThat(table.awaitStatus("has missed records").body()).contains("were trimmed");
+  }
+
+  @Test
+  void aShardThatCannotBeReadRaisesTheAlarm() {
+    table.map("audit", "LATEST", "");
+    List<MemoryPool.Reservation> held = new ArrayList<>();
+    for (ZonedNode node : table.region.nodes()) {
+      MemoryPool pool = node.machine().memory().triggers();
+      for (long bytes = pool.capacity(); bytes > MemoryPool.FREE_BYTES; ) {
+        held.add(pool.openEssential());
+        bytes = held.getLast().tryAdd(bytes) ? bytes : bytes / 2;
+      }
+    }
+    String large = "x".repeat(MemoryPool.FREE_BYTES);
+    table.put("a", large);
+    table.awaitStatus("cannot read");
+    table.region.clockError(Duration.ofMinutes(6).toNanos() / 1_000);
+    table.calls.until("ListAlarms", "{}", alarms -> alarms.body().contains("TriggerStalled"));
+
+    held.forEach(MemoryPool.Reservation::close);
+    table.expectBatches(large);
+    table.awaitStatus("\"lagMillis\":0");
   }
 
   @Test
