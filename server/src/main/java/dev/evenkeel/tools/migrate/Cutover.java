@@ -156,7 +156,7 @@ public record Cutover(
         throw new MigrationException(
             String.format(
                 Locale.ROOT,
-                "the tables differ in %s; the stream may be late, or something else writes to the target. Pass --repair to copy these items again",
+                "the tables differ in %s; the stream may be late, or something else writes to the target. Pass --repair to overwrite or delete these items in the target",
                 Migration.count(differences, "key")));
       }
       if (round == VERIFICATIONS_MAX) {

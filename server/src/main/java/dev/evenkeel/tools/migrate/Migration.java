@@ -150,7 +150,7 @@ public record Migration(RemoteTable source, RemoteTable target, long readUnits, 
           saved.equals(actual.reversed())
               ? String.format(
                   Locale.ROOT,
-                  "the migration in %s has the opposite direction, and only one direction may run",
+                  "the migration in %s has the opposite direction, and only one direction may run; exchange --from and --to, or continue with 'cutover --reverse' or 'finish'",
                   directory)
               : String.format(
                   Locale.ROOT,

@@ -182,6 +182,9 @@ final class Intrinsics {
     }
     for (String property : List.of("TableName", "FunctionName")) {
       AttributeValue name = resolve(at(template, "Resources", id, "Properties", property));
+      if (text(name).contains("{{resolve:")) {
+        throw Project.unresolved(text(name), id);
+      }
       if (!(name instanceof Null)) {
         return scalar(name);
       }

@@ -51,7 +51,7 @@ public final class Project {
       Consumer<String> notes,
       Consumer<String> warnings) {}
 
-  /// Reads a JSON or YAML file.
+  /// Reads a JSON or YAML file, or a `.env` file as one string.
   public interface Parser {
     AttributeValue parse(Path file) throws SyntaxException;
   }

@@ -16,6 +16,7 @@ import dev.evenkeel.data.model.AttributeValue.Null;
 import dev.evenkeel.data.model.AttributeValue.S;
 import dev.evenkeel.data.text.SyntaxException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,6 +37,9 @@ final class ServerlessFile {
     Function<String, Map<String, AttributeValue>> section =
         name -> sections.computeIfAbsent(name, _ -> new LinkedHashMap<>());
     for (AttributeValue part : parts(variables.self("resources"))) {
+      if (has(part, "extensions")) {
+        project.warn(file, "left out resources.extensions");
+      }
       for (String name : List.of("Resources", "Parameters", "Conditions", "Mappings", "Outputs")) {
         section.apply(name).putAll(members(required(at(required(part), name))));
       }
@@ -43,9 +47,16 @@ final class ServerlessFile {
     AttributeValue stack = variables.stackName();
     section.apply("Parameters").put("AWS::StackName", object("Default", stack));
     for (AttributeValue part : parts(variables.self("functions"))) {
-      if (has(part, Intrinsics.UNRESOLVED)) {
-        project.warn(file, "left out some functions: " + text(at(part, Intrinsics.UNRESOLVED)));
+      List<AttributeValue> needed = new ArrayList<>(List.of(part));
+      for (AttributeValue function : members(part).values()) {
+        needed.add(function);
+        needed.addAll(parts(at(function, "events")));
       }
+      needed.stream()
+          .filter(each -> has(each, Intrinsics.UNRESOLVED))
+          .forEach(each ->
+              project.warn(
+                  file, "left out functions or events: " + text(at(each, Intrinsics.UNRESOLVED))));
       members(part)
           .forEach((name, function) ->
               section.apply("Resources").put("function:" + name, function(name, function, stack)));

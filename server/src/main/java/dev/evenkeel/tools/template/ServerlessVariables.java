@@ -11,11 +11,11 @@ import dev.evenkeel.data.model.AttributeValue.Bool;
 import dev.evenkeel.data.model.AttributeValue.Null;
 import dev.evenkeel.data.model.AttributeValue.S;
 import dev.evenkeel.data.text.SyntaxException;
+import dev.evenkeel.tools.client.Responses;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -161,6 +161,10 @@ final class ServerlessVariables {
       }
     }
     String first = scalar(expand(choices.getFirst()));
+    if (first.startsWith("file(")) {
+      throw new SyntaxException(
+          "cannot resolve ${" + first + "}: the file or its member does not exist");
+    }
     throw Project.unresolved("${" + first + "}", settingName(first));
   }
 
@@ -187,16 +191,37 @@ final class ServerlessVariables {
           self(has(root, "service", "name") ? "service.name" : "service");
       case String _ when variable.startsWith("self:") -> self(address);
       case String _ when variable.startsWith("param:") -> parameter(address);
-      case String _ when variable.startsWith("env:") ->
-          Optional.ofNullable(System.getenv(address))
-              .<AttributeValue>map(S::new)
-              .orElse(Null.INSTANCE);
+      case String _ when variable.startsWith("env:") -> environment(address);
       case String _ when variable.startsWith("strToBool(") ->
           new Bool(variable.matches("(?i).*\\(['\"]?(true|1)['\"]?\\)"));
       case String _ when variable.startsWith("file(") ->
-          throw Project.unresolved("${" + variable + "} without running it", variable);
+          throw new SyntaxException(
+              "${"
+                  + variable
+                  + "} is not JSON or YAML, and code is not run; use the output of 'serverless print'");
       default -> Null.INSTANCE;
     };
+  }
+
+  private AttributeValue environment(String name) throws SyntaxException {
+    @Nullable String value = System.getenv(name);
+    if (value != null) {
+      return new S(value);
+    }
+    if (!Responses.isTrue(at(root, "useDotenv"))) {
+      return Null.INSTANCE;
+    }
+    // The stage may itself come from a variable.
+    String stage = open.contains("provider.stage") ? "dev" : provider("stage", "dev");
+    Matcher line =
+        Pattern.compile(
+                "(?m)^(?:export )?"
+                    + Pattern.quote(name)
+                    + " *= *(?:(['\"])(.*?)\\1|([^#\\r\\n]*))")
+            .matcher(text(include(".env." + stage)) + "\n" + text(include(".env")));
+    return line.find()
+        ? new S(line.group(1) == null ? line.group(3).strip() : line.group(2))
+        : Null.INSTANCE;
   }
 
   private String provider(String name, String otherwise) throws SyntaxException {

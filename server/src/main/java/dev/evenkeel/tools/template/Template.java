@@ -144,6 +144,12 @@ final class Template {
       expandSimpleTable(request);
     }
 
+    members(resource)
+        .forEach((name, value) -> {
+          if (!name.matches("Type|Properties|Condition|DependsOn|Metadata|Connectors|\\w+Policy")) {
+            rest.put(name + " (outside Properties)", value);
+          }
+        });
     project.addTable(file, M.of(request), names(id), rest.keySet());
   }
 

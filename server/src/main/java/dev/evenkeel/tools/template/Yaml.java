@@ -9,16 +9,17 @@ import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.AttributeValue.Bool;
 import dev.evenkeel.data.model.AttributeValue.L;
 import dev.evenkeel.data.model.AttributeValue.M;
-import dev.evenkeel.data.model.AttributeValue.N;
 import dev.evenkeel.data.model.AttributeValue.Null;
 import dev.evenkeel.data.model.AttributeValue.S;
 import dev.evenkeel.data.text.SyntaxException;
+import dev.evenkeel.tools.client.DynamoJson;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -111,13 +112,13 @@ public final class Yaml {
     return value;
   }
 
-  /// Keeps the text of a number such as `007` or `1.10`, which may be a part of a name.
+  /// Keeps the text of a number such as `007`, which may be a part of a name.
   private static AttributeValue plain(String scalar) {
     if (scalar.matches("(?i)true|false")) {
       return new Bool(Boolean.parseBoolean(scalar));
     }
-    if (scalar.matches("-?(0|[1-9]\\d{0,17})(\\.\\d{0,17}[1-9])?")) {
-      return N.of(scalar);
+    if (scalar.matches("-?(0|[1-9]\\d*)(\\.\\d+)?([eE][-+]?\\d+)?")) {
+      return Objects.requireNonNullElse(DynamoJson.number(scalar), new S(scalar));
     }
     return NULLS.contains(scalar) ? Null.INSTANCE : new S(scalar);
   }

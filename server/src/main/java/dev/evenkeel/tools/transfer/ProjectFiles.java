@@ -118,8 +118,8 @@ final class ProjectFiles {
     }
   }
 
-  /// Leaves out hidden files, the lock files of spreadsheet programs, and CDK's own files.
-  private static void list(Path path, List<Path> files) throws SyntaxException {
+  /// Leaves out hidden files and the lock files of spreadsheet programs.
+  private void list(Path path, List<Path> files) throws SyntaxException {
     if (!Files.exists(path)) {
       throw problem(path, "no such file or directory");
     }
@@ -127,15 +127,19 @@ final class ProjectFiles {
       files.add(path);
       return;
     }
-    boolean isCdk = Files.isRegularFile(path.resolve(CDK));
+    if (Files.isRegularFile(path.resolve(CDK))) {
+      listStacks(path, files);
+      return;
+    }
     try (Stream<Path> all = Files.list(path)) {
-      for (Path each : all.sorted().toList()) {
-        String pattern =
-            Files.isDirectory(each)
-                ? (isCdk ? "assembly-.*" : CDK)
-                : (isCdk ? ".*\\.template\\.json" : "(?!\\.|~\\$).*(?<!\\.options)");
-        if (name(each).matches(pattern) && Files.exists(each)) {
+      for (Path each :
+          all.filter(it -> !name(it).matches("(\\.|~\\$).*|.*\\.options")).sorted().toList()) {
+        if (!Files.isDirectory(each)) {
+          files.add(each);
+        } else if (name(each).equals(CDK)) {
           list(each, files);
+        } else if (!given.contains(each)) {
+          project.note(each, "left out: add this directory to --init if it has tables or items");
         }
       }
     } catch (IOException e) {
@@ -143,7 +147,39 @@ final class ProjectFiles {
     }
   }
 
+  /// CDK does not delete the template of a stack that was removed, so this follows the manifest.
+  private static void listStacks(Path assembly, List<Path> files) throws SyntaxException {
+    Path file = assembly.resolve("manifest.json");
+    StringBuilder listed = new StringBuilder();
+    try (Stream<Path> all = Files.list(assembly)) {
+      List<Path> entries = all.sorted().toList();
+      listed.append(Files.readString(file));
+      Predicate<Path> isListed = each -> listed.indexOf("\"" + name(each) + "\"") >= 0;
+      // The templates of nested stacks are assets.
+      for (Path each :
+          entries.stream()
+              .filter(it -> name(it).endsWith(".assets.json"))
+              .filter(isListed)
+              .toList()) {
+        listed.append(Files.readString(each));
+      }
+      for (Path each : entries.stream().filter(isListed).toList()) {
+        if (name(each).endsWith(".template.json")) {
+          files.add(each);
+        } else if (name(each).startsWith("assembly-")) {
+          listStacks(each, files);
+        }
+      }
+    } catch (IOException e) {
+      throw problem(file, reason(e));
+    }
+  }
+
   private void readDefinition(Path file) throws SyntaxException {
+    if (name(file).matches("serverless\\.[cm]?[jt]s")) {
+      project.warn(
+          file, "code is not run; save the output of 'serverless print' as serverless.yml");
+    }
     String reason = "not a table definition, and no table is named " + stem(file);
     if (isYaml(file) || extension(file).matches("json|template")) {
       AttributeValue json = Null.INSTANCE;
@@ -185,7 +221,11 @@ final class ProjectFiles {
     if (table != null) {
       project.addItems(new Project.Items(file, table, null));
     } else if (hasItems && !name(file).endsWith(".gz")) {
-      throw problem(file, "no file defines the table " + stem(file));
+      throw problem(
+          file,
+          "no file defines the table "
+              + stem(file)
+              + "; rename this file, or pass only the others to --init");
     } else if (given.contains(file) || (isJson && !project.hasTemplate())) {
       throw problem(file, rest.get(file) + "; name an item file after its table");
     } else if (hasItems || isJson) {
@@ -220,6 +260,9 @@ final class ProjectFiles {
 
   private static AttributeValue parse(Path file) throws SyntaxException {
     ItemFile opened = Seed.open(file);
+    if (name(file).startsWith(".env")) {
+      return new AttributeValue.S(opened.beginning());
+    }
     try (Reader reader = opened.reader()) {
       StringBuilder content = new StringBuilder();
       char[] chunk = new char[8_192];

@@ -111,9 +111,9 @@ class InitialTablesTest {
           cloudformation | created table things: 0 items
           serverless | created table things: 0 items
           workbench | ScannedCount:2
-          list-of-tables | created table others
-          sam | ReadCapacityUnits:3; created table Others; left out Tags; left out table Live; --functions Mail=URL
-          serverless-variables | ScannedCount:1; NEW_IMAGE; BatchSize:10,; WindowInSeconds:3; [{exists:false}]; package.json: left out
+          list-of-tables | created table others; prices: 2 items
+          sam | ReadCapacityUnits:3; created table Others; Tags; Misplaced (outside Properties); left out table Live; --functions Mail=URL
+          serverless-variables | ScannedCount:1; NEW_IMAGE; BatchSize:10,; WindowInSeconds:3; [{exists:false}]; package.json: left out; missing.yml
           cdk | IndexName:owners; AttributeName:expires; BatchSize:7; OrdersA9B65338: 1 item; AWS::IAM::Role
           """)
   void loads(String sample, String expected) throws Exception {

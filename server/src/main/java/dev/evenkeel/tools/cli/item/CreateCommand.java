@@ -84,6 +84,10 @@ public final class CreateCommand extends ClientCommand {
   @Override
   protected int run(DynamoClient client)
       throws ClientException, CommandException, InterruptedException {
+    if (hasStream && sort != null && sort.matches("(?i)(new|old|new.and.old).images?|keys.only")) {
+      throw CommandException.usage(
+          "--stream takes no value, so '" + sort + "' would be the sort key; remove it");
+    }
     Map<String, AttributeValue> request = new LinkedHashMap<>();
     request.put("TableName", new AttributeValue.S(table));
     request.put("BillingMode", new AttributeValue.S("PAY_PER_REQUEST"));

@@ -26,7 +26,7 @@ final class HttpsProxy implements AutoCloseable {
     @Nullable URI url = Target.endpoint(given.contains("://") ? given : "http://" + given);
     if (url == null || !url.getScheme().equals("http")) {
       throw CommandException.usage(
-          "HTTPS_PROXY must be a URL such as http://proxy.example.com:3128");
+          "HTTPS_PROXY must be a URL such as http://proxy.example.com:3128, with any password percent-encoded");
     }
     set("https.proxyHost", url.getHost());
     set("https.proxyPort", Integer.toString(url.getPort() < 0 ? 80 : url.getPort()));

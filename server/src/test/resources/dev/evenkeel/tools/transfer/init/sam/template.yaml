@@ -15,6 +15,7 @@ Resources:
         WriteCapacityUnits: 4
       Tags: { owner: !Ref Owner }
   Others:
+    Misplaced: true
     Type: AWS::Serverless::SimpleTable
     Properties:
       <<: *common

@@ -1,4 +1,5 @@
 service: shop
+useDotenv: true
 provider:
   name: aws
   stage: ${opt:stage, 'test'}
@@ -6,9 +7,10 @@ provider:
     SECRET: ${ssm:/shop/secret}
 params:
   default: { view: KEYS_ONLY }
-  test: { view: NEW_IMAGE }
+  test: { view: '${env:SHOP_VIEW}' }
 custom: ${file(./custom.yml)}
 functions:
+  lost: ${file(missing.yml)}
   audit:
     events:
       - http: GET /
