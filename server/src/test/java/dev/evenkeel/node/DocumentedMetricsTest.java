@@ -50,7 +50,7 @@ class DocumentedMetricsTest {
           "evenkeel_trigger_lag_seconds");
 
   private static final Set<String> OF_PYTEST_PLUGIN =
-      Set.of("evenkeel_args", "evenkeel_init", "evenkeel_server");
+      Set.of("evenkeel_args", "evenkeel_init", "evenkeel_server", "evenkeel_services");
 
   private static final Pattern ALERT = Pattern.compile("alert: (\\w+)");
 

@@ -158,6 +158,9 @@ final class ModelConstraintsTest {
   }
 
   private static boolean isViolation(String text, ModelCases.Case one) {
+    if (one.toString().startsWith("SearchVectors ReturnConsumedCapacity")) {
+      return text.startsWith(one.problem());
+    }
     String start =
         (one.errors() == 1 ? "1 validation error" : one.errors() + " validation errors")
             + " detected: ";

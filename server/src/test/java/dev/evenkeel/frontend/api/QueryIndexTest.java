@@ -171,10 +171,13 @@ final class QueryIndexTest {
   }
 
   @Test
-  void filterNeedsAttributesThatAreProjectedOrFetched() {
+  void filterNeedsProjectedAttributes() {
     String filter = ",'FilterExpression':'x <> y'";
     assertThat(database.rejection("Query", "'IndexName':'some'," + ALL + filter))
         .endsWith("Secondary index some does not project one or more filter attributes: [y]");
-    assertThat(query("some", filter + ",'Select':'ALL_ATTRIBUTES'")).contains("'Count':2");
+    assertThat(
+            database.rejection(
+                "Query", "'IndexName':'some','Select':'ALL_ATTRIBUTES'," + ALL + filter))
+        .endsWith("filter attributes: [y]");
   }
 }

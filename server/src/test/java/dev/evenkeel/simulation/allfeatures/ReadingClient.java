@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -127,7 +128,8 @@ final class ReadingClient extends Client {
     private final boolean isConsistent = !isGlobal && all.random.nextInt(4) > 0;
     private final boolean isForward = !operation.equals("Query") || all.random.nextBoolean();
     private final String group = all.any(List.of("even", "odd"));
-    private final String collection = Items.collection(keys(1).getFirst());
+    private final String someKey = keys(1).getFirst();
+    private final String collection = Items.collection(someKey);
     private final long start = all.now();
 
     private final StringBuilder members = new StringBuilder();
@@ -192,21 +194,29 @@ final class ReadingClient extends Client {
     }
 
     private void filter() {
-      // A query may filter only on the attributes that it reads.
+
       if ((!isSlowFetch && all.random.nextBoolean()) || (!isGlobal && !isProjected.test("g"))) {
         return;
       }
+      // A query may filter only on the attributes that its index projects.
+      String name =
+          isGlobal
+              ? "h"
+              : operation.equals("Scan") || table.schema.projected(index).test("g") ? "g" : "p";
+      BinaryOperator<String> attribute =
+          (key, value) ->
+              switch (name) {
+                case "h" -> Items.collection(key);
+                case "g" -> Items.group(value);
+                default -> key;
+              };
+      String excluded = name.equals("g") ? group : attribute.apply(someKey, "");
       // A negation also passes an item whose attributes are missing.
       members.append(
           ",'FilterExpression':'NOT (%s)'"
-              .formatted(
-                  isSlowFetch ? longEquality("g", ":f") : equality(isGlobal ? "h" : "g", ":f")));
-      values.put(":f", Items.string(isGlobal ? collection : group));
-      condition =
-          condition.and((key, value) ->
-              isGlobal
-                  ? !Items.collection(key).equals(collection)
-                  : !Items.group(value).equals(group));
+              .formatted(isSlowFetch ? longEquality(name, ":f") : equality(name, ":f")));
+      values.put(":f", Items.string(excluded));
+      condition = condition.and((key, value) -> !attribute.apply(key, value).equals(excluded));
     }
 
     private String sortKey(String key, String value) {

@@ -95,6 +95,10 @@ class SlowRequestsTest {
     write(30);
 
     assertThat(mainCause()).isEqualTo("slow-link " + leader.number());
+    // The delays are random, and one fast second makes a link start again.
+    for (int seconds = 0; seconds < 60 && !health().contains("has slow links"); seconds++) {
+      write(1);
+    }
     assertThat(health())
         .containsOnlyOnce("per round trip")
         .contains("node " + leader.number() + " has slow links to nodes");
