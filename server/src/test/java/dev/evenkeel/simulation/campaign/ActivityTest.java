@@ -57,7 +57,8 @@ class ActivityTest {
     for (Map<String, AttributeValue> interval : intervals(TABLE, 30)) {
       List<Map<String, AttributeValue>> partitions = Responses.objects(interval.get("partitions"));
       assertThat(sum(List.of(interval), "writeUnits")).isCloseTo(10, within(0.5));
-      assertThat(sum(partitions, "writeUnits")).isCloseTo(10, within(0.5));
+      // Nodes end an interval up to a second apart, which shows if a partition changes its leader.
+      assertThat(sum(partitions, "writeUnits")).isCloseTo(10, within(1.5));
       assertThat(partitions).hasSize(4);
       assertThat(sum(partitions, "to") - sum(partitions, "from")).isCloseTo(1, within(1e-5));
     }
