@@ -131,7 +131,7 @@ public final class ArchiveCleaner {
 
   private void clean(RegionArchive archive) throws IOException {
     // After a small step back of the clock, earlier times are promised again.
-long now = trustedMicros.getAsLong() - RecoveryWindow.CLOCK_STEP_MAX;
+    long now = trustedMicros.getAsLong() - RecoveryWindow.CLOCK_STEP_MAX;
     long cutoff = now - TimeUnit.MICROSECONDS.convert(context.options().timing().retention());
     List<Gap> gaps = Gap.all(archive);
     SortedSet<Long> groups = groups(archive);
