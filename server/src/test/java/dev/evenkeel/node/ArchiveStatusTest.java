@@ -88,10 +88,14 @@ class ArchiveStatusTest {
             : message);
     third.resume(false);
 
-    calls.sleep(10 * SECOND);
+    calls.sleep(SECOND);
 
+    // It can start after all if it becomes the catalogue's leader.
     assertThat(third.serves()).isFalse();
-    assertThat(status(nodes.getFirst())).doesNotContain("has no archive");
+    for (int seconds = 0; seconds < 10; seconds++) {
+      assertThat(status(nodes.getFirst())).doesNotContain("has no archive");
+      calls.sleep(SECOND);
+    }
   }
 
   @Test

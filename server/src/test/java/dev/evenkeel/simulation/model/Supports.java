@@ -108,10 +108,11 @@ final class Supports {
     return former.getOrDefault(new Pair(node, ballot.node()), Set.of()).contains(epoch);
   }
 
-  /// Records that the node adopted the ballot in the given epoch.
+  /// Records that the node adopted the ballot in the given epoch. A late message from an earlier
+  /// epoch does not release it.
   void stamp(AbstractBallot ballot, long node, long epoch) {
     if (epoch != 0) {
-      stamps.put(new Adoption(ballot, node), epoch);
+      stamps.merge(new Adoption(ballot, node), epoch, Math::max);
     }
   }
 
