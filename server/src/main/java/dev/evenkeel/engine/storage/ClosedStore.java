@@ -6,6 +6,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -109,7 +110,8 @@ public record ClosedStore(Path directory) {
   /// RocksDB replaces the manifest when it opens the store.
   private static void keepCopy(Path manifest) {
     try {
-      Files.copy(manifest, kept(manifest));
+      // The disk of a game day does not support the system call of Files.copy.
+      Files.write(kept(manifest), read(manifest), StandardOpenOption.CREATE_NEW);
     } catch (IOException _) {
       // An earlier start has kept it, or the disk is full. The node must start anyway.
     }
