@@ -41,6 +41,7 @@ final class DiskProgram {
       }
       case "make" -> Files.createDirectory(path);
       case "rename" -> Files.move(path, Path.of(words[2]), StandardCopyOption.ATOMIC_MOVE);
+      case "copy" -> Files.copy(path, Path.of(words[2]));
       case "delete" -> Files.delete(path);
       default -> throw new IllegalArgumentException(words[0]);
     }

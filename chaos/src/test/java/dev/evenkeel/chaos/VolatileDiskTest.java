@@ -81,6 +81,14 @@ class VolatileDiskTest {
   }
 
   @Test
+  void unsyncedCopyIsLost() throws Exception {
+    run("write a 0 A", "sync a", "copy a b", "sync-folder .");
+    assertThat(files()).containsEntry("b", "A");
+    cut();
+    assertThat(files()).containsEntry("b", "");
+  }
+
+  @Test
   void truncationIsUndone() throws Exception {
     run("write a 0 longer", "sync a", "sync-folder .", "cut a 2", "write a 2 XY");
     assertThat(files()).containsExactly(Map.entry("a", "loXY"));

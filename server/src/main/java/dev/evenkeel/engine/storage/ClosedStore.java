@@ -6,7 +6,6 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -110,8 +109,7 @@ public record ClosedStore(Path directory) {
   /// RocksDB replaces the manifest when it opens the store.
   private static void keepCopy(Path manifest) {
     try {
-      // The disk of a game day does not support the system call of Files.copy.
-      Files.write(kept(manifest), read(manifest), StandardOpenOption.CREATE_NEW);
+      Files.copy(manifest, kept(manifest));
     } catch (IOException _) {
       // An earlier start has kept it, or the disk is full. The node must start anyway.
     }

@@ -678,8 +678,16 @@ EXPORT void *mmap(void *at, size_t length, int protection, int flags, int fd, of
   return mmap64(at, length, protection, flags, fd, offset);
 }
 
+/* A copy in the kernel cannot be recorded. After this error, callers copy with read and write. */
+static int declines_copy(int to) {
+  struct stat now;
+  struct file *file = lock_file(to, &now);
+  if (file != NULL) errno = EINVAL;
+  return unlock(file, file != NULL);
+}
+
 EXPORT ssize_t sendfile64(int to, int from, off64_t *offset, size_t count) {
-  refuse(to, "sendfile");
+  if (declines_copy(to)) return -1;
   return syscall(SYS_sendfile, to, from, offset, count);
 }
 
@@ -689,6 +697,6 @@ EXPORT ssize_t sendfile(int to, int from, off_t *offset, size_t count) {
 
 EXPORT ssize_t copy_file_range(
     int from, off64_t *from_at, int to, off64_t *to_at, size_t count, unsigned flags) {
-  refuse(to, "copy_file_range");
+  if (declines_copy(to)) return -1;
   return syscall(SYS_copy_file_range, from, from_at, to, to_at, count, flags);
 }
