@@ -52,10 +52,10 @@ final class UncopiedSettings {
     Set<String> tags = RemoteTable.ownTags(migration.source().tags()).keySet();
     tags.removeAll(migration.target().tags().keySet());
     tags.forEach(tag -> missing.add("the tag '" + tag + "'"));
-    String unchecked = "not copied, if the source has them: " + String.join(", ", unknown);
+    String unchecked = "left out, if the source has them: " + String.join(", ", unknown);
     return missing.isEmpty()
         ? List.of(unchecked)
-        : List.of("not copied: " + String.join(", ", missing), unchecked);
+        : List.of("left out: " + String.join(", ", missing), unchecked);
   }
 
   private static boolean has(RemoteTable table, Setting setting)

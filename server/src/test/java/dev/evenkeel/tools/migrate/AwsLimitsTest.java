@@ -116,7 +116,7 @@ class AwsLimitsTest extends MigrationFixture {
     cutover.assertExit(0, "ready: ");
     assertThat(cutover.err())
         .contains(
-            "TTL is OFF", "not copied: the tag 't59'\n", "auto scaling, point-in-time recovery");
+            "TTL is OFF", "left out: the tag 't59'\n", "auto scaling, point-in-time recovery");
   }
 
   @Test
