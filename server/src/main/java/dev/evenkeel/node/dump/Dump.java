@@ -154,12 +154,13 @@ public final class Dump {
     Set<String> problems = new TreeSet<>();
     replicas.read(SystemPartition.ID, items(SystemPartition.ID), catalogue::add, problems);
     if (problems.isEmpty()) {
-      List<Table> tables = new SystemTableSnapshot(catalogue).tables();
+      SystemTableSnapshot system = new SystemTableSnapshot(catalogue);
+      List<Table> tables = system.tables();
       reportAge(tables.stream().filter(table -> !table.isInternal()).map(Table::id));
       for (Table table : tables) {
         write(table);
       }
-      writeUnlisted(new SystemTableSnapshot(catalogue));
+      writeUnlisted(system);
       return;
     }
     problem(

@@ -155,7 +155,6 @@ public final class StreamReader {
   }
 
   private List<TableStream> streams(Table table) {
-
     TableStreams streams = table.derivedState().streams();
     return streams.all(clock.wallMillis(), retention).stream()
         .map(settings -> new TableStream(table, settings))

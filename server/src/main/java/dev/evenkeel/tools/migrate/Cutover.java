@@ -63,7 +63,8 @@ public record Cutover(
       MigrationState saved = directory.read();
       return saved != null
           && saved.isReverse()
-          && saved.phase == MigrationState.Phase.RUNNING
+          && (saved.phase == MigrationState.Phase.RUNNING
+              || saved.phase == MigrationState.Phase.SWITCHING)
           && saved.binding.sourceId().equals(migration.target().describe().id());
     }
   }

@@ -42,7 +42,8 @@ record Seed(Project.Items items) {
   List<String> read(TableShape table, Reader reader) throws SyntaxException, InterruptedException {
     try {
       ReadingOptions options = options(items.file());
-      ItemFile file = items.inline() == null ? open(items.file()) : inMemory(items.inline());
+      ItemFile file =
+          items.inline() == null ? open(items.file(), options) : inMemory(items.inline());
       if (file.beginning().isBlank()) {
         return List.of();
       }
@@ -74,8 +75,12 @@ record Seed(Project.Items items) {
   }
 
   static ItemFile open(Path file) throws SyntaxException {
+    return open(file, options(file));
+  }
+
+  private static ItemFile open(Path file, ReadingOptions options) throws SyntaxException {
     try {
-      return new ItemFile(() -> Files.newInputStream(file), options(file), new AtomicLong());
+      return new ItemFile(() -> Files.newInputStream(file), options, new AtomicLong());
     } catch (IOException e) {
       throw new SyntaxException(ProjectFiles.reason(e));
     }

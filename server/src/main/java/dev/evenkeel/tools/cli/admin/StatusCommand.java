@@ -92,9 +92,9 @@ public final class StatusCommand implements Callable<Integer> {
     } else {
       context.out().print(status);
       context.out().flush();
-      problems(parse(status)).forEach(problem -> context.err().println("evenkeel: " + problem));
-      if (parse(status).get("archive") instanceof AttributeValue.M(var archive)
-          && archive.isEmpty()) {
+      Map<String, AttributeValue> parsed = parse(status);
+      problems(parsed).forEach(problem -> context.err().println("evenkeel: " + problem));
+      if (parsed.get("archive") instanceof AttributeValue.M(var archive) && archive.isEmpty()) {
         context.err().println("evenkeel: " + StatusScreen.NO_ARCHIVE);
       }
     }
