@@ -2,6 +2,7 @@ package dev.evenkeel.suite;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.evenkeel.platform.file.DirectoryTrees;
 import dev.evenkeel.tools.bench.BenchFailure;
 import dev.evenkeel.tools.bench.Workload;
 import java.io.IOException;
@@ -10,14 +11,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /// Measures every performance target of the project and reports each result next to its target.
 public final class BenchSuite {
@@ -25,8 +25,11 @@ public final class BenchSuite {
   private static final String COMMIT = "--commit=";
   private static final String ROWS = "--rows=";
 
-  /// Runs without other parts, because it needs other JVM options and an otherwise idle machine.
   private static final String PREDICTABILITY = "predictability";
+
+  /// Parts that run without others, because they need other JVM options and an otherwise idle
+  /// machine.
+  private static final Set<String> ALONE = Set.of(PREDICTABILITY, RealSize.SIZE, RealSize.JOBS);
 
   /// Parts that run only on request, because they take long or build another commit.
   private static final Set<String> EXTRA =
@@ -115,7 +118,7 @@ public final class BenchSuite {
       } else if (flag.startsWith(ONLY)) {
         chosen.addAll(List.of(flag.substring(ONLY.length()).split(",", -1)));
       } else if (flag.startsWith(ROWS)) {
-        chosen.add(PREDICTABILITY);
+
         rows.addAll(List.of(flag.substring(ROWS.length()).split(",", -1)));
       } else if (flag.startsWith(COMMIT)) {
         commit = flag.substring(COMMIT.length());
@@ -123,9 +126,12 @@ public final class BenchSuite {
         invalid.add(flag);
       }
     }
+    if (chosen.isEmpty() && !rows.isEmpty()) {
+      chosen.add(PREDICTABILITY);
+    }
     BenchSuite suite =
         new BenchSuite(isQuick ? Plan.quick(root, work) : Plan.full(root, work), chosen, commit);
-    if (!chosen.equals(Set.of(PREDICTABILITY))) {
+    if (chosen.size() != 1 || !ALONE.containsAll(chosen)) {
       chosen.stream().filter(name -> !suite.parts.containsKey(name)).forEach(invalid::add);
       if (chosen.stream().anyMatch(name -> name.endsWith("against")) == commit.isEmpty()) {
         invalid.add("'against' without --commit, or vice versa");
@@ -134,7 +140,7 @@ public final class BenchSuite {
     if (!invalid.isEmpty()) {
       System.err.println(
           Text.of(
-              "bench: options are --quick, --only=PART,PART of %s, --only=predictability,"
+              "bench: options are --quick, --only=PART,PART of %s, --only=predictability, --only=jobs, --only=size,"
                   + " --rows=ROW,ROW and --commit=COMMIT; not %s",
               String.join(", ", suite.parts.keySet()), String.join(" ", invalid)));
       System.exit(2);
@@ -150,7 +156,7 @@ public final class BenchSuite {
 
   private void run(Set<String> rows, String commit) throws IOException, BenchFailure {
     Path data = plan.work().resolve("data");
-    delete(data);
+    DirectoryTrees.delete(data);
     Files.createDirectories(data);
     Path report = plan.work().resolve("report.md");
     Files.deleteIfExists(report);
@@ -158,7 +164,8 @@ public final class BenchSuite {
     // Saves every result at once, so that a later failure does not lose it.
     Consumer<Figure> save =
         figure -> {
-          System.err.println(Text.of("bench: %s: %s", figure.name(), figure.value()));
+          System.err.println(
+              Text.of("bench: %s: %s (%s)", figure.name(), figure.value(), figure.detail()));
           figures.add(figure);
           try {
             Files.writeString(report, Report.of(plan, loadBefore, figures), UTF_8);
@@ -168,10 +175,12 @@ public final class BenchSuite {
         };
     if (chosen.contains(PREDICTABILITY)) {
       Predictability.measure(plan, rows, commit, save);
+    } else if (!Collections.disjoint(chosen, ALONE)) {
+      RealSize.measure(plan, chosen.iterator().next(), rows, commit, save);
     } else {
       runParts(save);
     }
-    delete(data);
+    DirectoryTrees.delete(data);
     System.out.println(Files.readString(report, UTF_8));
   }
 
@@ -197,23 +206,6 @@ public final class BenchSuite {
     try (Server three = Server.start(plan, "three", 3)) {
       Load.of(three.process(), three.port(), Workload.LOAD, "few", plan.fewItems()).prepare();
       return ThreeZones.measure(plan, one, three);
-    }
-  }
-
-  private static void delete(Path directory) throws IOException {
-    if (!Files.exists(directory)) {
-      return;
-    }
-    try (Stream<Path> files = Files.walk(directory)) {
-      files
-          .sorted(Comparator.reverseOrder())
-          .forEach(file -> {
-            try {
-              Files.delete(file);
-            } catch (IOException e) {
-              throw new UncheckedIOException(e);
-            }
-          });
     }
   }
 }

@@ -1,85 +1,217 @@
 package dev.evenkeel.suite;
 
+import dev.evenkeel.platform.file.DirectoryTrees;
 import dev.evenkeel.tools.bench.BenchFailure;
 import dev.evenkeel.tools.bench.BenchOptions;
 import dev.evenkeel.tools.bench.Workload;
 import dev.evenkeel.tools.client.Credentials;
+import dev.evenkeel.tools.client.DynamoClient;
+import dev.evenkeel.tools.client.Target;
 import dev.evenkeel.tools.client.Trust;
 import java.io.IOException;
 import java.io.StringReader;
 import java.net.URI;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// A cluster as `evenkeel init` configures it: with TLS, mutual TLS between the nodes, signed
 /// requests and an archive.
 final class SecureCluster implements AutoCloseable {
   private final Plan plan;
   private final Path directory;
-  private final List<Integer> ports = new ArrayList<>();
-  private final List<ChildProcess> processes = new ArrayList<>();
+  private final List<String> variables;
+  private final int nodes;
+  private final Map<Integer, ChildProcess> processes = new ConcurrentSkipListMap<>();
+
+  /// Kept, because connections are reused only with the same instance.
+  private @Nullable Trust trust;
 
   /// Starts the nodes and waits until the cluster is healthy.
   ///
   /// @param variables environment variables for the nodes, each as `NAME=value`
   SecureCluster(Plan plan, String name, int nodes, int partitions, String... variables)
       throws IOException, BenchFailure {
+    this(
+        plan,
+        plan.work().resolve("data").resolve(name),
+        nodes,
+        Stream.concat(Stream.of("EVENKEEL_PARTITIONS=" + partitions), Stream.of(variables))
+            .toList());
+    startAll();
+  }
+
+  /// Creates the cluster's files unless they exist, and starts nothing.
+  SecureCluster(Plan plan, Path directory, int nodes, List<String> variables)
+      throws IOException, BenchFailure {
     this.plan = plan;
-    directory = plan.work().resolve("data").resolve(name);
-    String evenkeel = plan.root().resolve("evenkeel").toString();
-    List<String> init = new ArrayList<>(List.of(evenkeel, "init", "--dir=" + directory));
-    init.add("--archive=file:" + directory + "-archive");
-    for (int node = 1; node <= nodes; node++) {
-      ports.add(Probe.freePort());
-      init.add("localhost:" + ports.getLast() + ":" + Probe.freePort());
+    this.directory = directory;
+    this.nodes = nodes;
+    this.variables = variables;
+    if (!Files.exists(clientVariables())) {
+      List<String> init =
+          new ArrayList<>(
+              List.of(executable(), "init", "--dir=" + directory, "--archive=file:" + archive()));
+      for (int node = 1; node <= nodes; node++) {
+        init.add("localhost:" + Probe.freePort() + ":" + Probe.freePort());
+      }
+      ChildProcess.run(init, log(""));
     }
-    Path log = plan.work().resolve(name + ".log");
-    ChildProcess.run(init, log);
+  }
+
+  Path archive() {
+    return Path.of(directory + "-archive");
+  }
+
+  /// Starts the nodes that are not running, and waits until the cluster is healthy.
+  void startAll() throws IOException, BenchFailure {
     for (int node = 1; node <= nodes; node++) {
-      List<String> start = new ArrayList<>(List.of("env"));
-      start.addAll(List.of(variables));
-      start.addAll(List.of(evenkeel, "start", "--capacity=count", "--partitions=" + partitions));
-      start.add("--config=" + directory.resolve("node-" + node + "/evenkeel.properties"));
-      processes.add(ChildProcess.start(start, plan.work().resolve(name + node + ".log")));
+      if (!processes.containsKey(node)) {
+        launch(node, "start");
+      }
     }
-    ChildProcess.run(
-        List.of("sh", "-c", ". \"$0\" && \"$1\" status --wait", variables().toString(), evenkeel),
-        log);
+    Tables.awaitLong("a healthy cluster", this::isHealthy);
+  }
+
+  private boolean isHealthy() throws IOException, BenchFailure {
+    requireRunning();
+    for (int node = 1; node <= nodes; node++) {
+      if (!responds(node, DynamoClient.ADMIN + "DescribeHealth", "\"sound\"")) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  void requireRunning() throws IOException, BenchFailure {
+    for (ChildProcess each : processes.values()) {
+      if (!each.isAlive()) {
+        throw new BenchFailure("a node has exited: %s", each.output());
+      }
+    }
+  }
+
+  /// Whether a request without parameters succeeds, and its response has the text.
+  boolean responds(int node, String operation, String text) throws IOException {
+    SignedClient client = client(node, Duration.ZERO);
+    try {
+      return client.call(operation, "{}").contains(text);
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
+  /// Runs a server command with a node's settings, without waiting.
+  void launch(int node, String... words) throws IOException {
+    processes.put(node, ChildProcess.start(command(node, words), log(Integer.toString(node))));
+  }
+
+  /// Runs a command with a stopped node's settings, and returns its output.
+  String run(int node, String... words) throws IOException, BenchFailure {
+    ChildProcess.run(command(node, words), log(""));
+    return Files.readString(log(""));
+  }
+
+  private List<String> command(int node, String... words) {
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                "env",
+                "EVENKEEL_CAPACITY=count",
+                "EVENKEEL_CONFIG=" + file(node, "evenkeel.properties")));
+    command.addAll(variables);
+    command.add(executable());
+    command.addAll(List.of(words));
+    return command;
+  }
+
+  void kill(int node) {
+    Optional.ofNullable(processes.remove(node)).ifPresent(ChildProcess::kill);
+  }
+
+  /// Kills a node and deletes its data, except for the keys that `init` wrote.
+  void erase(int node) throws IOException {
+    kill(node);
+    try (DirectoryStream<Path> files =
+        Files.newDirectoryStream(file(node, "data"), each -> !each.endsWith("keys"))) {
+      for (Path each : files) {
+        DirectoryTrees.delete(each);
+      }
+    }
   }
 
   List<ChildProcess> processes() {
-    return processes;
+    return List.copyOf(processes.values());
+  }
+
+  SignedClient client(int node, Duration retryTimeout) throws IOException {
+    return new SignedClient(new DynamoClient(target(node), retryTimeout));
   }
 
   /// Returns a load on the small table through one node, which measures the CPU time of all nodes.
   Load load(int node, Workload workload) throws IOException {
-    Properties client = new Properties();
-    client.load(new StringReader(Files.readString(variables()).replace("export ", "")));
-    int port = ports.get(node - 1);
-    return Load.of(processes, port, workload, "few", plan.fewItems())
+    Target target = target(node);
+    return Load.of(processes(), target.endpoint().getPort(), workload, "few", plan.fewItems())
         .withTarget(
             new BenchOptions.Target(
-                URI.create("https://localhost:" + port),
+                target.endpoint(),
                 "local",
-                new Credentials(
-                    client.getProperty("AWS_ACCESS_KEY_ID", ""),
-                    client.getProperty("AWS_SECRET_ACCESS_KEY", ""),
-                    null),
+                target.credentials(),
                 "few",
                 Duration.ofSeconds(10),
-                Trust.only(directory.resolve("ca/ca.crt"))));
+                target.trust()));
   }
 
-  private Path variables() {
+  private Target target(int node) throws IOException {
+    Properties client = properties(clientVariables());
+    if (trust == null) {
+      trust = Trust.only(directory.resolve("ca/ca.crt"));
+    }
+    return new Target(
+        URI.create(
+            "https://localhost:"
+                + properties(file(node, "evenkeel.properties")).getProperty("port")),
+        "local",
+        new Credentials(
+            client.getProperty("AWS_ACCESS_KEY_ID", ""),
+            client.getProperty("AWS_SECRET_ACCESS_KEY", ""),
+            null),
+        trust);
+  }
+
+  private static Properties properties(Path file) throws IOException {
+    Properties properties = new Properties();
+    properties.load(new StringReader(Files.readString(file).replace("export ", "")));
+    return properties;
+  }
+
+  private Path file(int node, String name) {
+    return directory.resolve("node-" + node).resolve(name);
+  }
+
+  private Path log(String suffix) {
+    return plan.work().resolve(directory.getFileName() + suffix + ".log");
+  }
+
+  private String executable() {
+    return plan.root().resolve("evenkeel").toString();
+  }
+
+  private Path clientVariables() {
     return directory.resolve("client/env.sh");
   }
 
   @Override
   public void close() {
-    processes.forEach(ChildProcess::kill);
+    processes.keySet().forEach(this::kill);
   }
 }

@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 /// Fills and deletes tables, and waits for their changes.
 final class Tables {
   private static final Duration WAIT_MAX = Duration.ofMinutes(5);
+  private static final Duration LONG_WAIT_MAX = Duration.ofHours(2);
   private static final long POLL_NANOS = 10_000_000;
   private static final long IDLE_CHECK_NANOS = 500_000_000;
   private static final double IDLE = 0.1;
@@ -78,6 +79,21 @@ final class Tables {
     long from = System.nanoTime();
     while (!isDone.test(server.call(operation, body))) {
       pause(from, operation + " does not return the expected response");
+      LockSupport.parkNanos(IDLE_CHECK_NANOS);
+    }
+  }
+
+  interface Condition {
+    boolean holds() throws IOException, BenchFailure;
+  }
+
+  /// Waits for work on gigabytes.
+  static void awaitLong(String what, Condition condition) throws IOException, BenchFailure {
+    long from = System.nanoTime();
+    while (!condition.holds()) {
+      if (System.nanoTime() - from > LONG_WAIT_MAX.toNanos()) {
+        throw new BenchFailure("timed out waiting for %s", what);
+      }
       LockSupport.parkNanos(IDLE_CHECK_NANOS);
     }
   }

@@ -86,16 +86,17 @@ record Transfers(Server server, long items) {
 
   /// @param export the description of the export to read
   void importTable(String export) throws IOException, BenchFailure {
-    run(
-        "Import",
-        "ImportTable",
-        Text.of(
-            """
-            {"S3BucketSource":{"S3Bucket":"bench","S3KeyPrefix":"%s"},"InputFormat":"DYNAMODB_JSON",
-             "InputCompressionType":"GZIP","TableCreationParameters":%s}
-            """,
-            member(export, "ExportManifest").replace("manifest-summary.json", "data/"),
-            Requests.table(IMPORTED, false)));
+    run("Import", "ImportTable", importRequest(export, IMPORTED));
+  }
+
+  static String importRequest(String export, String table) {
+    return Text.of(
+        """
+        {"S3BucketSource":{"S3Bucket":"bench","S3KeyPrefix":"%s"},"InputFormat":"DYNAMODB_JSON",
+         "InputCompressionType":"GZIP","TableCreationParameters":%s}
+        """,
+        member(export, "ExportManifest").replace("manifest-summary.json", "data/"),
+        Requests.table(table, false));
   }
 
   /// Starts a transfer, and returns its description once it has completed.
@@ -112,7 +113,7 @@ record Transfers(Server server, long items) {
     return description;
   }
 
-  private static String member(String response, String name) {
+  static String member(String response, String name) {
     return Pattern.compile("\"" + name + "\":\"([^\"]+)\"")
         .matcher(response)
         .results()
