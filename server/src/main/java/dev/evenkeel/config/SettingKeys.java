@@ -155,7 +155,7 @@ public final class SettingKeys {
           "SIZE",
           4 * Runtime.getRuntime().availableProcessors() + "MB",
           value -> value.bytesAtLeast(1 << 20, "1 MB per second"),
-          "Maximum bytes per second that a node fetches to rebuild replicas (default: 4MB per CPU).");
+          "Maximum bytes per second that a node fetches to rebuild replicas (default: 4MB per CPU under load, otherwise unlimited).");
 
   public static final SettingKey<Duration> SCRUB_INTERVAL =
       define(
@@ -173,7 +173,7 @@ public final class SettingKeys {
           "SIZE",
           4 * Runtime.getRuntime().availableProcessors() + "MB",
           value -> value.bytesAtLeast(1 << 20, "1 MB per second"),
-          "Maximum bytes per second that this process reads for scrub (default: 4MB per CPU while it serves clients, otherwise unlimited).");
+          "Maximum bytes per second that this process reads for scrub (default: 4MB per CPU under load, otherwise unlimited).");
 
   public static final SettingKey<ArchiveLocation> ARCHIVE =
       optional(
@@ -232,7 +232,7 @@ public final class SettingKeys {
           "SIZE",
           4 * Runtime.getRuntime().availableProcessors() + "MB",
           value -> value.bytesAtLeast(1 << 20, "1 MB per second"),
-          "Maximum bytes per second that this process reads for backups and archive snapshots while it serves clients (default: 4MB per CPU).");
+          "Maximum bytes per second that this process reads for backups and archive snapshots while it serves clients (default: 4MB per CPU under load, otherwise unlimited).");
 
   /// True if writes are rejected while the backlog is full.
   public static final SettingKey<Boolean> ARCHIVE_FULL =

@@ -121,9 +121,9 @@ public record Settings(
     return !inMemory && !isRouterOnly();
   }
 
-  /// Whether `scrubbedPerSecond` was configured explicitly.
-  public boolean isScrubLimitConfigured() {
-    return shown.containsKey(SettingKeys.SCRUB_MAX.name());
+  /// Whether a setting was configured explicitly.
+  public boolean isConfigured(SettingKey<?> key) {
+    return shown.containsKey(key.name());
   }
 
   /// Whether the archive location was configured explicitly.

@@ -10,6 +10,7 @@ import dev.evenkeel.cluster.message.ArchiveReport;
 import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.config.ArchiveLimits;
 import dev.evenkeel.config.ArchiveLocation;
+import dev.evenkeel.config.SettingKeys;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.control.autoadmin.Autoadmin;
 import dev.evenkeel.control.fleet.RegionRestorer;
@@ -146,9 +147,14 @@ final class ArchiveWiring {
 
   /// Returns the storage options that the given settings imply.
   static StorageOptions storage(Settings settings) {
+    double copied = (double) settings.copiedPerSecond();
     StorageOptions options =
         StorageOptions.DEFAULT
-            .withCopiedPerSecond(settings.copiedPerSecond())
+            .withLimits(
+                settings.isConfigured(SettingKeys.COPY_MAX)
+                    ? Pace.Limit.always(copied)
+                    : Pace.Limit.underLoad(copied),
+                StorageOptions.DEFAULT.logSegmentsMax() * segmentDivisor(settings))
             .withRetention(
                 settings.testing().hasShortRetention()
                     ? RetentionLimits.SHORT
@@ -164,7 +170,19 @@ final class ArchiveWiring {
   }
 
   private static LogOptions logOnDisk(Settings settings) {
-    return settings.testing().hasShortRetention() ? LogOptions.DEFAULT.small() : LogOptions.DEFAULT;
+    return settings.testing().hasShortRetention()
+        ? LogOptions.DEFAULT.small()
+        : LogOptions.DEFAULT.withSegmentsDividedBy(segmentDivisor(settings));
+  }
+
+  /// Even an idle log has two segments, and a single process has a log for each zone, so its
+  /// segments are smaller.
+  private static int segmentDivisor(Settings settings) {
+    return settings.member() == null
+            && !settings.inMemory()
+            && !settings.testing().hasShortRetention()
+        ? 4
+        : 1;
   }
 
   private static ArchiveBacklog backlog(Settings settings) {
@@ -225,11 +243,15 @@ final class ArchiveWiring {
         settings.isArchiveConfigured()
             ? ArchiveOptions.DEFAULT
             : ArchiveOptions.DEFAULT.recoverableTablesOnly();
+    double backedUp = (double) settings.archiveLimits().backedUpPerSecond();
     ArchiveOptions log =
         base.withIntervals(
                 settings.archiveLimits().archiveInterval(),
                 settings.archiveLimits().verifyInterval())
-            .withBackedUpPerSecond(settings.archiveLimits().backedUpPerSecond());
+            .withBackupLimit(
+                settings.isConfigured(SettingKeys.BACKUP_MAX)
+                    ? Pace.Limit.whileBusy(backedUp)
+                    : Pace.Limit.underLoad(backedUp));
     return new Options(
         objects,
         settings.testing().hasShortRetention() ? log.shortened(RetentionLimits.SHORT) : log,
@@ -322,8 +344,7 @@ final class ArchiveWiring {
             retention,
             options.stores,
             scheduler,
-            scheduler.newPace(
-                Work.BACKUP, Pace.Limit.whileBusy((double) options.log.backedUpPerSecond())),
+            scheduler.newPace(Work.BACKUP, options.log.backupLimit()),
             region::isSystemLeader,
             this::isFull,
             region.catalogue().select(options.log::covers),

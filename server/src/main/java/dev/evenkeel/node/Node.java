@@ -3,6 +3,7 @@ package dev.evenkeel.node;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.MemberSettings;
 import dev.evenkeel.config.ServerTls;
+import dev.evenkeel.config.SettingKeys;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.control.fleet.RegionFleet;
 import dev.evenkeel.control.startup.RecoveryFence;
@@ -287,8 +288,7 @@ final class Node implements Launcher.Running {
   }
 
   private static void tuneProcess(Database database, TaskRunner runner) {
-    IdleMemory memory =
-        IdleMemory.ofProcess(() -> database.nodes().forEach(StorageNode::requestFlush));
+    IdleMemory memory = IdleMemory.ofProcess(() -> database.nodes().forEach(StorageNode::shrink));
     runner.start(BackgroundTask.every("malloc-trimmer", IdleMemory.POLL_INTERVAL, memory::poll));
     runner.start(
         BackgroundTask.every(
@@ -491,7 +491,7 @@ final class Node implements Launcher.Running {
         new ScrubOptions(
             settings.scrubInterval(),
             settings.scrubbedPerSecond(),
-            settings.isScrubLimitConfigured(),
+            settings.isConfigured(SettingKeys.SCRUB_MAX),
             ScrubOptions.POLL_INTERVAL),
         opened.repairs(),
         MonitoringWiring.options(settings),

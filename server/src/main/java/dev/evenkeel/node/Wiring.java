@@ -4,10 +4,12 @@ import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.CatalogueRefresher;
 import dev.evenkeel.cluster.catalogue.CatalogueWatch;
 import dev.evenkeel.cluster.catalogue.IamStore;
+import dev.evenkeel.cluster.catalogue.JobPaceStore;
 import dev.evenkeel.cluster.catalogue.ScrubStore;
 import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.cluster.catalogue.TransferStore;
 import dev.evenkeel.cluster.message.ArchiveReport;
+import dev.evenkeel.cluster.message.JobMessage;
 import dev.evenkeel.cluster.message.KeyUsage;
 import dev.evenkeel.cluster.message.UpgradeMessage;
 import dev.evenkeel.cluster.router.RequestRouter;
@@ -15,6 +17,9 @@ import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.control.alarm.OperationalRules;
 import dev.evenkeel.control.autoadmin.Autoadmin;
 import dev.evenkeel.control.fleet.RegionFleet;
+import dev.evenkeel.control.jobs.JobConditions;
+import dev.evenkeel.control.jobs.JobOperations;
+import dev.evenkeel.control.jobs.NodeProgress;
 import dev.evenkeel.control.membership.ClientTraffic;
 import dev.evenkeel.control.membership.NodeRegistry;
 import dev.evenkeel.control.membership.RegionReplicas;
@@ -84,6 +89,7 @@ import dev.evenkeel.service.backup.RestoreJobs;
 import dev.evenkeel.service.expiry.ExpiryBackfiller;
 import dev.evenkeel.service.expiry.ExpirySweeper;
 import dev.evenkeel.service.expiry.TableSweep;
+import dev.evenkeel.service.index.BackfillJobs;
 import dev.evenkeel.service.index.IndexOptions;
 import dev.evenkeel.service.index.IndexReadBarrier;
 import dev.evenkeel.service.index.Propagator;
@@ -130,6 +136,7 @@ final class Wiring {
 
   private final Lifecycle lifecycle;
   private final TaskRunner runner;
+  private final JobPaceStore paces;
   private final BackgroundScheduler scheduler;
 
   /// Blocks until the system partition responds.
@@ -155,11 +162,8 @@ final class Wiring {
     this.lifecycle = lifecycle;
     this.runner =
         lifecycle.add(new TaskRunner(environment, options.telemetry(), region::isSystemLeader));
-    this.scheduler =
-        new BackgroundScheduler(
-            environment,
-            options.telemetry(),
-            new ClientTraffic(environment.clock(), nodes, catalogue)::isBusy);
+    this.paces = new JobPaceStore(system, catalogue, nodes.peers().time());
+    this.scheduler = startScheduler();
     VectorMemory vectors =
         new VectorMemory(environment, options.telemetry(), scheduler, options.vectors());
     nodes.forEach(node -> node.shareWith(scheduler, vectors));
@@ -197,6 +201,14 @@ final class Wiring {
                 archiving == null ? null : archiving::awaitEnd,
                 testing::holdsCreation));
     this.triggers = newTriggers();
+  }
+
+  private BackgroundScheduler startScheduler() {
+    runner.start(paces.task());
+    ClientTraffic traffic = new ClientTraffic(environment.clock(), nodes, catalogue);
+    return lifecycle.add(
+        new BackgroundScheduler(
+            environment, options.telemetry(), new JobConditions(traffic, nodes, paces)));
   }
 
   private Iam newIam() {
@@ -277,9 +289,10 @@ final class Wiring {
                 scrub::problems,
                 archive::problems,
                 List.of(global.status()::symptoms, triggers::symptoms)));
+    List<Operation> admin =
+        adminOperations(fleet, upgrades, archives, propagator, monitoring, global);
     Dispatcher dispatcher =
-        operations(
-            tables, global, items, transactions, fleet, upgrades, archives, admission, monitoring);
+        operations(tables, global, items, transactions, admin, admission, monitoring);
     return new Database(
         lifecycle,
         nodes,
@@ -365,6 +378,7 @@ final class Wiring {
         List.of(
             autoadmin.jobs(),
             new RestoreJobs(catalogue),
+            new BackfillJobs(catalogue),
             autoadmin.splits(),
             autoadmin.backups(),
             transfers,
@@ -431,9 +445,7 @@ final class Wiring {
       GlobalWiring global,
       ItemService items,
       TransactionService transactions,
-      RegionFleet fleet,
-      Upgrades upgrades,
-      Archives archives,
+      List<Operation> admin,
       TableAdmission admission,
       Monitoring monitoring) {
     Tasks tasks = environment.tasks();
@@ -456,24 +468,7 @@ final class Wiring {
         TriggerOperations.of(
             triggers, iam.authorizer(), startupState.version(), tables.ids()::table));
     control.addAll(ScalingOperations.of(environment, catalogue, autoadmin.scalingStore(), arns));
-    control.addAll(
-        AdminOperations.of(
-            environment,
-            catalogue,
-            router,
-            group -> replicas.place(group, zones),
-            autoadmin.splits()::plan,
-            fleet,
-            upgrades,
-            archives,
-            new ScrubOperations(
-                scrubs, catalogue, startupState.version(), zones, nodes.peers().time()),
-            Stream.of(
-                    monitoring.operations(),
-                    iam.adminOperations(global::pairingSecrets),
-                    global.adminOperations())
-                .flatMap(List::stream)
-                .toList()));
+    control.addAll(admin);
     control.add(Operation.onVirtualThread(new ListHotKeys(catalogue, hotKeys(admission)), tasks));
     if (isMultiProcess) {
       all.replaceAll(each -> new StaleCatalogueRetry(each, tasks, refresher));
@@ -494,6 +489,42 @@ final class Wiring {
         new Operations(served, iam.authorizer(), ErrorMembers::write, Wiring::unexpected, memory),
         admission.meters(),
         monitoring.requests()::start);
+  }
+
+  private List<Operation> adminOperations(
+      RegionFleet fleet,
+      Upgrades upgrades,
+      Archives archives,
+      Propagator propagator,
+      Monitoring monitoring,
+      GlobalWiring global) {
+    NodeProgress progress =
+        new NodeProgress(region, scheduler.meters(), propagator, environment.tasks());
+    nodes.first().dispatcher().register(JobMessage.class, progress);
+    return AdminOperations.of(
+        environment,
+        catalogue,
+        router,
+        group -> replicas.place(group, zones),
+        autoadmin.splits()::plan,
+        fleet,
+        upgrades,
+        archives,
+        new ScrubOperations(scrubs, catalogue, startupState.version(), zones, nodes.peers().time()),
+        Stream.of(
+                new JobOperations(
+                        fleet,
+                        progress,
+                        paces,
+                        autoadmin.backups(),
+                        replicas,
+                        startupState.version())
+                    .all(),
+                monitoring.operations(),
+                iam.adminOperations(global::pairingSecrets),
+                global.adminOperations())
+            .flatMap(List::stream)
+            .toList());
   }
 
   private void registerGauges(String name, MemoryPool pool) {
@@ -555,6 +586,7 @@ final class Wiring {
           new ScrubContext(
               environment,
               options.telemetry(),
+              scheduler,
               options.scrub(),
               nodes,
               zones,
@@ -564,8 +596,7 @@ final class Wiring {
               scrubs,
               propagator,
               archiving == null ? null : archiving.references());
-      Scrub.start(
-          context, options.repairs(), fleet.verdicts()::fresh, runner, scheduler, lifecycle);
+      Scrub.start(context, options.repairs(), fleet.verdicts()::fresh, runner, lifecycle);
     }
   }
 

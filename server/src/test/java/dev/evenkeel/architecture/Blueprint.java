@@ -172,6 +172,7 @@ final class Blueprint {
     allow("control.alarm", "control.availability", "control.membership");
     allow("control.activity", "control.availability", "control.membership");
     allow("control.slow", "control.membership", "frontend.api.admin");
+    allow("control.jobs", "control.membership", "frontend.api.admin", "service.index");
     allow("control.monitor", "control.alarm", "control.activity", "control.slow");
     allow(
         "control.status",

@@ -48,6 +48,7 @@ final class SystemRecordSamples {
           Map.entry("scrub-claim", "cluster.catalogue.ScrubStore#CLAIM"),
           Map.entry("iam/*/*", "cluster.catalogue.IamItem#CODEC"),
           Map.entry("sign-outs/*", "cluster.catalogue.SignOuts#CODEC"),
+          Map.entry("job-pace", "cluster.catalogue.JobPaceStore#CODEC"),
           Map.entry("removed-keys", "cluster.catalogue.RemovedKeys#CODEC"),
           Map.entry("peers", "service.globaltable.peer.PeerStore#CODEC"),
           Map.entry("replica-status/*", "service.globaltable.StatusStore#CODEC"),

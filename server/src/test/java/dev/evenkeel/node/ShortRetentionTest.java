@@ -51,7 +51,7 @@ class ShortRetentionTest {
   void theNameAloneChangesNothing(@TempDir Path data) {
     Settings named = SettingsFixture.of(data, DISPOSABLE);
     assertThat(ArchiveWiring.storage(named).retention()).isEqualTo(RetentionLimits.DEFAULT);
-    assertThat(ArchiveWiring.log(named)).isEqualTo(LogOptions.DEFAULT);
+    assertThat(ArchiveWiring.log(named)).isEqualTo(LogOptions.DEFAULT.withSegmentsDividedBy(4));
     assertThat(ArchiveWiring.storage(SettingsFixture.of(data, DISPOSABLE, SHORT)).retention())
         .isEqualTo(RetentionLimits.SHORT);
   }

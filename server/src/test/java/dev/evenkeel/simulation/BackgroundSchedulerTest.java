@@ -3,6 +3,7 @@ package dev.evenkeel.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.platform.task.BackgroundScheduler;
+import dev.evenkeel.platform.task.JobPace;
 import dev.evenkeel.platform.task.Pace;
 import dev.evenkeel.platform.task.Work;
 import dev.evenkeel.platform.telemetry.Telemetry;
@@ -15,6 +16,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests the scheduler with jobs that always have work. Rates are in slices per simulated second.
 class BackgroundSchedulerTest {
@@ -26,17 +29,73 @@ class BackgroundSchedulerTest {
   private final Simulator simulator = new Simulator(1);
   private final Telemetry telemetry = new Telemetry();
   private boolean isBusy = true;
+  private boolean isCongested;
+  private JobPace chosen = JobPace.NORMAL;
   private final SimulatedNode<BackgroundScheduler> node =
       new SimulatedNode<>(
           simulator,
           "node",
-          (environment, _) -> new BackgroundScheduler(environment, telemetry, () -> isBusy));
+          (environment, _) -> new BackgroundScheduler(environment, telemetry, new Conditions()));
   private final BackgroundScheduler scheduler;
 
   BackgroundSchedulerTest() {
     node.start();
     simulator.runUntil(() -> node.service() != null, SECOND);
     scheduler = Objects.requireNonNull(node.service());
+  }
+
+  private final class Conditions implements BackgroundScheduler.Conditions {
+    @Override
+    public boolean isBusy() {
+      return isBusy;
+    }
+
+    @Override
+    public boolean isCongested() {
+      return isCongested;
+    }
+
+    @Override
+    public JobPace pace() {
+      return chosen;
+    }
+  }
+
+  @Test
+  void spareCapacityLiftsOnlyDefaultLimits() {
+    node.queueDelayNanos(LATE_NANOS);
+    node.idleCpuShare(0.5);
+    AtomicInteger byDefault =
+        start(
+            Work.BACKUP,
+            scheduler.newPace(Work.BACKUP, Pace.Limit.underLoad(64 * Work.BACKUP.slice())));
+    AtomicInteger explicit = startLimited(Work.SCRUB, 64);
+    run(2);
+    assertThat(rate(byDefault)).isGreaterThan(300);
+    assertThat(rate(explicit)).isBetween(60, 65);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void jobsYieldSoonAfterAResourceRunsOut(boolean isCpu) {
+    node.queueDelayNanos(LATE_NANOS);
+    node.idleCpuShare(0.5);
+    AtomicInteger job = start(Work.EXPORT);
+    run(1);
+    assertThat(rate(job)).isGreaterThan(300);
+    node.idleCpuShare(isCpu ? 0.02 : 0.5);
+    isCongested = !isCpu;
+    run(3);
+    assertThat(rate(job)).isLessThan(50);
+  }
+
+  @Test
+  void fullSpeedIgnoresRequestsButNotExplicitLimits() {
+    chosen = JobPace.FULL;
+    assertThat(scheduler.newPace(Work.BACKUP, Pace.Limit.underLoad(1024)).delayAfter(2048))
+        .isZero();
+    assertThat(scheduler.newPace(Work.BACKUP, Pace.Limit.whileBusy(1024)).delayAfter(2048))
+        .isEqualTo(Duration.ofSeconds(2));
   }
 
   @Test

@@ -7,6 +7,7 @@ import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.Network;
 import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.memory.Memory;
+import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 
 /// The environment of one incarnation of a simulated node.
@@ -17,10 +18,16 @@ record SimulatedEnvironment(
     Entropy entropy,
     Network network,
     Memory memory,
-    LongSupplier queueDelay)
+    LongSupplier queueDelay,
+    DoubleSupplier idleCpu)
     implements Environment {
   @Override
   public long queueDelayNanos() {
     return queueDelay.getAsLong();
+  }
+
+  @Override
+  public double idleCpuShare() {
+    return idleCpu.getAsDouble();
   }
 }

@@ -37,6 +37,7 @@ public final class SimulatedNode<S> {
   private int storageFailuresAtStart;
   private boolean slow;
   private long queueDelayNanos;
+  private double idleCpuShare;
   private Runnable whenOpened = () -> {};
   private Runnable whenDown = () -> {};
   private Consumer<IOException> whenStartFails = refused -> {};
@@ -222,7 +223,8 @@ public final class SimulatedNode<S> {
             now::stream,
             network.attach(number, now),
             nowMemory,
-            () -> queueDelayNanos);
+            () -> queueDelayNanos,
+            () -> idleCpuShare);
     nowTasks.fork("open", () -> open(environment));
   }
 
@@ -245,6 +247,10 @@ public final class SimulatedNode<S> {
   /// Sets the queueing delay that the machine reports. This does not slow anything down.
   public void queueDelayNanos(long nanos) {
     queueDelayNanos = nanos;
+  }
+
+  public void idleCpuShare(double share) {
+    idleCpuShare = share;
   }
 
   /// Simulates a power loss.

@@ -3,6 +3,7 @@ package dev.evenkeel.cluster.catalogue;
 import dev.evenkeel.cluster.catalogue.SystemRecord.Codec;
 import dev.evenkeel.cluster.catalogue.SystemRecord.Stored;
 import dev.evenkeel.data.model.Backup;
+import dev.evenkeel.data.model.BackupPositions;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Table;
@@ -132,11 +133,11 @@ public final class BackupStore implements JobSource {
     return matching(backup -> backup.state() == Backup.State.CREATING || backup.hasFailed())
         .stream()
         .filter(backup -> backup.moment() == null || backup.hasFailed())
-        .map(BackupStore::status)
+        .map(this::status)
         .toList();
   }
 
-  private static JobStatus status(Backup backup) {
+  private JobStatus status(Backup backup) {
     Table table = backup.table();
     Job.Subject subject = Job.Subject.table(table.name());
     if (backup.hasFailed()) {
@@ -151,7 +152,16 @@ public final class BackupStore implements JobSource {
           backup.createdMillis(),
           isRestore ? backup.problem() : backup.name() + ": " + backup.problem());
     }
+    long bytes =
+        positions.of(backup.id()).positions().stream()
+            .mapToLong(BackupPositions.Position::bytes)
+            .sum();
+    double stored =
+        bytes > 0
+            ? (double) backup.bytes() / bytes
+            : (double) backup.parts().size() / table.schema().partitioning().count();
     return JobStatus.running(table.id(), "backup", subject, backup.createdMillis(), backup.name())
+        .with(new JobStatus.Amount(backup.id(), stored, bytes, table.id()))
         .withProgress(backup.parts().size(), table.schema().partitioning().count())
         .withProblem(backup.problem());
   }

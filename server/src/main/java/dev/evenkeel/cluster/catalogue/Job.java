@@ -64,7 +64,11 @@ public record Job(
 
   JobStatus status() {
     String label = kind.name().toLowerCase(Locale.ROOT);
-    return new JobStatus(number, label, subject, state, done, total, sinceMillis, reason);
+    JobStatus status =
+        new JobStatus(number, label, subject, state, done, total, sinceMillis, reason);
+    return kind == Kind.MOVE && total > 0
+        ? status.with(new JobStatus.Amount("move " + number, (double) done / total, total, 0))
+        : status;
   }
 
   public Job with(State next, long nowDone, String reason) {

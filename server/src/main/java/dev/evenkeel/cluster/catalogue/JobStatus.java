@@ -2,6 +2,7 @@ package dev.evenkeel.cluster.catalogue;
 
 import dev.evenkeel.cluster.catalogue.Job.State;
 import dev.evenkeel.cluster.catalogue.Job.Subject;
+import org.jspecify.annotations.Nullable;
 
 /// A long-running operation, as displayed to operators. It is never stored, so a [JobSource] may
 /// introduce any `kind`.
@@ -17,7 +18,37 @@ public record JobStatus(
     long done,
     long total,
     long sinceMillis,
-    String reason) {
+    String reason,
+    @Nullable Amount amount) {
+  /// How to measure an operation in bytes.
+  ///
+  /// @param meter the name under which the nodes count the parts in progress
+  /// @param storedShare the share of the parts that are recorded as complete
+  /// @param totalBytes 0 if it is unknown
+  /// @param table the ID of a table whose size stands in for an unknown total, or 0
+  public record Amount(String meter, double storedShare, long totalBytes, long table) {
+    /// Returns the meter of the items that the replicas of a new table have loaded.
+    public static String loadMeter(long table) {
+      return "load " + table;
+    }
+  }
+
+  public JobStatus(
+      long number,
+      String kind,
+      Subject subject,
+      State state,
+      long done,
+      long total,
+      long sinceMillis,
+      String reason) {
+    this(number, kind, subject, state, done, total, sinceMillis, reason, null);
+  }
+
+  public JobStatus with(Amount next) {
+    return new JobStatus(number, kind, subject, state, done, total, sinceMillis, reason, next);
+  }
+
   /// Describes a running operation with no measurable progress.
   public static JobStatus running(
       long number, String kind, Subject subject, long sinceMillis, String reason) {
@@ -25,13 +56,14 @@ public record JobStatus(
   }
 
   public JobStatus withProgress(long done, long total) {
-    return new JobStatus(number, kind, subject, state, done, total, sinceMillis, reason);
+    return new JobStatus(number, kind, subject, state, done, total, sinceMillis, reason, amount);
   }
 
   /// Marks the operation as waiting, unless `problem` is empty.
   public JobStatus withProblem(String problem) {
     return problem.isEmpty()
         ? this
-        : new JobStatus(number, kind, subject, State.WAITING, done, total, sinceMillis, problem);
+        : new JobStatus(
+            number, kind, subject, State.WAITING, done, total, sinceMillis, problem, amount);
   }
 }

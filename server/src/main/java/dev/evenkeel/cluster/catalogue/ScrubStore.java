@@ -1,6 +1,7 @@
 package dev.evenkeel.cluster.catalogue;
 
 import dev.evenkeel.cluster.catalogue.SystemRecord.Codec;
+import dev.evenkeel.cluster.message.ScrubMessage;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.platform.task.BackgroundTask;
 import java.time.Duration;
@@ -16,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 /// Scrub's state in the system table. The items exist from cluster version 3 on, and every process
 /// caches them. Times are epoch milliseconds on the region clock, or 0 for never. Thread-safe.
 public final class ScrubStore {
+  /// The meter of the bytes that scrub has read.
+  public static final String METER = "scrub";
+
   private static final int FINDINGS_MAX = 50;
 
   private static final Codec<Verified> VERIFIED =
@@ -281,6 +285,13 @@ public final class ScrubStore {
       oldest = Math.min(oldest, pass == null ? 0 : pass.verifiedMillis);
     }
     return oldest;
+  }
+
+  /// Whether a finding is unresolved, or an operator has requested a repair. Does not block.
+  public boolean isRepairing() {
+    ScrubRun run = request.cached();
+    return !unresolved().isEmpty()
+        || (run.isRunning() && run.scope().task().source() != ScrubMessage.CheckReplicas.MAJORITY);
   }
 
   /// Returns the cached findings that are not resolved.

@@ -150,7 +150,21 @@ public final class TransferStore implements JobSource {
             Job.Subject.table(transfer.tableName()),
             transfer.startMillis(),
             step)
+        .with(
+            new JobStatus.Amount(
+                meter(transfer),
+                (double) state.done().size() / Math.max(1, state.shares()),
+                state.stage() == TransferState.Stage.MERGE ? state.counts().bytes() : 0,
+                state.stage() == TransferState.Stage.WRITE ? transfer.table() : 0))
         .withProgress(state.done().size(), state.shares())
         .withProblem(state.problem() == null ? "" : state.problem().reason());
+  }
+
+  /// Returns the meter of a transfer's current stage.
+  public static String meter(Transfer transfer) {
+    TransferState.Stage stage = transfer.state().stage();
+    return stage == TransferState.Stage.LOAD
+        ? JobStatus.Amount.loadMeter(transfer.table())
+        : transfer.id() + " " + stage;
   }
 }

@@ -17,4 +17,5 @@ public sealed interface NodeMessage
         ArchiveMessage,
         ScrubMessage,
         SlowRequestMessage,
+        JobMessage,
         AvailabilityMessage {}

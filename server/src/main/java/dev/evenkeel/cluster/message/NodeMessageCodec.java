@@ -34,6 +34,7 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
       case UpgradeMessage upgrade -> UpgradeMessageCodec.encode(upgrade, out);
       case ArchiveMessage archive -> ArchiveMessageCodec.encode(archive, out);
       case SlowRequestMessage slow -> SlowRequestMessageCodec.encode(slow, out);
+      case JobMessage job -> JobMessageCodec.encode(job, out);
       case ScrubMessage scrub -> ScrubMessageCodec.encode(scrub, out);
       case AvailabilityMessage availability -> AvailabilityMessageCodec.encode(availability, out);
     }
@@ -91,6 +92,8 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
           MonitoringMessageCodec.decode(kind, in);
       case SlowRequestMessageCodec.FIND, SlowRequestMessageCodec.FOUND ->
           SlowRequestMessageCodec.decode(kind, in);
+      case JobMessageCodec.GET_READINGS, JobMessageCodec.READINGS ->
+          JobMessageCodec.decode(kind, in);
       case UpgradeMessageCodec.GET_VERSIONS, UpgradeMessageCodec.VERSIONS ->
           UpgradeMessageCodec.decode(kind, in);
       case ArchiveMessageCodec.GET_POSITIONS,

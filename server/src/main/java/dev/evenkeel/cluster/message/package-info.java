@@ -103,6 +103,7 @@
 /// 56 Digest           body: slot (8) ‖ count ‖ (last key (bytes) ‖ keys (8) ‖ sum (16))*
 /// 57 Report           body: outcome (1) ‖ reason (text) ‖ with archive (bool)
 /// 90 Find             91 Found       body: the components in order
+/// 92 GetReadings      93 Readings    body: the components in order
 ///
 /// route    group, configuration, node: leader, number: generation, table, from, to
 ///         (the last three are omitted if the group holds the whole table with the same ID)

@@ -121,6 +121,7 @@ public record ScrubStatus(
     Job.Subject subject = new Job.Subject(name(run.scope().table()), run.scope().group(), 0, 0);
     return List.of(
         JobStatus.running(0, "scrub", subject, run.startedMillis(), "requested by operator")
+            .with(new JobStatus.Amount(ScrubStore.METER, 0, 0, 0))
             .withProgress(run.tried() - run.postponed().size(), run.total())
             .withProblem(
                 run.counts().remaining() == 0 && !run.postponed().isEmpty() ? run.reason() : ""));

@@ -43,7 +43,8 @@ public enum Feature {
   REMOVED_KEYS(4, "recording the removal of access keys in the catalogue"),
   EXPRESSION_REFERENCES(5, "sending a repeated value of an expression once"),
   START_HISTORY(5, "naming a node's earlier starts to its peers"),
-  DEFERRED_MATCHES(5, "reading large results of a vector search after the merge");
+  DEFERRED_MATCHES(5, "reading large results of a vector search after the merge"),
+  JOB_CONTROL(5, "the progress and pace of jobs");
 
   /// The version of a cluster that has never been finalized, and the oldest that this release
   /// supports.

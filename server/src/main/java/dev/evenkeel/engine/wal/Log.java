@@ -310,4 +310,9 @@ public final class Log implements AutoCloseable {
   public long freeDiskBytes() {
     return allocator.freeDiskBytes();
   }
+
+  /// Deletes the old segments that are kept for reuse. Does not block.
+  public void deleteSpares() {
+    allocator.deleteSpares();
+  }
 }

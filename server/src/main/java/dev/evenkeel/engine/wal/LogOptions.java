@@ -68,6 +68,19 @@ public record LogOptions(
         spaceCheckInterval);
   }
 
+  /// Returns these options with smaller segments, and more spares to make up for that.
+  public LogOptions withSegmentsDividedBy(int divisor) {
+    return new LogOptions(
+        directory,
+        segmentBytes / divisor,
+        firstSegmentBytes,
+        batchBytesMax,
+        queueBytesMax,
+        reserveBytes,
+        sparesMax * divisor,
+        spaceCheckInterval);
+  }
+
   /// Returns the maximum payload size of a record.
   public int payloadBytesMax() {
     return batchBytesMax - RecordFormat.HEADER_BYTES;

@@ -11,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -151,7 +152,8 @@ final class SegmentAllocator {
       return;
     }
     tryReclaim();
-    deleteSurplusSpares();
+    deleteSparesWhile(() ->
+        spares.size() > TIGHT_SPARES_MAX && !hasFree(TIGHT_RESERVES * options.reserveBytes()));
     boolean low = !hasFree(0);
     if (low != spaceLow) {
       spaceLow = low;
@@ -164,10 +166,14 @@ final class SegmentAllocator {
     pollTimer = tasks.after(options.spaceCheckInterval(), () -> executor.execute(this::poll));
   }
 
-  private void deleteSurplusSpares() {
+  /// Thread-safe.
+  void deleteSpares() {
+    executor.execute(() -> deleteSparesWhile(() -> ended == null && !spares.isEmpty()));
+  }
+
+  private void deleteSparesWhile(BooleanSupplier hasSurplus) {
     try {
-      while (spares.size() > TIGHT_SPARES_MAX
-          && !hasFree(TIGHT_RESERVES * options.reserveBytes())) {
+      while (hasSurplus.getAsBoolean()) {
         disk.delete(directory.spare(spares.removeLast()));
       }
     } catch (IOException e) {

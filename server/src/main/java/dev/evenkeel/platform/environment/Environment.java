@@ -24,4 +24,10 @@ public interface Environment {
   default long queueDelayNanos() {
     return 0;
   }
+
+  /// Returns the share of the machine's or container's CPU time that was idle since the last call,
+  /// or 0 if it is unknown. May read files.
+  default double idleCpuShare() {
+    return 0;
+  }
 }

@@ -1,5 +1,6 @@
 package dev.evenkeel.platform.runtime;
 
+import com.sun.management.OperatingSystemMXBean;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Disk;
 import dev.evenkeel.platform.environment.Entropy;
@@ -8,6 +9,7 @@ import dev.evenkeel.platform.environment.Network;
 import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.memory.Memory;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
@@ -140,6 +142,20 @@ public final class RealEnvironment implements Environment, AutoCloseable {
   public long queueDelayNanos() {
     long pools = Math.max(reads.poll(), lookups.poll());
     return Math.max(WakeupBatch.queueDelayNanos(), Math.max(virtualThreads.poll(), pools));
+  }
+
+  @Override
+  public double idleCpuShare() {
+    double load = Machine.SYSTEM.getCpuLoad();
+    return load >= 0 ? 1 - load : 0;
+  }
+
+  /// Loaded on first use, which keeps it out of the startup.
+  private static final class Machine {
+    static final OperatingSystemMXBean SYSTEM =
+        ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+
+    private Machine() {}
   }
 
   /// Stops the threads, then closes the connections. Later tasks are dropped and timers no longer

@@ -17,10 +17,11 @@ import java.util.function.BooleanSupplier;
 /// While the process serves clients, the jobs share a budget of slices per second. The budget grows
 /// slowly while the threads of requests respond promptly, and shrinks quickly when they do not.
 /// Repair takes its part first, and the other jobs divide the rest equally. Every job stays between
-/// the minimum and the limit of its [Pace]. An idle process has no budget.
+/// the minimum and the limit of its [Pace]. On top of the budget, they share the [SpareCapacity].
+/// An idle process has no budget.
 ///
 /// A job runs on its own thread and holds nothing that another job needs, so it may block freely.
-public final class BackgroundScheduler {
+public final class BackgroundScheduler implements AutoCloseable {
   private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(20);
 
   /// The bounds of [#toleranceNanos].
@@ -44,10 +45,16 @@ public final class BackgroundScheduler {
   /// A job that leaves its slice unused for this long has ended or is blocked, and loses its share.
   private static final long UNUSED_NANOS_MAX = 250_000_000;
 
+  private static final Duration RESUME_POLL_INTERVAL = Duration.ofMillis(100);
+
+  /// With spare capacity, steps grow so that a job needs about this many per second.
+  private static final int STEPS_PER_SECOND = 50;
+
   private static final double NANOS_PER_SECOND = 1e9;
 
   private final Environment environment;
-  private final BooleanSupplier isBusy;
+  private final Conditions conditions;
+  private final JobMeters meters = new JobMeters();
   private final Map<Work, Pace> unlimited = new EnumMap<>(Work.class);
   private final Map<Work, Counter> slicesDone = new EnumMap<>(Work.class);
 
@@ -69,10 +76,29 @@ public final class BackgroundScheduler {
 
   private boolean isSampling;
 
-  /// @param isBusy whether the process serves clients; called by the jobs' threads for every slice
-  public BackgroundScheduler(Environment environment, Telemetry telemetry, BooleanSupplier isBusy) {
+  private final SpareCapacity spare;
+  private volatile boolean isClosed;
+
+  /// What the jobs must adapt to. Called by their threads.
+  public interface Conditions {
+    /// Whether the process serves clients. Called for every slice.
+    boolean isBusy();
+
+    /// Whether requests wait for a disk, a link or another node.
+    default boolean isCongested() {
+      return false;
+    }
+
+    /// Called for every item.
+    default JobPace pace() {
+      return JobPace.NORMAL;
+    }
+  }
+
+  public BackgroundScheduler(Environment environment, Telemetry telemetry, Conditions conditions) {
     this.environment = environment;
-    this.isBusy = isBusy;
+    this.conditions = conditions;
+    this.spare = new SpareCapacity(environment.clock().monotonicNanos());
     for (Work work : Work.values()) {
       unlimited.put(work, newPace(work, Pace.Limit.NONE));
       slicesDone.put(
@@ -84,6 +110,10 @@ public final class BackgroundScheduler {
         "background.budget",
         "Slices per second that background jobs share while the process serves clients.",
         () -> budget);
+    telemetry.gauge(
+        "background.spare",
+        "Slices per second that background jobs may add to their budget because the machine is partly idle.",
+        spare::slicesPerSecond);
   }
 
   /// Returns the pace that all work of this kind shares, unless it has a limit.
@@ -96,30 +126,81 @@ public final class BackgroundScheduler {
     return new Pace(this, work, limit);
   }
 
-  boolean isBusy() {
-    return isBusy.getAsBoolean();
+  public JobMeters meters() {
+    return meters;
+  }
+
+  public boolean isPaused() {
+    return conditions.pace() == JobPace.PAUSED && !isClosed;
+  }
+
+  /// Parks the calling virtual thread while an operator has paused the jobs. Work that protects
+  /// data must not call it.
+  ///
+  /// @param mustContinue ends the wait, so that a cancelled job can release what it holds
+  public void awaitResume(BooleanSupplier mustContinue) throws InterruptedIOException {
+    while (isPaused() && !mustContinue.getAsBoolean()) {
+      pause(RESUME_POLL_INTERVAL);
+    }
+  }
+
+  /// Returns how many slices a step that cannot pause may have.
+  double stepSlices(Pace job, int slicesMin) {
+    if (!conditions.isBusy() || conditions.pace() == JobPace.FULL) {
+      return Double.POSITIVE_INFINITY;
+    }
+    return job.work().usesSpareCapacity()
+        ? Math.max(slicesMin, spare.slicesPerSecond() / STEPS_PER_SECOND)
+        : slicesMin;
   }
 
   /// Charges slices that a job has done, and returns the time until its next one.
   Duration delayAfter(Pace job, double slices) {
     Objects.requireNonNull(slicesDone.get(job.work())).add(Math.round(slices));
-    boolean hasBudget = isBusy();
+    boolean isBusy = conditions.isBusy();
+    boolean hasBudget = isBusy && conditions.pace() != JobPace.FULL;
+    if (hasBudget && job.work().usesSpareCapacity()) {
+      measureSpareCapacity(slices);
+    }
     lock.lock();
     try {
       long now = environment.clock().monotonicNanos();
       removeStoppedJobs(now);
       long overdue = now - nextSliceAt.computeIfAbsent(job, _ -> now);
-      double max = job.slicesPerSecondMax(hasBudget);
-      double rate = hasBudget ? Math.clamp(share(job), job.slicesPerSecondMin(), max) : max;
+      double budgeted = Math.clamp(share(job), job.slicesPerSecondMin(), job.budgetMax());
+      double added =
+          job.work().usesSpareCapacity() ? spare.slicesPerSecond() / nextSliceAt.size() : 0;
+      double max = job.slicesPerSecondMax(isBusy);
+      double rate = hasBudget ? Math.min(budgeted + added, max) : max;
       // The time that the work took counts towards the interval, but unused time is not saved up.
       long delay = Math.max(0, (long) (slices * NANOS_PER_SECOND / rate) - overdue);
       nextSliceAt.put(job, now + delay);
-      isBudgetUsed |= delay > 0 && rate < max;
+      isBudgetUsed |= hasBudget && delay > 0 && budgeted < job.budgetMax();
       if (hasBudget && !isSampling) {
         isSampling = true;
         environment.tasks().after(SAMPLE_INTERVAL, this::sample);
       }
       return Duration.ofNanos(delay);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /// Measures without the lock, which the timer thread needs.
+  private void measureSpareCapacity(double slices) {
+    lock.lock();
+    try {
+      if (!spare.count(slices, environment.clock().monotonicNanos())) {
+        return;
+      }
+    } finally {
+      lock.unlock();
+    }
+    double idle = environment.idleCpuShare();
+    boolean isCongested = idle > 0 && conditions.isCongested();
+    lock.lock();
+    try {
+      spare.adjust(isCongested ? 0 : idle);
     } finally {
       lock.unlock();
     }
@@ -132,7 +213,7 @@ public final class BackgroundScheduler {
     for (Pace each : nextSliceAt.keySet()) {
       if (each.work() == Work.REPAIR) {
         repairs++;
-        forRepairs += each.slicesPerSecondMax(true);
+        forRepairs += each.budgetMax();
       }
     }
     return job.work() == Work.REPAIR
@@ -183,5 +264,11 @@ public final class BackgroundScheduler {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("the node is shutting down");
     }
+  }
+
+  /// Ends the waits of paused jobs.
+  @Override
+  public void close() {
+    isClosed = true;
   }
 }

@@ -20,15 +20,28 @@ public final class Pace {
   private final AtomicLong uncharged = new AtomicLong();
 
   /// The most that a job may do per second, in the unit of its [Work].
-  public record Limit(double perSecond, boolean appliesWhenIdle) {
+  public record Limit(double perSecond, Scope scope) {
     static final Limit NONE = always(Double.POSITIVE_INFINITY);
 
+    /// When a limit applies.
+    public enum Scope {
+      ALWAYS,
+      /// While the process serves clients.
+      WHILE_BUSY,
+      /// While it also has no spare capacity.
+      UNDER_LOAD
+    }
+
     public static Limit always(double perSecond) {
-      return new Limit(perSecond, true);
+      return new Limit(perSecond, Scope.ALWAYS);
     }
 
     public static Limit whileBusy(double perSecond) {
-      return new Limit(perSecond, false);
+      return new Limit(perSecond, Scope.WHILE_BUSY);
+    }
+
+    public static Limit underLoad(double perSecond) {
+      return new Limit(perSecond, Scope.UNDER_LOAD);
     }
   }
 
@@ -53,6 +66,11 @@ public final class Pace {
     }
   }
 
+  /// See [BackgroundScheduler#awaitResume].
+  public boolean isPaused() {
+    return scheduler.isPaused();
+  }
+
   /// Reports work without blocking, and returns how long the caller must wait before it continues.
   public Duration delayAfter(long amount) {
     return scheduler.delayAfter(this, (double) amount / work.slice());
@@ -67,7 +85,7 @@ public final class Pace {
 
   /// Like [#stepSize(int)], for a step whose work is spread over several slices.
   public int stepSize(int efficient, int slices) {
-    return scheduler.isBusy() ? (int) Math.min(efficient, (long) slices * work.slice()) : efficient;
+    return (int) Math.min(efficient, scheduler.stepSlices(this, slices) * work.slice());
   }
 
   Work work() {
@@ -75,12 +93,17 @@ public final class Pace {
   }
 
   double slicesPerSecondMin() {
-    return limit.equals(Limit.NONE)
-        ? SLICES_PER_SECOND_MIN
-        : LIMIT_FRACTION_MIN * slicesPerSecondMax(true);
+    return limit.equals(Limit.NONE) ? SLICES_PER_SECOND_MIN : LIMIT_FRACTION_MIN * budgetMax();
+  }
+
+  /// Returns the most that the job may take from the shared budget.
+  double budgetMax() {
+    return limit.perSecond / work.slice();
   }
 
   double slicesPerSecondMax(boolean isBusy) {
-    return (isBusy || limit.appliesWhenIdle ? limit : Limit.NONE).perSecond / work.slice();
+    boolean applies =
+        limit.scope == Limit.Scope.ALWAYS || (isBusy && limit.scope == Limit.Scope.WHILE_BUSY);
+    return applies ? budgetMax() : Double.POSITIVE_INFINITY;
   }
 }

@@ -48,6 +48,11 @@ public enum Work {
     return slice;
   }
 
+  /// Expiry never ends, so finishing a burst of it sooner is not worth any latency.
+  boolean usesSpareCapacity() {
+    return this != TTL;
+  }
+
   String label() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }

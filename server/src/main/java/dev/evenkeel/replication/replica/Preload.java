@@ -89,6 +89,12 @@ public final class Preload implements AutoCloseable {
         : new PlacementMessage.Preloaded(preload.totals.pair(0).bytes(), false, preload.problem);
   }
 
+  /// Returns the bytes that a replica has loaded, divided by the size of its group. Thread-safe.
+  public static long shareOfLoadedBytes(StorageReplica replica) {
+    return progress(replica).bytes()
+        / Math.max(1, replica.state().membership().configuration().members().size());
+  }
+
   /// Whether the replica is still waiting for this preload. Thread-safe.
   public boolean isActive() {
     return replica.snapshotInstaller().preload() == this && !replica.hasFailed();

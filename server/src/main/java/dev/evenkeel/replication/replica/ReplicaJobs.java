@@ -6,6 +6,9 @@ import dev.evenkeel.platform.task.Pace;
 import dev.evenkeel.platform.task.Work;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.function.IntUnaryOperator;
 
@@ -16,23 +19,28 @@ public final class ReplicaJobs {
   /// Bounds the memory for chunks, regardless of the number of replicas.
   private static final int CONCURRENT_CHUNKS_MAX = 8;
 
+  /// Well below the timeout of a fetch.
+  private static final Duration RESPONSE_DELAY_MAX = Duration.ofSeconds(1);
+
   private final Semaphore chunks = new Semaphore(CONCURRENT_CHUNKS_MAX);
 
-  /// Applies even while this node is idle, because the source of a copy may be busy.
   private final Pace.Limit copyLimit;
 
   private volatile Paces paces;
 
-  private record Paces(Pace repair, Pace split) {
+  private record Paces(Pace repair, Pace source, Pace split) {
     Paces(BackgroundScheduler scheduler, Pace.Limit copyLimit) {
-      this(scheduler.newPace(Work.REPAIR, copyLimit), scheduler.pace(Work.SPLIT));
+      this(
+          scheduler.newPace(Work.REPAIR, copyLimit),
+          scheduler.newPace(Work.REPAIR, Pace.Limit.underLoad(copyLimit.perSecond())),
+          scheduler.pace(Work.SPLIT));
     }
   }
 
   /// Starts with a scheduler for an idle node, because replicas may have to be rebuilt before the
   /// rest of the process can start.
-  public ReplicaJobs(Environment environment, long copiedPerSecond) {
-    this.copyLimit = Pace.Limit.always((double) copiedPerSecond);
+  public ReplicaJobs(Environment environment, Pace.Limit copyLimit) {
+    this.copyLimit = copyLimit;
     this.paces =
         new Paces(new BackgroundScheduler(environment, new Telemetry(), () -> false), copyLimit);
   }
@@ -48,6 +56,17 @@ public final class ReplicaJobs {
 
   public Pace repair() {
     return paces.repair;
+  }
+
+  /// Returns the size of the chunk to read for another node. That node may be idle while this one
+  /// is not.
+  public int servedSize(int requested) {
+    return paces.source.stepSize(requested);
+  }
+
+  /// Charges a chunk that was read for another node, and returns how long to hold it back.
+  public Duration responseDelay(int bytes) {
+    return Collections.min(List.of(paces.source.delayAfter(bytes), RESPONSE_DELAY_MAX));
   }
 
   Pace split() {

@@ -57,6 +57,8 @@ final class SnapshotInstaller {
   /// When the installation started or last made progress, on the monotonic clock.
   private volatile long progressedAt;
 
+  private volatile long startedMillis;
+
   /// The preload that populates the store instead of a snapshot, or null. Written only on the
   /// serial executor.
   private volatile @Nullable Preload preload;
@@ -148,6 +150,7 @@ final class SnapshotInstaller {
   void wake() {
     if (!running) {
       running = true;
+      startedMillis = node.environment().clock().wallMillis();
       progressedAt = now();
       node.environment().tasks().fork("restore-" + replica.group(), this::run);
     }
@@ -160,6 +163,24 @@ final class SnapshotInstaller {
   /// Returns the snapshot bytes received since this replica was opened.
   long fetchedBytes() {
     return fetchedBytes.sum();
+  }
+
+  /// Returns null unless the replica is being rebuilt, or was since it was opened. Thread-safe.
+  @Nullable Rebuild progress() {
+    ReplicaState state = replica.state();
+    long total = state.items().bytes();
+    if (state.phase() != ReplicaState.Phase.RESTORING) {
+      return fetchedBytes() == 0 ? null : new Rebuild(false, total, total, startedMillis);
+    }
+    Cursor cursor = Cursor.decode(state.cursor());
+    StoredKeys.Range items = PartitionKeys.items(replica.partition());
+    double share =
+        cursor.isComplete || Arrays.compareUnsigned(cursor.next, items.to()) >= 0
+            ? 1
+            : Arrays.compareUnsigned(cursor.next, items.from()) <= 0
+                ? 0
+                : PartitionKeys.fraction(replica.partition(), cursor.next);
+    return new Rebuild(true, (long) (share * total), total, startedMillis);
   }
 
   /// See [Preload#begin].

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 
 /// Keeps the log short. When the log exceeds its limit, flushes the store and releases the records
@@ -29,6 +30,12 @@ final class Checkpointer implements AutoCloseable {
 
   /// The log may grow to this multiple of its limit while a member lags.
   private static final int LAGGING_FACTOR = 3;
+
+  /// Shrinking takes several checkpoints, because the other members and the archive must first
+  /// catch up.
+  private static final int SHRINK_POLLS = 20;
+
+  private static final int POLLS_PER_SHRINK = 5;
 
   private final Environment environment;
   private final ItemStore store;
@@ -47,10 +54,11 @@ final class Checkpointer implements AutoCloseable {
   private final ReentrantLock checkpointLock = new ReentrantLock();
 
   /// The log's length at the last checkpoint. A log that stays long because a replica lags triggers
-  /// no further checkpoint until it grows.
+  /// no further checkpoint until it grows by a quarter of its limit.
   private int keptSegments;
 
   private final BackgroundTask task;
+  private final AtomicInteger shrinkPolls = new AtomicInteger();
   private volatile boolean requested;
   private volatile boolean waitsForArchive;
 
@@ -83,6 +91,12 @@ final class Checkpointer implements AutoCloseable {
     requested = true;
   }
 
+  /// Requests a checkpoint, and the release of all log segments that an idle node does not need.
+  void shrink() {
+    shrinkPolls.set(SHRINK_POLLS);
+    request();
+  }
+
   /// See [ReplicaContext.ReplicaHost#waitsForArchive].
   boolean waitsForArchive() {
     return waitsForArchive;
@@ -107,15 +121,23 @@ final class Checkpointer implements AutoCloseable {
   private void poll() {
     int segments = log.liveSegments();
     boolean isLong = segments > segmentsMax();
+    int shrinking = shrinkPolls.getAndUpdate(left -> Math.max(0, left - 1));
+    if (shrinking > 0) {
+      log.deleteSpares();
+    }
+    boolean isShrinkDue = shrinking > 0 && shrinking % POLLS_PER_SHRINK == 0 && segments > 1;
+    boolean hasGrown = isLong && segments >= keptSegments + Math.ceilDiv(segmentsMax(), 4);
     ArchiveBacklog backlog = options.backlog();
     waitsForArchive = backlog.rejectsWrites() && backlog.isFull(segments);
     // While writes are rejected the log cannot grow, so keep checkpointing as the archive catches
     // up.
-    if (requested || waitsForArchive || (isLong && segments > keptSegments)) {
+    if (requested || waitsForArchive || hasGrown || isShrinkDue) {
       requested = false;
       checkpointUnlessClosed();
     }
-    keptSegments = isLong ? Math.max(keptSegments, segments) : 0;
+    if (hasGrown || !isLong) {
+      keptSegments = isLong ? segments : 0;
+    }
   }
 
   /// Takes a checkpoint now. Blocks.
@@ -147,7 +169,7 @@ final class Checkpointer implements AutoCloseable {
   /// Takes a checkpoint. Everything applied before the flush starts is durable when it finishes.
   private void checkpoint() {
     record Prepared(StoreProgress progress, CompletableFuture<StoreProgress.Saved> saved) {}
-    LogPins pins = log.pins(segmentsMax()).join();
+    LogPins pins = log.pins(shrinkPolls.get() > 0 ? 1 : segmentsMax()).join();
     Set<Long> pinning = new HashSet<>(pins.groups());
     List<Prepared> prepared = new ArrayList<>();
     List<Long> droppedBefore = new ArrayList<>(dropped);

@@ -11,6 +11,9 @@ final class NodeLoad {
   /// The queueing delay at which a node is overloaded. A request passes through several queues.
   private static final double DELAY_NANOS_MAX = 200_000_000;
 
+  /// Above this load, a node has no spare capacity for jobs.
+  private static final double CONGESTED_LOAD = 0.1;
+
   private NodeLoad() {}
 
   /// Returns the load as a fraction of the node's limit, and starts the next measurement.
@@ -20,5 +23,10 @@ final class NodeLoad {
     long commitDelay = node.limits().commitDelay().poll(now) - 2 * node.log().syncNanos(now);
     long delay = Math.max(commitDelay, node.environment().queueDelayNanos());
     return Math.max(node.log().pendingBytes() / PENDING_BYTES_MAX, delay / DELAY_NANOS_MAX);
+  }
+
+  static boolean isCongested(ReplicaContext node) {
+    long syncNanos = node.log().syncNanos(node.environment().clock().monotonicNanos());
+    return Math.max(of(node), syncNanos / DELAY_NANOS_MAX) > CONGESTED_LOAD;
   }
 }

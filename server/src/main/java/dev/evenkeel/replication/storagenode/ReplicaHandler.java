@@ -14,6 +14,7 @@ import dev.evenkeel.replication.replica.ReplicaContext;
 import dev.evenkeel.replication.replica.SnapshotChunks;
 import dev.evenkeel.replication.replica.StorageReplica;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.function.Consumer;
 
 /// Passes Paxos messages, client requests and snapshot requests to this node's replicas.
@@ -40,7 +41,7 @@ final class ReplicaHandler implements MessageHandler<ReplicaMessage> {
     switch (request) {
       case ReplicaMessage.ReplicaRequest(var inner) -> handle(inner, respond);
       case ReplicaMessage.Fetch fetch ->
-          context.environment().tasks().reads().execute(() -> respond.accept(readChunk(fetch)));
+          context.environment().tasks().reads().execute(() -> serve(fetch, respond));
       case ReplicaMessage.Fetching(var group) -> {
         StorageReplica replica = node.replica(group);
         respond.accept(new ReplicaMessage.Fetched(replica == null ? 0 : replica.restoredBytes()));
@@ -89,13 +90,24 @@ final class ReplicaHandler implements MessageHandler<ReplicaMessage> {
     }
   }
 
+  private void serve(ReplicaMessage.Fetch fetch, Consumer<NodeMessage> respond) {
+    ReplicaMessage.SnapshotChunk chunk = readChunk(fetch);
+    Duration delay = context.jobs().responseDelay(chunk.pairs().length);
+    if (delay.toMillis() == 0) {
+      respond.accept(chunk);
+    } else {
+      context.environment().tasks().after(delay, () -> respond.accept(chunk));
+    }
+  }
+
   private ReplicaMessage.SnapshotChunk readChunk(ReplicaMessage.Fetch fetch) {
     StorageReplica replica = node.replica(fetch.group());
     if (replica == null) {
       return SnapshotChunks.problem("no such replica on this node");
     }
     try {
-      return SnapshotChunks.read(context.store(), replica, fetch.from(), fetch.bytesMax());
+      return SnapshotChunks.read(
+          context.store(), replica, fetch.from(), context.jobs().servedSize(fetch.bytesMax()));
     } catch (IOException e) {
       return SnapshotChunks.problem(String.valueOf(e.getMessage()));
     }

@@ -184,7 +184,7 @@ public final class StorageNode implements AutoCloseable {
         setup.telemetry.bugs(),
         setup.telemetry.counter(
             "store.tombstones.skipped", "Deleted entries that queries and scans stepped over."),
-        new ReplicaJobs(setup.environment, setup.storage.copiedPerSecond()),
+        new ReplicaJobs(setup.environment, setup.storage.copyLimit()),
         new ReplicaVectors(setup.store),
         setup.storage.backlog().isEnabled(),
         new NodeLimits(setup.environment.clock()::monotonicNanos, this::pressure),
@@ -592,5 +592,15 @@ public final class StorageNode implements AutoCloseable {
     context.vectors().takeOverFrom(previous.context.vectors());
     allowedFeatures = previous.allowedFeatures;
     replicas.all().stream().filter(StorageReplica::serves).forEach(this::notifyChangeListeners);
+  }
+
+  /// Flushes the store and shortens the log of an idle node. Does not block.
+  public void shrink() {
+    checkpointer.shrink();
+  }
+
+  /// Whether requests wait for the disk, the network or other nodes.
+  public boolean isCongested() {
+    return NodeLoad.isCongested(context);
   }
 }

@@ -2,6 +2,7 @@ package dev.evenkeel.replication.storagenode;
 
 import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.engine.paxos.Options;
+import dev.evenkeel.platform.task.Pace;
 import java.time.Duration;
 
 /// The settings of a storage node.
@@ -9,7 +10,7 @@ import java.time.Duration;
 /// @param checkpointInterval how often the log's length is checked
 /// @param logSegmentsMax a log with more segments than this triggers a checkpoint
 /// @param failedAfter a node that has not responded for this long is replaced in its groups
-/// @param copiedPerSecond the maximum bytes per second that a node fetches to rebuild replicas
+/// @param copyLimit the maximum bytes per second that a node fetches to rebuild replicas
 /// @param queriesRoutes whether the node queries other nodes for routes; otherwise it is a MemDS
 ///   server and keeps the partition map
 /// @param admits whether the node is a global admission control server
@@ -20,13 +21,13 @@ public record StorageOptions(
     Duration checkpointInterval,
     int logSegmentsMax,
     Duration failedAfter,
-    long copiedPerSecond,
+    Pace.Limit copyLimit,
     boolean queriesRoutes,
     boolean admits,
     ArchiveBacklog backlog,
     Options protocol,
     RetentionLimits retention) {
-  private static final long COPIED_PER_SECOND = 16L << 20;
+  private static final Pace.Limit COPY_LIMIT = Pace.Limit.always(16 << 20);
 
   public static final StorageOptions DEFAULT =
       new StorageOptions(Duration.ofSeconds(1), 4, Duration.ofSeconds(4), Options.DEFAULT);
@@ -37,7 +38,7 @@ public record StorageOptions(
         checkpointInterval,
         logSegmentsMax,
         failedAfter,
-        COPIED_PER_SECOND,
+        COPY_LIMIT,
         false,
         true,
         ArchiveBacklog.NONE,
@@ -49,12 +50,12 @@ public record StorageOptions(
     this(checkpointInterval, logSegmentsMax, Duration.ofSeconds(4), Options.DEFAULT);
   }
 
-  public StorageOptions withCopiedPerSecond(long bytes) {
+  public StorageOptions withLimits(Pace.Limit copies, int logSegments) {
     return new StorageOptions(
         checkpointInterval,
-        logSegmentsMax,
+        logSegments,
         failedAfter,
-        bytes,
+        copies,
         queriesRoutes,
         admits,
         backlog,
@@ -68,7 +69,7 @@ public record StorageOptions(
         checkpointInterval,
         logSegmentsMax,
         failedAfter,
-        copiedPerSecond,
+        copyLimit,
         !memds,
         admission,
         backlog,
@@ -82,7 +83,7 @@ public record StorageOptions(
         checkpointInterval,
         logSegmentsMax,
         failedAfter,
-        copiedPerSecond,
+        copyLimit,
         queriesRoutes,
         admits,
         next,
@@ -95,7 +96,7 @@ public record StorageOptions(
         checkpointInterval,
         logSegmentsMax,
         failedAfter,
-        copiedPerSecond,
+        copyLimit,
         queriesRoutes,
         admits,
         backlog,

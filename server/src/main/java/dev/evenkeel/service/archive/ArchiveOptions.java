@@ -2,6 +2,7 @@ package dev.evenkeel.service.archive;
 
 import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.data.model.Table;
+import dev.evenkeel.platform.task.Pace;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -11,12 +12,17 @@ import java.util.List;
 /// @param archivesAll whether everything is archived, so that the region can be restored from
 ///   scratch; otherwise only tables with point-in-time recovery are archived
 /// @param snapshotBytes minimum amount of log between two snapshots of a partition
-/// @param backedUpPerSecond the most bytes per second that a process reads for backups and
-///   snapshots while it serves clients
+/// @param backupLimit the most bytes per second that a process reads for backups and snapshots
+///   while it serves clients
 public record ArchiveOptions(
-    boolean archivesAll, Timing timing, long snapshotBytes, long backedUpPerSecond) {
+    boolean archivesAll, Timing timing, long snapshotBytes, Pace.Limit backupLimit) {
   public static final ArchiveOptions DEFAULT =
       new ArchiveOptions(true, Timing.DEFAULT, 256L << 20, 16L << 20);
+
+  public ArchiveOptions(
+      boolean archivesAll, Timing timing, long snapshotBytes, long backedUpPerSecond) {
+    this(archivesAll, timing, snapshotBytes, Pace.Limit.whileBusy((double) backedUpPerSecond));
+  }
 
   /// Archiving intervals and retention.
   ///
@@ -52,7 +58,7 @@ public record ArchiveOptions(
 
   /// Returns a copy that archives only tables with point-in-time recovery.
   public ArchiveOptions recoverableTablesOnly() {
-    return new ArchiveOptions(false, timing, snapshotBytes, backedUpPerSecond);
+    return new ArchiveOptions(false, timing, snapshotBytes, backupLimit);
   }
 
   /// Returns a copy with the given intervals.
@@ -69,7 +75,7 @@ public record ArchiveOptions(
             timing.retention,
             timing.cleanupInterval,
             verifyInterval);
-    return new ArchiveOptions(archivesAll, next, snapshotBytes, backedUpPerSecond);
+    return new ArchiveOptions(archivesAll, next, snapshotBytes, backupLimit);
   }
 
   /// Returns a copy with frequent snapshots, and with periods that are within the limits.
@@ -82,17 +88,16 @@ public record ArchiveOptions(
             limits.period(timing.retention),
             limits.interval(timing.cleanupInterval),
             limits.period(timing.verifyInterval));
-    return new ArchiveOptions(
-        archivesAll, next, Math.min(snapshotBytes, 1L << 20), backedUpPerSecond);
+    return new ArchiveOptions(archivesAll, next, Math.min(snapshotBytes, 1L << 20), backupLimit);
   }
 
-  public ArchiveOptions withBackedUpPerSecond(long bytes) {
-    return new ArchiveOptions(archivesAll, timing, snapshotBytes, bytes);
+  public ArchiveOptions withBackupLimit(Pace.Limit limit) {
+    return new ArchiveOptions(archivesAll, timing, snapshotBytes, limit);
   }
 
   /// Returns a copy that archives everything.
   public ArchiveOptions allTables() {
-    return new ArchiveOptions(true, timing, snapshotBytes, backedUpPerSecond);
+    return new ArchiveOptions(true, timing, snapshotBytes, backupLimit);
   }
 
   /// Whether the given table's log is archived.

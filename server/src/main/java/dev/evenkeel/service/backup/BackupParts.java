@@ -4,6 +4,7 @@ import dev.evenkeel.cluster.catalogue.BackupStore;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.engine.storage.Cursor;
+import dev.evenkeel.platform.task.JobMeters;
 import dev.evenkeel.service.archive.ArchiveContext;
 import dev.evenkeel.service.archive.Progress;
 import dev.evenkeel.service.archive.RegionArchive;
@@ -51,13 +52,27 @@ final class BackupParts {
 
   /// @param items a cursor over the partition's stored items
   void write(Partition partition, Cursor items) throws IOException {
+    write(partition, items, () -> true);
+  }
+
+  /// Writes a partition, but waits while the jobs are paused.
+  ///
+  /// @param mustContinue whether the cursor must be closed soon
+  void write(Partition partition, Cursor items, BooleanSupplier mustContinue) throws IOException {
     String directory =
         RegionArchive.backupDirectory(backup)
             + partition.group()
             + "-"
             + Integer.toHexString(nonce);
-    batch.add(
-        BackupChunks.write(context.archive().sink(), directory, partition, items, this::onRead));
+    try (JobMeters.Meter meter = context.scheduler().meters().open(backup.id())) {
+      Progress paced =
+          bytes -> {
+            context.scheduler().awaitResume(mustContinue);
+            meter.add(bytes);
+            onRead(bytes);
+          };
+      batch.add(BackupChunks.write(context.archive().sink(), directory, partition, items, paced));
+    }
     batchBytes += BackupStore.partBytes(partition);
     if (batchBytes >= BATCH_BYTES_MAX
         || context.environment().clock().monotonicNanos() - flushedAt >= BATCH_TIME.toNanos()) {

@@ -71,7 +71,7 @@ public final class HeldSnapshots implements AutoCloseable {
     }
     try {
       items.get().rewind();
-      parts.write(position.partition(), items.get());
+      parts.write(position.partition(), items.get(), () -> !has(backup, position));
     } finally {
       boolean isReleased =
           locked(() -> {

@@ -72,7 +72,7 @@ public final class PointInTime implements AutoCloseable {
               cut == null
                   ? new PartitionRebuilder(reader, table, moment.micros(), stores)
                   : new PartitionRebuilder(reader, table, cut, stores))
-          .reportingTo(context.scheduler().pace(Work.REPLAY)::charge)
+          .reportingTo(this::onReplayed)
           .rebuild(
               wanted,
               (store, partition) -> {
@@ -90,6 +90,11 @@ public final class PointInTime implements AutoCloseable {
       asOfNanos = context.environment().clock().monotonicNanos();
       throw e;
     }
+  }
+
+  private void onReplayed(long bytes) throws IOException {
+    context.scheduler().awaitResume(() -> false);
+    context.scheduler().pace(Work.REPLAY).charge(bytes);
   }
 
   @Override

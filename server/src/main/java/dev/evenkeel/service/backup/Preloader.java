@@ -226,11 +226,13 @@ public final class Preloader implements AutoCloseable {
     @Override
     public void accept(List<Command> commands) throws IOException {
       pending.addAll(commands);
+      context.scheduler().awaitResume(this::isOver);
       try {
         while (!pending.isEmpty() && !isOver()) {
           preload.add(pending.getFirst());
           long bytes = pending.removeFirst().statsDelta().pair(0).bytes();
           context.scheduler().pace(Work.RESTORE).charge(bytes);
+          context.scheduler().awaitResume(this::isOver);
         }
         if (isOver()) {
           throw new IOException("the preload has ended");

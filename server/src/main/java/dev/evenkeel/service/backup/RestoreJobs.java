@@ -31,6 +31,7 @@ public final class RestoreJobs implements JobSource {
         jobs.add(
             JobStatus.running(
                     table.id(), "restore", subject, restore.restoreMillis(), source(restore))
+                .with(new JobStatus.Amount(JobStatus.Amount.loadMeter(table.id()), 0, 0, 0))
                 .withProgress(restore.done(), restore.total())
                 .withProblem(restore.problem()));
       }

@@ -48,6 +48,7 @@ final class IndexFollower {
   private static final int ROUND_COPIES = 2;
 
   private static final Duration MEMORY_RETRY_DELAY = Duration.ofMillis(20);
+  private static final Duration RESUME_POLL_INTERVAL = Duration.ofSeconds(1);
 
   /// The state after a step.
   ///
@@ -64,6 +65,7 @@ final class IndexFollower {
   private final Environment environment;
   private final IndexOptions options;
   private final GlobalIndex index;
+  private final long startedMillis;
 
   /// The table replica, which was the leader when last checked.
   private final StorageReplica base;
@@ -105,7 +107,12 @@ final class IndexFollower {
     this.index = index;
     this.base = base;
     this.partitioning = index.partitioning();
+    this.startedMillis = environment.clock().wallMillis();
     this.nextPageAt = now();
+  }
+
+  long startedMillis() {
+    return startedMillis;
   }
 
   StorageReplica base() {
@@ -237,6 +244,9 @@ final class IndexFollower {
       }
     }
     targets.compact();
+    if (propagator.backfillPace().isPaused() && base.state().items().count() > 0) {
+      nextPageAt = now() + RESUME_POLL_INTERVAL.toNanos();
+    }
     List<Target> due = targets.due(applied, now() - nextPageAt >= 0);
     if (due.isEmpty()) {
       missingBytes = 0;

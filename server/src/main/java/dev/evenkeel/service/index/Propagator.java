@@ -16,6 +16,7 @@ import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.task.BackgroundScheduler;
 import dev.evenkeel.platform.task.BackgroundTask;
+import dev.evenkeel.platform.task.JobMeters;
 import dev.evenkeel.platform.task.Pace;
 import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.platform.task.Work;
@@ -162,6 +163,18 @@ public final class Propagator implements ChangeRetention.ChangeConsumer {
     return byIndex.entrySet().stream()
         .map(each -> progress(each.getKey(), each.getValue()))
         .toList();
+  }
+
+  /// Returns the bytes that have been backfilled from the locally led partitions.
+  public Stream<JobMeters.Reading> backfilled() {
+    return followers()
+        .filter(each -> each.base().serves() && each.base().state().hasItems())
+        .map(each ->
+            new JobMeters.Reading(
+                BackfillJobs.meter(each.index().id()),
+                (long) (each.backfillProgress() * each.base().state().items().bytes()),
+                0,
+                each.startedMillis()));
   }
 
   private static IndexProgress progress(long index, List<IndexFollower> all) {

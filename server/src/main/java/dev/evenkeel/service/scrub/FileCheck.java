@@ -193,6 +193,7 @@ final class FileCheck {
 
   /// Returns why the file could not be verified, or null if it is intact or no longer needed.
   private @Nullable IOException verify(String name, long bytes) throws IOException {
+    context.awaitResume(task::isStopped);
     CompletableFuture<@Nullable IOException> result = new CompletableFuture<>();
     StorageNode node = node();
     reads.execute(() -> {

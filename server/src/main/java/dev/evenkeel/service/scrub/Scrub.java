@@ -1,9 +1,10 @@
 package dev.evenkeel.service.scrub;
 
+import dev.evenkeel.cluster.catalogue.ScrubStore;
 import dev.evenkeel.cluster.message.HealthVerdict;
 import dev.evenkeel.cluster.message.ScrubMessage;
-import dev.evenkeel.platform.task.BackgroundScheduler;
 import dev.evenkeel.platform.task.BackgroundTask;
+import dev.evenkeel.platform.task.JobMeters;
 import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.platform.task.Pace;
 import dev.evenkeel.platform.task.TaskRunner;
@@ -29,9 +30,8 @@ public final class Scrub {
       List<NodeRepair> repairs,
       Supplier<HealthVerdict> verdicts,
       TaskRunner runner,
-      BackgroundScheduler scheduler,
       Lifecycle lifecycle) {
-    Progress progress = progress(context, scheduler);
+    Progress progress = progress(context);
     Findings findings = new Findings(context);
     ScrubServer server = lifecycle.add(new ScrubServer(context, progress, findings));
     DamageHandler damage = new DamageHandler(context, findings, repairs, verdicts);
@@ -60,14 +60,16 @@ public final class Scrub {
   }
 
   /// Returns the receiver that counts and paces the reads of all tasks.
-  private static Progress progress(ScrubContext context, BackgroundScheduler scheduler) {
-    Pace pace = scheduler.newPace(Work.SCRUB, context.options().limit());
+  private static Progress progress(ScrubContext context) {
+    JobMeters.Meter meter = context.scheduler().meters().open(ScrubStore.METER);
+    Pace pace = context.scheduler().newPace(Work.SCRUB, context.options().limit());
     Counter bytesRead =
         context
             .telemetry()
             .counter("scrub.read.bytes", "Bytes that scrub has read in this process.");
     return bytes -> {
       bytesRead.add(bytes);
+      meter.add(bytes);
       pace.charge(bytes);
     };
   }

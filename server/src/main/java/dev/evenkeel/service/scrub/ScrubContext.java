@@ -11,10 +11,13 @@ import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.task.BackgroundScheduler;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.service.archive.ReferenceReplicas;
 import dev.evenkeel.service.index.Propagator;
+import java.io.IOException;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 public record ScrubContext(
     Environment environment,
     Telemetry telemetry,
+    BackgroundScheduler scheduler,
     ScrubOptions options,
     LocalNodes nodes,
     Zones zones,
@@ -35,6 +39,11 @@ public record ScrubContext(
     @Nullable ReferenceReplicas references) {
   boolean isEnabled() {
     return version.allows(Feature.SCRUB);
+  }
+
+  /// Waits while the jobs are paused, unless there is something to repair.
+  void awaitResume(BooleanSupplier isAbandoned) throws IOException {
+    scheduler.awaitResume(() -> isAbandoned.getAsBoolean() || store.isRepairing());
   }
 
   /// Returns the time on the region clock.

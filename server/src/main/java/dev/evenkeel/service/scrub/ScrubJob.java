@@ -96,6 +96,7 @@ final class ScrubJob {
   void charge(long bytes) throws IOException {
     progress.onRead(uncharged + bytes);
     uncharged = 0;
+    context.awaitResume(this::isAbandoned);
     requireWanted();
   }
 

@@ -9,7 +9,7 @@ import java.util.List;
 ///
 /// @param interval the length of a cycle; zero disables scheduled cycles
 /// @param bytesPerSecond the most that a process reads for scrub
-/// @param isLimitedWhenIdle whether that limit also applies without clients
+/// @param isLimitedWhenIdle whether that limit also applies while the machine has spare capacity
 /// @param pollInterval how often the background tasks look for work; also the unit of their
 ///   timeouts
 public record ScrubOptions(
@@ -24,7 +24,9 @@ public record ScrubOptions(
   }
 
   Pace.Limit limit() {
-    return new Pace.Limit((double) bytesPerSecond, isLimitedWhenIdle);
+    return isLimitedWhenIdle
+        ? Pace.Limit.always((double) bytesPerSecond)
+        : Pace.Limit.underLoad((double) bytesPerSecond);
   }
 
   /// Returns how long a check waits for another replica or an index to catch up.

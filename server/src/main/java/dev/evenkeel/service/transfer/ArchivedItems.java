@@ -37,7 +37,9 @@ record ArchivedItems(Share share, Partition range) {
         UnaryOperator.identity(),
         (_, items) -> {
           while (items.key != null) {
-            receiver.accept(items.take());
+            BinaryItem item = items.take();
+            share.meter().add(item.size());
+            receiver.accept(item);
           }
         });
   }
@@ -111,6 +113,7 @@ record ArchivedItems(Share share, Partition range) {
       }
       @Nullable BinaryItem oldItem = order <= 0 ? before.take() : null;
       @Nullable BinaryItem newItem = order >= 0 ? after.take() : null;
+      share.meter().add(BinaryItem.sizeOf(newItem));
       if (!Objects.equals(oldItem, newItem)) {
         // A transaction that had committed by the end may have reached this item's log only later.
         byte @Nullable [] time = times.get(order <= 0 ? old : current);

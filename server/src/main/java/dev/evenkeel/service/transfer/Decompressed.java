@@ -69,6 +69,7 @@ final class Decompressed extends BulkInputStream {
 
   @Override
   public int read(byte[] into, int offset, int length) throws IOException {
+    long before = source.bytes;
     int count;
     try {
       if (content == null) {
@@ -92,6 +93,7 @@ final class Decompressed extends BulkInputStream {
       throw new ItemFormats.MalformedException(
           "the object expands to more than " + RATIO_MAX + " times its size");
     }
+    share.meter().add(source.bytes - before);
     share.charge(Math.max(0, count));
     return count;
   }

@@ -21,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /// Performs one share of an import: an external merge sort whose result is a backup. Methods block.
 final class ImportStages {
@@ -104,7 +105,12 @@ final class ImportStages {
   Share.Result read() throws IOException {
     Sorter sorter = new Sorter();
     ObjectReader reader = new ObjectReader(share, spec, sorter::add);
-    for (Bucket.Entry object : objects().getOrDefault(share.number(), List.of())) {
+    SortedMap<Integer, List<Bucket.Entry>> objects = objects();
+    share
+        .meter()
+        .setTotal(
+            objects.values().stream().flatMap(List::stream).mapToLong(Bucket.Entry::bytes).sum());
+    for (Bucket.Entry object : objects.getOrDefault(share.number(), List.of())) {
       reader.read(object);
     }
     sorter.flush();
@@ -152,8 +158,9 @@ final class ImportStages {
     Partition range = ranges().partition(share.number());
     if (!share.backup().covered().test(range)) {
       List<Run> runs = runs();
+      int passes = (int) Math.ceil(Math.log(Math.max(2, runs.size())) / Math.log(MERGED_MAX));
       while (runs.size() != 1) {
-        runs = mergeOnce(runs);
+        runs = mergeOnce(runs, passes);
       }
       Run run = runs.getFirst();
       Backup.Part part =
@@ -177,15 +184,24 @@ final class ImportStages {
   }
 
   /// Merges adjacent runs, so that the last of several items with one key wins.
-  private List<Run> mergeOnce(List<Run> runs) throws IOException {
+  private List<Run> mergeOnce(List<Run> runs, int passes) throws IOException {
     List<Run> merged = new ArrayList<>();
     for (int from = 0; from == 0 || from < runs.size(); from += MERGED_MAX) {
       List<Run> group = runs.subList(from, Math.min(runs.size(), from + MERGED_MAX));
       merged.add(
           group.size() == 1
               ? group.getFirst()
-              : Run.write(share, share.number(), runsWritten++, Run.merged(share, group)));
+              : Run.write(
+                  share, share.number(), runsWritten++, metered(Run.merged(share, group), passes)));
     }
     return merged;
+  }
+
+  private Run.Source metered(Run.Source source, int passes) {
+    return () -> {
+      Run.@Nullable Keyed next = source.next();
+      share.meter().add(next == null ? 0 : next.item().size() / passes);
+      return next;
+    };
   }
 }

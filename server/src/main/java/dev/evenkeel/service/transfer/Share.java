@@ -4,6 +4,7 @@ import dev.evenkeel.cluster.catalogue.Transfer;
 import dev.evenkeel.cluster.catalogue.TransferState;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.platform.environment.Bucket;
+import dev.evenkeel.platform.task.JobMeters;
 import dev.evenkeel.platform.task.Work;
 import dev.evenkeel.service.archive.ArchiveContext;
 import dev.evenkeel.service.archive.ChunkedObject;
@@ -25,7 +26,8 @@ record Share(
     Backup backup,
     int number,
     long nonce,
-    BooleanSupplier isCancelled) {
+    BooleanSupplier isCancelled,
+    JobMeters.Meter meter) {
   /// What a share has counted, and the stage that follows its own.
   record Result(TransferState.Counts counts, TransferState.Stage next, int shares) {}
 
@@ -33,6 +35,7 @@ record Share(
   ///
   /// @throws IOException if the share has been cancelled
   void charge(long bytes) throws IOException {
+    archive.scheduler().awaitResume(isCancelled);
     if (isCancelled.getAsBoolean()) {
       throw new IOException("the work was cancelled");
     }

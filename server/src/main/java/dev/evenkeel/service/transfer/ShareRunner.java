@@ -5,9 +5,11 @@ import dev.evenkeel.cluster.catalogue.TransferState;
 import dev.evenkeel.cluster.catalogue.TransferState.End;
 import dev.evenkeel.cluster.catalogue.TransferState.Stage;
 import dev.evenkeel.cluster.catalogue.TransferState.Status;
+import dev.evenkeel.cluster.catalogue.TransferStore;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.platform.environment.Bucket;
+import dev.evenkeel.platform.task.JobMeters;
 import dev.evenkeel.platform.telemetry.Bugs;
 import dev.evenkeel.service.archive.ArchiveContext;
 import dev.evenkeel.service.archive.Coverage;
@@ -102,7 +104,12 @@ record ShareRunner(ArchiveContext archive, Bucket.Resolver buckets, ItemFormats 
     if (!loss.isEmpty()) {
       fail(transfer, "InternalServerError", loss);
     } else if (backup != null) {
-      runStage(new Share(archive, formats, bucket, transfer, backup, number, nonce, isCancelled));
+      try (JobMeters.Meter meter =
+          archive.scheduler().meters().open(TransferStore.meter(transfer))) {
+        runStage(
+            new Share(
+                archive, formats, bucket, transfer, backup, number, nonce, isCancelled, meter));
+      }
     } else if (transfer.state().stage() == Stage.MERGE) {
       // An earlier attempt has added its part, and the restore has already finished.
       complete(transfer, number, new Share.Result(TransferState.Counts.NONE, Stage.LOAD, 1));

@@ -3,6 +3,8 @@ package dev.evenkeel.tools.cluster;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.Fields;
+import dev.evenkeel.tools.client.Responses;
+import org.jspecify.annotations.Nullable;
 
 /// A job, as `ListJobs` and `/status` report it.
 ///
@@ -45,5 +47,15 @@ public record JobStatus(
 
   public boolean isWaiting() {
     return state.equals("waiting");
+  }
+
+  /// Returns a number that the server reports only if it is known, or −1.
+  public long measure(String name) {
+    @Nullable AttributeValue value = Responses.members(json).get(name);
+    return value == null ? -1 : Responses.number(value);
+  }
+
+  public boolean isPaused() {
+    return Responses.isTrue(Responses.members(json).get("paused"));
   }
 }

@@ -70,6 +70,18 @@ final class Copies {
     });
   }
 
+  /// Starts jobs around a change of their pace, which ends automatically.
+  void atAnotherPace() {
+    cluster.region.machines().forEach(machine -> machine.idleCpuShare(all.random.nextDouble()));
+    restore();
+    calls.ok(
+        "SetJobPace",
+        "{'Pace':'%s','Seconds':%d}"
+            .formatted(all.any(List.of("paused", "paused", "full")), 1 + all.random.nextInt(15)));
+    backUp();
+    export();
+  }
+
   void restore() {
     recoverable()
         .forEach(table -> restore(table, all.random.nextBoolean() ? null : pastTime(table)));

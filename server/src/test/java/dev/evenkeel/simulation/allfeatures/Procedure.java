@@ -29,7 +29,8 @@ public enum Procedure {
   FREE_DISK_SPACE(FullDisks::run),
   RECOVER(cluster -> new QuorumLoss(cluster).run()),
   UNDO_RECOVERY(MistakenRecovery::run),
-  SCRUB_REPAIR(cluster -> new ScrubRepair(cluster).run());
+  SCRUB_REPAIR(cluster -> new ScrubRepair(cluster).run()),
+  CHANGE_PACE(cluster -> new Copies(cluster).atAnotherPace());
 
   @SuppressWarnings("ImmutableEnumChecker") // The lambdas have no state.
   private final Consumer<Cluster> action;

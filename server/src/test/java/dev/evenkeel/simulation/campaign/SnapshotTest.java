@@ -29,7 +29,7 @@ class SnapshotTest {
   private static final int ITEM_BYTES = 60_000;
 
   /// The maximum rate at which a replica may fetch a snapshot.
-  private static final double BYTES_PER_SECOND_MAX = StorageOptions.DEFAULT.copiedPerSecond();
+  private static final double BYTES_PER_SECOND_MAX = StorageOptions.DEFAULT.copyLimit().perSecond();
 
   private static final int DAMAGED = 3;
 

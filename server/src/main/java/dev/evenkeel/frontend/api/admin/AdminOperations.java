@@ -33,6 +33,7 @@ public final class AdminOperations {
           Map.entry("/admin/v1/reserve-stop", SERVICE + ".ReserveStop"),
           Map.entry("/admin/v1/health", SERVICE + ".DescribeHealth"),
           Map.entry("/admin/v1/jobs", SERVICE + ".ListJobs"),
+          Map.entry("/admin/v1/job-pace", SERVICE + ".SetJobPace"),
           Map.entry("/admin/v1/move", SERVICE + ".MovePartition"),
           Map.entry("/admin/v1/transfer", SERVICE + ".TransferPartition"),
           Map.entry("/admin/v1/forget-routes", SERVICE + ".ForgetRoutes"),
@@ -108,7 +109,7 @@ public final class AdminOperations {
     all.add(new ListPartitions(catalogue, router, replicaLookup));
     all.add(new SplitPartition(environment, catalogue, router, planner));
     all.add(new ListNodes(fleet));
-    all.add(new ListJobs(fleet));
+
     all.add(new DescribeSafeToStop(fleet));
     all.add(new ReserveStop(fleet));
     all.add(new DescribeHealth(fleet));

@@ -12,14 +12,17 @@ final class JobLines {
 
   static TextTable table(List<JobStatus> jobs) {
     TextTable table = new TextTable(Integer.MAX_VALUE);
-    table.add(List.of("JOB", "DESCRIPTION", "STATE", "PROGRESS", "SINCE", "REASON"));
+    table.add(
+        List.of("JOB", "DESCRIPTION", "STATE", "PROGRESS", "RATE", "LEFT", "SINCE", "REASON"));
     for (JobStatus job : jobs) {
       table.add(
           List.of(
               Long.toString(job.number()),
               describe(job),
-              job.state(),
+              job.isPaused() ? "paused" : job.state(),
               progress(job),
+              rate(job),
+              timeLeft(job.measure("secondsLeft")),
               job.since().replaceFirst("\\.\\d+", ""),
               job.reason()));
     }
@@ -36,7 +39,13 @@ final class JobLines {
       case "move" -> "move " + partition + ", " + from + " to " + job.to();
       case "drain" -> "drain " + from;
       case "repair" -> "replace " + from;
-      case "restore", "export", "import" -> kind + " " + job.table();
+      case "rebuild" -> "rebuild node " + job.to();
+      case "scrub" ->
+          "scrub "
+              + (job.table().isEmpty()
+                  ? "all tables"
+                  : job.partition().isEmpty() ? job.table() : partition);
+      case "backfill", "restore", "export", "import" -> kind + " " + job.table();
       case "backup" -> "back up " + job.table();
       default -> kind + " " + partition;
     };
@@ -44,16 +53,30 @@ final class JobLines {
 
   /// Formats a job's progress, for example `41%, 420 MB of 1.0 GB`.
   static String progress(JobStatus job) {
-    long done = job.done();
-    long total = job.total();
+    boolean hasSize = job.measure("totalBytes") > 0;
+    long done = hasSize ? job.measure("doneBytes") : job.done();
+    long total = hasSize ? job.measure("totalBytes") : job.total();
     if (total == 0) {
       return "";
     }
-    boolean isBytes = job.kind().equals("move");
+    boolean isBytes = hasSize || job.kind().equals("move");
     return 100 * Math.min(done, total) / total
         + "%, "
         + (isBytes ? ByteSizes.format(done) : done)
         + " of "
         + (isBytes ? ByteSizes.format(total) : total);
+  }
+
+  private static String rate(JobStatus job) {
+    long rate = job.measure("bytesPerSecond");
+    return rate < 0 ? "" : ByteSizes.format(rate) + "/s";
+  }
+
+  private static String timeLeft(long seconds) {
+    if (seconds < 120) {
+      return seconds < 0 ? "" : seconds + " s";
+    }
+    long minutes = seconds / 60;
+    return minutes < 60 ? minutes + " min" : minutes / 60 + " h " + minutes % 60 + " min";
   }
 }

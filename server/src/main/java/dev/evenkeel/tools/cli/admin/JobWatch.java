@@ -9,6 +9,7 @@ import dev.evenkeel.tools.cluster.ClusterClient;
 import dev.evenkeel.tools.cluster.JobStatus;
 import dev.evenkeel.tools.cluster.Timing;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /// Waits for a cluster job and shows its progress on the terminal.
@@ -46,7 +47,8 @@ final class JobWatch {
       throws ClientException, CommandException, InterruptedException {
     JobStatus job =
         cluster.listJobs().stream()
-            .filter(each -> each.number() == number && !each.kind().equals("split"))
+            .filter(each ->
+                each.number() == number && List.of("move", "drain", "repair").contains(each.kind()))
             .findFirst()
             .orElseThrow(() -> failure("no longer exists"));
     if (job.state().equals("failed")) {

@@ -1,25 +1,48 @@
 package dev.evenkeel.tools.cli.admin;
 
+import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
+import dev.evenkeel.config.SettingValue;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.tools.cli.shell.ClientCommand;
 import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
+import dev.evenkeel.tools.client.Fields;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.cluster.ClusterClient;
 import dev.evenkeel.tools.cluster.JobStatus;
+import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// `evenkeel jobs`: lists the cluster's current and recent jobs.
+/// `evenkeel jobs`: lists the cluster's current and recent jobs, and changes their pace.
 @Command(
     name = "jobs",
-    description = "List current and recent jobs, such as moves, repairs and splits.",
+    description = "List jobs such as repairs and backups, or change their pace.",
     mixinStandardHelpOptions = true,
     sortOptions = false)
 public final class JobsCommand extends ClientCommand {
+  /// The server derives rates from two requests.
+  private static final Duration RATE_INTERVAL = Duration.ofSeconds(2);
+
+  @Option(
+      names = "--pace",
+      paramLabel = "PACE",
+      description =
+          "Set the pace of all jobs: paused, normal or full. Repairs and log archiving never pause.")
+  private @Nullable String pace;
+
+  @Option(
+      names = "--for",
+      paramLabel = "DURATION",
+      description = "Time until the pace returns to normal, up to 24h (default: 1h).")
+  private @Nullable String duration;
+
   @Option(names = "--json", description = "Print the result as a JSON array.")
   private boolean json;
 
@@ -28,13 +51,57 @@ public final class JobsCommand extends ClientCommand {
   }
 
   @Override
-  protected int run(DynamoClient client) throws ClientException, InterruptedException {
-    List<JobStatus> jobs = ClusterClient.of(client).listJobs();
+  protected int run(DynamoClient client)
+      throws ClientException, CommandException, InterruptedException {
+    ClusterClient cluster = ClusterClient.of(client);
+    if (pace != null) {
+      print(describePace(setPace(cluster, pace.toLowerCase(Locale.ROOT))));
+      return ExitCodes.OK;
+    }
+    if (duration != null) {
+      throw CommandException.usage("--for needs --pace paused or --pace full");
+    }
+    Fields response = cluster.read("ListJobs");
+    List<JobStatus> jobs = response.list("Jobs", JobStatus::parse);
+    if (response.has("pace") && jobs.stream().anyMatch(JobsCommand::lacksRate)) {
+      Thread.sleep(RATE_INTERVAL);
+      jobs = cluster.listJobs();
+    }
     if (json) {
       print(JsonText.text(new AttributeValue.L(jobs.stream().map(JobStatus::json).toList())));
     } else {
       JobLines.table(jobs).lines().forEach(this::print);
+      if (response.has("pace") && !response.text("pace").equals("normal")) {
+        print("\n" + describePace(response));
+      }
     }
     return ExitCodes.OK;
+  }
+
+  private static boolean lacksRate(JobStatus job) {
+    return job.state().equals("running") && !job.isPaused() && job.measure("bytesPerSecond") < 0;
+  }
+
+  private Fields setPace(ClusterClient cluster, String next)
+      throws ClientException, CommandException, InterruptedException {
+    if (!List.of("paused", "normal", "full").contains(next)) {
+      throw CommandException.usage("--pace must be paused, normal or full, not '" + next + "'");
+    }
+    Duration time =
+        new SettingValue("--for", Objects.requireNonNullElse(duration, "1h")).duration();
+    if (time.isZero() || time.compareTo(Duration.ofDays(1)) > 0) {
+      throw CommandException.usage("--for must be between 1s and 24h");
+    }
+    return cluster.read("SetJobPace", "Pace", next, "Seconds", time.toSeconds());
+  }
+
+  private static String describePace(Fields response) throws ClientException {
+    String until = response.text("paceUntil").replaceFirst("\\.\\d+", "");
+    return switch (response.text("pace")) {
+      case "paused" ->
+          "Jobs are paused until " + until + ". Repairs, moves, splits and log archiving continue.";
+      case "full" -> "Jobs run at full speed until " + until + ". Requests may be slower.";
+      default -> "Jobs run at the normal pace.";
+    };
   }
 }

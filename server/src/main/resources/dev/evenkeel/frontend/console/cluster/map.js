@@ -3,11 +3,11 @@
 import { html } from '../vendor/preact.js';
 import { fleetOperation, useActions } from '../action.js';
 import { admin } from '../api.js';
-import { amount, count, moment, size, words } from '../format.js';
-import { Badge, Card, Message, Table } from '../parts.js';
+import { amount, count, size } from '../format.js';
+import { Badge, Card, Message } from '../parts.js';
 import { usePoll, whenKnown } from '../poll.js';
-import { linkTo } from '../route.js';
 import { Health } from './health.js';
+import { Jobs } from './jobs.js';
 
 /** @typedef {import('../permissions.js').May} May */
 /** @typedef {(label: string, plan: import('../action.js').Plan) => any} ActionButton */
@@ -45,7 +45,7 @@ export function ClusterMap({ status, may }) {
         html`<${Card} key=${zone} title=${`Zone ${zone}`} note=${`${nodes.filter((node) => node.state !== 'away').length} of ${nodes.length} up`}>
           ${nodes.map((node) => html`<${Node} key=${node.node} node=${node} version=${versionOf(node)} may=${may} action=${action} />`)}
         </${Card}>`)}</div>
-      <${Card} title="Jobs"><${Jobs} jobs=${jobs} /></${Card}>`)}
+      <${Jobs} cached=${jobs} />`)}
     <${Card} title="Cluster version" actions=${mayFinalize && action('Finalize', FINALIZE)}>
       ${whenKnown(upgrade, ({ clusterVersion, sentence }) => html`<p><strong>Version ${clusterVersion}.</strong> <${Message} text=${sentence} /></p>`)}
     </${Card}>
@@ -78,16 +78,4 @@ function Replicas({ replicas, leads, isAway }) {
     <p class="legend">${isAway ? html`<span><strong>${count(replicas, 'partition')}</strong> under-replicated</span>`
       : html`<span><i class="leader"></i>${count(leads, 'leader')}</span><span><i class="follower"></i>${count(replicas - leads, 'follower')}</span>`}
       ${each > 1 && html`<span class="muted">${amount(each)} per square</span>`}</p>`;
-}
-
-/** @param {{ jobs: any[] }} props */
-function Jobs({ jobs }) {
-  const subject = (/** @type {any} */ job) => [job.partition && `partition ${job.partition}`,
-    job.from && `from node ${job.from}`, job.to && `to node ${job.to}`].filter(Boolean).join(' ');
-  return html`<${Table} label="Jobs" empty="No jobs." headings=${['Job', 'Subject', 'State', 'Progress', 'Started', 'Reason']}
-    rows=${jobs.map((job) => [words(job.kind),
-      html`${job.table && html`<a href=${linkTo(['table', job.table])}>${job.table}</a> `}${subject(job)}`, words(job.state),
-      job.total > 0 && html`<progress max=${job.total} value=${job.done} aria-label=${`Progress of ${job.kind}`}></progress> ${
-        Math.floor((100 * job.done) / job.total)}%`,
-      moment(job.since), html`<span class="wrap">${job.reason}</span>`])} />`;
 }

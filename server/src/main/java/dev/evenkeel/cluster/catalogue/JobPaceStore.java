@@ -1,0 +1,86 @@
+package dev.evenkeel.cluster.catalogue;
+
+import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.task.BackgroundTask;
+import dev.evenkeel.platform.task.JobPace;
+import java.time.Duration;
+
+/// Stores the pace of the cluster's jobs in the system item `job-pace`, from cluster version 5 on.
+/// Thread-safe.
+public final class JobPaceStore {
+  private static final String KEY = "job-pace";
+  private static final SystemRecord.Codec<Setting> CODEC =
+      new SystemRecord.Codec<>(
+          it ->
+              new ItemFields()
+                  .put("pace", it.pace.label())
+                  .put("since", it.sinceMillis)
+                  .put("until", it.untilMillis),
+          item ->
+              new Setting(
+                  JobPace.of(item.text("pace")), item.number("since"), item.number("until")));
+
+  /// A setting ends if the clock is set back to more than this before its start.
+  private static final Duration CLOCK_STEP_MAX = Duration.ofMinutes(1);
+
+  private final SystemRecord<Setting> record;
+  private final Clock time;
+  private final BackgroundTask task = BackgroundTask.onDemand("job-pace-watch", this::refresh);
+
+  /// Written only by the task.
+  private volatile Setting cached = Setting.NORMAL;
+
+  /// Times are epoch milliseconds on the region clock.
+  public record Setting(JobPace pace, long sinceMillis, long untilMillis) {
+    static final Setting NORMAL = new Setting(JobPace.NORMAL, 0, 0);
+  }
+
+  public JobPaceStore(SystemTable items, Catalogue catalogue, Clock time) {
+    this.record = new SystemRecord<>(items, KEY, CODEC);
+    this.time = time;
+    catalogue.onItemChange(KEY::equals, task::wake);
+  }
+
+  /// Returns the task that keeps the cache current.
+  public BackgroundTask task() {
+    return task;
+  }
+
+  private void refresh() {
+    cached = record.getOrElse(Setting.NORMAL);
+  }
+
+  /// Does not block, and may lag by a second.
+  public JobPace cached() {
+    return inEffect(cached).pace;
+  }
+
+  /// Blocks.
+  public Setting read() {
+    return inEffect(record.getOrElse(Setting.NORMAL));
+  }
+
+  /// Blocks.
+  public Setting set(JobPace pace, Duration duration) {
+    long now = time.wallMillis();
+    Setting next =
+        record.update(
+            Setting.NORMAL,
+            _ ->
+                pace == JobPace.NORMAL
+                    ? Setting.NORMAL
+                    : new Setting(pace, now, now + duration.toMillis()));
+    task.wake();
+    return next;
+  }
+
+  private Setting inEffect(Setting stored) {
+    if (stored.pace == JobPace.NORMAL) {
+      return stored;
+    }
+    long now = time.wallMillis();
+    return now >= stored.sinceMillis - CLOCK_STEP_MAX.toMillis() && now < stored.untilMillis
+        ? stored
+        : Setting.NORMAL;
+  }
+}

@@ -1,0 +1,219 @@
+package dev.evenkeel.control.jobs;
+
+import dev.evenkeel.cluster.catalogue.BackupStore;
+import dev.evenkeel.cluster.catalogue.Catalogue;
+import dev.evenkeel.cluster.catalogue.ClusterVersion;
+import dev.evenkeel.cluster.catalogue.Job;
+import dev.evenkeel.cluster.catalogue.JobPaceStore;
+import dev.evenkeel.cluster.catalogue.JobStatus;
+import dev.evenkeel.cluster.catalogue.TableStatistics;
+import dev.evenkeel.data.model.Backup;
+import dev.evenkeel.data.model.Feature;
+import dev.evenkeel.data.model.RestoreState;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.frontend.api.admin.Fleet;
+import dev.evenkeel.frontend.api.admin.JsonOperation;
+import dev.evenkeel.frontend.api.wire.JsonOut;
+import dev.evenkeel.frontend.api.wire.Member;
+import dev.evenkeel.frontend.api.wire.Members;
+import dev.evenkeel.frontend.api.wire.Shape;
+import dev.evenkeel.frontend.api.wire.Structure;
+import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.task.JobMeters.Reading;
+import dev.evenkeel.platform.task.JobPace;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The admin operations that list the cluster's jobs and change their pace.
+public final class JobOperations {
+  /// Paused jobs keep snapshots, which take more and more disk space.
+  private static final int SECONDS_MAX = 86_400;
+
+  private static final int SECONDS_DEFAULT = 3_600;
+  private static final List<String> PAUSABLE =
+      List.of("backup", "restore", "export", "import", "backfill", "scrub");
+
+  private static final Structure.Builder BUILDER = Structure.of("SetJobPaceInput");
+  private static final Member<String> PACE =
+      BUILDER.required(
+          "Pace",
+          Shape.enumeration(
+              Stream.of(JobPace.values()).map(JobPace::label).toArray(String[]::new)));
+  private static final Member<Integer> SECONDS =
+      BUILDER.optional("Seconds", Shape.integer(1, SECONDS_MAX));
+  private static final Structure SET_INPUT = BUILDER.build();
+  private static final Structure LIST_INPUT = Structure.of("ListJobsInput").build();
+
+  private final Fleet fleet;
+  private final NodeProgress nodes;
+  private final JobPaceStore paces;
+  private final BackupStore backups;
+  private final TableStatistics sizes;
+  private final ClusterVersion version;
+  private final Rates rates = new Rates();
+
+  public JobOperations(
+      Fleet fleet,
+      NodeProgress nodes,
+      JobPaceStore paces,
+      BackupStore backups,
+      TableStatistics sizes,
+      ClusterVersion version) {
+    this.fleet = fleet;
+    this.nodes = nodes;
+    this.paces = paces;
+    this.backups = backups;
+    this.sizes = sizes;
+    this.version = version;
+  }
+
+  public List<JsonOperation> all() {
+    return List.of(
+        new JsonOperation("ListJobs", LIST_INPUT, _ -> list()),
+        new JsonOperation("SetJobPace", SET_INPUT, this::setPace));
+  }
+
+  private JsonOut setPace(Members request) {
+    version.require(Feature.JOB_CONTROL);
+    return describe(
+        paces.set(
+            JobPace.of(request.need(PACE)),
+            Duration.ofSeconds(request.get(SECONDS, SECONDS_DEFAULT))));
+  }
+
+  private static JsonOut describe(JobPaceStore.Setting setting) {
+    return JsonOut.start()
+        .string("pace", setting.pace().label())
+        .string(
+            "paceUntil",
+            setting.pace() == JobPace.NORMAL
+                ? ""
+                : Instant.ofEpochMilli(setting.untilMillis()).toString());
+  }
+
+  private JsonOut list() {
+    List<JobStatus> jobs = new ArrayList<>(fleet.jobs());
+    Map<String, Reading> readings = nodes.collect();
+    jobs.addAll(rebuilds(readings));
+    List<Reading> progress = jobs.stream().map(job -> progress(job, readings)).toList();
+    Clock time = nodes.region().peers().time();
+    Map<String, Long> perSecond =
+        rates.update(
+            progress.stream()
+                .filter(each -> !each.job().isEmpty())
+                .collect(Collectors.toMap(Reading::job, Reading::doneBytes, Math::max)),
+            time.monotonicNanos());
+    JobPaceStore.Setting pace = paces.read();
+    JsonOut out = describe(pace).array("Jobs");
+    for (int i = 0; i < jobs.size(); i++) {
+      JobStatus job = jobs.get(i);
+      Reading bytes = progress.get(i);
+      boolean isPaused =
+          pace.pace() == JobPace.PAUSED && job.state().isOpen() && PAUSABLE.contains(job.kind());
+      write(job, Math.max(job.sinceMillis(), bytes.sinceMillis()), out).bool("paused", isPaused);
+      if (bytes.totalBytes() > 0) {
+        out.number("doneBytes", bytes.doneBytes()).number("totalBytes", bytes.totalBytes());
+      }
+      if (job.state() == Job.State.RUNNING && !isPaused) {
+        @Nullable Long rate = perSecond.get(bytes.job());
+        out.number("bytesPerSecond", rate)
+            .number("secondsLeft", secondsLeft(job, bytes, rate, time.wallMillis()));
+      }
+      out.end();
+    }
+    return out.endArray();
+  }
+
+  private List<JobStatus> rebuilds(Map<String, Reading> readings) {
+    List<JobStatus> jobs = new ArrayList<>();
+    for (int node : nodes.region().zones().zones().keySet()) {
+      @Nullable Reading copied = readings.get(NodeProgress.rebuildMeter(node));
+      if (copied != null) {
+        jobs.add(
+            JobStatus.running(
+                    0,
+                    "rebuild",
+                    new Job.Subject("", 0, 0, node),
+                    copied.sinceMillis(),
+                    "copying replicas from other nodes")
+                .withProgress(copied.doneBytes(), copied.totalBytes())
+                .with(new JobStatus.Amount(copied.job(), 0, 0, 0)));
+      }
+    }
+    return jobs;
+  }
+
+  /// Adds the parts in progress to the complete ones. The result has no name if the job is not
+  /// measured in bytes.
+  private Reading progress(JobStatus job, Map<String, Reading> readings) {
+    JobStatus.@Nullable Amount amount = job.amount();
+    if (amount == null || !job.state().isOpen()) {
+      return new Reading("", 0);
+    }
+    Reading parts = readings.getOrDefault(amount.meter(), new Reading(amount.meter(), 0));
+    long total = Math.max(amount.totalBytes(), parts.totalBytes());
+    if (total == 0) {
+      Catalogue catalogue = nodes.region().catalogue();
+      total =
+          amount.meter().equals(JobStatus.Amount.loadMeter(job.number()))
+              ? sourceSize(catalogue.owner(job.number()))
+              : size(catalogue.owner(amount.table()));
+    }
+    long done = parts.doneBytes() + (long) (amount.storedShare() * total);
+    return new Reading(
+        amount.meter(), total == 0 ? done : Math.min(done, total), total, parts.sinceMillis());
+  }
+
+  /// Returns the bytes that a table has to load. For a point in time, that is estimated by the
+  /// source's current size.
+  private long sourceSize(@Nullable Table target) {
+    @Nullable RestoreState restore =
+        target == null || !target.isLoading() ? null : target.restoreState();
+    @Nullable Backup backup = restore == null ? null : backups.find(restore.backup());
+    if (backup == null) {
+      return 0;
+    }
+    return backup.state() == Backup.State.AVAILABLE
+        ? backup.bytes()
+        : size(nodes.region().catalogue().find(backup.table().arn()));
+  }
+
+  private long size(@Nullable Table table) {
+    return table == null || table.isLoading() ? 0 : sizes.items(table).bytes();
+  }
+
+  /// A job without a size is estimated by the parts that it has completed since it began.
+  private static @Nullable Long secondsLeft(
+      JobStatus job, Reading bytes, @Nullable Long rate, long nowMillis) {
+    if (bytes.totalBytes() > 0) {
+      long left = bytes.totalBytes() - bytes.doneBytes();
+      return rate == null || rate == 0 || left == 0 ? null : Long.valueOf(Math.ceilDiv(left, rate));
+    }
+    double seconds = Math.max(0, nowMillis - job.sinceMillis()) / 1e3;
+    return job.done() == 0 || job.done() >= job.total()
+        ? null
+        : Long.valueOf(Math.round(seconds * (job.total() - job.done()) / job.done()));
+  }
+
+  private static JsonOut write(JobStatus job, long sinceMillis, JsonOut out) {
+    long partition = job.subject().partition();
+    return out.object()
+        .number("job", job.number())
+        .string("kind", job.kind())
+        .string("table", job.subject().table())
+        .string("partition", partition == 0 ? "" : Long.toString(partition))
+        .number("from", job.subject().from())
+        .number("to", job.subject().to())
+        .string("state", job.state().label())
+        .number("done", job.done())
+        .number("total", job.total())
+        .string("since", Instant.ofEpochMilli(sinceMillis).toString())
+        .string("reason", job.reason());
+  }
+}
