@@ -119,6 +119,12 @@ archive:
   # A ReadWriteMany PersistentVolumeClaim, instead of a bucket.
   existingClaim: ""
 
+encryption:
+  # A Secret with the key file in `keys`. Pods reload it when it changes.
+  existingSecret: ""
+  # Declares that the storage class encrypts its volumes.
+  encryptedVolumes: false
+
 serviceAccount:
   annotations: {}
 

@@ -123,6 +123,9 @@ env:
 {{- if .Values.nodeTls.enabled }}
 - {name: node-tls, mountPath: /run/evenkeel/node-tls, readOnly: true}
 {{- end }}
+{{- if (.Values.encryption).existingSecret }}
+- {name: encryption, mountPath: /run/evenkeel/encryption, readOnly: true}
+{{- end }}
 {{- if .Values.archive.caConfigMap }}
 - {name: archive-ca, mountPath: /run/evenkeel/archive-ca, readOnly: true}
 {{- end }}
@@ -158,6 +161,10 @@ env:
       - {key: {{ ternary "router" "node" $isRouter }}.key, path: tls.key}
     {{- end }}
 {{- end }}
+{{- end }}
+{{- with ($.Values.encryption).existingSecret }}
+- name: encryption
+  secret: {secretName: {{ quote . }}, defaultMode: 0440}
 {{- end }}
 {{- with $.Values.archive.caConfigMap }}
 - name: archive-ca
@@ -209,6 +216,12 @@ archive-endpoint={{ . }}
 {{- end }}
 {{- if .Values.archive.existingClaim }}
 archive=file:/archive
+{{- end }}
+{{- if (.Values.encryption).existingSecret }}
+encryption-keys=/run/evenkeel/encryption/keys
+{{- end }}
+{{- if (.Values.encryption).encryptedVolumes }}
+encrypted-volumes=true
 {{- end }}
 no-canary={{ not .Values.canary.perZone }}
 {{- range $key, $value := .Values.settings }}

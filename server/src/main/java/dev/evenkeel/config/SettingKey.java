@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 ///
 /// @param name the name in the configuration file, such as `data-dir`
 /// @param label the placeholder for the value in help text, such as `PATH`; support bundles redact
-///   a `SECRET` or a `URL`
+///   a `SECRET`, a `COMMAND` or a `URL`
 /// @param defaultValue the default as a user would write it; empty if there is none
 /// @param help the help text, in which `{default}` stands for the default
 public record SettingKey<T>(
@@ -41,7 +41,7 @@ public record SettingKey<T>(
   /// Returns a value for a support bundle. Any part of a URL but its origin may be a secret.
   String withoutSecrets(SettingValue value) throws CommandException {
     return switch (label) {
-      case "SECRET" -> RecentLogs.REDACTED;
+      case "SECRET", "COMMAND" -> RecentLogs.REDACTED;
       case "URL", "NAME=URL,..." -> origins(parser.parse(value));
       default -> value.value();
     };

@@ -4,6 +4,7 @@ import dev.evenkeel.config.SettingKey.Kind;
 import dev.evenkeel.config.SettingKey.Parser;
 import dev.evenkeel.data.model.CapacityMode;
 import dev.evenkeel.data.model.Limits;
+import dev.evenkeel.platform.encryption.KeySource;
 import dev.evenkeel.platform.telemetry.LogLevel;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -188,6 +189,48 @@ public final class SettingKeys {
           "URL",
           ArchiveSetting::endpoint,
           "Endpoint of an S3-compatible archive server, as http://host:port (default: AWS S3).");
+
+  public static final SettingKey<KeySource> ENCRYPTION_KEYS =
+      optional(
+          "encryption-keys",
+          "FILE",
+          ProtectionSettings::keyFile,
+          "Encrypt the archive and the stored secrets with the keys in this file.");
+
+  public static final SettingKey<KeySource> ENCRYPTION_KEYS_COMMAND =
+      optional(
+          "encryption-keys-command",
+          "COMMAND",
+          value -> new KeySource.Command(value.value()),
+          "Shell command that prints the key file, instead of --encryption-keys.");
+
+  public static final SettingKey<Boolean> ENCRYPTED_VOLUMES =
+      toggle(
+          "encrypted-volumes",
+          "Declare that the data directory is on an encrypted volume. Evenkeel cannot verify this.");
+
+  public static final SettingKey<Map<String, ArchiveLocation>> RESTORE_SOURCES =
+      define(
+          Kind.LIST,
+          "restore-sources",
+          "NAME=LOCATION,...",
+          "",
+          ProtectionSettings::sources,
+          "Other archives that 'evenkeel restore from' may read: s3://bucket/prefix or file:/path.");
+
+  public static final SettingKey<URI> RESTORE_SOURCES_ENDPOINT =
+      optional(
+          "restore-sources-endpoint",
+          "URL",
+          ArchiveSetting::endpoint,
+          "Endpoint of the S3-compatible server that has those archives (default: AWS S3).");
+
+  public static final SettingKey<KeySource> RESTORE_SOURCES_KEYS =
+      optional(
+          "restore-sources-keys",
+          "FILE",
+          ProtectionSettings::keyFile,
+          "Key file for reading those archives (default: this cluster's keys).");
 
   public static final SettingKey<Map<String, ArchiveLocation>> BUCKETS =
       define(

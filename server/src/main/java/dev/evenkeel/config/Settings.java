@@ -62,6 +62,7 @@ public record Settings(
     long scrubbedPerSecond,
     MonitoringSettings monitoring,
     AccessSettings access,
+    ProtectionSettings protection,
     TestSettings testing,
     List<String> regions,
     Map<String, SettingValue> shown) {
@@ -106,6 +107,7 @@ public record Settings(
         scrubbedPerSecond,
         monitoring,
         access,
+        protection,
         name.equals(region) ? testing : testing.withoutInit(),
         List.of(),
         shown);

@@ -26,6 +26,9 @@ import static dev.evenkeel.config.SettingKeys.CONFIG;
 import static dev.evenkeel.config.SettingKeys.COPY_MAX;
 import static dev.evenkeel.config.SettingKeys.CORS_ORIGIN;
 import static dev.evenkeel.config.SettingKeys.DATA_DIR;
+import static dev.evenkeel.config.SettingKeys.ENCRYPTED_VOLUMES;
+import static dev.evenkeel.config.SettingKeys.ENCRYPTION_KEYS;
+import static dev.evenkeel.config.SettingKeys.ENCRYPTION_KEYS_COMMAND;
 import static dev.evenkeel.config.SettingKeys.EXIT_WITH_PARENT;
 import static dev.evenkeel.config.SettingKeys.FUNCTIONS;
 import static dev.evenkeel.config.SettingKeys.FUNCTION_CONCURRENCY;
@@ -61,6 +64,9 @@ import static dev.evenkeel.config.SettingKeys.PRIVATE_MONITORING;
 import static dev.evenkeel.config.SettingKeys.READY_FILE;
 import static dev.evenkeel.config.SettingKeys.REGION;
 import static dev.evenkeel.config.SettingKeys.REGIONS;
+import static dev.evenkeel.config.SettingKeys.RESTORE_SOURCES;
+import static dev.evenkeel.config.SettingKeys.RESTORE_SOURCES_ENDPOINT;
+import static dev.evenkeel.config.SettingKeys.RESTORE_SOURCES_KEYS;
 import static dev.evenkeel.config.SettingKeys.ROLES;
 import static dev.evenkeel.config.SettingKeys.ROOT_STATUS;
 import static dev.evenkeel.config.SettingKeys.SCRUB_INTERVAL;
@@ -74,6 +80,7 @@ import static dev.evenkeel.config.SettingKeys.ZONE;
 import static dev.evenkeel.config.SettingKeys.ZONES;
 
 import dev.evenkeel.data.model.CapacityMode;
+import dev.evenkeel.platform.encryption.KeySource;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -136,6 +143,7 @@ public final class SettingsReader {
     List<String> regions = regions(member);
     Path dataDirectory = get(DATA_DIR);
     ArchiveLocation archive = archive(member, inMemory ? null : dataDirectory);
+    BucketSettings buckets = buckets(member, archive, dataDirectory);
     CapacityMode capacity = getOr(CAPACITY, CapacityMode.AS_FOUNDED);
     // A single process gains nothing from several partitions, unless their limits are enforced.
     boolean needsPartitions = isMultiNode || capacity == CapacityMode.ENFORCE;
@@ -153,7 +161,7 @@ public final class SettingsReader {
         capacity,
         archive,
         archiveLimits(archive),
-        buckets(member, archive, dataDirectory),
+        buckets,
         new FunctionSettings(get(FUNCTIONS), get(FUNCTION_TIMEOUT), get(FUNCTION_CONCURRENCY)),
         serverTls(),
         member,
@@ -164,6 +172,7 @@ public final class SettingsReader {
         get(SCRUB_MAX),
         monitoring(),
         access(member),
+        protection(archive, dataDirectory, buckets),
         testing(member, regions.isEmpty() ? List.of(get(REGION)) : regions),
         regions,
         shown());
@@ -210,6 +219,56 @@ public final class SettingsReader {
         new AccessSettings.InitialKey(get(INITIAL_KEY_ID), initialSecret()),
         get(PRIVATE_MONITORING),
         auditLog);
+  }
+
+  private ProtectionSettings protection(
+      ArchiveLocation archive, Path dataDirectory, BucketSettings buckets) throws CommandException {
+    if (get(IN_MEMORY) || !get(REGIONS).isEmpty()) {
+      rejectIfSet(
+          List.of(ENCRYPTION_KEYS, ENCRYPTION_KEYS_COMMAND),
+          " cannot be used with --in-memory or --regions");
+    }
+    if (isSet(ENCRYPTION_KEYS)) {
+      rejectIfSet(List.of(ENCRYPTION_KEYS_COMMAND), " cannot be used with --encryption-keys");
+    }
+    BucketSettings stored =
+        new BucketSettings(
+            Map.of(
+                "the archive",
+                archive,
+                "the data directory",
+                new ArchiveLocation.Directory(dataDirectory)),
+            null);
+    KeySource none = new KeySource.None();
+    for (SettingKey<KeySource> key : List.of(ENCRYPTION_KEYS, RESTORE_SOURCES_KEYS)) {
+      if (getOr(key, none) instanceof KeySource.File(var path)) {
+        requireOutside(stored, new ArchiveLocation.Directory(path), key);
+        requireOutside(buckets, new ArchiveLocation.Directory(path), key);
+      }
+    }
+    Map<String, ArchiveLocation> sources = new TreeMap<>();
+    for (Map.Entry<String, ArchiveLocation> source : get(RESTORE_SOURCES).entrySet()) {
+      requireOutside(buckets, source.getValue(), RESTORE_SOURCES);
+      sources.put(
+          source.getKey(),
+          source.getValue() instanceof ArchiveLocation.Bucket(var name, var prefix, _)
+                  && isSet(RESTORE_SOURCES_ENDPOINT)
+              ? new ArchiveLocation.Bucket(name, prefix, get(RESTORE_SOURCES_ENDPOINT))
+              : source.getValue());
+    }
+    return new ProtectionSettings(
+        getOr(ENCRYPTION_KEYS, getOr(ENCRYPTION_KEYS_COMMAND, none)),
+        get(ENCRYPTED_VOLUMES),
+        sources,
+        getOr(RESTORE_SOURCES_KEYS, none));
+  }
+
+  private void requireOutside(BucketSettings places, ArchiveLocation secret, SettingKey<?> key)
+      throws CommandException {
+    @Nullable String place = places.exposing(secret);
+    if (place != null) {
+      throw error(key, " must not be inside " + place);
+    }
   }
 
   private TestSettings testing(@Nullable MemberSettings member, List<String> regions)

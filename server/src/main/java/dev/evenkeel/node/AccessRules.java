@@ -14,6 +14,7 @@ import dev.evenkeel.frontend.iam.Principals;
 import dev.evenkeel.node.diagnostics.Diagnostics;
 import dev.evenkeel.node.directory.DataDirectory;
 import dev.evenkeel.node.topology.Topology;
+import dev.evenkeel.platform.encryption.EncryptionKeys;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Tasks;
 import java.io.IOException;
@@ -47,7 +48,7 @@ final class AccessRules {
 
   /// Fails if the node needs keys and has no way to get them. Called before anything else is
   /// opened, so that this error is the only output.
-  static AccessRules check(Settings settings, InetAddress bind, Path directory)
+  static AccessRules check(Settings settings, InetAddress bind, Path directory, EncryptionKeys keys)
       throws IOException, CommandException {
     AccessRules rules =
         new AccessRules(
@@ -63,7 +64,7 @@ final class AccessRules {
       }
     } else if (rules.requiresKeys()
         && (settings.isRouterOnly()
-            || !AccessKeys.existIn(directory.resolve(DataDirectory.KEYS)))) {
+            || !AccessKeys.existIn(directory.resolve(DataDirectory.KEYS), keys))) {
       // An initial member that replaces a lost node gets its keys from the cluster, as a joining
       // node does.
       if (!rules.isMultiNode()) {

@@ -13,6 +13,7 @@ import dev.evenkeel.config.ArchiveLocation;
 import dev.evenkeel.config.SettingKeys;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.control.autoadmin.Autoadmin;
+import dev.evenkeel.control.backups.ScheduleRunner;
 import dev.evenkeel.control.fleet.RegionRestorer;
 import dev.evenkeel.control.membership.RegionView;
 import dev.evenkeel.control.status.ArchiveStatus;
@@ -65,7 +66,9 @@ import dev.evenkeel.service.backup.RestoreCoordinator;
 import dev.evenkeel.service.transfer.ImportErrors;
 import dev.evenkeel.service.transfer.TransferWorker;
 import java.io.IOException;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -88,6 +91,8 @@ final class ArchiveWiring {
 
   /// Includes this process's own report once its tasks have started.
   private volatile ArchiveStatus status;
+
+  private volatile LongSupplier trustedMicros = () -> 0;
 
   /// Null until the tasks have started.
   private @Nullable ReferenceReplicas references;
@@ -112,7 +117,8 @@ final class ArchiveWiring {
     this.records = records;
     this.objects = new SpaceMonitor(options.objects, environment.clock());
     this.readers =
-        new ArchiveReaders(environment, objects, options.stores, records::cachedTimelineId);
+        new ArchiveReaders(
+            environment, objects, options.stores, records::cachedTimelineId, options.sources);
     this.windows =
         new RecoveryWindowCache(
             environment.tasks(),
@@ -135,6 +141,15 @@ final class ArchiveWiring {
 
   @Nullable ReferenceReplicas references() {
     return references;
+  }
+
+  /// Returns the time without recent steps forward, or 0 in a process that does not archive.
+  long trustedMicros() {
+    return trustedMicros.getAsLong();
+  }
+
+  ArchivedRegions regions() {
+    return new ArchivedRegions(objects, readers, options.stores, version);
   }
 
   private String timeline() {
@@ -192,11 +207,17 @@ final class ArchiveWiring {
         Math.toIntExact(Math.min(segments, Integer.MAX_VALUE)), limits.rejectsWrites());
   }
 
-  /// Opens the configured object store, or returns null if there is no archive.
+  /// Opens the configured object store without its encryption, or returns null if there is no
+  /// archive.
   ///
   /// @param lifecycle takes ownership of the store if it needs closing
   static @Nullable ObjectStore open(Settings settings, Lifecycle lifecycle) {
-    return switch (settings.archive()) {
+    return open(settings.archive(), settings, lifecycle);
+  }
+
+  static @Nullable ObjectStore open(
+      ArchiveLocation location, Settings settings, Lifecycle lifecycle) {
+    return switch (location) {
       case ArchiveLocation.None() -> null;
       case ArchiveLocation.Memory() -> new MemoryObjectStore();
       case ArchiveLocation.Directory(var path) ->
@@ -237,7 +258,11 @@ final class ArchiveWiring {
 
   /// Returns the archive options. An archive in the data directory cannot survive the loss of that
   /// disk, so by default it covers only tables with point-in-time recovery.
-  static Options options(Settings settings, ObjectStore objects, Bucket.Resolver buckets)
+  static Options options(
+      Settings settings,
+      ObjectStore objects,
+      Bucket.Resolver buckets,
+      Map<String, ObjectStore> sources)
       throws IOException {
     ArchiveOptions base =
         settings.isArchiveConfigured()
@@ -258,18 +283,21 @@ final class ArchiveWiring {
         settings.usesDisk()
             ? new ScratchDirectory(settings.dataDirectory().toAbsolutePath())
             : ScratchStore::inMemory,
-        buckets);
+        buckets,
+        sources);
   }
 
   /// The archive's object store and settings.
   ///
   /// @param stores opens scratch stores for rebuilding tables
   /// @param buckets the buckets for exports and imports, which work through the archive
+  /// @param sources the other archives that restores may read, by name
   record Options(
       ObjectStore objects,
       ArchiveOptions log,
       ScratchStore.Opener stores,
-      Bucket.Resolver buckets) {}
+      Bucket.Resolver buckets,
+      Map<String, ObjectStore> sources) {}
 
   /// See [RecoveryWindowCache#awaitEnd].
   boolean awaitEnd(Table table, long neededMicros) {
@@ -305,15 +333,24 @@ final class ArchiveWiring {
     return new ImportErrors(objects);
   }
 
-  RegionRestorer restorer(Autoadmin autoadmin, Arns arns, IamStore identities, Triggers triggers) {
+  RegionRestorer restorer(
+      Autoadmin autoadmin,
+      Arns arns,
+      IamStore identities,
+      Triggers triggers,
+      ScheduleRunner schedules) {
     return new RegionRestorer(
         environment,
         region.catalogue(),
         autoadmin,
-        new ArchivedRegions(objects, readers, options.stores, version),
+        regions(),
         arns,
         identities,
         triggers::restore,
+        schedule -> {
+          version.require(Feature.BACKUP_SCHEDULES);
+          schedules.restore(schedule);
+        },
         this::timeline);
   }
 
@@ -326,7 +363,8 @@ final class ArchiveWiring {
       Lifecycle lifecycle,
       Telemetry telemetry,
       Autoadmin autoadmin,
-      TransferStore transfers) {
+      TransferStore transfers,
+      Supplier<String> keyProblem) {
     ArchiveContext context =
         new ArchiveContext(
             environment,
@@ -351,6 +389,7 @@ final class ArchiveWiring {
             region.catalogue().select(Table::isLoading));
     LogArchiver archiver = lifecycle.add(new LogArchiver(context));
     archiver.start(runner);
+    trustedMicros = archiver::trustedMicros;
     references = new ReferenceReplicas(context, archiver);
     HeldSnapshots held = lifecycle.add(new HeldSnapshots());
     runner.start(new BackupPositioner(context, held).task());
@@ -364,7 +403,8 @@ final class ArchiveWiring {
     runner.start(watch.task());
     ArchiveAuditor auditor = new ArchiveAuditor(context, archiver);
     runner.start(auditor.task());
-    Supplier<ArchiveReport> report = () -> report(archiver, watch.problem(), auditor.problem());
+    Supplier<ArchiveReport> report =
+        () -> report(archiver, keyProblem.get(), watch.problem(), auditor.problem());
     status = new ArchiveStatus(region.localNodes(), report);
     return report;
   }
@@ -386,12 +426,13 @@ final class ArchiveWiring {
   }
 
   /// The numbers of compared partitions are added up, so only the system leader reports them.
-  private ArchiveReport report(LogArchiver archiver, String alarm, String audit) {
+  private ArchiveReport report(LogArchiver archiver, String keys, String alarm, String audit) {
     ScrubStore.Verified last = scrubs.verified().cached();
     String full = objects.fullReason();
     String problem =
         Stream.of(
                 full.isEmpty() ? "" : "the archive is full: " + full,
+                keys,
                 audit,
                 alarm,
                 difference(),

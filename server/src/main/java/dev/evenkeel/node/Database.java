@@ -1,6 +1,7 @@
 package dev.evenkeel.node;
 
 import dev.evenkeel.cluster.catalogue.Catalogue;
+import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.control.fleet.RegionFleet;
 import dev.evenkeel.control.health.UpdateReadiness;
@@ -8,6 +9,7 @@ import dev.evenkeel.control.health.VerdictService;
 import dev.evenkeel.control.monitor.Monitoring;
 import dev.evenkeel.control.monitor.MonitoringOptions;
 import dev.evenkeel.control.status.ArchiveStatus;
+import dev.evenkeel.control.status.EncryptionStatus;
 import dev.evenkeel.control.status.LimitWarnings;
 import dev.evenkeel.control.status.Readiness;
 import dev.evenkeel.control.status.RegionStatus;
@@ -15,6 +17,7 @@ import dev.evenkeel.control.status.ReplicationStatus;
 import dev.evenkeel.control.status.ScrubStatus;
 import dev.evenkeel.control.trigger.TriggerOptions;
 import dev.evenkeel.data.model.CapacityMode;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.engine.rpc.Affiliation;
 import dev.evenkeel.engine.wal.LogOptions;
@@ -54,6 +57,8 @@ public final class Database implements AutoCloseable {
   private final Upgrades upgrades;
   private final Catalogue catalogue;
   private final LimitWarnings limits;
+  private final EncryptionStatus encryption;
+  private final ClusterVersion version;
   private final Monitoring monitoring;
   private final Iam iam;
   private final GlobalTables globalTables;
@@ -83,6 +88,7 @@ public final class Database implements AutoCloseable {
       long partitionBytesMax,
       CapacityMode capacity,
       ArchiveWiring.@Nullable Options archive,
+      EncryptionStatus.Options encryption,
       Affiliation affiliation,
       int tablesMax,
       ScrubOptions scrub,
@@ -113,7 +119,11 @@ public final class Database implements AutoCloseable {
       LimitWarnings limits,
       Monitoring monitoring,
       Iam iam,
-      GlobalTables globalTables) {
+      GlobalTables globalTables,
+      EncryptionStatus encryption,
+      ClusterVersion version) {
+    this.encryption = encryption;
+    this.version = version;
     this.globalTables = globalTables;
     this.iam = iam;
     this.monitoring = monitoring;
@@ -187,6 +197,10 @@ public final class Database implements AutoCloseable {
     return monitoring;
   }
 
+  boolean allowsEncryption() {
+    return version.allows(Feature.ENCRYPTION);
+  }
+
   Upgrades upgrades() {
     return upgrades;
   }
@@ -211,7 +225,8 @@ public final class Database implements AutoCloseable {
         archive,
         scrub,
         new ReplicationStatus(globalTables),
-        limits);
+        limits,
+        encryption);
   }
 
   /// Returns the operator's view of the region's nodes and jobs.

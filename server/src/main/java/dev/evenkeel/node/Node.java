@@ -7,6 +7,7 @@ import dev.evenkeel.config.SettingKeys;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.control.fleet.RegionFleet;
 import dev.evenkeel.control.startup.RecoveryFence;
+import dev.evenkeel.control.status.EncryptionStatus;
 import dev.evenkeel.control.status.HealthMonitor;
 import dev.evenkeel.control.status.RegionStatus;
 import dev.evenkeel.control.trigger.TriggerOptions;
@@ -30,6 +31,7 @@ import dev.evenkeel.node.directory.PendingRestore;
 import dev.evenkeel.node.topology.MultiProcessTopology;
 import dev.evenkeel.node.topology.SingleProcessTopology;
 import dev.evenkeel.node.topology.Topology;
+import dev.evenkeel.platform.encryption.EncryptedStore;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.runtime.EndpointTls;
@@ -76,6 +78,7 @@ final class Node implements Launcher.Running {
   private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(2);
 
   private final Settings settings;
+  private final NodeEncryption encryption;
 
   /// Null unless the process runs several regions.
   private final @Nullable LocalRegions neighbours;
@@ -99,6 +102,7 @@ final class Node implements Launcher.Running {
 
   private volatile @Nullable RegionFleet fleet;
   private @Nullable String begunRestore;
+  private @Nullable EncryptedStore encrypted;
   private volatile @Nullable AccessKeys keys;
   private volatile @Nullable EndpointTls tls;
   private volatile @Nullable HttpEndpoint endpoint;
@@ -108,7 +112,9 @@ final class Node implements Launcher.Running {
   private volatile @Nullable Backend backend;
 
   private Node(
-      Settings settings, @Nullable LocalRegions neighbours, @Nullable ResettableServer resettable) {
+      Settings settings, @Nullable LocalRegions neighbours, @Nullable ResettableServer resettable)
+      throws CommandException {
+    this.encryption = new NodeEncryption(settings);
     this.resettable = resettable;
     this.neighbours = neighbours;
     this.settings = settings;
@@ -175,12 +181,12 @@ final class Node implements Launcher.Running {
     @Nullable DirectoryStart start = locked == null ? null : new DirectoryStart(locked, settings);
     @Nullable PendingRestore pending = start == null ? null : start.begin();
     MemberSettings member = settings.member();
-    AccessRules access = AccessRules.check(settings, bind.getAddress(), keyDirectory(directory));
+    AccessRules access = checkAccess(bind, directory);
     tls = openTls();
     RecoveryFence fence =
         new RecoveryFence(
             start == null ? null : start.disk(), Thread::startVirtualThread, this::mustStop);
-    AccessKeys accessKeys = openKeys(directory);
+    AccessKeys accessKeys = openKeys();
     Topology topology = topology(directory);
     StartupWatch watch = lifecycle.add(new StartupWatch(settings, topology, telemetry));
     watch.start();
@@ -193,8 +199,7 @@ final class Node implements Launcher.Running {
             : openStarting(bind, access.starting(accessKeys, topology, diagnostics));
     // Opened before all its users, so that it is closed after them.
     @Nullable ObjectStore objects = ArchiveWiring.open(settings, lifecycle);
-    @Nullable ObjectStore archive =
-        objects == null || member == null ? objects : fence.guard(objects, RealEnvironment.CLOCK);
+    @Nullable ObjectStore archive = objects == null ? null : protect(objects, fence);
     @Nullable ArchivedKeys archivedKeys = KeyTasks.archived(settings, accessKeys, archive, isNew);
     Iam.Options iam = AccessWiring.options(settings, directory, accessKeys, topology, neighbours);
     Rejoin rejoin = lifecycle.add(new Rejoin(topology));
@@ -237,6 +242,17 @@ final class Node implements Launcher.Running {
     finishStart(database, opened, runner, objects, warmsUp);
   }
 
+  private AccessRules checkAccess(InetSocketAddress bind, Path directory)
+      throws IOException, CommandException {
+    return AccessRules.check(
+        settings, bind.getAddress(), keyDirectory(directory), encryption.current());
+  }
+
+  private ObjectStore protect(ObjectStore objects, RecoveryFence fence) {
+    encrypted = encryption.wrap(objects);
+    return settings.member() == null ? encrypted : fence.guard(encrypted, RealEnvironment.CLOCK);
+  }
+
   private void watchForOwnCluster(
       Rejoin rejoin, Database database, Topology.Opened opened, TaskRunner runner) {
     @Nullable MemberSettings member = settings.member();
@@ -275,6 +291,7 @@ final class Node implements Launcher.Running {
     AccessKeys accessKeys = Objects.requireNonNull(keys);
     Clock time = agreedTime(opened);
     MonitoringWiring monitoring = startMonitoring(database, environment, runner);
+    encryption.start(runner, accessKeys, database::allowsEncryption);
     if (objects instanceof S3ObjectStore bucket) {
       environment.tasks().fork("archive-check", () -> ArchiveWiring.probe(bucket, environment));
     }
@@ -305,12 +322,12 @@ final class Node implements Launcher.Running {
     return files == null ? null : EndpointTls.open(files.certificate(), files.key());
   }
 
-  private AccessKeys openKeys(Path directory) throws IOException {
+  private AccessKeys openKeys() throws IOException {
     return neighbours != null
         ? neighbours.keys()
         : settings.isRouterOnly()
             ? AccessKeys.inMemory(RealEnvironment.CLOCK)
-            : AccessKeys.open(directory.resolve(DataDirectory.KEYS), RealEnvironment.CLOCK);
+            : encryption.openAccessKeys();
   }
 
   private Database openDatabase(Topology topology, Topology.Opened opened, Database.Options options)
@@ -485,7 +502,12 @@ final class Node implements Launcher.Running {
         settings.capacity(),
         archive == null
             ? null
-            : ArchiveWiring.options(settings, archive, Buckets.open(settings.buckets(), lifecycle)),
+            : ArchiveWiring.options(
+                settings,
+                archive,
+                Buckets.open(settings.buckets(), lifecycle),
+                encryption.openSources(lifecycle)),
+        new EncryptionStatus.Options(encrypted, settings.protection().hasEncryptedVolumes()),
         opened.affiliation(),
         settings.tablesMax(),
         new ScrubOptions(

@@ -1,5 +1,6 @@
 package dev.evenkeel.node;
 
+import dev.evenkeel.config.ArchiveLocation;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.data.model.Feature;
@@ -8,6 +9,7 @@ import dev.evenkeel.frontend.auth.ArchivedKeys;
 import dev.evenkeel.node.directory.DataDirectory;
 import dev.evenkeel.node.directory.PendingRestore;
 import dev.evenkeel.node.dump.Dump;
+import dev.evenkeel.platform.encryption.KeyCensus;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.task.Lifecycle;
@@ -22,6 +24,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -59,9 +62,10 @@ public final class NodeLauncher implements Launcher {
 
   @Override
   public AccessKeys accessKeys(Settings settings) throws CommandException {
-    Path directory = DataDirectory.requireValid(settings.dataDirectory());
-    try (RealEnvironment environment = RealEnvironment.inMemory(0, NodeLauncher::report)) {
-      return AccessKeys.open(directory.resolve(DataDirectory.KEYS), environment.clock());
+    NodeEncryption encryption = new NodeEncryption(settings);
+    var _ = DataDirectory.requireValid(settings.dataDirectory());
+    try {
+      return encryption.openAccessKeys();
     } catch (IOException e) {
       throw CommandException.failure(String.valueOf(e.getMessage()));
     }
@@ -95,12 +99,36 @@ public final class NodeLauncher implements Launcher {
   public void prepareRestore(
       Settings settings, @Nullable Path masterKey, String region, @Nullable Instant at)
       throws CommandException {
+    requireArchiveKeys(settings);
     if (settings.usesDisk() && settings.regions().isEmpty()) {
       PendingRestore.request(
           settings.dataDirectory(), region, at, () -> restoreKeys(settings, masterKey));
     } else if (masterKey != null || settings.usesDisk()) {
       restoreKeys(settings, masterKey);
     }
+  }
+
+  private static void requireArchiveKeys(Settings settings) throws CommandException {
+    try (Lifecycle lifecycle = new Lifecycle()) {
+      new NodeEncryption(settings)
+          .wrap(Objects.requireNonNull(ArchiveWiring.open(settings, lifecycle)))
+          .requireKeys();
+    } catch (IOException e) {
+      throw CommandException.failure("cannot restore: " + e.getMessage());
+    }
+  }
+
+  @Override
+  public KeyCensus census(Settings settings, Lifecycle lifecycle) throws CommandException {
+    @Nullable ObjectStore archive = ArchiveWiring.open(settings, lifecycle);
+    if (archive == null
+        || (settings.archive() instanceof ArchiveLocation.Directory(var path)
+            && !Files.isDirectory(path))) {
+      throw CommandException.usage(
+          "no archive found; pass --archive, or a node's settings with --config");
+    }
+    return new KeyCensus(
+        archive, lifecycle.add(RealEnvironment.inMemory(0, NodeLauncher::report)).tasks());
   }
 
   private void restoreKeys(Settings settings, @Nullable Path masterKey) throws CommandException {

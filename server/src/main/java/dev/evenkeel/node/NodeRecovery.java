@@ -21,6 +21,9 @@ import dev.evenkeel.node.directory.DirectoryStart;
 import dev.evenkeel.node.directory.RecoveryFiles;
 import dev.evenkeel.node.directory.ScratchDirectory;
 import dev.evenkeel.node.directory.StoreDirectory;
+import dev.evenkeel.platform.encryption.EncryptedStore;
+import dev.evenkeel.platform.encryption.EncryptedStreams;
+import dev.evenkeel.platform.encryption.EncryptionKey;
 import dev.evenkeel.platform.environment.Disk;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.file.DirectoryTrees;
@@ -48,7 +51,10 @@ final class NodeRecovery implements Survivor {
   /// With less free space than this, temporary files go to the system's directory for them.
   private static final long SCRATCH_BYTES_MIN = 1L << 30;
 
+  private static final String REPORT = "the report";
+
   private final Settings settings;
+  private final NodeEncryption encryption;
   private final MemberSettings member;
   private final Lifecycle lifecycle;
   private final RecoveryFiles files;
@@ -64,6 +70,7 @@ final class NodeRecovery implements Survivor {
       throws IOException, CommandException {
     this.settings = settings;
     this.member = member;
+    this.encryption = new NodeEncryption(settings);
     this.options = options;
     this.lifecycle = lifecycle;
     DataDirectory directory = lifecycle.add(DataDirectory.open(settings.dataDirectory()));
@@ -192,12 +199,13 @@ final class NodeRecovery implements Survivor {
   @Override
   public void writeReport(OutputStream file) throws IOException {
     files.hold();
-    reports.write(file);
+    @Nullable EncryptionKey key = encryption.current().active();
+    reports.write(key == null ? file : EncryptedStreams.writing(file, REPORT, key));
   }
 
   @Override
   public void addReport(InputStream file) throws IOException {
-    reports.add(file);
+    reports.add(EncryptedStreams.reading(file, REPORT, encryption.current()));
   }
 
   @Override
@@ -237,7 +245,7 @@ final class NodeRecovery implements Survivor {
         " Before you start this node, run 'evenkeel keys add' with its settings, unless another survivor has a root key.";
     AccessKeys keys;
     try {
-      keys = AccessKeys.open(home.resolve(DataDirectory.KEYS), RealEnvironment.CLOCK);
+      keys = encryption.openAccessKeys();
     } catch (IOException e) {
       return List.of(
           "WARNING: this node's access keys are lost: "
@@ -301,10 +309,13 @@ final class NodeRecovery implements Survivor {
 
   private @Nullable ObjectStore openArchive() throws IOException {
     @Nullable ObjectStore archive = ArchiveWiring.open(settings, lifecycle);
-    if (archive != null) {
-      FencedArchive.requireAvailable(archive);
+    if (archive == null) {
+      return null;
     }
-    return archive;
+    FencedArchive.requireAvailable(archive);
+    EncryptedStore encrypted = encryption.wrap(archive);
+    encrypted.requireKeys();
+    return encrypted;
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.evenkeel.node;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.CatalogueRefresher;
 import dev.evenkeel.cluster.catalogue.CatalogueWatch;
+import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.IamStore;
 import dev.evenkeel.cluster.catalogue.JobPaceStore;
 import dev.evenkeel.cluster.catalogue.ScrubStore;
@@ -16,6 +17,9 @@ import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.control.alarm.OperationalRules;
 import dev.evenkeel.control.autoadmin.Autoadmin;
+import dev.evenkeel.control.backups.RestoreFromSource;
+import dev.evenkeel.control.backups.ScheduleOperations;
+import dev.evenkeel.control.backups.ScheduleRunner;
 import dev.evenkeel.control.fleet.RegionFleet;
 import dev.evenkeel.control.jobs.JobConditions;
 import dev.evenkeel.control.jobs.JobOperations;
@@ -27,6 +31,7 @@ import dev.evenkeel.control.membership.RegionView;
 import dev.evenkeel.control.monitor.Monitoring;
 import dev.evenkeel.control.status.ArchiveAdmin;
 import dev.evenkeel.control.status.ArchiveStatus;
+import dev.evenkeel.control.status.EncryptionStatus;
 import dev.evenkeel.control.status.LimitWarnings;
 import dev.evenkeel.control.status.Readiness;
 import dev.evenkeel.control.status.ScrubStatus;
@@ -35,6 +40,7 @@ import dev.evenkeel.control.trigger.TriggerMeters;
 import dev.evenkeel.control.trigger.Triggers;
 import dev.evenkeel.control.trigger.api.TriggerOperations;
 import dev.evenkeel.control.upgrade.UpgradeService;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.frontend.api.Arns;
 import dev.evenkeel.frontend.api.AuditLog;
@@ -46,10 +52,10 @@ import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Operations;
 import dev.evenkeel.frontend.api.StaleCatalogueRetry;
 import dev.evenkeel.frontend.api.admin.AdminOperations;
-import dev.evenkeel.frontend.api.admin.Archives;
 import dev.evenkeel.frontend.api.admin.ListHotKeys;
 import dev.evenkeel.frontend.api.admin.ScrubOperations;
 import dev.evenkeel.frontend.api.admin.Upgrades;
+import dev.evenkeel.frontend.api.backup.BackupActions;
 import dev.evenkeel.frontend.api.backup.BackupOperations;
 import dev.evenkeel.frontend.api.capacity.TableAdmission;
 import dev.evenkeel.frontend.api.item.ItemOperations;
@@ -100,6 +106,7 @@ import dev.evenkeel.service.transaction.TransactionService;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -258,15 +265,9 @@ final class Wiring {
             .start(runner, startupState.enforces(), options.telemetry());
     TableService tables = newTableService();
     GlobalWiring global = startGlobalTables(tables, admission);
-    ScrubStatus scrub =
-        new ScrubStatus(
-            scrubs,
-            catalogue,
-            startupState.version(),
-            zones,
-            nodes.peers().time(),
-            options.scrub().interval());
-    RegionFleet fleet = newFleet(nodeRegistry, scrub);
+    ScrubStatus scrub = newScrubStatus();
+    ScheduleRunner schedules = startSchedules(tables);
+    RegionFleet fleet = newFleet(nodeRegistry, scrub, schedules);
     ItemService items =
         new ItemService(
             catalogue,
@@ -277,9 +278,7 @@ final class Wiring {
     ArchiveStatus archive = startArchive();
     lifecycle.add(triggers).start(runner);
     startScrub(propagator, fleet);
-    Archives archives =
-        new ArchiveAdmin(
-            archiving == null ? null : archiving.records(), startupState.version(), archive);
+
     Monitoring monitoring =
         startMonitoring(
             admission,
@@ -288,9 +287,10 @@ final class Wiring {
                 region,
                 scrub::problems,
                 archive::problems,
-                List.of(global.status()::symptoms, triggers::symptoms)));
+                List.of(global.status()::symptoms, triggers::symptoms, schedules::symptoms)));
     List<Operation> admin =
-        adminOperations(fleet, upgrades, archives, propagator, monitoring, global);
+        adminOperations(
+            fleet, upgrades, archive, propagator, monitoring, global, tables, schedules);
     Dispatcher dispatcher =
         operations(tables, global, items, transactions, admin, admission, monitoring);
     return new Database(
@@ -308,7 +308,10 @@ final class Wiring {
         new LimitWarnings(catalogue, options.tablesMax()),
         monitoring,
         iam,
-        global.tables());
+        global.tables(),
+        new EncryptionStatus(
+            options.encryption(), catalogue, options.endpoint().requiresAccessKey()),
+        startupState.version());
   }
 
   private TransactionService startTransactions() {
@@ -339,7 +342,14 @@ final class Wiring {
   private TableService newTableService() {
     return new TableService(
         environment,
-        new TableResolver(catalogue, arns, options.tablesMax()),
+        new TableResolver(
+            catalogue,
+            new Arns(
+                arns.region(),
+                () ->
+                    !options.endpoint().requiresAccessKey().getAsBoolean()
+                        && startupState.version().allows(Feature.ENCRYPTION)),
+            options.tablesMax()),
         replicas,
         testing.around(
             TableWaiter.of(
@@ -366,7 +376,30 @@ final class Wiring {
     return global;
   }
 
-  private RegionFleet newFleet(NodeRegistry nodeRegistry, ScrubStatus scrub) {
+  private ScrubStatus newScrubStatus() {
+    return new ScrubStatus(
+        scrubs,
+        catalogue,
+        startupState.version(),
+        zones,
+        nodes.peers().time(),
+        options.scrub().interval());
+  }
+
+  private ScheduleRunner startSchedules(TableService tables) {
+    ScheduleRunner schedules =
+        new ScheduleRunner(
+            triggers.context().identity(),
+            new BackupActions(
+                tables, archiving == null ? null : archiving.forBackups(autoadmin, router)),
+            archiving == null ? () -> 0 : archiving::trustedMicros,
+            tables.ids()::next);
+    runner.start(schedules.task());
+    return schedules;
+  }
+
+  private RegionFleet newFleet(
+      NodeRegistry nodeRegistry, ScrubStatus scrub, ScheduleRunner schedules) {
     return new RegionFleet(
         environment,
         region,
@@ -383,7 +416,9 @@ final class Wiring {
             autoadmin.backups(),
             transfers,
             scrub),
-        archiving == null ? null : archiving.restorer(autoadmin, arns, identities, triggers));
+        archiving == null
+            ? null
+            : archiving.restorer(autoadmin, arns, identities, triggers, schedules));
   }
 
   /// Starts tracking catalogue changes made by other processes and the region's node list.
@@ -494,10 +529,14 @@ final class Wiring {
   private List<Operation> adminOperations(
       RegionFleet fleet,
       Upgrades upgrades,
-      Archives archives,
+      ArchiveStatus archive,
       Propagator propagator,
       Monitoring monitoring,
-      GlobalWiring global) {
+      GlobalWiring global,
+      TableService tables,
+      ScheduleRunner schedules) {
+    ClusterVersion version = startupState.version();
+    Clock time = nodes.peers().time();
     NodeProgress progress =
         new NodeProgress(region, scheduler.meters(), propagator, environment.tasks());
     nodes.first().dispatcher().register(JobMessage.class, progress);
@@ -509,17 +548,19 @@ final class Wiring {
         autoadmin.splits()::plan,
         fleet,
         upgrades,
-        archives,
-        new ScrubOperations(scrubs, catalogue, startupState.version(), zones, nodes.peers().time()),
+        new ArchiveAdmin(archiving == null ? null : archiving.records(), version, archive),
+        new ScrubOperations(scrubs, catalogue, version, zones, time),
         Stream.of(
-                new JobOperations(
-                        fleet,
-                        progress,
-                        paces,
-                        autoadmin.backups(),
-                        replicas,
-                        startupState.version())
+                new JobOperations(fleet, progress, paces, autoadmin.backups(), replicas, version)
                     .all(),
+                new ScheduleOperations(schedules, catalogue, version, time).all(),
+                List.of(
+                    new RestoreFromSource(
+                        archiving == null ? null : archiving.regions(),
+                        tables,
+                        autoadmin.backups(),
+                        version,
+                        time)),
                 monitoring.operations(),
                 iam.adminOperations(global::pairingSecrets),
                 global.adminOperations())
@@ -568,11 +609,20 @@ final class Wiring {
   }
 
   private ArchiveStatus startArchive() {
+    Optional.ofNullable(options.encryption().archive())
+        .ifPresent(
+            archive -> archive.beginWhen(() -> startupState.version().allows(Feature.ENCRYPTION)));
     @Nullable Supplier<ArchiveReport> report =
         archiving == null || !storesReplicas()
             ? null
             : archiving.start(
-                runner, scheduler, lifecycle, options.telemetry(), autoadmin, transfers);
+                runner,
+                scheduler,
+                lifecycle,
+                options.telemetry(),
+                autoadmin,
+                transfers,
+                options.encryption()::problem);
     Supplier<@Nullable ArchiveReport> sent =
         () -> report != null && isMultiProcess ? report.get() : null;
     nodes.forEach(node -> node.peers().setArchiveReportSource(sent));

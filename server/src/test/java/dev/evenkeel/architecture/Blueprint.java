@@ -33,6 +33,7 @@ final class Blueprint {
           "engine.storage.Manifest",
           "frontend.policy.Operand",
           "platform.runtime",
+          "platform.encryption",
           "platform.file",
           "platform.pem");
 
@@ -52,6 +53,7 @@ final class Blueprint {
     allowOnly("platform.task", "platform.environment", "platform.telemetry");
     allowOnly("platform.pem", "platform.text");
     allowOnly("platform.file");
+    allow("platform.encryption", "platform.text");
     allowOnly(
         "platform.runtime",
         "platform.file",
@@ -105,7 +107,12 @@ final class Blueprint {
     allow("service.stream", "cluster.catalogue", "data.stream");
     allow("service.expiry", "replication.storagenode", "cluster.catalogue");
     allow("service.index", "replication.storagenode", "cluster.catalogue");
-    allow("service.archive", "replication.storagenode", "cluster.catalogue", "service.transaction");
+    allow(
+        "service.archive",
+        "platform.encryption",
+        "replication.storagenode",
+        "cluster.catalogue",
+        "service.transaction");
     allow("service.backup", "service.archive", "service.transaction");
     allow("service.transfer", "service.backup", "data.text");
     allow("service.scrub", "service.archive", "service.index");
@@ -135,7 +142,7 @@ final class Blueprint {
         "service.transfer");
     allow("frontend.format", "frontend.api.wire", "service.transfer", "platform.text");
     allow("frontend.api.statement", "frontend.api.item", "data.partiql");
-    allow("frontend.auth", "frontend.policy", "platform.text", "platform.file");
+    allow("frontend.auth", "frontend.policy", "platform.encryption", "platform.file");
     allow("frontend.iam", "frontend.api.admin", "frontend.auth");
     allowOnly("frontend.console");
     allow("frontend.http", "frontend.api.admin", "frontend.auth", "frontend.console", "data.text");
@@ -172,6 +179,7 @@ final class Blueprint {
     allow("control.alarm", "control.availability", "control.membership");
     allow("control.activity", "control.availability", "control.membership");
     allow("control.slow", "control.membership", "frontend.api.admin");
+    allow("control.backups", "control.fleet", "frontend.api.backup");
     allow("control.jobs", "control.membership", "frontend.api.admin", "service.index");
     allow("control.monitor", "control.alarm", "control.activity", "control.slow");
     allow(
@@ -182,7 +190,7 @@ final class Blueprint {
         "frontend.api.replica",
         "service.index");
 
-    allow("config", "platform.text");
+    allow("config", "platform.encryption");
 
     // The client works with any DynamoDB endpoint and knows nothing about the server.
     allow("tools.client", "platform.pem", "data.text");

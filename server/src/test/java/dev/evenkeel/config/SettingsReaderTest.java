@@ -72,6 +72,7 @@ class SettingsReaderTest {
                     Duration.ofMillis(100),
                     LogLevel.INFO),
                 new AccessSettings(false, null, false, null),
+                ProtectionSettings.NONE,
                 new TestSettings(List.of(), Map.of(), false, 200, false),
                 List.of(),
                 Map.of()));

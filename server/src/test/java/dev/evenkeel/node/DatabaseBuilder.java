@@ -3,6 +3,7 @@ package dev.evenkeel.node;
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.control.alarm.BudgetRules;
 import dev.evenkeel.control.monitor.MonitoringOptions;
+import dev.evenkeel.control.status.EncryptionStatus;
 import dev.evenkeel.control.status.HealthMonitor;
 import dev.evenkeel.control.status.RegionHealth;
 import dev.evenkeel.control.trigger.TriggerOptions;
@@ -19,6 +20,8 @@ import dev.evenkeel.frontend.api.table.TableOperations;
 import dev.evenkeel.frontend.auth.AccessKeys;
 import dev.evenkeel.frontend.auth.Issuer;
 import dev.evenkeel.frontend.iam.Iam;
+import dev.evenkeel.platform.encryption.EncryptedStore;
+import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.runtime.MemoryBucket;
@@ -40,6 +43,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -61,6 +65,9 @@ public final class DatabaseBuilder {
   private ScrubOptions scrub =
       new ScrubOptions(Duration.ofDays(1), Long.MAX_VALUE, ScrubOptions.POLL_INTERVAL);
   private ArchiveWiring.@Nullable Options archive;
+  private @Nullable Function<ObjectStore, EncryptedStore> encryption;
+  private @Nullable EncryptedStore encrypted;
+  private Map<String, ObjectStore> sources = Map.of();
   private TriggerOptions triggers = TriggerOptions.NONE;
   private VectorMemory.Limits vectors = VectorMemory.Limits.of(1L << 30);
   private MonitoringOptions monitoring = monitoring(Duration.ZERO, null);
@@ -176,10 +183,29 @@ public final class DatabaseBuilder {
     return this;
   }
 
+  /// Call this before [#withArchive].
+  public DatabaseBuilder withProtection(
+      EncryptedStore.@Nullable Keys encryptionKeys,
+      Clock clock,
+      Map<String, ObjectStore> otherArchives) {
+    encryption =
+        encryptionKeys == null
+            ? null
+            : objects -> new EncryptedStore(objects, encryptionKeys, clock);
+    sources = otherArchives;
+    return this;
+  }
+
   public DatabaseBuilder withArchive(
       ObjectStore objects, ArchiveOptions options, ScratchStore.Opener stores) {
+    encrypted = encryption == null ? null : encryption.apply(objects);
     archive =
-        new ArchiveWiring.Options(objects, options, stores, name -> MemoryBucket.in(objects, name));
+        new ArchiveWiring.Options(
+            encrypted == null ? objects : encrypted,
+            options,
+            stores,
+            name -> MemoryBucket.in(objects, name),
+            sources);
     return this;
   }
 
@@ -195,6 +221,7 @@ public final class DatabaseBuilder {
         partitionBytesMax,
         capacity,
         archive,
+        new EncryptionStatus.Options(encrypted, false),
         affiliation,
         Limits.TABLES_MAX,
         scrub,

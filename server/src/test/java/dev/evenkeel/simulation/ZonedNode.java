@@ -295,6 +295,8 @@ public final class ZonedNode {
                   .withTriggers(
                       region.functions().options(number, environment.tasks(), fingerprint))
                   .withGlobal(region.global(environment))
+                  .withProtection(
+                      region.encryption.apply(number), environment.clock(), region.restoreSources)
                   .withArchive(archive, region.archived(), ScratchStore::inMemory)
                   .options());
       guards.onServing(environment.disk(), database);

@@ -13,6 +13,7 @@ import dev.evenkeel.frontend.auth.AccessKeys;
 import dev.evenkeel.node.Database;
 import dev.evenkeel.node.DatabaseBuilder;
 import dev.evenkeel.node.GlobalWiring;
+import dev.evenkeel.platform.encryption.EncryptedStore;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.runtime.MemoryObjectStore;
@@ -37,6 +38,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -106,6 +108,11 @@ public final class ZonedRegion implements FaultTarget {
   /// The default scrub options, for runs that measure the work of a cluster.
   public static final ScrubOptions DAILY_SCRUB =
       new ScrubOptions(Duration.ofDays(1), SCRUB.bytesPerSecond(), ScrubOptions.POLL_INTERVAL);
+
+  /// Returns the encryption keys of a process by its number, or null to use the archive directly.
+  public IntFunction<EncryptedStore.@Nullable Keys> encryption = _ -> null;
+
+  public final Map<String, ObjectStore> restoreSources = new TreeMap<>();
 
   /// Returns the cluster secrets, which all processes share without a delay.
   public AccessKeys keys() {

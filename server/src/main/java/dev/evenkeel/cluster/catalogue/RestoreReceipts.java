@@ -4,6 +4,7 @@ import dev.evenkeel.cluster.catalogue.SystemRecord.Codec;
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.Backup;
+import dev.evenkeel.data.model.BackupSchedule;
 import dev.evenkeel.data.model.Table;
 import java.util.List;
 import java.util.Set;
@@ -49,6 +50,10 @@ public final class RestoreReceipts {
 
   public static String key(Backup backup) {
     return PREFIX + "backup/" + backup.id();
+  }
+
+  public static String key(BackupSchedule schedule) {
+    return PREFIX + "schedule/" + Long.toHexString(schedule.token());
   }
 
   public static String key(IamEntity entity) {

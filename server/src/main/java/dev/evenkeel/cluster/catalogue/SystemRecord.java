@@ -99,6 +99,17 @@ public final class SystemRecord<T> {
     }
   }
 
+  /// Like [#update], but returns null if the record does not exist.
+  public @Nullable T updateIfPresent(UnaryOperator<T> change) {
+    for (@Nullable Stored<T> seen = read(); seen != null; seen = read()) {
+      T next = change.apply(seen.value());
+      if (next.equals(seen.value()) || replace(seen, next) != null) {
+        return next;
+      }
+    }
+    return null;
+  }
+
   /// Reads the record for a later [#replace] or [#delete]. Returns null if it does not exist.
   public @Nullable Stored<T> read() {
     @Nullable BinaryItem item = items.get(key);

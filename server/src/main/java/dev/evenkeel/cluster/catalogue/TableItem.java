@@ -31,9 +31,9 @@ import org.jspecify.annotations.Nullable;
 /// Format 1 has these attributes: `key` = `table/<name>`, `version`, `format`, `id`, `name`,
 /// `uuid`, `arn`, `created`, `status`, `keys` [name…], `definitions` [[name, type]…], `indexes`
 /// [{…}…], `capacity` {…}, `pending` {…}?, `history` [4 numbers], `class` [name, changed]?,
-/// `protected`, `keyed`?, `recovery` [days, since]?, `insights` [[number, throttled only, changed]
-/// …]?, the attributes of [PartitioningItem], `tags` {…}, `policy` [document, revision,
-/// {`principals`}?]?, `derivation` {…}? (see [DerivedStateItem]). Readers ignore unknown
+/// `protected`, `keyed`?, `kmsKey`?, `recovery` [days, since]?, `insights` [[number, throttled
+/// only, changed] …]?, the attributes of [PartitioningItem], `tags` {…}, `policy` [document,
+/// revision, {`principals`}?]?, `derivation` {…}? (see [DerivedStateItem]). Readers ignore unknown
 /// attributes.
 ///
 /// Format 2 marks a table whose partitions, or whose index partitions, have been split. Versions
@@ -157,6 +157,7 @@ final class TableItem implements PagedCodec<Table> {
     item.put("protected", settings.deletionProtected());
     if (settings.keyed()) {
       item.put("keyed", true);
+      item.put("kmsKey", settings.kmsKey().isEmpty() ? null : settings.kmsKey());
     }
     item.put("recovery", settings.recovery(), it -> tuple(N.of(it.days()), N.of(it.sinceMillis())));
     if (!settings.insights().isEmpty()) {
@@ -174,7 +175,8 @@ final class TableItem implements PagedCodec<Table> {
         item.bool("protected"),
         item.has("keyed"),
         item.optional("recovery", TableItem::recovery),
-        item.has("insights") ? insights(item.list("insights")) : Map.of());
+        item.has("insights") ? insights(item.list("insights")) : Map.of(),
+        item.has("kmsKey") ? item.text("kmsKey") : "");
   }
 
   private static AttributeValue insights(long number, TableSettings.Insights insights) {

@@ -43,14 +43,7 @@ public final class TriggerStore {
 
   /// Applies a change, retrying on concurrent writes. Returns null if the trigger does not exist.
   public @Nullable Trigger change(String uuid, UnaryOperator<Trigger> change) {
-    SystemRecord<Trigger> record = record(uuid);
-    for (@Nullable Stored<Trigger> seen = record.read(); seen != null; seen = record.read()) {
-      Trigger next = change.apply(seen.value());
-      if (next.equals(seen.value()) || record.replace(seen, next) != null) {
-        return next;
-      }
-    }
-    return null;
+    return record(uuid).updateIfPresent(change);
   }
 
   /// Removes a trigger unless it changes at the same time.

@@ -11,6 +11,7 @@ import dev.evenkeel.control.autoadmin.Autoadmin;
 import dev.evenkeel.control.autoadmin.table.LedgerBootstrap;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Backup;
+import dev.evenkeel.data.model.BackupSchedule;
 import dev.evenkeel.data.model.DerivedState;
 import dev.evenkeel.data.model.Expiry;
 import dev.evenkeel.data.model.Partitioning;
@@ -38,6 +39,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +53,7 @@ public final class RegionRestorer {
   private final Arns arns;
   private final IamStore identities;
   private final BiConsumer<Trigger, String> triggers;
+  private final Consumer<BackupSchedule> schedules;
 
   /// Returns the ID of this region's timeline.
   private final Supplier<String> ownId;
@@ -64,7 +67,9 @@ public final class RegionRestorer {
       Arns arns,
       IamStore identities,
       BiConsumer<Trigger, String> triggers,
+      Consumer<BackupSchedule> schedules,
       Supplier<String> ownId) {
+    this.schedules = schedules;
     this.identities = identities;
     this.triggers = triggers;
     this.environment = environment;
@@ -102,6 +107,7 @@ public final class RegionRestorer {
     List<String> warnings = new ArrayList<>(state.warnings());
     resources.restoreIamAndBackups(
         newest, afterRecoveries(source, newest, warnings), system.tables(), archive);
+    resources.restoreSchedules(newest, schedules);
     ScalingStore scalings = new ScalingStore(system);
     List<Trigger> sourceTriggers = new TriggerStore(system).all();
     List<String> names = new ArrayList<>();

@@ -6,8 +6,10 @@ import dev.evenkeel.cluster.catalogue.IamEntity;
 import dev.evenkeel.cluster.catalogue.IamStore;
 import dev.evenkeel.cluster.catalogue.RemovedKeys;
 import dev.evenkeel.cluster.catalogue.RestoreReceipts;
+import dev.evenkeel.cluster.catalogue.ScheduleStore;
 import dev.evenkeel.cluster.catalogue.SystemTableSnapshot;
 import dev.evenkeel.data.model.Backup;
+import dev.evenkeel.data.model.BackupSchedule;
 import dev.evenkeel.data.model.GlobalDefinition;
 import dev.evenkeel.data.model.GlobalTable;
 import dev.evenkeel.data.model.Table;
@@ -20,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +43,7 @@ final class RestoredResources {
   private final List<String> deleted = new ArrayList<>();
   private final List<String> gone = new ArrayList<>();
   private final List<String> regional = new ArrayList<>();
+  private final List<String> schedules = new ArrayList<>();
   private int entityCount;
 
   /// @param atMillis the time that the operator has chosen, if any
@@ -106,6 +110,14 @@ final class RestoredResources {
           && !createOnce(
               RestoreReceipts.key(backup), null, () -> backups.add(backup.inherited()))) {
         deleted.add("backup " + backup.name());
+      }
+    }
+  }
+
+  void restoreSchedules(SystemTableSnapshot newest, Consumer<BackupSchedule> add) {
+    for (BackupSchedule schedule : new ScheduleStore(newest).all()) {
+      if (createOnce(RestoreReceipts.key(schedule), null, () -> add.accept(schedule))) {
+        schedules.add(schedule.name());
       }
     }
   }
@@ -194,6 +206,9 @@ final class RestoredResources {
   /// Returns the clauses that follow the tables in the summary of the restore.
   String summary() {
     return (entityCount == 0 ? "" : "; IAM users, roles, policies and providers: " + entityCount)
+        + (schedules.isEmpty()
+            ? ""
+            : "; backup schedules, which start paused: " + String.join(", ", schedules))
         + (deleted.isEmpty()
             ? ""
             : "; deleted since they were restored: " + String.join(", ", deleted))

@@ -107,7 +107,8 @@ public record Recovery(
   /// Opens the timeline that the surviving catalogue names, or else the cluster's latest one.
   private @Nullable ArchivedCopies openTimeline(
       ObjectStore objects, Survivors survivors, List<String> clusters) throws IOException {
-    ArchiveReaders readers = new ArchiveReaders(environment, objects, scratch, () -> "");
+    ArchiveReaders readers =
+        new ArchiveReaders(environment, objects, scratch, () -> "", new TreeMap<>());
     @Nullable String named = timeline(catalogue(survivors, null));
     if (named != null) {
       return new ArchivedCopies(readers.open(named));

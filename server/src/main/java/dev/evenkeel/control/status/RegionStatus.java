@@ -75,6 +75,7 @@ public final class RegionStatus {
   private final RegionFleet fleet;
   private final ArchiveStatus archive;
   private final ScrubStatus scrub;
+  private final EncryptionStatus encryption;
   private final ReplicationStatus replication;
 
   public RegionStatus(
@@ -86,7 +87,9 @@ public final class RegionStatus {
       ArchiveStatus archive,
       ScrubStatus scrub,
       ReplicationStatus replication,
-      LimitWarnings limits) {
+      LimitWarnings limits,
+      EncryptionStatus encryption) {
+    this.encryption = encryption;
     this.replication = replication;
     this.scrub = scrub;
     this.region = region;
@@ -176,6 +179,7 @@ public final class RegionStatus {
     objects(out, "jobs", fleet.cachedJobs().stream(), RegionStatus::job);
     objects(out, "indexes", indexes.get().stream(), RegionStatus::index);
     archive.write(out.object("archive"));
+    encryption.write(out.end().object("encryption"));
     scrub.write(out.end().object("scrub"));
     replication.write(out.end().array("globalTables"));
     return out.endArray()

@@ -136,7 +136,7 @@ final class ShardWorker implements Runnable {
 
   /// Returns what a save would store now, or null before the shard is claimed.
   @Nullable ShardState state() {
-    return claimed == null ? null : state(runner.guard.ownClaim());
+    return claimed == null ? null : state(runner.context.ownClaim());
   }
 
   private ShardState state(ShardState.Claim claim) {
@@ -163,7 +163,7 @@ final class ShardWorker implements Runnable {
 
   private void save(ClaimedShard shard) {
     try {
-      if (!shard.save(() -> state(runner.guard.ownClaim()))) {
+      if (!shard.save(() -> state(runner.context.ownClaim()))) {
         stop();
       }
     } catch (IOException | ApiException e) {
@@ -195,7 +195,7 @@ final class ShardWorker implements Runnable {
 
   /// Returns null if the shard is finished or the worker has stopped.
   private @Nullable ClaimedShard claim() throws IOException {
-    ShardState.Claim own = runner.guard.ownClaim();
+    ShardState.Claim own = runner.context.ownClaim();
     long patienceMillis = context.options().timeout().plus(RELEASE_TIME).toMillis();
     long deadline = context.monotonicMillis() + patienceMillis;
     while (mayCall()) {
@@ -204,7 +204,7 @@ final class ShardWorker implements Runnable {
         return null;
       }
       if (!seen.claim().equals(own)
-          && runner.guard.isLive(seen.claim())
+          && runner.guard.isLive(seen.claim().node(), seen.claim().run())
           && context.monotonicMillis() < deadline) {
         context.telemetry().probes().hit("trigger.claim-awaited");
         pause(CLAIM_POLL);

@@ -1,5 +1,6 @@
 package dev.evenkeel.control.trigger;
 
+import dev.evenkeel.control.membership.CopyGuard;
 import dev.evenkeel.data.model.Trigger;
 import dev.evenkeel.data.stream.LossHandler;
 import dev.evenkeel.data.stream.Position;

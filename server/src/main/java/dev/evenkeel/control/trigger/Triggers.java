@@ -3,6 +3,7 @@ package dev.evenkeel.control.trigger;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.TableSelection;
 import dev.evenkeel.cluster.catalogue.TriggerStore;
+import dev.evenkeel.control.membership.CopyGuard;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.InternalTable;
@@ -31,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The triggers of a region, as one process runs and reports them. Thread-safe.
 public final class Triggers implements AutoCloseable {
+  private static final String HOSTS = "trigger-hosts";
+
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
   private static final Duration STATUS_INTERVAL = Duration.ofSeconds(10);
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
@@ -64,7 +67,11 @@ public final class Triggers implements AutoCloseable {
   public Triggers(TriggerContext context) {
     this.context = context;
     this.store = new TriggerStore(context.system());
-    this.guard = new CopyGuard(context, store);
+    this.guard =
+        new CopyGuard(
+            context.identity(),
+            HOSTS,
+            isRecovered -> store.all().forEach(trigger -> disable(trigger.uuid(), isRecovered)));
   }
 
   public TriggerContext context() {
@@ -91,7 +98,7 @@ public final class Triggers implements AutoCloseable {
         };
     context.telemetry().collect("triggers", this::metrics);
     if (table.isEmpty()) {
-      guard.precedeTriggers();
+      guard.precedeUse();
     }
     table.onChange(startIfUsed);
     startIfUsed.run();
@@ -101,8 +108,7 @@ public final class Triggers implements AutoCloseable {
     context
         .region()
         .catalogue()
-        .onItemChange(
-            key -> key.startsWith(TriggerStore.PREFIX) || key.equals(CopyGuard.KEY), this::wake);
+        .onItemChange(key -> key.startsWith(TriggerStore.PREFIX) || key.equals(HOSTS), this::wake);
     for (StorageNode node : context.region().localNodes()) {
       node.addChangeListener(this::onChanges);
     }
@@ -189,7 +195,12 @@ public final class Triggers implements AutoCloseable {
       List<ShardState> shards =
           trigger.positions().haveBegun() ? new CheckpointTable(context, trigger).all() : List.of();
       boolean hasStream = context.streams().findRetained(trigger.streamArn()) != null;
-      return TriggerStatus.of(trigger, shards, hasStream, guard::isLive, context.nowMillis());
+      return TriggerStatus.of(
+          trigger,
+          shards,
+          hasStream,
+          claim -> guard.isLive(claim.node(), claim.run()),
+          context.nowMillis());
     } catch (IOException e) {
       throw ApiException.internal(String.valueOf(e.getMessage()));
     }
@@ -318,5 +329,21 @@ public final class Triggers implements AutoCloseable {
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  /// A recovery may have cut a partition's log below a checkpoint, so the trigger begins again.
+  private void disable(String uuid, boolean isRecovered) {
+    String reason =
+        isRecovered
+            ? "The cluster was recovered from the loss of a quorum"
+            : "The cluster runs on copied data directories";
+    store.change(
+        uuid,
+        trigger -> {
+          Trigger next = isRecovered ? trigger.rewound(trigger.streamArn()) : trigger;
+          return trigger.state() == Trigger.State.ENABLED
+              ? next.with(Trigger.State.DISABLED, reason, context.nowMillis())
+              : next;
+        });
   }
 }

@@ -19,7 +19,7 @@
 /// * A worker *claims* the checkpoint before its first call. It waits for the previous claim's
 ///   release for as long as that claim's process is reachable and a call could still be running.
 ///   Every write is conditional on the claim, so a former owner cannot move the checkpoint.
-/// * No worker starts before [CopyGuard] has established that this cluster is not a copy.
+/// * No worker starts before `CopyGuard` has established that this cluster is not a copy.
 ///
 /// A cluster without triggers runs no task of this package. The first trigger creates the internal
 /// table of the checkpoints, and that table starts the tasks.

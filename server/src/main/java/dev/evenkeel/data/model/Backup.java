@@ -36,7 +36,8 @@ public record Backup(
   /// A point in time whose items are rebuilt from the archived log. Such a backup exists only for
   /// the table that is being restored from it.
   ///
-  /// @param region the ID of the region that wrote the log
+  /// @param region the ID of the region that wrote the log; in another archive, followed by `@` and
+  ///   the name of that source
   /// @param ledger the initial partition count of that region's transaction ledger
   /// @param ledgerSplits the number of that ledger's splits, including all before the time
   /// @param micros the time in epoch microseconds
@@ -45,6 +46,13 @@ public record Backup(
       String region, int ledger, int ledgerSplits, long micros, @Nullable LogCut cut) {
     public static Moment of(String region, Partitioning ledger, long micros) {
       return new Moment(region, ledger.initialCount(), ledger.splits().size(), micros, null);
+    }
+
+    public static final char SOURCE = '@';
+
+    /// Whether the items come from one of the `--restore-sources`.
+    public boolean isForeign() {
+      return region.indexOf(SOURCE) >= 0;
     }
 
     public Moment with(LogCut positions) {
@@ -130,6 +138,21 @@ public record Backup(
   public Backup inherited() {
     Table without = table.withSettings(settings -> settings.withRecovery(null));
     return new Backup(id, name, without, createdMillis, type, moment, state, parts, problem);
+  }
+
+  /// Returns the hidden, temporary record through which a restore reads this backup in another
+  /// archive. It has its own ID, so deleting it cannot delete any object.
+  public Backup borrowed(String timeline, String ownId, long nowMillis) {
+    return new Backup(
+        ownId,
+        name,
+        table,
+        nowMillis,
+        Type.SYSTEM,
+        new Moment(timeline, 1, 0, 0, null),
+        state,
+        parts,
+        "");
   }
 
   public String arn() {

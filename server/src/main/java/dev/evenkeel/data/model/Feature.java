@@ -44,7 +44,10 @@ public enum Feature {
   EXPRESSION_REFERENCES(5, "sending a repeated value of an expression once"),
   START_HISTORY(5, "naming a node's earlier starts to its peers"),
   DEFERRED_MATCHES(5, "reading large results of a vector search after the merge"),
-  JOB_CONTROL(5, "the progress and pace of jobs");
+  JOB_CONTROL(5, "the progress and pace of jobs"),
+  ENCRYPTION(5, "encryption"),
+  BACKUP_SCHEDULES(5, "backup schedules"),
+  RESTORE_SOURCES(5, "restores from other archives");
 
   /// The version of a cluster that has never been finalized, and the oldest that this release
   /// supports.

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// @param keyed whether the client requested encryption with a KMS key
 /// @param recovery the point-in-time recovery settings, or null if it is disabled
 /// @param insights the enabled Contributor Insights settings, by table or global index ID
+/// @param kmsKey the ARN of the key that the client named, or empty for the AWS managed key
 public record TableSettings(
     TableCapacity capacity,
     @Nullable TableCapacity pending,
@@ -24,7 +25,8 @@ public record TableSettings(
     boolean deletionProtected,
     boolean keyed,
     @Nullable Recovery recovery,
-    Map<Long, Insights> insights) {
+    Map<Long, Insights> insights,
+    String kmsKey) {
   private static final long DAY_MILLIS = 86_400_000L;
   private static final long HOUR_MILLIS = 3_600_000L;
 
@@ -53,6 +55,18 @@ public record TableSettings(
 
   public TableSettings {
     insights = Collections.unmodifiableSortedMap(new TreeMap<>(insights));
+  }
+
+  public TableSettings(
+      TableCapacity capacity,
+      @Nullable TableCapacity pending,
+      History history,
+      @Nullable ChosenClass tableClass,
+      boolean deletionProtected,
+      boolean keyed,
+      @Nullable Recovery recovery,
+      Map<Long, Insights> insights) {
+    this(capacity, pending, history, tableClass, deletionProtected, keyed, recovery, insights, "");
   }
 
   /// Table classes affect only storage pricing. `name()` is the value used in the API.
@@ -110,7 +124,7 @@ public record TableSettings(
   public TableSettings createdAt(long nowMillis) {
     History since = new History(0, 0, 0, capacity.onDemand() ? nowMillis : 0);
     return new TableSettings(
-        capacity, pending, since, tableClass, deletionProtected, keyed, recovery, insights);
+        capacity, pending, since, tableClass, deletionProtected, keyed, recovery, insights, kmsKey);
   }
 
   /// Changes the capacity. A change to only the on-demand maximums takes effect immediately,
@@ -127,13 +141,13 @@ public record TableSettings(
                 capacity.warm()));
     return atOnce
         ? new TableSettings(
-            next, null, history, tableClass, deletionProtected, keyed, recovery, insights)
+            next, null, history, tableClass, deletionProtected, keyed, recovery, insights, kmsKey)
         : pending(next);
   }
 
   private TableSettings pending(TableCapacity next) {
     return new TableSettings(
-        capacity, next, history, tableClass, deletionProtected, keyed, recovery, insights);
+        capacity, next, history, tableClass, deletionProtected, keyed, recovery, insights, kmsKey);
   }
 
   /// Returns a copy whose warm throughput is at least `more`.
@@ -147,12 +161,13 @@ public record TableSettings(
         deletionProtected,
         keyed,
         recovery,
-        insights);
+        insights,
+        kmsKey);
   }
 
   public TableSettings withDeletionProtected(boolean next) {
     return new TableSettings(
-        capacity, pending, history, tableClass, next, keyed, recovery, insights);
+        capacity, pending, history, tableClass, next, keyed, recovery, insights, kmsKey);
   }
 
   /// A table that never had a class counts as STANDARD, so setting STANDARD leaves its class unset.
@@ -163,13 +178,13 @@ public record TableSettings(
 
   private TableSettings with(ChosenClass next) {
     return new TableSettings(
-        capacity, pending, history, next, deletionProtected, keyed, recovery, insights);
+        capacity, pending, history, next, deletionProtected, keyed, recovery, insights, kmsKey);
   }
 
   /// @param next null disables point-in-time recovery
   public TableSettings withRecovery(@Nullable Recovery next) {
     return new TableSettings(
-        capacity, pending, history, tableClass, deletionProtected, keyed, next, insights);
+        capacity, pending, history, tableClass, deletionProtected, keyed, next, insights, kmsKey);
   }
 
   /// @param number the ID of the table or global index
@@ -181,12 +196,33 @@ public record TableSettings(
       changed.put(number, next);
     }
     return new TableSettings(
-        capacity, pending, history, tableClass, deletionProtected, keyed, recovery, changed);
+        capacity,
+        pending,
+        history,
+        tableClass,
+        deletionProtected,
+        keyed,
+        recovery,
+        changed,
+        kmsKey);
   }
 
   public TableSettings withKeyed(boolean next) {
+    return withKey(next ? kmsKey : null);
+  }
+
+  /// @param arn empty for the AWS managed key, or null for none
+  public TableSettings withKey(@Nullable String arn) {
     return new TableSettings(
-        capacity, pending, history, tableClass, deletionProtected, next, recovery, insights);
+        capacity,
+        pending,
+        history,
+        tableClass,
+        deletionProtected,
+        arn != null,
+        recovery,
+        insights,
+        arn == null ? "" : arn);
   }
 
   /// Applies the pending capacity, if any, effective at `nowMillis`.
@@ -202,6 +238,7 @@ public record TableSettings(
         deletionProtected,
         keyed,
         recovery,
-        insights);
+        insights,
+        kmsKey);
   }
 }

@@ -16,6 +16,7 @@ public enum AlarmKind {
   RECOVERED_TWICE("RecoveredTwice", true, 0),
   SCRUB_FINDING("ScrubFinding", true, 0),
   ARCHIVE_PROBLEM("ArchiveProblem", false, 300),
+  BACKUP_MISSED("BackupMissed", false, 0),
   UNDER_REPLICATED("UnderReplicated", false, 600),
   DISK_FULL("DiskFull", true, 60),
   DISK_SPACE_LOW("DiskSpaceLow", false, 300),

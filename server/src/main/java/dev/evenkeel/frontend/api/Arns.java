@@ -8,6 +8,7 @@ import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.policy.Principal;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 /// account.
 ///
 /// @param region the configured region name, such as `local`
-public record Arns(String region) {
+/// @param acceptsAnyKey whether a table may name a KMS key that does not exist
+public record Arns(String region, BooleanSupplier acceptsAnyKey) {
   public static final String TABLE_KEY_ALIAS = "alias/aws/dynamodb";
 
   static final String ACCOUNT = Principal.ACCOUNT;
@@ -25,6 +27,15 @@ public record Arns(String region) {
   private static final String TABLE = "table/";
   private static final Pattern DYNAMODB =
       Pattern.compile("arn:(aws[a-z-]*):dynamodb:([a-z0-9-]+):([0-9]{12}):(.*)");
+
+  public Arns(String region) {
+    this(region, () -> false);
+  }
+
+  /// Returns the ARN for a KMS key's ID, alias or ARN.
+  public String kmsKey(String key) {
+    return key.startsWith(ARN) ? key : of("kms", key.startsWith("alias/") ? key : "key/" + key);
+  }
 
   public String table(String name) {
     return "arn:aws:dynamodb:" + region + ":" + ACCOUNT + ":" + TABLE + name;

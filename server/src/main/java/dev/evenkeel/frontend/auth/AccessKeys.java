@@ -2,6 +2,8 @@ package dev.evenkeel.frontend.auth;
 
 import dev.evenkeel.cluster.catalogue.RemovedKeys;
 import dev.evenkeel.frontend.policy.BuiltInPolicy;
+import dev.evenkeel.platform.encryption.EncryptionKey;
+import dev.evenkeel.platform.encryption.EncryptionKeys;
 import dev.evenkeel.platform.environment.Clock;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,6 +15,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -69,8 +72,14 @@ public final class AccessKeys {
   ///
   /// @throws IOException with a message for the operator if the files are unusable
   public static AccessKeys open(Path directory, Clock clock) throws IOException {
+    return open(directory, clock, () -> EncryptionKeys.NONE);
+  }
+
+  /// Like the other `open`, for a master key that may be encrypted.
+  public static AccessKeys open(Path directory, Clock clock, Supplier<EncryptionKeys> encryption)
+      throws IOException {
     SecureRandom random = new SecureRandom();
-    AccessKeys keys = new AccessKeys(new KeyFiles(directory, random), clock, random);
+    AccessKeys keys = new AccessKeys(new KeyFiles(directory, random, encryption), clock, random);
     keys.refresh();
     return keys;
   }
@@ -83,14 +92,27 @@ public final class AccessKeys {
   /// Whether `directory` contains at least one key.
   ///
   /// @throws IOException for the same reasons as [#open]
-  public static boolean existIn(Path directory) throws IOException {
-    return new KeyFiles(directory, new SecureRandom())
+  public static boolean existIn(Path directory, EncryptionKeys encryption) throws IOException {
+    return new KeyFiles(directory, new SecureRandom(), () -> encryption)
         .read().keys().keySet().stream().anyMatch(AccessKeys::isListed);
   }
 
   /// Whether `directory` had a key file, which is now missing.
   public static boolean areLostIn(Path directory) {
-    return new KeyFiles(directory, new SecureRandom()).isLost();
+    return new KeyFiles(directory, new SecureRandom(), () -> EncryptionKeys.NONE).isLost();
+  }
+
+  /// Returns the ID of the key that encrypts the master key in `directory`, or null if there is
+  /// none.
+  public static @Nullable String encryptingKeyIn(Path directory) throws IOException {
+    return new KeyFiles(directory, new SecureRandom(), () -> EncryptionKeys.NONE).encryptingKey();
+  }
+
+  /// Encrypts the stored master key with this key, unless it already is. Blocks on disk I/O.
+  public void encryptMasterKey(EncryptionKey key) throws IOException {
+    if (files != null) {
+      files.encryptMasterKey(key);
+    }
   }
 
   /// Adds a key with a random ID (`AKIA` plus 16 characters) and a random 40-character secret.
@@ -212,6 +234,10 @@ public final class AccessKeys {
   /// Reads the master key, which is created by the first change to the keys. Blocks on disk I/O.
   byte[] masterKey() throws IOException {
     return Objects.requireNonNull(files).masterKey();
+  }
+
+  byte[] masterKey(Path copy) throws IOException {
+    return Objects.requireNonNull(files).masterKey(copy);
   }
 
   /// Returns the key with this ID, or null.

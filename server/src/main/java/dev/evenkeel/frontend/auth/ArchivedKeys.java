@@ -76,7 +76,7 @@ public final class ArchivedKeys {
     if (!Files.isReadable(masterKey) || Files.isDirectory(masterKey)) {
       throw new IOException(masterKey + " is not a readable file");
     }
-    byte[] master = KeyFiles.masterKey(masterKey);
+    byte[] master = keys.masterKey(masterKey);
     byte @Nullable [] object = archive.get(objectName(master));
     if (object == null) {
       throw new IOException("the archive has no access keys encrypted with " + masterKey);

@@ -1,5 +1,7 @@
 package dev.evenkeel.frontend.auth;
 
+import dev.evenkeel.platform.encryption.EncryptionKey;
+import dev.evenkeel.platform.encryption.EncryptionKeys;
 import dev.evenkeel.platform.file.DurableDirectories;
 import dev.evenkeel.platform.file.DurableFiles;
 import dev.evenkeel.platform.file.LockFile;
@@ -19,6 +21,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// File storage for [AccessKeys]. Every method may block on disk I/O.
@@ -28,6 +31,8 @@ final class KeyFiles {
 
   /// Upper bound on the size of a master key file in any text encoding.
   private static final int MASTER_BYTES_MAX = 1_024;
+
+  private static final String MASTER = "master.key";
 
   private final Path directory;
   private final Path keys;
@@ -39,10 +44,13 @@ final class KeyFiles {
 
   private final SecureRandom random;
 
-  KeyFiles(Path directory, SecureRandom random) {
+  private final Supplier<EncryptionKeys> encryption;
+
+  KeyFiles(Path directory, SecureRandom random, Supplier<EncryptionKeys> encryption) {
+    this.encryption = encryption;
     this.directory = directory;
     this.keys = directory.resolve("access-keys.json");
-    this.master = directory.resolve("master.key");
+    this.master = directory.resolve(MASTER);
     this.lockFile = directory.resolve("access-keys.lock");
     this.unwritten = directory.resolve("access-keys.unwritten");
     this.random = random;
@@ -164,23 +172,39 @@ final class KeyFiles {
     return masterKey(master);
   }
 
-  static byte[] masterKey(Path master) throws IOException {
+  /// Reads a master key, which may be another node's and may be encrypted.
+  byte[] masterKey(Path file) throws IOException {
+    byte[] key = encryption.get().decrypt(MASTER, decode(file));
+    if (key.length != SecretBox.KEY_BYTES) {
+      throw new IOException(file + " does not contain a " + SecretBox.KEY_BYTES + "-byte key");
+    }
+    return key;
+  }
+
+  /// Returns the ID of the key that encrypts the master key, or null if it is plain or absent.
+  @Nullable String encryptingKey() throws IOException {
+    return Files.exists(master) ? EncryptionKey.idIn(MASTER, decode(master)) : null;
+  }
+
+  void encryptMasterKey(EncryptionKey key) throws IOException {
+    if (Files.exists(master) && !key.id().equals(encryptingKey())) {
+      exclusively(
+          () -> replace(master, Base64.getEncoder().encode(key.encrypt(MASTER, masterKey()))));
+    }
+  }
+
+  private static byte[] decode(Path master) throws IOException {
     String text;
     try (InputStream in = Files.newInputStream(master)) {
       text = DecodedText.of(in.readNBytes(MASTER_BYTES_MAX)).text().strip();
     } catch (IOException e) {
       throw unreadable(master, e);
     }
-    byte[] key;
     try {
-      key = Base64.getDecoder().decode(text);
+      return Base64.getDecoder().decode(text);
     } catch (IllegalArgumentException e) {
       throw new IOException(master + " is not valid Base64", e);
     }
-    if (key.length != SecretBox.KEY_BYTES) {
-      throw new IOException(master + " does not contain a " + SecretBox.KEY_BYTES + "-byte key");
-    }
-    return key;
   }
 
   /// Transfers a new file to the owner of the data directory. Root may add keys for a server that

@@ -16,7 +16,7 @@
 /// mode 0600:
 ///
 /// ```
-/// master.key         32 random bytes in Base64, written once
+/// master.key         32 random bytes in Base64, encrypted first if a key is active
 /// access-keys.json   {"version":1,"keys":[{"id":"AKIA…","created":<epoch s>,"changed":<epoch ms>,
 ///                     "nonce":"…","secret":"…"}],"removed":{"AKIA…":<epoch ms>}}
 /// ```

@@ -2,6 +2,7 @@ package dev.evenkeel.platform.environment;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Stores named objects outside the cluster's disks, for the archive. Thread-safe; all methods
@@ -20,6 +21,12 @@ public interface ObjectStore {
 
   /// Returns an object's content, or null if it does not exist.
   byte @Nullable [] get(String name) throws IOException;
+
+  /// Returns at least the first bytes of an object, or all if it is shorter. Returns none if it
+  /// does not exist.
+  default byte[] start(String name, int bytes) throws IOException {
+    return Objects.requireNonNullElse(get(name), new byte[0]);
+  }
 
   /// Lists up to [#LISTED_MAX] object names in lexicographic order. A shorter list is the last one.
   ///

@@ -5,6 +5,7 @@ import dev.evenkeel.platform.environment.StoreFullException;
 import dev.evenkeel.platform.file.DirectoryTrees;
 import dev.evenkeel.platform.file.DurableDirectories;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
@@ -101,6 +102,15 @@ public final class FileObjectStore implements ObjectStore {
       return Files.readAllBytes(path(name));
     } catch (NoSuchFileException _) {
       return null;
+    }
+  }
+
+  @Override
+  public byte[] start(String name, int bytes) throws IOException {
+    try (InputStream in = Files.newInputStream(path(name))) {
+      return in.readNBytes(bytes);
+    } catch (NoSuchFileException _) {
+      return new byte[0];
     }
   }
 

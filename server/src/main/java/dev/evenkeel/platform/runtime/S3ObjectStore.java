@@ -22,6 +22,7 @@ import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
 import software.amazon.awssdk.services.s3.model.PutObjectResponse;
 import software.amazon.awssdk.services.s3.model.S3Error;
+import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /// Stores objects in a bucket on Amazon S3 or an S3-compatible server.
@@ -68,6 +69,23 @@ public final class S3ObjectStore implements ObjectStore, AutoCloseable {
   @Override
   public byte @Nullable [] get(String name) throws IOException {
     return call(s3 -> read(s3, name)).orElse(null);
+  }
+
+  @Override
+  public byte[] start(String name, int bytes) throws IOException {
+    return call(s3 -> {
+      try {
+        return s3.getObjectAsBytes(
+                get -> get.bucket(bucket.name()).key(key(name)).range("bytes=0-" + (bytes - 1)))
+            .asByteArrayUnsafe();
+      } catch (S3Exception e) {
+        // No range of an empty object can be satisfied.
+        if (e instanceof NoSuchKeyException || e.statusCode() == 416) {
+          return new byte[0];
+        }
+        throw e;
+      }
+    });
   }
 
   private Optional<byte[]> read(S3Client s3, String name) {

@@ -22,37 +22,62 @@ public final class ArchiveReaders implements AutoCloseable {
   private final ObjectStore objects;
   private final ScratchStore.Opener stores;
   private final Supplier<String> ownTimeline;
+  private final Map<String, ObjectStore> sources;
   private final Map<String, Shared> shared = new ConcurrentHashMap<>();
 
   public ArchiveReaders(
       Environment environment,
       ObjectStore objects,
       ScratchStore.Opener stores,
-      Supplier<String> ownTimeline) {
+      Supplier<String> ownTimeline,
+      Map<String, ObjectStore> sources) {
+    this.sources = sources;
     this.environment = environment;
     this.objects = objects;
     this.stores = stores;
     this.ownTimeline = ownTimeline;
   }
 
+  /// Finds a timeline, which may be in another archive; see [Backup.Moment].
+  public RegionArchive archive(String timeline) throws IOException {
+    int at = timeline.indexOf(Backup.Moment.SOURCE);
+    return at < 0
+        ? new RegionArchive(objects, timeline)
+        : new RegionArchive(source(timeline.substring(at + 1)), timeline.substring(0, at));
+  }
+
+  ObjectStore source(String name) throws IOException {
+    @Nullable ObjectStore source = sources.get(name);
+    if (source == null) {
+      throw new IOException(
+          "'"
+              + name
+              + "' is not in --restore-sources; start every node and router with --restore-sources NAME=LOCATION"
+              + (sources.isEmpty() ? "" : ", or use " + String.join(" or ", sources.keySet())));
+    }
+    return source;
+  }
+
   /// Opens a view that shares nothing, and so shows only what the archive holds now. Blocks.
   public ArchiveReader open(String timeline) throws IOException {
-    return open(new Shared(timeline), environment.clock().monotonicNanos());
+    return open(new Shared(timeline, archive(timeline)), environment.clock().monotonicNanos());
   }
 
   /// Opens a view of everything that was archived before the given time. Blocks.
   ///
   /// @param asOfNanos a time on the monotonic clock
   public ArchiveReader open(String timeline, long asOfNanos) throws IOException {
+    RegionArchive archive = archive(timeline);
     return open(
         Objects.requireNonNull(
             shared.compute(
-                timeline, (_, known) -> (known == null ? share(timeline) : known).retain())),
+                timeline,
+                (_, known) -> (known == null ? share(timeline, archive) : known).retain())),
         asOfNanos);
   }
 
-  private Shared share(String timeline) {
-    Shared view = new Shared(timeline);
+  private Shared share(String timeline, RegionArchive archive) {
+    Shared view = new Shared(timeline, archive);
     environment
         .tasks()
         .after(LIFETIME, () -> environment.tasks().fork("journal-expiry", view::expire));
@@ -85,7 +110,7 @@ public final class ArchiveReaders implements AutoCloseable {
 
   /// Reads only what a timeline covers, without its journals' batches. Blocks.
   public Coverage coverage(String timeline) throws IOException {
-    RegionArchive archive = new RegionArchive(objects, timeline);
+    RegionArchive archive = archive(timeline);
     return timeline.equals(ownTimeline.get())
         ? new Coverage(archive)
         : Coverage.ofLostRegion(archive);
@@ -109,10 +134,9 @@ public final class ArchiveReaders implements AutoCloseable {
     private @Nullable Coverage coverage;
     private long readAt;
 
-    Shared(String timeline) {
+    Shared(String timeline, RegionArchive archive) {
       this.timeline = timeline;
-      this.tail =
-          new JournalTail(environment.tasks(), new RegionArchive(objects, timeline), stores);
+      this.tail = new JournalTail(environment.tasks(), archive, stores);
     }
 
     Shared retain() {

@@ -52,4 +52,18 @@ public final class ArchivedRegions {
     boolean allowsCuts = version.allowsNow(Feature.LOG_CUTS);
     return new LostRegion(readers.open(region.id), stores, allowsCuts);
   }
+
+  /// Returns the timelines in one of the other archives, with IDs as in [Backup.Moment].
+  public List<Found> inSource(String name) throws IOException {
+    List<Found> all = new ArrayList<>();
+    for (String id : Listing.directories(readers.source(name), ArchiveLayout.REGIONS)) {
+      String timeline = id + Backup.Moment.SOURCE + name;
+      all.add(new Found(timeline, readers.coverage(timeline)));
+    }
+    return all;
+  }
+
+  public ForeignRegion openForeign(Found region) throws IOException {
+    return new ForeignRegion(readers.open(region.id), stores);
+  }
 }

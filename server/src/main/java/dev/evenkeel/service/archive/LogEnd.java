@@ -26,19 +26,32 @@ record LogEnd(
   /// Returns the ends of a table's groups, parents before their children. Omits the children of a
   /// split that the archive does not reach. Blocks.
   static List<LogEnd> of(ArchiveReader reader, Partitioning table) throws IOException {
+    return of(reader, table, Long.MAX_VALUE);
+  }
+
+  /// Like the other `of`, but ignores the snapshots after a time.
+  static List<LogEnd> of(ArchiveReader reader, Partitioning table, long baseMicros)
+      throws IOException {
     return reader
         .each(
             new Partitioning(table.table(), table.initialCount()).groups(),
-            group -> withDescendants(reader, table, group, null))
+            group -> withDescendants(reader, table, group, null, baseMicros))
         .stream()
         .flatMap(List::stream)
         .toList();
   }
 
   private static List<LogEnd> withDescendants(
-      ArchiveReader reader, Partitioning table, long group, @Nullable LogEnd parent)
+      ArchiveReader reader,
+      Partitioning table,
+      long group,
+      @Nullable LogEnd parent,
+      long baseMicros)
       throws IOException {
-    List<PartitionSnapshot> snapshots = reader.archive().group(group).snapshots();
+    List<PartitionSnapshot> snapshots =
+        reader.archive().group(group).snapshots().stream()
+            .filter(each -> each.micros() <= baseMicros)
+            .toList();
     boolean inherits = parent != null && snapshots.isEmpty() && parent.isSplit(reader);
     long slot =
         !snapshots.isEmpty()
@@ -56,7 +69,7 @@ record LogEnd(
     List<LogEnd> all = new ArrayList<>(List.of(end));
     @Nullable Split split = table.end(group);
     for (long child : split == null ? List.<Long>of() : split.children()) {
-      all.addAll(withDescendants(reader, table, child, end));
+      all.addAll(withDescendants(reader, table, child, end, baseMicros));
     }
     return leaves(all).stream().allMatch(each -> each.slot > 0) ? all : List.of(end);
   }

@@ -54,7 +54,7 @@ public final class LostRegion implements AutoCloseable {
     return newest;
   }
 
-  private static SystemTableSnapshot system(PartitionRebuilder rebuilder) throws IOException {
+  static SystemTableSnapshot system(PartitionRebuilder rebuilder) throws IOException {
     List<BinaryItem> items = new ArrayList<>();
     rebuilder.rebuildAll((store, partition) -> {
       StoredKeys.Range range = PartitionKeys.items(partition);
@@ -213,7 +213,7 @@ public final class LostRegion implements AutoCloseable {
         .orElse(0);
   }
 
-  private static String time(long micros) {
+  static String time(long micros) {
     return Instant.ofEpochSecond(TimeUnit.MICROSECONDS.toSeconds(micros)).toString();
   }
 

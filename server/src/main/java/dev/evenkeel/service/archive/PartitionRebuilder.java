@@ -6,6 +6,7 @@ import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Split;
 import dev.evenkeel.engine.paxos.Entry;
 import dev.evenkeel.engine.storage.ItemStore;
+import dev.evenkeel.platform.environment.DamagedObjectException;
 import dev.evenkeel.replication.partition.SplitRecord;
 import dev.evenkeel.replication.replica.Replay;
 import dev.evenkeel.replication.replica.ReplicaState;
@@ -110,7 +111,8 @@ public final class PartitionRebuilder {
       return;
     }
     if (split == null) {
-      throw new IOException("the archive has no data at that time for partition " + group);
+      throw new DamagedObjectException(
+          "the archive has no data at that time for partition " + group);
     }
     for (Partition child : partition.split(split.at(), split.first())) {
       take(child, wanted, visitor);
@@ -197,7 +199,7 @@ public final class PartitionRebuilder {
         if (cut == null && reader.coverage().quietUntil(group, replay.appliedSlot()) >= micros) {
           return;
         }
-        throw new IOException(
+        throw new DamagedObjectException(
             "the archive is missing the log of partition "
                 + group
                 + " after slot "

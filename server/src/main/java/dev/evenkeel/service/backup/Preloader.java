@@ -2,9 +2,11 @@ package dev.evenkeel.service.backup;
 
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Backup;
+import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.RestoreState;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableSchema;
+import dev.evenkeel.platform.environment.DamagedObjectException;
 import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.task.Work;
 import dev.evenkeel.platform.telemetry.Bugs;
@@ -30,6 +32,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Loads backups into the local replicas of tables that are being restored.
 public final class Preloader implements AutoCloseable {
+  /// Marks a problem that only putting an object back can solve.
+  static final String INCOMPLETE = "the source is incomplete: ";
+
   /// Number of replicas loaded concurrently, and of those whose partition is not small.
   private static final int LOADS_MAX = 16;
 
@@ -107,7 +112,7 @@ public final class Preloader implements AutoCloseable {
       throws InterruptedException {
     Backup.@Nullable Moment moment = backup.moment();
     if (backup.state() == Backup.State.AVAILABLE) {
-      load(replica, new BackupRange(context.objects(), backup.parts(), table, replica.partition()));
+      load(replica, ofParts(backup, table, replica.partition()));
     } else if (backup.state() == Backup.State.CREATING && moment != null) {
       Shared shared = retain(moment);
       try {
@@ -122,6 +127,21 @@ public final class Preloader implements AutoCloseable {
       } finally {
         release(moment, shared);
       }
+    }
+  }
+
+  private PreloadSource ofParts(Backup backup, TableSchema table, Partition partition) {
+    Backup.@Nullable Moment moment = backup.moment();
+    try {
+      return new BackupRange(
+          context.readers().archive(moment == null ? "" : moment.region()).objects(),
+          backup.parts(),
+          table,
+          partition);
+    } catch (IOException e) {
+      return _ -> {
+        throw e;
+      };
     }
   }
 
@@ -202,7 +222,8 @@ public final class Preloader implements AutoCloseable {
           return true;
         }
         context.telemetry().bugs().reportIfUnexpected("cannot preload a replica", e);
-        preload.reportBlocked(Bugs.describe(e));
+        preload.reportBlocked(
+            (e instanceof DamagedObjectException ? INCOMPLETE : "") + Bugs.describe(e));
         return false;
       } finally {
         loads.release();

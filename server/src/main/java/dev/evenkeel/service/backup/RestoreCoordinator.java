@@ -52,6 +52,10 @@ public final class RestoreCoordinator {
   /// Maximum number of tables that are loaded at once. Stalled tables do not count.
   private static final int TABLES_MAX = 64;
 
+  /// How long another archive may be incomplete. Its cluster moves journals, and a copy receives
+  /// objects late.
+  private static final Duration INCOMPLETE_MAX = Duration.ofSeconds(45);
+
   /// Progress is recorded after this many chunks.
   private static final int PROGRESS_CHUNKS = 32;
 
@@ -87,6 +91,9 @@ public final class RestoreCoordinator {
 
     /// When a group was last seen unfinished.
     long unfinishedAt;
+
+    /// Since when the replicas have reported an incomplete source, or null.
+    @Nullable Long incompleteSince;
 
     Preloading(Supplier<PlacementMessage.Preloaded> step, long now) {
       this.step = step;
@@ -307,8 +314,10 @@ public final class RestoreCoordinator {
     PlacementMessage.Preloaded status = preload.step.get();
     if (!status.problem().isEmpty()) {
       cancelIfLogIsLost(table, backup);
+      cancelIfSourceIsGone(table, backup, preload, status.problem());
       throw new IOException(status.problem());
     }
+    preload.incompleteSince = null;
     long now = context.time().monotonicNanos();
     if (!status.isDurable()) {
       preload.unfinishedAt = now;
@@ -323,6 +332,21 @@ public final class RestoreCoordinator {
         backup,
         (int) (backup.chunks() * ((double) status.bytes() / Math.max(1, backup.bytes()))));
     return false;
+  }
+
+  /// Nothing keeps another cluster from deleting the objects that a restore still needs.
+  private void cancelIfSourceIsGone(
+      Table table, Backup backup, Preloading preload, String problem) {
+    Backup.@Nullable Moment moment = backup.moment();
+    if (moment == null || !moment.isForeign() || !problem.contains(Preloader.INCOMPLETE)) {
+      return;
+    }
+    long now = context.time().monotonicNanos();
+    long since = Objects.requireNonNullElse(preload.incompleteSince, now);
+    preload.incompleteSince = since;
+    if (now - since > INCOMPLETE_MAX.toNanos()) {
+      var _ = abandon(table, problem);
+    }
   }
 
   /// Deletes the table of a point-in-time restore that can never finish.

@@ -2,9 +2,9 @@
 
 import { html, useState } from './vendor/preact.js';
 import { useActions } from './action.js';
-import { call, listAll } from './api.js';
-import { moment, size, words } from './format.js';
-import { Badge, Table, usePage } from './parts.js';
+import { admin, call, listAll } from './api.js';
+import { count, moment, size, words } from './format.js';
+import { Badge, Card, Table, usePage } from './parts.js';
 import { permissionsOn } from './permissions.js';
 import { usePoll, whenKnown } from './poll.js';
 import { linkTo } from './route.js';
@@ -79,6 +79,19 @@ export function BackupList({ backups, empty, action }) {
     headings=${['Name', 'Table', 'Created', '#Size', 'Status', '']} />${pager}${sources.error && whenKnown(sources, () => null)}`;
 }
 
+/** Shows nothing to a user who may not see the schedules. */
+function Schedules() {
+  const schedules = usePoll((signal) => admin('DescribeBackupSchedules', {}, signal), 10_000, []);
+  const row = (/** @type {any} */ { name, tables, prefix, cron, keepSeconds, state, next, problem }) => [name,
+    html`<span class="wrap">${[...tables, ...(prefix === undefined ? [] : [`${prefix}*`])].join(', ')}</span>`, cron,
+    keepSeconds < 86_400 ? count(keepSeconds / 3_600, 'hour') : count(keepSeconds / 86_400, 'day'), next && moment(next),
+    html`<${Badge} tone=${problem ? 'bad' : state === 'paused' ? 'warn' : 'good'}>${words(state)}</${Badge}> <span class="wrap">${problem}</span>`];
+  return /** @type {any} */ (schedules.error)?.type !== 'AccessDeniedException' && html`<${Card} title="Schedules">
+    ${whenKnown(schedules, (result) => html`<${Table} label="Schedules" rows=${result.schedules.map(row)}
+      headings=${['Name', 'Tables', 'Cron (UTC)', 'Kept for', 'Next', 'State']} empty="No schedules. Add one with 'evenkeel backup schedule'." />`)}
+  </${Card}>`;
+}
+
 /** @param {{ query: { find?: string }, onTables: () => void }} props */
 export function AllBackups({ query, onTables }) {
   const { backups, action, dialog } = useBackups(onTables);
@@ -92,6 +105,7 @@ export function AllBackups({ query, onTables }) {
     `${backup.TableName} ${backup.BackupName}`.toLowerCase().includes(wanted.trim().toLowerCase());
   return html`<h1>Backups</h1>
     <p class="muted">Backups remain after their table is deleted. Deleting a table with point-in-time recovery also creates a final backup.</p>
+    <${Schedules} />
     <input type="search" class="finder" placeholder="Find by table or backup name" aria-label="Find by table or backup name"
       value=${wanted} onInput=${find} />
     ${whenKnown(backups, (all) => html`<${BackupList} backups=${all.filter(matches)} action=${action}

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.evenkeel.cluster.catalogue.IamEntity;
 import dev.evenkeel.formats.Decoded;
 import dev.evenkeel.formats.Internals;
+import dev.evenkeel.platform.encryption.TestKeys;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,7 +27,8 @@ public final class KeySamples {
   public static Decoded masterKey(byte[] bytes) throws IOException {
     Path file = Files.write(Files.createTempFile("golden", ".key"), bytes);
     try {
-      return new Decoded(KeyFiles.masterKey(file));
+      return new Decoded(
+          new KeyFiles(file, new SecureRandom(), () -> TestKeys.upTo(1)).masterKey(file));
     } finally {
       Files.delete(file);
     }

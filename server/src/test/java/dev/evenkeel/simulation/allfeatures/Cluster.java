@@ -6,6 +6,9 @@ import dev.evenkeel.guarantees.Guarantee;
 import dev.evenkeel.guarantees.Period;
 import dev.evenkeel.guarantees.RegionClock;
 import dev.evenkeel.guarantees.ReplicaView;
+import dev.evenkeel.platform.encryption.EncryptedStore;
+import dev.evenkeel.platform.environment.ObjectStore;
+import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.service.archive.ArchiveOptions;
 import dev.evenkeel.service.scrub.ScrubOptions;
 import dev.evenkeel.simulation.ClientResponse;
@@ -63,14 +66,17 @@ final class Cluster {
   /// Whether all nodes have crashed together. Another stop may then come during their elections.
   boolean hadPowerFailure;
 
-  /// An object store, and the network path to it.
-  record ArchiveBucket(ObservedObjects store, UnreliableObjects link) {
+  /// An object store, the network path to it, and its keys.
+  record ArchiveBucket(ObservedObjects store, UnreliableObjects link, KeyRotation.KeyFile keys) {
+    ObjectStore decrypted() {
+      return new EncryptedStore(link, keys.of(0), RealEnvironment.CLOCK);
+    }
 
     static ArchiveBucket create(Simulator simulator) {
       ObservedObjects store = new ObservedObjects();
       UnreliableObjects link = new UnreliableObjects(store, simulator);
       link.isReliable = true;
-      return new ArchiveBucket(store, link);
+      return new ArchiveBucket(store, link, new KeyRotation.KeyFile());
     }
   }
 
@@ -91,6 +97,7 @@ final class Cluster {
     region.clockError(deployment.advancedMicros());
     region.retention(deployment.retention);
     region.archiveAll(bucket.link);
+    region.encryption = bucket.keys::of;
     region.archiveOptions(
         archiveOptions(Duration.ofMillis(deployment.any(List.of(500, 500, 3_000)))));
     region.scrubOptions(

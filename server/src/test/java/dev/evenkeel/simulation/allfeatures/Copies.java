@@ -6,6 +6,7 @@ import dev.evenkeel.guarantees.Guarantee;
 import dev.evenkeel.guarantees.Period;
 import dev.evenkeel.guarantees.RegionClock;
 import dev.evenkeel.platform.runtime.MemoryBucket;
+import dev.evenkeel.service.archive.ForeignArchive;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.simulation.control.ExportedTables;
@@ -13,9 +14,11 @@ import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.Responses;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -80,6 +83,72 @@ final class Copies {
             .formatted(all.any(List.of("paused", "paused", "full")), 1 + all.random.nextInt(15)));
     backUp();
     export();
+  }
+
+  /// Replaces the schedule with one of the same name. Its newest backup of a table must restore.
+  void schedule() {
+    calls.okOr("ValidationException", "DeleteBackupSchedule", "{'Name':'often'}");
+    all.sleep(Calls.SECOND);
+    CheckedTable table = all.any(cluster.tables.values());
+    List<String> earlier = Calls.members(calls.ok("ListBackups", "{}"), "BackupArn");
+    long sent = all.now();
+    calls.ok(
+        "PutBackupSchedule",
+        "{'Name':'often','Prefix':'%s','Cron':'rate(1 minute)','KeepSeconds':1}"
+            .formatted(table.name));
+    String copy = all.unique("restored");
+    all.eventually(() -> {
+      // A new timeline pauses the schedule.
+      calls.ok("PauseBackupSchedule", "{'Name':'often','Paused':false}");
+      Optional<String> arn =
+          Responses.elements(
+                  calls.ok("ListBackups", Calls.named(table.name)).json().get("BackupSummaries"))
+              .stream()
+              .map(Responses::members)
+              .filter(each ->
+                  Responses.text(each.get("BackupName")).startsWith("often-")
+                      && Responses.text(each.get("BackupStatus")).equals("AVAILABLE"))
+              .map(each -> Responses.text(each.get("BackupArn")))
+              .filter(each -> !earlier.contains(each))
+              .findFirst();
+      Guarantee.JOBS_END.require(
+          arn.isPresent(), "no scheduled backup:", calls.ok("DescribeBackupSchedules", "{}"));
+      cluster.definite(
+          "RestoreTableFromBackup",
+          "{'BackupArn':'%s','TargetTableName':'%s'}".formatted(arn.orElseThrow(), copy));
+      Guarantee.HONEST.require(cluster.awaitCreated(copy), "cannot restore", arn);
+    });
+    table.view.checkCopy(take(copy), all.since(sent));
+  }
+
+  /// Restores a table into another region, which reads this cluster's archive while it is being
+  /// written.
+  void restoreElsewhere() {
+    Cluster target = all.any(all.others(cluster));
+    target.region.restoreSources.put(
+        "other", new ForeignArchive(cluster.bucket.link(), cluster.bucket.keys().of(0)::current));
+    String name = all.any(cluster.tables.keySet());
+    String copy = all.unique("restored");
+    ClientResponse response =
+        target.definite(
+            "RestoreFromSource",
+            "{'Source':'other','Region':'%s','Tables':{'%s':'%s'}}"
+                .formatted(
+                    Calls.member(calls.ok("DescribeArchive", "{}"), "timeline"), name, copy));
+    all.note(response.body());
+    if (succeeded(target.awaitCreated(copy) && response.isOk(), response)) {
+      Period period =
+          cluster.clock.when(
+              Instant.parse(response.body().replaceAll(".*as of (\\S+Z).*", "$1")).toEpochMilli()
+                  * 1_000,
+              all.now());
+      Map<String, String> items = new Copies(target).take(copy);
+      @Nullable CheckedTable table = cluster.tableDuring(name, period);
+      if (table != null) {
+        table.view.checkCopy(items, period);
+        table.view.checkTransactions(items, period);
+      }
+    }
   }
 
   void restore() {

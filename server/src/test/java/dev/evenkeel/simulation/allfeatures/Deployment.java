@@ -161,6 +161,10 @@ final class Deployment {
         });
   }
 
+  void noteArchiveDelay(Cluster cluster) {
+    delayedUntil.merge(cluster.name(), now(), Math::max);
+  }
+
   boolean couldArchiveSince(Cluster cluster, long time) {
     return delayedUntil.getOrDefault(cluster.name(), Long.MIN_VALUE) < time;
   }
@@ -184,7 +188,7 @@ final class Deployment {
       hasWrongClock = false;
       if (random.nextInt(3) == 0) {
         note("restarting " + cluster.name() + " to correct its clocks");
-        delayedUntil.merge(cluster.name(), now(), Math::max);
+        noteArchiveDelay(cluster);
         Trouble.POWER_FAILURE.begin(cluster).run();
       }
       cluster.setClock(advancedMicros);

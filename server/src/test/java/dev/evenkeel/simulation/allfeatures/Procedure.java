@@ -30,7 +30,10 @@ public enum Procedure {
   RECOVER(cluster -> new QuorumLoss(cluster).run()),
   UNDO_RECOVERY(MistakenRecovery::run),
   SCRUB_REPAIR(cluster -> new ScrubRepair(cluster).run()),
-  CHANGE_PACE(cluster -> new Copies(cluster).atAnotherPace());
+  CHANGE_PACE(cluster -> new Copies(cluster).atAnotherPace()),
+  ROTATE_KEY(KeyRotation::run),
+  SCHEDULE_BACKUPS(cluster -> new Copies(cluster).schedule()),
+  RESTORE_ELSEWHERE(cluster -> new Copies(cluster).restoreElsewhere());
 
   @SuppressWarnings("ImmutableEnumChecker") // The lambdas have no state.
   private final Consumer<Cluster> action;

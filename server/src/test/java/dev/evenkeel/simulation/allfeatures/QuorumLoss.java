@@ -47,7 +47,7 @@ final class QuorumLoss {
 
     SimulatedRecovery recovery =
         new SimulatedRecovery(cluster.calls, nodes.subList(2, nodes.size()));
-    Recovery.Plan plan = recovery.confirm(cluster.bucket.link());
+    Recovery.Plan plan = recovery.confirm(cluster.bucket.decrypted());
     all.note("recovered: " + plan);
     cluster.triggers.expectCopy();
     recovery.startSurvivors();

@@ -3,7 +3,9 @@ package dev.evenkeel.tools.cli;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.frontend.auth.AccessKeys;
+import dev.evenkeel.platform.encryption.KeyCensus;
 import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.tools.cli.server.Launcher;
 import dev.evenkeel.tools.cli.server.Survivor;
 import java.io.IOException;
@@ -116,6 +118,11 @@ public final class FakeLauncher implements Launcher {
 
   @Override
   public List<String> unblock(Settings settings, Set<Integer> stopped, boolean isConfirmed) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public KeyCensus census(Settings settings, Lifecycle lifecycle) {
     throw new UnsupportedOperationException();
   }
 }

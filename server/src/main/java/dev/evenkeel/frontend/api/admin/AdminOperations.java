@@ -72,6 +72,11 @@ public final class AdminOperations {
           Map.entry("/admin/v1/fault-add", SERVICE + ".AddFault"),
           Map.entry("/admin/v1/fault-clear", SERVICE + ".ClearFaults"),
           Map.entry("/admin/v1/import-errors", SERVICE + ".ListImportErrors"),
+          Map.entry("/admin/v1/backup-schedules", SERVICE + ".DescribeBackupSchedules"),
+          Map.entry("/admin/v1/backup-schedule-put", SERVICE + ".PutBackupSchedule"),
+          Map.entry("/admin/v1/backup-schedule-pause", SERVICE + ".PauseBackupSchedule"),
+          Map.entry("/admin/v1/backup-schedule-delete", SERVICE + ".DeleteBackupSchedule"),
+          Map.entry("/admin/v1/restore-from", SERVICE + ".RestoreFromSource"),
           Map.entry("/admin/v1/restore-tables", SERVICE + ".RestoreRegion"));
 
   private AdminOperations() {}

@@ -20,6 +20,7 @@ import dev.evenkeel.frontend.api.wire.Structure;
 import dev.evenkeel.platform.environment.Environment;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /// Starts a table backup. Responds when the log position of every partition is fixed. It also waits
@@ -67,8 +68,17 @@ final class CreateBackup implements Operation.Blocking {
   @Override
   public Response run(Members request) {
     PointInTimeRecovery.checkExists(tables, request.need(TABLE));
+    Backup backup = create(tables.named(request.need(TABLE)), request.need(NAME), ids::backup);
+    JsonOut json = JsonOut.start();
+    BackupJson.details(backup, rules.retention(), json);
+    return Response.ok(json);
+  }
+
+  /// Returns the initial state, as AWS does, even if the backup is already available.
+  ///
+  /// @param newId returns the ID for a creation time
+  Backup create(Table table, String name, LongFunction<String> newId) {
     BackupStore backups = rules.requireArchive().backups();
-    Table table = tables.named(request.need(TABLE));
     if (!table.servesClients()) {
       throw ApiException.of(
           ApiException.Kind.TABLE_IN_USE,
@@ -76,8 +86,8 @@ final class CreateBackup implements Operation.Blocking {
     }
     backups.checkSize(table);
     long now = rules.requireArchive().time().wallMillis();
-    String id = ids.backup(now);
-    Backup backup = Backup.started(id, request.need(NAME), table, now, Backup.Type.USER);
+    String id = newId.apply(now);
+    Backup backup = Backup.started(id, name, table, now, Backup.Type.USER);
     backups.positions().change(id, _ -> BackupPositions.AWAITED);
     backups.add(backup);
     // A deletion marks the table and then waits for its backups. Checking in the opposite order
@@ -88,11 +98,7 @@ final class CreateBackup implements Operation.Blocking {
       backups.change(id, added -> added.with(Backup.State.DELETED));
       throw PointInTimeRecovery.notFound(table.name());
     }
-    long createdMillis = await(backups, backup).createdMillis();
-    JsonOut out = JsonOut.start();
-    // Report the initial state, as AWS does, even if the backup is already available.
-    BackupJson.details(backup.createdAt(createdMillis), rules.retention(), out);
-    return Response.ok(out);
+    return backup.createdAt(await(backups, backup).createdMillis());
   }
 
   /// Returns the backup's state once the response is due.

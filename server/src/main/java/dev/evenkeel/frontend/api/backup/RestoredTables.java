@@ -37,6 +37,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Adds the target table of a restore to the catalogue. As on AWS, the table keeps the source's
@@ -108,11 +109,35 @@ public final class RestoredTables {
                 requested == null ? null : requested.stream().map(GLOBAL_INDEX::read).toList()));
     global.addAll(indexes.vector(request.get(shapes.vectorIndexes)));
     VectorIndexRules.check(source.definitions(), local, global, capacity);
-    boolean keyed =
+    @Nullable String key =
         request.has(shapes.encryption)
-            ? EncryptionRules.requestsKmsKey(request, shapes.encryption, tables.arns())
-            : source.settings().keyed();
-    String name = request.need(shapes.target);
+            ? EncryptionRules.requestedKey(request, shapes.encryption, tables.arns())
+            : key(source);
+    return table(request.need(shapes.target), source, capacity, local, global, restoration)
+        .withSettings(settings -> settings.withKey(key));
+  }
+
+  /// Builds the new table without overrides.
+  public Table of(String name, Table source, RestoreState restoration) {
+    TableCapacity capacity = source.settings().capacity().withDefaultWarm();
+    RestoredIndexes indexes = new RestoredIndexes(source, capacity);
+    List<TableIndex> global =
+        Stream.concat(indexes.global(null).stream(), indexes.vector(null).stream()).toList();
+    return table(name, source, capacity, indexes.local(null), global, restoration)
+        .withSettings(settings -> settings.withKey(key(source)));
+  }
+
+  private static @Nullable String key(Table source) {
+    return source.settings().keyed() ? source.settings().kmsKey() : null;
+  }
+
+  private Table table(
+      String name,
+      Table source,
+      TableCapacity capacity,
+      List<LocalIndex> local,
+      List<TableIndex> global,
+      RestoreState restoration) {
     checkNew(name);
     long now = environment.clock().wallMillis();
     int count = count(capacity, source.schema().partitioning());
@@ -123,7 +148,7 @@ public final class RestoredTables {
             new Table.Identity(schema, ids.table(), tables.arns().table(name), now),
             source.definitions(),
             new TableSettings(
-                    capacity, null, TableSettings.History.NONE, null, false, keyed, null, Map.of())
+                    capacity, null, TableSettings.History.NONE, null, false, false, null, Map.of())
                 .createdAt(now),
             derivation(global),
             new TreeMap<>(),
@@ -140,7 +165,7 @@ public final class RestoredTables {
   }
 
   /// @throws ApiException if a table with that name already exists
-  void add(Table table) {
+  public void add(Table table) {
     if (!tables.catalogue().create(table)) {
       throw exists(table.name());
     }
@@ -170,7 +195,8 @@ public final class RestoredTables {
         partitions.count(capacity.warm()), Math.min(source.count(), Partitioning.COUNT_MAX));
   }
 
-  private void checkNew(String name) {
+  /// @throws ApiException if the name is taken, or there are too many tables
+  public void checkNew(String name) {
     waiter.awaitStable(name);
     if (tables.catalogue().find(name) != null) {
       throw exists(name);

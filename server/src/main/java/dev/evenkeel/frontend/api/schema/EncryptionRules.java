@@ -9,20 +9,20 @@ import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.ValidationMessages;
 import org.jspecify.annotations.Nullable;
 
-/// Validates an SSESpecification. Only the default AWS owned key and the AWS managed KMS key are
-/// accepted.
+/// Validates an SSESpecification. There is no KMS, so only a server without access keys accepts a
+/// key of the customer, for the sake of tests.
 public final class EncryptionRules {
   private static final String INVALID = "One or more parameter values were invalid: ";
 
-  private static final System.Logger LOGGER = System.getLogger(EncryptionRules.class.getName());
+  private static final int KEY_CHARS_MAX = 2_048;
 
   private EncryptionRules() {}
 
-  /// Whether the request specifies the AWS managed KMS key. If so, logs a warning, because the
-  /// table will report encryption that Evenkeel does not perform.
-  public static boolean requestsKmsKey(Members request, Member<Members> parameter, Arns arns) {
+  /// Returns the key for [TableSettings#withKey].
+  public static @Nullable String requestedKey(
+      Members request, Member<Members> parameter, Arns arns) {
     if (!request.has(parameter)) {
-      return false;
+      return null;
     }
     Members encryption = request.need(parameter);
     @Nullable String type = encryption.get(Encryption.TYPE);
@@ -43,25 +43,20 @@ public final class EncryptionRules {
     if (type != null && !type.equals("KMS")) {
       throw ApiException.validation(INVALID + "SSEType " + type + " is not supported");
     }
-    if (key != null && !arns.isTableKey(key)) {
+    if (key == null || arns.isTableKey(key)) {
+      return enabled ? "" : null;
+    }
+    if (!arns.acceptsAnyKey().getAsBoolean() || key.length() > KEY_CHARS_MAX) {
       throw ApiException.notSupported("KMSMasterKeyId in SSESpecification");
     }
-    if (enabled) {
-      LOGGER.log(
-          System.Logger.Level.WARNING,
-          "a request enables "
-              + parameter.name()
-              + ", but Evenkeel does not encrypt data at rest: the table reports ENABLED while its"
-              + " items, logs and backups are stored unencrypted; use an encrypted volume");
-    }
-    return enabled;
+    return arns.kmsKey(key);
   }
 
   /// @throws ApiException a ValidationException if the default key is requested and already in use
-  public static TableSettings updated(TableSettings settings, boolean usesKmsKey) {
-    if (!usesKmsKey && !settings.keyed()) {
+  public static TableSettings updated(TableSettings settings, @Nullable String key) {
+    if (key == null && !settings.keyed()) {
       throw ApiException.validation(INVALID + "Table is already encrypted by default");
     }
-    return settings.withKeyed(usesKmsKey);
+    return settings.withKey(key);
   }
 }

@@ -233,16 +233,17 @@ final class CreateTable implements Operation.Blocking {
   private TableSettings settings(Members request, TableCapacity capacity) {
     @Nullable String tableClass = request.get(TABLE_CLASS);
     return new TableSettings(
-        capacity,
-        null,
-        TableSettings.History.NONE,
-        tableClass == null
-            ? null
-            : new TableSettings.ChosenClass(TableSettings.TableClass.valueOf(tableClass), 0),
-        request.get(DELETION_PROTECTION, false),
-        EncryptionRules.requestsKmsKey(request, ENCRYPTION, arns),
-        null,
-        Map.of());
+            capacity,
+            null,
+            TableSettings.History.NONE,
+            tableClass == null
+                ? null
+                : new TableSettings.ChosenClass(TableSettings.TableClass.valueOf(tableClass), 0),
+            request.get(DELETION_PROTECTION, false),
+            false,
+            null,
+            Map.of())
+        .withKey(EncryptionRules.requestedKey(request, ENCRYPTION, arns));
   }
 
   /// The service model makes both members optional, because a global table replica inherits them

@@ -57,7 +57,7 @@ public record DescribeKey(Arns arns) implements Operation {
             .string("KeyId", arns.tableKeyId())
             .string("Arn", arns.tableKey())
             .seconds("CreationDate", 0)
-            .string("Description", "Placeholder: Evenkeel does not encrypt data at rest")
+            .string("Description", "Placeholder: Evenkeel encrypts nothing with this key")
             .bool("Enabled", true)
             .string("KeyState", "Enabled")
             .string("KeyManager", "AWS")

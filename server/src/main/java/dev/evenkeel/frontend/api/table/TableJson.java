@@ -78,7 +78,9 @@ public final class TableJson {
       out.object("SSEDescription")
           .string("Status", "ENABLED")
           .string("SSEType", "KMS")
-          .string("KMSMasterKeyArn", arns.tableKey())
+          .string(
+              "KMSMasterKeyArn",
+              table.settings().kmsKey().isEmpty() ? arns.tableKey() : table.settings().kmsKey())
           .end();
     }
     RestoreState restoration = table.restoreState();

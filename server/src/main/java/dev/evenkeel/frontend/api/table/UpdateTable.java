@@ -144,7 +144,7 @@ final class UpdateTable implements Operation.Blocking {
     checkAnythingGiven(request, parts);
     capacity.checkChange();
     StreamRules stream = StreamRules.ofUpdate(request, STREAM);
-    boolean usesKmsKey = EncryptionRules.requestsKmsKey(request, ENCRYPTION, tables.arns());
+    @Nullable String kmsKey = EncryptionRules.requestedKey(request, ENCRYPTION, tables.arns());
     parts.checkCombination();
     if (request.has(REPLICA_UPDATES) || request.has(DISASSOCIATION_PROTECTION)) {
       return json.respond("TableDescription", changeReplicas(request));
@@ -167,7 +167,7 @@ final class UpdateTable implements Operation.Blocking {
               stream.checkKept(table);
               Table next =
                   table
-                      .withSettings(settings -> changed(request, capacity, usesKmsKey, settings))
+                      .withSettings(settings -> changed(request, capacity, kmsKey, settings))
                       .withDerivedState(before -> stream.updated(before, table.name(), nowMillis));
               TableCapacity pending = next.settings().pending();
               TableCapacity newCapacity = pending == null ? next.settings().capacity() : pending;
@@ -223,7 +223,7 @@ final class UpdateTable implements Operation.Blocking {
   }
 
   private TableSettings changed(
-      Members request, CapacityRules capacity, boolean usesKmsKey, TableSettings settings) {
+      Members request, CapacityRules capacity, @Nullable String kmsKey, TableSettings settings) {
     TableSettings next = settings;
     if (capacity.isSpecified()) {
       next = next.changing(capacity.changed(settings.capacity()));
@@ -236,7 +236,7 @@ final class UpdateTable implements Operation.Blocking {
     if (tableClass != null) {
       next = next.withTableClass(TableSettings.TableClass.valueOf(tableClass), clock.wallMillis());
     }
-    return request.has(ENCRYPTION) ? EncryptionRules.updated(next, usesKmsKey) : next;
+    return request.has(ENCRYPTION) ? EncryptionRules.updated(next, kmsKey) : next;
   }
 
   private static void rejectUnsupportedFeatures(Members request) {

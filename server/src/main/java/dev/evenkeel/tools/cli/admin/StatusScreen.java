@@ -62,6 +62,7 @@ final class StatusScreen {
     if (nodes.stream().anyMatch(node -> !node.isRouter() && !node.isUnreachable())) {
       archive();
     }
+    encryption();
     scrub();
     globalTables();
     lines.add("");
@@ -84,6 +85,21 @@ final class StatusScreen {
       case "node" -> lines.add("  one zone: it survives the loss of a node, but not of the zone");
       case "nothing" -> lines.add("  one node: there is no second replica");
       default -> {}
+    }
+  }
+
+  private void encryption() {
+    Map<String, AttributeValue> encryption = Responses.members(status.get("encryption"));
+    String key = Responses.text(encryption.get("archiveKey"));
+    if (!key.isEmpty()) {
+      lines.add("  new archive objects are encrypted with key " + key);
+    }
+    if (Responses.isTrue(encryption.get("volumesDeclared"))) {
+      lines.add("  volume encryption is declared, not verified");
+    }
+    String warning = Responses.text(encryption.get("warning"));
+    if (!warning.isEmpty()) {
+      lines.add("  warning: " + warning);
     }
   }
 

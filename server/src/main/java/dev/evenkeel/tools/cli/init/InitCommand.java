@@ -4,6 +4,7 @@ import dev.evenkeel.config.ArchiveLocation;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.config.SettingKeys;
+import dev.evenkeel.config.SettingValue;
 import dev.evenkeel.config.SettingsReader;
 import dev.evenkeel.tools.cli.server.Launcher;
 import dev.evenkeel.tools.cli.shell.CommandContext;
@@ -122,6 +123,18 @@ public abstract sealed class InitCommand implements Callable<Integer> {
         description = "Endpoint of an S3-compatible archive server (default: AWS S3).")
     private String archiveEndpoint = "";
 
+    @Option(
+        names = "--encryption-keys",
+        paramLabel = "FILE",
+        description =
+            "Path of the key file on every node and router. Create and distribute it yourself.")
+    private String encryptionKeys = "";
+
+    @Option(
+        names = "--encrypted-volumes",
+        description = "Declare that the data directories are on encrypted volumes.")
+    private boolean hasEncryptedVolumes;
+
     Create(Launcher launcher, CommandContext context) {
       this.launcher = launcher;
       this.context = context;
@@ -142,8 +155,22 @@ public abstract sealed class InitCommand implements Callable<Integer> {
       settings.put(SettingKeys.REGION.name(), region);
       settings.put(SettingKeys.ARCHIVE.name(), archive);
       settings.put(SettingKeys.ARCHIVE_ENDPOINT.name(), archiveEndpoint);
-      if (archive.chars().anyMatch(Character::isISOControl)) {
-        throw CommandException.usage("--archive must not contain control characters");
+      settings.put(
+          SettingKeys.ENCRYPTION_KEYS.name(),
+          encryptionKeys.isEmpty()
+              ? ""
+              : new SettingValue("--encryption-keys", encryptionKeys)
+                  .path()
+                  .toAbsolutePath()
+                  .toString());
+      if (hasEncryptedVolumes) {
+        settings.put(SettingKeys.ENCRYPTED_VOLUMES.name(), "true");
+      }
+      for (Map.Entry<String, String> setting : settings.entrySet()) {
+        if (setting.getValue().chars().anyMatch(Character::isISOControl)) {
+          throw CommandException.usage(
+              "--" + setting.getKey() + " must not contain control characters");
+        }
       }
       if (SettingsReader.ofFlags(settings).read().archive()
               instanceof ArchiveLocation.Directory directory

@@ -48,7 +48,13 @@ public final class KeysCommand {
     private final Launcher launcher;
     private final CommandContext context;
 
-    @Mixin private SettingOptions options = new SettingOptions(List.of(SettingKeys.DATA_DIR));
+    @Mixin
+    private SettingOptions options =
+        new SettingOptions(
+            List.of(
+                SettingKeys.DATA_DIR,
+                SettingKeys.ENCRYPTION_KEYS,
+                SettingKeys.ENCRYPTION_KEYS_COMMAND));
 
     KeysSubcommand(Launcher launcher, CommandContext context) {
       this.launcher = launcher;

@@ -4,6 +4,8 @@ import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.frontend.auth.AccessKeys;
+import dev.evenkeel.platform.encryption.KeyCensus;
+import dev.evenkeel.platform.task.Lifecycle;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -51,6 +53,11 @@ public interface Launcher {
   void prepareRestore(
       Settings settings, @Nullable Path masterKey, String region, @Nullable Instant at)
       throws CommandException;
+
+  /// Opens the archive to count its objects, whether or not a node is running.
+  ///
+  /// @param lifecycle takes ownership of the connection
+  KeyCensus census(Settings settings, Lifecycle lifecycle) throws CommandException;
 
   /// Reads the data directory of a stopped node for a recovery.
   Survivor survivor(Settings settings, Survivor.Options options)

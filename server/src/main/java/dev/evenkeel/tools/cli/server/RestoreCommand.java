@@ -1,27 +1,38 @@
 package dev.evenkeel.tools.cli.server;
 
 import dev.evenkeel.config.CommandException;
+import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.AttributeValue.N;
 import dev.evenkeel.data.model.AttributeValue.S;
+import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.tools.cli.admin.FleetCommand;
+import dev.evenkeel.tools.cli.admin.RestoreWatch;
+import dev.evenkeel.tools.cli.shell.ClientCommand;
 import dev.evenkeel.tools.cli.shell.CommandContext;
+import dev.evenkeel.tools.client.ClientException;
+import dev.evenkeel.tools.client.DynamoClient;
+import dev.evenkeel.tools.client.Responses;
 import java.nio.file.Path;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /// `evenkeel restore`: restores a cluster whose nodes have been lost.
 @Command(
     name = "restore",
-    description = "Restore a lost cluster from its archive.",
+    description = "Restore a lost cluster, or tables from another archive.",
     synopsisSubcommandLabel = "COMMAND",
     mixinStandardHelpOptions = true)
 public final class RestoreCommand {
@@ -33,7 +44,8 @@ public final class RestoreCommand {
   public static CommandLine line(Launcher launcher, CommandContext context) {
     return new CommandLine(new RestoreCommand())
         .addSubcommand(new Region(launcher, context))
-        .addSubcommand(new Tables(context));
+        .addSubcommand(new Tables(context))
+        .addSubcommand(new From(context));
   }
 
   /// The options that select the region and the point in time to restore.
@@ -50,6 +62,16 @@ public final class RestoreCommand {
         description =
             "Point in time to restore, such as 2026-12-24T10:15:00Z (default: the latest available).")
     private @Nullable String at;
+
+    Map<String, AttributeValue> request() throws CommandException {
+      Map<String, AttributeValue> request = new LinkedHashMap<>();
+      request.put("Region", new S(region));
+      @Nullable Instant time = time();
+      if (time != null) {
+        request.put("At", N.of(time.getEpochSecond()));
+      }
+      return request;
+    }
 
     @Nullable Instant time() throws CommandException {
       try {
@@ -116,13 +138,85 @@ public final class RestoreCommand {
 
     @Override
     protected Map<String, AttributeValue> request() throws CommandException {
-      Map<String, AttributeValue> request = new LinkedHashMap<>();
-      request.put("Region", new S(source.region));
-      @Nullable Instant time = source.time();
-      if (time != null) {
-        request.put("At", N.of(time.getEpochSecond()));
+      return source.request();
+    }
+  }
+
+  @Command(
+      name = "from",
+      description =
+          "Restore tables from another cluster's archive or a copy of it, without writing to it.",
+      mixinStandardHelpOptions = true,
+      sortOptions = false,
+      footer =
+          "%nWaits until the tables are ACTIVE. The restore continues if you interrupt the command.")
+  private static final class From extends ClientCommand {
+    /// The server first reads the source's journals.
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+
+    @Parameters(
+        index = "0",
+        paramLabel = "SOURCE",
+        description = "A name from the server's --restore-sources.")
+    private String name = "";
+
+    @Parameters(
+        index = "1..*",
+        paramLabel = "TABLE[=NEW]",
+        description =
+            "Tables to restore, each optionally with a new name. Omit them to list the source.")
+    private List<String> tables = new ArrayList<>();
+
+    @Mixin private Source source = new Source();
+
+    @Option(
+        names = "--backup",
+        paramLabel = "NAME",
+        description =
+            "Restore the backup with this name, ID or ARN, or the 'latest' one, instead of a time.")
+    private @Nullable String backup;
+
+    @Option(names = "--dry-run", description = "Show what would be done without doing it.")
+    private boolean isDryRun;
+
+    From(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int run(DynamoClient client)
+        throws ClientException, CommandException, InterruptedException {
+      Map<String, AttributeValue> targets = new LinkedHashMap<>();
+      for (String table : tables) {
+        List<String> names = List.of(table.split("=", 2));
+        if (!names.stream().allMatch(TableSchema::isName)) {
+          throw invalidTableName(table);
+        }
+        if (targets.put(names.getFirst(), new S(names.getLast())) != null) {
+          throw CommandException.usage("table '" + names.getFirst() + "' is listed twice");
+        }
       }
-      return request;
+      Map<String, AttributeValue> request = source.request();
+      request.put("Source", new S(name));
+      request.put("Tables", AttributeValue.M.of(targets));
+      request.put("DryRun", new AttributeValue.Bool(isDryRun));
+      if (backup != null) {
+        request.put("Backup", new S(backup));
+      }
+      print(
+          Responses.text(
+              new DynamoClient(client.target(), Duration.ZERO, TIMEOUT)
+                  .callOnce(DynamoClient.ADMIN + "RestoreFromSource", request)
+                  .get("message")));
+      context().out().flush();
+      if (!isDryRun) {
+        for (AttributeValue target : targets.values()) {
+          new RestoreWatch(
+                  client.withRetryTimeout(Duration.ofMinutes(1)), context(), Responses.text(target))
+              .await();
+        }
+      }
+      return ExitCodes.OK;
     }
   }
 }

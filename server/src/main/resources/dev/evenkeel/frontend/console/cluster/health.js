@@ -36,9 +36,10 @@ export function Health({ status }) {
   const [label, tone] = stateOf(status);
   return html`<section class="card verdict ${tone}" aria-label="Health">
     <header><h2>Health</h2></header>
-    ${whenKnown(status, ({ state, tolerates, problems }) => html`
+    ${whenKnown(status, ({ state, tolerates, problems, encryption }) => html`
       <p class="figure" role="status">${label}</p>
       ${state === 'sound' && html`<p class="muted">${TOLERANCES[tolerates]}</p>`}
+      ${encryption?.warning && list([encryption.warning])}
       ${problems.length > 0 && list(problems.slice(0, SHOWN))}
       ${problems.length > SHOWN && html`<details><summary>${problems.length - SHOWN} more</summary>${
         list(problems.slice(SHOWN))}</details>`}`)}

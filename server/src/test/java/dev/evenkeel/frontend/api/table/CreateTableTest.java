@@ -3,8 +3,6 @@ package dev.evenkeel.frontend.api.table;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.frontend.api.TestTables;
-import dev.evenkeel.frontend.api.schema.EncryptionRules;
-import dev.evenkeel.platform.telemetry.CapturedWarnings;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -132,16 +130,6 @@ final class CreateTableTest {
         .contains("\"OnDemandThroughput\":{\"MaxReadRequestUnits\":7}")
         .contains("\"ReadUnitsPerSecond\":12000,\"WriteUnitsPerSecond\":5000")
         .contains("\"ReadCapacityUnits\":0,\"WriteCapacityUnits\":0");
-  }
-
-  @Test
-  void enablingEncryptionLogsAWarning() {
-    try (CapturedWarnings warnings = CapturedWarnings.ofPackage(EncryptionRules.class)) {
-      tables.call(
-          "CreateTable",
-          request("a:S", "a:HASH", ON_DEMAND + ",\"SSESpecification\":{\"Enabled\":true}"));
-      assertThat(warnings.messages()).singleElement().asString().contains("does not encrypt");
-    }
   }
 
   @Test

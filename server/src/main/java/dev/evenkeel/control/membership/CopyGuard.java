@@ -1,13 +1,14 @@
-package dev.evenkeel.control.trigger;
+package dev.evenkeel.control.membership;
 
 import dev.evenkeel.cluster.catalogue.ItemFields;
+import dev.evenkeel.cluster.catalogue.RegionHistory;
 import dev.evenkeel.cluster.catalogue.RegionId;
 import dev.evenkeel.cluster.catalogue.SystemRecord;
 import dev.evenkeel.cluster.catalogue.SystemRecord.Codec;
-import dev.evenkeel.cluster.catalogue.TriggerStore;
+import dev.evenkeel.cluster.catalogue.SystemTable;
 import dev.evenkeel.data.model.AttributeValue;
-import dev.evenkeel.data.model.Trigger;
 import dev.evenkeel.engine.rpc.NodeIdentity;
+import dev.evenkeel.platform.environment.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -15,16 +16,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Disables the triggers of a cluster that is a copy of another, so that it does not call the
-/// original's functions. [#check] blocks; all methods are thread-safe.
+/// Detects that a cluster is a copy of another, so that its triggers and schedules do not act for
+/// the original. [#check] blocks; all methods are thread-safe.
 ///
-/// The system item `trigger-hosts` has the fingerprint of each node's data directory. A node whose
-/// fingerprint has changed marks itself as *moved*, and delivers nothing. A node with an unchanged
-/// fingerprint clears these marks, because its presence shows that this is the original cluster. If
-/// most nodes have moved before that happens, the cluster is a copy. So is one whose archive
-/// timeline or cluster ID has changed.
-final class CopyGuard {
-  static final String KEY = "trigger-hosts";
+/// A system item has the fingerprint of each node's data directory. A node whose fingerprint has
+/// changed marks itself as *moved*, and does nothing. A node with an unchanged fingerprint clears
+/// these marks, because its presence shows that this is the original cluster. If most nodes have
+/// moved before that happens, the cluster is a copy. So is one whose archive timeline or cluster ID
+/// has changed.
+public final class CopyGuard {
 
   /// A node that is not listed yet cannot tell whether it is a copy. It leaves the listed nodes
   /// this much time after its start to find out.
@@ -65,8 +65,23 @@ final class CopyGuard {
 
   private record Hosts(String cluster, String timeline, List<Host> hosts) {}
 
-  private final TriggerContext context;
-  private final TriggerStore store;
+  /// What identifies this process and its cluster.
+  ///
+  /// @param fingerprint changes when the data directory is copied
+  public record Context(
+      RegionView region,
+      SystemTable system,
+      RegionHistory history,
+      String fingerprint,
+      Clock clock) {}
+
+  /// Stops what a copy must not do. It may be called repeatedly.
+  public interface Listener {
+    void onCopy(boolean isRecovered);
+  }
+
+  private final Context context;
+  private final Listener listener;
   private final SystemRecord<Hosts> record;
 
   /// When this process may list itself, on the monotonic clock.
@@ -74,33 +89,33 @@ final class CopyGuard {
 
   private volatile List<Host> known = List.of();
 
-  CopyGuard(TriggerContext context, TriggerStore store) {
+  /// @param key the system item, of which each feature has its own
+  public CopyGuard(Context context, String key, Listener listener) {
     this.context = context;
-    this.store = store;
-    this.registerMillis = context.monotonicMillis() + NEWCOMER_DELAY.toMillis();
-    this.record = new SystemRecord<>(context.system(), KEY, CODEC);
+    this.listener = listener;
+    this.registerMillis = context.clock.monotonicMillis() + NEWCOMER_DELAY.toMillis();
+    this.record = new SystemRecord<>(context.system(), key, CODEC);
   }
 
-  /// Notes that this process is older than the cluster's first trigger, and so is not its copy.
-  void precedeTriggers() {
-    registerMillis = context.monotonicMillis();
+  /// Notes that this process is older than the first use of the feature, and so is not its copy.
+  public void precedeUse() {
+    registerMillis = context.clock.monotonicMillis();
   }
 
-  /// Returns the claim of this process's workers.
-  ShardState.Claim ownClaim() {
-    return new ShardState.Claim(context.region().localNodes().self(), context.history().run().id());
+  private long self() {
+    return context.region.localNodes().self();
   }
 
-  /// Whether a claim's process may still be running.
-  boolean isLive(ShardState.Claim claim) {
-    return claim.equals(ownClaim())
-        || (known.stream().anyMatch(host -> host.node == claim.node() && host.run == claim.run())
-            && context.region().localNodes().first().isReachable(claim.node()));
+  /// Whether a start of a node's process may still be running.
+  public boolean isLive(long node, long run) {
+    return (node == self() && run == context.history.run().id())
+        || (known.stream().anyMatch(host -> host.node == node && host.run == run)
+            && context.region.localNodes().first().isReachable(node));
   }
 
-  /// Registers this process, disables the triggers of a copy, and returns whether this process may
-  /// deliver records.
-  boolean check() {
+  /// Registers this process, notifies the listener in a copy, and returns whether this process may
+  /// act.
+  public boolean check() {
     while (true) {
       SystemRecord.@Nullable Stored<Hosts> seen = record.read();
       String cluster = RegionId.in(context.system()).getOrElse("");
@@ -113,7 +128,7 @@ final class CopyGuard {
               || !before.timeline.equals(timeline)
               || 2 * hosts.stream().filter(Host::hasMoved).count() > hosts.size();
       if (isCopy) {
-        store.all().forEach(trigger -> disable(trigger.uuid(), isRecovered));
+        listener.onCopy(isRecovered);
       }
       if (isCopy || !isMoved(hosts)) {
         hosts = hosts.stream().map(Host::accepted).toList();
@@ -129,45 +144,30 @@ final class CopyGuard {
   /// Returns the hosts that are still in the cluster, with the current state of this one. A router
   /// has no directory, and is not listed.
   private List<Host> withOwn(List<Host> hosts) {
-    ShardState.Claim own = ownClaim();
-    String fingerprint = context.options().fingerprint();
+
+    String fingerprint = context.fingerprint;
     Set<Integer> numbers = context.region().zones().zones().keySet();
     SortedMap<Integer, Host> next = new TreeMap<>();
     hosts.forEach(host -> next.put(NodeIdentity.node(host.node), host));
     next.keySet().retainAll(numbers);
     boolean mayRegister =
         next.isEmpty()
-            || hosts.stream().anyMatch(host -> host.node == own.node())
-            || context.monotonicMillis() >= registerMillis;
-    if (mayRegister && numbers.contains(NodeIdentity.node(own.node()))) {
+            || hosts.stream().anyMatch(host -> host.node == self())
+            || context.clock.monotonicMillis() >= registerMillis;
+    if (mayRegister && numbers.contains(NodeIdentity.node(self()))) {
       boolean hasMoved =
           hosts.stream()
-              .filter(host -> host.node == own.node())
+              .filter(host -> host.node == self())
               .anyMatch(host -> host.hasMoved || !host.fingerprint.equals(fingerprint));
       next.put(
-          NodeIdentity.node(own.node()), new Host(own.node(), fingerprint, own.run(), hasMoved));
+          NodeIdentity.node(self()),
+          new Host(self(), fingerprint, context.history.run().id(), hasMoved));
     }
     return List.copyOf(next.values());
   }
 
   /// Whether this process cannot vouch for the cluster.
   private boolean isMoved(List<Host> hosts) {
-    return hosts.stream().noneMatch(host -> host.node == ownClaim().node() && !host.hasMoved);
-  }
-
-  /// A recovery may have cut a partition's log below a checkpoint, so the trigger begins again.
-  private void disable(String uuid, boolean isRecovered) {
-    String reason =
-        isRecovered
-            ? "The cluster was recovered from the loss of a quorum"
-            : "The cluster runs on copied data directories";
-    store.change(
-        uuid,
-        trigger -> {
-          Trigger next = isRecovered ? trigger.rewound(trigger.streamArn()) : trigger;
-          return trigger.state() == Trigger.State.ENABLED
-              ? next.with(Trigger.State.DISABLED, reason, context.nowMillis())
-              : next;
-        });
+    return hosts.stream().noneMatch(host -> host.node == self() && !host.hasMoved);
   }
 }

@@ -1,0 +1,305 @@
+package dev.evenkeel.control.backups;
+
+import dev.evenkeel.cluster.catalogue.BackupStore;
+import dev.evenkeel.cluster.catalogue.ClusterVersion;
+import dev.evenkeel.cluster.catalogue.SystemTableSnapshot;
+import dev.evenkeel.control.autoadmin.table.LedgerBootstrap;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Backup;
+import dev.evenkeel.data.model.Feature;
+import dev.evenkeel.data.model.InternalTable;
+import dev.evenkeel.data.model.Partitioning;
+import dev.evenkeel.data.model.RestoreState;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.frontend.api.Response;
+import dev.evenkeel.frontend.api.admin.AdminOperation;
+import dev.evenkeel.frontend.api.backup.RestoredTables;
+import dev.evenkeel.frontend.api.table.TableService;
+import dev.evenkeel.frontend.api.wire.JsonOut;
+import dev.evenkeel.frontend.api.wire.Member;
+import dev.evenkeel.frontend.api.wire.Members;
+import dev.evenkeel.frontend.api.wire.Shape;
+import dev.evenkeel.frontend.api.wire.Structure;
+import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.telemetry.Bugs;
+import dev.evenkeel.service.archive.ArchivedRegions;
+import dev.evenkeel.service.archive.ForeignRegion;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SequencedMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Restores tables from one of the `--restore-sources`, or lists what it has. It checks all tables
+/// before it adds any.
+///
+/// @param archives null if this cluster has no archive
+public record RestoreFromSource(
+    @Nullable ArchivedRegions archives,
+    TableService tableService,
+    BackupStore backups,
+    ClusterVersion version,
+    Clock time)
+    implements AdminOperation {
+  private static final String LATEST = "latest";
+  private static final int TABLES_MAX = 100;
+  private static final int LISTED_MAX = 1_000;
+
+  private static final Structure.Builder INPUT = Structure.of("RestoreFromSourceInput");
+  private static final Member<String> SOURCE = INPUT.required("Source", Shape.string(1, 2_048));
+
+  /// The name of each new table, by the name in the source.
+  private static final Member<SequencedMap<String, String>> TABLES =
+      INPUT.optional("Tables", Shape.map(RestoredTables.NAME, RestoredTables.NAME, 0, TABLES_MAX));
+
+  private static final Member<String> REGION = INPUT.optional("Region", Shape.string(0, 64));
+  private static final Member<Long> AT = INPUT.optional("At", Shape.timestamp());
+  private static final Member<String> BACKUP = INPUT.optional("Backup", Shape.string(1, 1_024));
+  private static final Member<Boolean> DRY = INPUT.optional("DryRun", Shape.bool());
+  private static final Structure SHAPE = INPUT.build();
+
+  /// @param record creates the temporary backup, given its ID
+  private record Restore(
+      Function<String, Backup> record, String backupArn, long millis, String description) {}
+
+  @Override
+  public String name() {
+    return "RestoreFromSource";
+  }
+
+  @Override
+  public Structure input() {
+    return SHAPE;
+  }
+
+  @Override
+  public Response run(Members request) {
+    version.require(Feature.RESTORE_SOURCES);
+    if (archives == null) {
+      throw ApiException.validation(
+          "A multi-node cluster needs an --archive of its own to restore tables");
+    }
+    SequencedMap<String, String> tables = request.get(TABLES, new LinkedHashMap<>());
+    if (request.has(AT) && request.has(BACKUP)) {
+      throw ApiException.validation("Specify either a time or a backup, not both");
+    }
+    if (new HashSet<>(tables.values()).size() < tables.size()) {
+      throw ApiException.validation("Two tables cannot be restored under the same name");
+    }
+    tables.values().forEach(this::checkTarget);
+    try {
+      ArchivedRegions.Found timeline =
+          choose(archives.inSource(request.need(SOURCE)), request.get(REGION, ""));
+      try (ForeignRegion source = archives.openForeign(timeline)) {
+        List<String> names = List.copyOf(tables.keySet());
+        String message =
+            names.isEmpty()
+                ? describe(source.newest())
+                : begin(
+                    request.has(BACKUP)
+                        ? fromBackups(source, timeline.id(), names, request.need(BACKUP))
+                        : fromLogs(source, timeline.id(), names, request.get(AT)),
+                    tables,
+                    request.get(DRY, false));
+        return Response.ok(JsonOut.start().string("message", message));
+      }
+    } catch (IOException e) {
+      throw ApiException.validation(
+          "Cannot restore from " + request.need(SOURCE) + ": " + Bugs.describe(e));
+    }
+  }
+
+  private void checkTarget(String name) {
+    if (InternalTable.isName(name)) {
+      throw ApiException.validation("The table name " + name + " is reserved");
+    }
+    new RestoredTables(tableService).checkNew(name);
+  }
+
+  private static ArchivedRegions.Found choose(List<ArchivedRegions.Found> all, String id)
+      throws IOException {
+    List<ArchivedRegions.Found> chosen =
+        all.stream().filter(each -> id.isEmpty() || plainId(each).equals(id)).toList();
+    if (chosen.size() == 1) {
+      return chosen.getFirst();
+    }
+    throw new IOException(
+        all.isEmpty()
+            ? "it is empty, or is not the --archive of a cluster"
+            : all.stream()
+                .sorted(Comparator.comparingLong(ArchivedRegions.Found::latestMicros).reversed())
+                .map(
+                    each -> plainId(each) + " (up to " + instant(each.latestMicros() / 1_000) + ")")
+                .collect(Collectors.joining(", ", "choose a timeline with --region-id: ", "")));
+  }
+
+  private static String plainId(ArchivedRegions.Found timeline) {
+    return timeline.id().substring(0, timeline.id().indexOf(Backup.Moment.SOURCE));
+  }
+
+  private static Instant instant(long millis) {
+    return Instant.ofEpochSecond(millis / 1_000);
+  }
+
+  private static String describe(SystemTableSnapshot system) {
+    List<String> lines =
+        Stream.concat(
+                system.tables().stream()
+                    .filter(Table::servesClients)
+                    .map(table -> "table " + table.name()),
+                available(system).stream()
+                    .map(backup -> describe(backup) + " of table " + backup.table().name()))
+            .toList();
+    return lines.isEmpty()
+        ? "the source has no tables or backups"
+        : lines.stream().limit(LISTED_MAX).collect(Collectors.joining("\n"))
+            + (lines.size() > LISTED_MAX ? "\nand " + (lines.size() - LISTED_MAX) + " more" : "");
+  }
+
+  private static String describe(Backup backup) {
+    return "backup "
+        + backup.name()
+        + " ("
+        + backup.id()
+        + ", "
+        + instant(backup.createdMillis())
+        + ")";
+  }
+
+  /// Returns the latest first.
+  private static List<Backup> available(SystemTableSnapshot system) {
+    return new BackupStore(system)
+        .inState(Backup.State.AVAILABLE).reversed().stream()
+            .filter(backup -> backup.moment() == null)
+            .toList();
+  }
+
+  private List<Restore> fromBackups(
+      ForeignRegion source, String timeline, List<String> names, String wanted) throws IOException {
+    List<Backup> all = available(source.newest());
+    List<Restore> restores = new ArrayList<>();
+    for (String name : names) {
+      Backup backup =
+          all.stream()
+              .filter(each ->
+                  each.table().name().equals(name)
+                      && List.of(LATEST, each.name(), each.id(), each.arn()).contains(wanted))
+              .findFirst()
+              .orElseThrow(() ->
+                  new IOException(
+                      "its catalogue has no backup '"
+                          + wanted
+                          + "' of table "
+                          + name
+                          + "; omit the tables to list what it has"));
+      source.requireComplete(backup);
+      restores.add(
+          new Restore(
+              id -> backup.borrowed(timeline, id, time.wallMillis()),
+              backup.arn(),
+              time.wallMillis(),
+              "from " + describe(backup)));
+    }
+    return restores;
+  }
+
+  private List<Restore> fromLogs(
+      ForeignRegion source, String timeline, List<String> names, @Nullable Long atMillis)
+      throws IOException {
+    SystemTableSnapshot newest = source.newest();
+    // Leaves room for the ledger's lookahead.
+    long wanted =
+        Math.clamp(
+            atMillis == null ? Long.MAX_VALUE : TimeUnit.MILLISECONDS.toMicros(atMillis),
+            1,
+            Long.MAX_VALUE / 2);
+    List<Table> known =
+        atMillis == null ? newest.tables() : source.catalogueAt(wanted).orElse(newest).tables();
+    List<Table> tables = new ArrayList<>();
+    for (String name : names) {
+      Table table =
+          known.stream()
+              .filter(each -> each.name().equals(name) && each.servesClients())
+              .findFirst()
+              .orElseThrow(() ->
+                  new IOException(
+                      "its catalogue has no table "
+                          + name
+                          + (atMillis == null
+                              ? "; omit the tables to list what it has"
+                              : " at that time")));
+      tables.add(table);
+    }
+    Partitioning ledger = LedgerBootstrap.decide(newest, 1);
+    ForeignRegion.Reach reach = source.reach(tables, ledger, wanted);
+    if (reach.micros() == 0 || (atMillis != null && reach.micros() < wanted)) {
+      throw new IOException(
+          "it is missing "
+              + reach.missing()
+              + (reach.micros() == 0 ? "" : "; the nearest earlier time is " + reach.time()));
+    }
+    List<Restore> restores = new ArrayList<>();
+    for (Table table : tables) {
+      if (reach.micros() / 1_000 < table.identity().createdMillis()) {
+        throw new IOException(
+            "table "
+                + table.name()
+                + " did not exist at "
+                + reach.time()
+                + (atMillis == null ? ", and the source is missing " + reach.missing() : ""));
+      }
+      source.requireUnambiguous(table, ledger, reach.micros());
+      restores.add(
+          new Restore(
+              id ->
+                  Backup.asOf(
+                      Backup.Moment.of(timeline, ledger, reach.micros()),
+                      id,
+                      table,
+                      time.wallMillis()),
+              "",
+              reach.micros() / 1_000,
+              "as of "
+                  + reach.time()
+                  + (reach.isBehind()
+                      ? ", because the source is missing " + reach.missing()
+                      : "")));
+    }
+    return restores;
+  }
+
+  private String begin(List<Restore> restores, Map<String, String> targets, boolean isDryRun) {
+    RestoredTables tables = new RestoredTables(tableService);
+    List<String> lines = new ArrayList<>();
+    for (Restore restore : restores) {
+      Backup backup = restore.record.apply(tableService.ids().backup(time.wallMillis()));
+      Table source = backup.table();
+      String target = Objects.requireNonNull(targets.get(source.name()));
+      if (!isDryRun) {
+        Table table =
+            tables.of(
+                target,
+                source,
+                RestoreState.started(backup, restore.backupArn, source.arn(), restore.millis));
+        backups.add(backup);
+        tables.add(table);
+      }
+      lines.add(
+          (isDryRun ? "would restore " : "restoring ")
+              + source.name()
+              + (target.equals(source.name()) ? " " : " into " + target + " ")
+              + restore.description);
+    }
+    return String.join("\n", lines);
+  }
+}

@@ -1,0 +1,62 @@
+package dev.evenkeel.control.status;
+
+import dev.evenkeel.cluster.catalogue.Catalogue;
+import dev.evenkeel.cluster.catalogue.TableSelection;
+import dev.evenkeel.frontend.api.wire.JsonOut;
+import dev.evenkeel.platform.encryption.EncryptedStore;
+import dev.evenkeel.platform.encryption.EncryptionKey;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/// Reports what this process encrypts, and warns if tables claim more.
+public final class EncryptionStatus {
+  private final Options options;
+  private final BooleanSupplier hasAccessKeys;
+  private final TableSelection claiming;
+
+  /// @param archive null if the process has no archive
+  /// @param hasEncryptedVolumes what the operator has declared
+  public record Options(@Nullable EncryptedStore archive, boolean hasEncryptedVolumes) {
+    /// See [EncryptedStore#problem].
+    public String problem() {
+      return archive == null ? "" : archive.problem();
+    }
+  }
+
+  public EncryptionStatus(Options options, Catalogue catalogue, BooleanSupplier hasAccessKeys) {
+    this.options = options;
+    this.hasAccessKeys = hasAccessKeys;
+    this.claiming = catalogue.select(table -> table.settings().keyed());
+  }
+
+  /// Writes the status into the current object.
+  void write(JsonOut out) {
+    @Nullable EncryptedStore archive = options.archive;
+    @Nullable EncryptionKey key = archive == null ? null : archive.writingKey();
+    out.string("archiveKey", key == null ? "" : key.id())
+        .bool("volumesDeclared", options.hasEncryptedVolumes)
+        .string(
+            "warning",
+            archive != null && archive.isPending()
+                ? "encryption begins after 'evenkeel upgrade finalize'"
+                : warning(archive != null && key == null));
+  }
+
+  private String warning(boolean isArchivePlain) {
+    List<String> gaps = new ArrayList<>();
+    if (isArchivePlain) {
+      gaps.add("the archive has no active key (--encryption-keys)");
+    }
+    if (!options.hasEncryptedVolumes) {
+      gaps.add("the volumes are not declared as encrypted (--encrypted-volumes)");
+    }
+    return claiming.tables().stream()
+        .filter(_ -> !gaps.isEmpty() && hasAccessKeys.getAsBoolean())
+        .findFirst()
+        .map(table ->
+            "table " + table.name() + " reports encryption, but " + String.join(", and ", gaps))
+        .orElse("");
+  }
+}

@@ -1,0 +1,123 @@
+package dev.evenkeel.data.model;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// Backs up tables at regular times, in numbered rounds. The backups of round 7 of `nightly` are
+/// named `nightly-7`.
+///
+/// @param token a random number that is mixed into the IDs of the schedule's backups, which clients
+///   cannot choose
+/// @param pausedBecause empty unless the schedule is paused
+public record BackupSchedule(
+    String name, long token, Rule rule, String pausedBecause, Round round) {
+  public static final String BY_OPERATOR = "an operator paused it";
+
+  /// The longest time between two rounds.
+  public static final Duration INTERVAL_MAX = Duration.ofDays(366);
+
+  private static final long MINUTE_MILLIS = 60_000;
+
+  /// What the operator has chosen.
+  ///
+  /// @param prefix selects more tables by the start of their names; null for none
+  /// @param expression see [Schedule]; in UTC
+  public record Rule(
+      List<String> tables, @Nullable String prefix, String expression, long keepSeconds) {
+    public boolean selects(Table table) {
+      return !table.isInternal()
+          && (tables.contains(table.name()) || (prefix != null && table.name().startsWith(prefix)));
+    }
+
+    /// Returns the first time after the given one, or `Long.MAX_VALUE` if it is too far away.
+    public long nextMillis(long afterMillis) {
+      Schedule times = Schedule.parse(expression, ZoneOffset.UTC);
+      for (long at = (afterMillis / MINUTE_MILLIS + 1) * MINUTE_MILLIS;
+          at - afterMillis <= INTERVAL_MAX.toMillis();
+          at += MINUTE_MILLIS) {
+        if (times.includes(Instant.ofEpochMilli(at), Instant.EPOCH)) {
+          return at;
+        }
+      }
+      return Long.MAX_VALUE;
+    }
+  }
+
+  /// The latest round.
+  ///
+  /// @param nextMillis when the next round is due
+  /// @param problem what has failed since the last complete round, or empty
+  public record Round(
+      long number, long startedMillis, long nextMillis, boolean isComplete, String problem) {
+    public Round with(boolean complete, String failure) {
+      return new Round(number, startedMillis, nextMillis, complete, failure);
+    }
+  }
+
+  public boolean isPaused() {
+    return !pausedBecause.isEmpty();
+  }
+
+  public BackupSchedule with(Round next) {
+    return new BackupSchedule(name, token, rule, pausedBecause, next);
+  }
+
+  /// Continues with a rule, from the next time that it names.
+  public BackupSchedule restarted(Rule next, String pause, long nowMillis) {
+    return new BackupSchedule(
+        name,
+        token,
+        next,
+        pause,
+        new Round(
+            round.number, nowMillis, next.nextMillis(nowMillis), round.isComplete, round.problem));
+  }
+
+  /// Returns the schedule for a restored or cloned cluster. The existing backups stay those of the
+  /// original.
+  public BackupSchedule inCopy(long newToken, String reason) {
+    return new BackupSchedule(
+        name, newToken, rule, isPaused() ? pausedBecause : reason, round.with(true, ""));
+  }
+
+  public String backupName() {
+    return name + "-" + round.number;
+  }
+
+  public String backupId(Table table, long createdMillis) {
+    return Backup.newId(createdMillis, token + table.id());
+  }
+
+  /// Returns the round in which this schedule created a backup, or 0 if it did not.
+  public long roundOf(Backup backup) {
+    String number =
+        backup.name().startsWith(name + "-") ? backup.name().substring(name.length() + 1) : "";
+    return number.matches("[0-9]{1,18}")
+            && backup.id().endsWith(HexFormat.of().toHexDigits((int) (token + backup.table().id())))
+        ? Long.parseLong(number)
+        : 0;
+  }
+
+  /// Selects this schedule's backups that have expired. Rounds, not times, tell which good backup
+  /// of a table is its newest.
+  public List<Backup> expired(List<Backup> all, long nowMillis) {
+    List<Backup> own =
+        all.stream()
+            .filter(each -> each.state() == Backup.State.AVAILABLE && roundOf(each) > 0)
+            .toList();
+    Map<Long, Long> newestGood = new HashMap<>();
+    own.stream()
+        .filter(each -> !each.isDamaged())
+        .forEach(each -> newestGood.merge(each.table().id(), roundOf(each), Math::max));
+    return own.stream()
+        .filter(each -> roundOf(each) < newestGood.getOrDefault(each.table().id(), 0L))
+        .filter(each -> (nowMillis - each.createdMillis()) / 1_000 >= rule.keepSeconds)
+        .toList();
+  }
+}

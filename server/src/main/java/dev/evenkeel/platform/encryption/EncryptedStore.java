@@ -1,0 +1,165 @@
+package dev.evenkeel.platform.encryption;
+
+import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.environment.ObjectStore;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/// Encrypts the objects of an archive, and still reads those from before encryption was enabled.
+///
+/// The empty object `encryption/<key ID>` precedes the first use of a key. A process that is
+/// missing one of these keys changes nothing, and none writes plain objects once it has seen one.
+public final class EncryptedStore implements ObjectStore {
+  static final String MARKERS = "encryption/";
+
+  /// Fencing must work without a key, and access keys are encrypted with a node's master key.
+  private static final List<String> EXEMPT = List.of("recoveries/", "keys/");
+
+  private static final Duration CHECK_INTERVAL = Duration.ofMinutes(5);
+  private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
+
+  private final ObjectStore objects;
+  private final Keys keys;
+  private final Clock clock;
+  private final AtomicReference<@Nullable Markers> markers = new AtomicReference<>();
+  private volatile BooleanSupplier mayBegin = () -> false;
+
+  /// The keys of a process.
+  public interface Keys {
+    /// Does not block.
+    EncryptionKeys current();
+
+    /// Durably records that the process needs a key. Called before each use.
+    default void record(EncryptionKey key) throws IOException {}
+
+    /// Returns why the keys could not be reloaded, or an empty string.
+    default String problem() {
+      return "";
+    }
+  }
+
+  /// @param readAt on the monotonic clock
+  private record Markers(List<String> ids, long readAt) {
+    Optional<String> missingFrom(EncryptionKeys keys) {
+      return ids.stream().filter(id -> keys.find(id) == null).findFirst();
+    }
+  }
+
+  public EncryptedStore(ObjectStore objects, Keys keys, Clock clock) {
+    this.objects = objects;
+    this.keys = keys;
+    this.clock = clock;
+  }
+
+  /// @param condition whether all nodes can read encrypted objects
+  public void beginWhen(BooleanSupplier condition) {
+    mayBegin = condition;
+  }
+
+  /// Returns the key for new objects, or null if they are plain. Does not block.
+  public @Nullable EncryptionKey writingKey() {
+    @Nullable Markers known = markers.get();
+    return writingKey(keys.current(), known == null ? List.of() : known.ids);
+  }
+
+  private @Nullable EncryptionKey writingKey(EncryptionKeys own, List<String> used) {
+    if (used.isEmpty()) {
+      return mayBegin.getAsBoolean() ? own.active() : null;
+    }
+    // The activation may have reached another process first.
+    return own.active() != null ? own.active() : own.find(used.getFirst());
+  }
+
+  /// Whether a key is active, but the upgrade has not been finalized.
+  public boolean isPending() {
+    return keys.current().active() != null && writingKey() == null;
+  }
+
+  /// Returns what the operator must attend to, or an empty string. Does not block.
+  public String problem() {
+    return Optional.ofNullable(markers.get())
+        .flatMap(known -> known.missingFrom(keys.current()))
+        .map(id -> new MissingKeyException("the archive", id).getMessage())
+        .orElseGet(keys::problem);
+  }
+
+  static List<String> markedKeys(ObjectStore objects) throws IOException {
+    return objects.list(MARKERS, "").stream()
+        .map(name -> name.substring(MARKERS.length()))
+        .filter(id -> id.matches("[0-9a-f]{16}"))
+        .toList();
+  }
+
+  /// @throws MissingKeyException unless this process has all keys of the archive
+  public void requireKeys() throws IOException {
+    var _ = requireKeys(keys.current());
+  }
+
+  private List<String> requireKeys(EncryptionKeys own) throws IOException {
+    @Nullable Markers known = markers.get();
+    long now = clock.monotonicNanos();
+    if (known == null
+        || now - known.readAt
+            > (known.missingFrom(own).isPresent() ? RETRY_INTERVAL : CHECK_INTERVAL).toNanos()) {
+      known = new Markers(markedKeys(objects), now);
+      markers.set(known);
+    }
+    for (String id : known.ids) {
+      var _ = own.require(id, "the archive");
+    }
+    return known.ids;
+  }
+
+  @Override
+  public void put(String name, byte[] content) throws IOException {
+    if (EXEMPT.stream().anyMatch(name::startsWith)) {
+      objects.put(name, content);
+      return;
+    }
+    EncryptionKeys own = keys.current();
+    List<String> used = requireKeys(own);
+    @Nullable EncryptionKey key = writingKey(own, used);
+    if (key == null || content.length == 0) {
+      objects.put(name, content);
+      return;
+    }
+    keys.record(key);
+    if (!used.contains(key.id())) {
+      objects.put(MARKERS + key.id(), new byte[0]);
+      markers.set(null);
+    }
+    objects.put(name, key.encrypt(name, content));
+  }
+
+  @Override
+  public byte @Nullable [] get(String name) throws IOException {
+    byte @Nullable [] object = objects.get(name);
+    @Nullable String id = object == null ? null : EncryptionKey.idIn(name, object);
+    if (id != null) {
+      markers.updateAndGet(known -> known != null && known.ids.contains(id) ? known : null);
+    }
+    return object == null ? null : keys.current().decrypt(name, object);
+  }
+
+  @Override
+  public List<String> list(String prefix, String after) throws IOException {
+    return objects.list(prefix, after);
+  }
+
+  @Override
+  public void delete(List<String> names) throws IOException {
+    requireKeys();
+    objects.delete(names);
+  }
+
+  @Override
+  public void deleteAll(String prefix) throws IOException {
+    requireKeys();
+    objects.deleteAll(prefix);
+  }
+}

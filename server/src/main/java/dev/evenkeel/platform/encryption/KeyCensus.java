@@ -1,0 +1,109 @@
+package dev.evenkeel.platform.encryption;
+
+import dev.evenkeel.platform.environment.DamagedObjectException;
+import dev.evenkeel.platform.environment.ObjectStore;
+import dev.evenkeel.platform.environment.Tasks;
+import dev.evenkeel.platform.task.Prefetch;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// Counts the objects of an archive by key, which takes one small request for each. Needs no key.
+/// Methods block.
+///
+/// @param objects the archive as it is stored
+public record KeyCensus(ObjectStore objects, Tasks tasks) {
+  public static final String PLAIN = "plain";
+  public static final String DAMAGED = "damaged";
+
+  private static final List<String> DIRECTORIES = List.of("backups/", "imports/", "regions/");
+
+  /// The last journal object stays forever after its node has left.
+  private static final Pattern WATERMARKS = Pattern.compile("regions/[^/]+/journal/.*");
+
+  /// Returns, for each key that the archive uses, the number of its objects in each backup and
+  /// timeline.
+  public SortedMap<String, SortedMap<String, Long>> count() throws IOException {
+    SortedMap<String, SortedMap<String, Long>> counts = new TreeMap<>();
+    EncryptedStore.markedKeys(objects).forEach(id -> counts.put(id, new TreeMap<>()));
+    forEach((name, key) ->
+        counts
+            .computeIfAbsent(key, _ -> new TreeMap<>())
+            .merge(name.replaceFirst("^([^/]*/[^/]*).*", "$1"), 1L, Long::sum));
+    return counts;
+  }
+
+  /// Records that the archive no longer needs a key.
+  ///
+  /// @throws IOException if it still does
+  public void retire(String id, EncryptionKeys keys) throws IOException {
+    @Nullable EncryptionKey active = keys.active();
+    if (active == null || keys.isActive(id)) {
+      throw new IOException("activate another key first");
+    }
+    List<String> marked = EncryptedStore.markedKeys(objects);
+    if (!marked.contains(id) && keys.find(id) == null) {
+      throw new IOException("neither the archive nor the key file has this key");
+    }
+    if (!marked.contains(active.id())) {
+      throw new IOException(
+          "no node has used the active key " + active.id() + " in this archive yet");
+    }
+    List<String> watermarks = new ArrayList<>();
+    AtomicLong others = new AtomicLong();
+    forEach((name, key) -> {
+      if (key.equals(id) && WATERMARKS.matcher(name).matches()) {
+        watermarks.add(name);
+      } else if (key.equals(id)) {
+        others.incrementAndGet();
+      }
+    });
+    if (others.get() > 0) {
+      throw new IOException(
+          (others.get() == 1 ? "1 object still needs" : others + " objects still need")
+              + " it; see 'evenkeel encryption status'");
+    }
+    for (String name : watermarks) {
+      byte @Nullable [] object = objects.get(name);
+      if (object != null) {
+        objects.put(name, active.encrypt(name, keys.decrypt(name, object)));
+      }
+    }
+    objects.delete(List.of(EncryptedStore.MARKERS + id));
+  }
+
+  /// Visits the name and the key of each object that has content.
+  private void forEach(BiConsumer<String, String> visitor) throws IOException {
+    for (String directory : DIRECTORIES) {
+      for (List<String> page = objects.list(directory, "");
+          !page.isEmpty();
+          page = objects.list(directory, page.getLast())) {
+        try (Prefetch<String, Optional<String>> keys =
+            new Prefetch<>(tasks, page, _ -> 0, this::keyOf)) {
+          for (String name : page) {
+            keys.next().ifPresent(key -> visitor.accept(name, key));
+          }
+        }
+      }
+    }
+  }
+
+  private Optional<String> keyOf(String name) throws IOException {
+    byte[] start = objects.start(name, EncryptionKey.HEADER_BYTES);
+    try {
+      return start.length == 0
+          ? Optional.empty()
+          : Optional.of(Objects.requireNonNullElse(EncryptionKey.idIn(name, start), PLAIN));
+    } catch (DamagedObjectException _) {
+      return Optional.of(DAMAGED);
+    }
+  }
+}

@@ -1,0 +1,136 @@
+package dev.evenkeel.service.archive;
+
+import dev.evenkeel.cluster.catalogue.SystemTableSnapshot;
+import dev.evenkeel.data.model.Backup;
+import dev.evenkeel.data.model.LogCut;
+import dev.evenkeel.data.model.Partitioning;
+import dev.evenkeel.data.model.Table;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// Selects what to restore from a timeline in a [ForeignArchive]. Its cluster may still be writing,
+/// and any object may not have arrived yet, so only an unbroken log counts. Times are in µs since
+/// the epoch. Methods block.
+public final class ForeignRegion implements AutoCloseable {
+  private static final long SECOND = 1_000_000;
+
+  private final ArchiveReader reader;
+  private final ScratchStore.Opener stores;
+
+  /// A time to which tables can be restored.
+  ///
+  /// @param missing what keeps them from a later time
+  /// @param isBehind whether the archive shows that the missing part has existed
+  public record Reach(long micros, String missing, boolean isBehind) {
+    public String time() {
+      return LostRegion.time(micros);
+    }
+  }
+
+  ForeignRegion(ArchiveReader reader, ScratchStore.Opener stores) {
+    this.reader = reader;
+    this.stores = stores;
+  }
+
+  /// Returns the catalogue at the end of its unbroken log.
+  public SystemTableSnapshot newest() throws IOException {
+    LogEnd end = LogEnd.of(reader, ArchiveContext.SYSTEM).getFirst();
+    if (end.slot() == 0) {
+      throw new IOException("it is missing " + missing("the catalogue", end));
+    }
+    SortedMap<Long, Long> slots = new TreeMap<>();
+    slots.put(end.group(), end.slot());
+    return LostRegion.system(
+        new PartitionRebuilder(reader, ArchiveContext.SYSTEM, LogCut.at(slots), stores));
+  }
+
+  /// Returns nothing if the catalogue's history, which is kept for only a day, does not include the
+  /// time.
+  public Optional<SystemTableSnapshot> catalogueAt(long micros) throws IOException {
+    return limit(new Reach(micros, "", false), "the catalogue", ArchiveContext.SYSTEM, 0).micros
+            < micros
+        ? Optional.empty()
+        : Optional.of(
+            LostRegion.system(
+                new PartitionRebuilder(reader, ArchiveContext.SYSTEM, micros, stores)));
+  }
+
+  /// Returns the latest time, up to the given one, to which all tables can be restored. It is 0 if
+  /// there is none.
+  public Reach reach(List<Table> tables, Partitioning ledger, long microsMax) throws IOException {
+    Reach reach = new Reach(microsMax, "", false);
+    // An earlier time may need an earlier snapshot, and with it a part of the log that has not been
+    // checked.
+    for (long before = -1; reach.micros != before && reach.micros > 0; ) {
+      before = reach.micros;
+      reach = limit(reach, "the transaction ledger", ledger, Coverage.LEDGER_LOOKAHEAD);
+      for (Table table : tables) {
+        Partitioning partitions = table.schema().partitioning();
+        reach = limit(reach, "table " + table.name(), partitions, 0);
+        reach =
+            earlier(
+                reach,
+                reader.coverage().window(partitions, ledger).upTo(reach.micros),
+                "a part of the history of table "
+                    + table.name()
+                    + " that its cluster did not archive",
+                true);
+      }
+    }
+    return reach;
+  }
+
+  /// @param lookahead how much further this log must reach
+  private Reach limit(Reach wanted, String subject, Partitioning table, long lookahead)
+      throws IOException {
+    Reach reach = wanted;
+    for (LogEnd end : LogEnd.leaves(LogEnd.of(reader, table, wanted.micros + lookahead))) {
+      // Only a later commit or a watermark proves that a time is complete.
+      long until =
+          end.slot() == 0
+              ? 0
+              : Math.max(
+                  end.commitMicros() - 1, reader.coverage().quietUntil(end.group(), end.slot()));
+      reach =
+          earlier(
+              reach, until - lookahead, missing(subject, end), end.isCutShort(reader.coverage()));
+    }
+    return reach;
+  }
+
+  private static Reach earlier(Reach reach, long micros, String missing, boolean isBehind) {
+    return micros >= reach.micros || reach.micros == 0
+        ? reach
+        : new Reach(Math.max(0, micros) / SECOND * SECOND, missing, isBehind);
+  }
+
+  private static String missing(String subject, LogEnd end) {
+    String partition = subject + " (partition " + end.group() + ")";
+    return end.slot() == 0
+        ? "a complete snapshot or the start of the log of " + partition
+        : "the log of " + partition + " after slot " + end.slot();
+  }
+
+  /// @throws IOException if the clock of the source makes the time ambiguous
+  public void requireUnambiguous(Table table, Partitioning ledger, long micros) throws IOException {
+    String error = reader.clockError(table.schema().partitioning(), ledger, micros);
+    if (!error.isEmpty()) {
+      throw new IOException(error);
+    }
+  }
+
+  /// @throws IOException naming an object that is missing
+  public void requireComplete(Backup backup) throws IOException {
+    for (Backup.Part part : backup.parts()) {
+      ChunkedObject.check(reader.archive().objects(), part.prefix(), part.chunks(), _ -> false);
+    }
+  }
+
+  @Override
+  public void close() {
+    reader.close();
+  }
+}

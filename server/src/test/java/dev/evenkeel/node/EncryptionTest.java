@@ -1,0 +1,96 @@
+package dev.evenkeel.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.evenkeel.config.SettingsFixture;
+import dev.evenkeel.platform.encryption.EncryptionKeys;
+import dev.evenkeel.platform.encryption.TestKeys;
+import dev.evenkeel.tools.cli.server.Launcher;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Enables encryption on a real node that already has data, and then takes its keys away.
+@Tag("extended")
+class EncryptionTest {
+  @Test
+  void encryptionBeginsWithoutARestartAndAMissingKeyChangesNothing(@TempDir Path root)
+      throws Exception {
+    Path data = root.resolve("data");
+    Path keys =
+        Files.write(root.resolve("keys"), EncryptionKeys.NONE.plus(TestKeys.key(1)).toFile());
+    String archive = "archive=file:" + root.resolve("archive");
+    String id = TestKeys.key(1).id();
+    try (KeyedNode node = new KeyedNode(data, "zones=1", archive, "encryption-keys=" + keys)) {
+      node.root().createTable("orders", ",'SSESpecification':{'Enabled':true}");
+      assertThat(node.run(node.root(), "status", "--text").text())
+          .contains("orders reports encryption, but the archive has no active key");
+      assertThat(node.run(node.root(), "encryption", "activate", keys.toString()).status())
+          .isZero();
+      AccessClient.await(
+          "the master key is encrypted",
+          () -> data.resolve("keys/master.key").toFile().length() > 100);
+      node.restart();
+      assertThat(node.run(node.root(), "status", "--text").text())
+          .contains("encrypted with key " + id);
+      assertThat(node.run(node.root(), "encryption", "status", "--" + archive).text())
+          .containsPattern(id + " +MISSING +[1-9]");
+      Files.write(keys, EncryptionKeys.NONE.plus(TestKeys.key(2)).toFile());
+      AccessClient.await(
+          "the alarm",
+          () ->
+              node.run(node.root(), "status", "--text")
+                  .text()
+                  .contains("cannot reload the encryption keys"));
+    }
+    Map<Path, Long> before = modified(root);
+    for (String setting : List.of("encryption-keys=", "encryption-keys=" + keys)) {
+      assertThatThrownBy(() ->
+              new NodeLauncher()
+                  .start(SettingsFixture.of(data, "zones=1", archive, setting), _ -> {}))
+          .hasMessageContaining("needs the encryption key " + id);
+      assertThatThrownBy(() ->
+              new NodeLauncher()
+                  .prepareRestore(
+                      SettingsFixture.of(root.resolve("new"), archive, setting), null, "", null))
+          .hasMessageContaining("encrypted with key " + id);
+    }
+    assertThat(modified(root)).isEqualTo(before);
+  }
+
+  @Test
+  void theKeyFileMustBeKeptApartFromWhatItProtects(@TempDir Path data) {
+    assertThatThrownBy(
+            () -> SettingsFixture.of(data, "encryption-keys=" + data.resolve("keys/file")))
+        .hasMessageContaining("must not be inside the data directory");
+  }
+
+  @Test
+  void aServerWithoutAccessKeysEchoesAnyKmsKey(@TempDir Path data) throws Exception {
+    try (Launcher.Running node =
+        new NodeLauncher().start(SettingsFixture.of(data, "in-memory=true"), _ -> {})) {
+      AccessClient client =
+          new AccessClient(
+              URI.create("http://127.0.0.1:" + node.address().getPort()), "any", "any", "");
+      client.createTable(
+          "orders", ",'SSESpecification':{'Enabled':true,'KMSMasterKeyId':'alias/mine'}");
+      assertThat(client.call("DescribeTable", "{'TableName':'orders'}").get("KMSMasterKeyArn"))
+          .isEqualTo("arn:aws:kms:local:000000000000:alias/mine");
+    }
+  }
+
+  private static Map<Path, Long> modified(Path root) throws IOException {
+    try (Stream<Path> files = Files.walk(root)) {
+      return files.collect(Collectors.toMap(file -> file, file -> file.toFile().lastModified()));
+    }
+  }
+}

@@ -1,0 +1,161 @@
+package dev.evenkeel.simulation.control;
+
+import static dev.evenkeel.simulation.control.Calls.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.platform.encryption.EncryptionKeys;
+import dev.evenkeel.platform.encryption.TestKeys;
+import dev.evenkeel.platform.runtime.MemoryObjectStore;
+import dev.evenkeel.service.archive.ForeignArchive;
+import dev.evenkeel.simulation.ClientResponse;
+import dev.evenkeel.simulation.SimulatedClock;
+import dev.evenkeel.simulation.Simulator;
+import dev.evenkeel.simulation.ZonedNode;
+import dev.evenkeel.simulation.ZonedRegion;
+import dev.evenkeel.simulation.campaign.Silence;
+import dev.evenkeel.simulation.fault.ObservedObjects;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Restores from incomplete copies of an encrypted archive, and compares the result with what the
+/// client wrote.
+@Tag("extended")
+@ExtendWith(Silence.class)
+class RestoreSourceTest {
+  private static final String REQUEST = "{'Source':'copy','Tables':{'orders':'drill'}%s}";
+
+  private final Simulator simulator = new Simulator(1);
+  private final ObservedObjects original = new ObservedObjects();
+  private final ObservedObjects copy = new ObservedObjects();
+  private final Calls target = cluster("target", 1);
+
+  /// When each pair of items was written, in ms since the epoch.
+  private final List<Long> written = new ArrayList<>();
+
+  private EncryptionKeys sourceKeys = TestKeys.upTo(1);
+
+  RestoreSourceTest() {
+    Calls source = cluster("source", 3);
+    source.region.archiveAll(original);
+    source.region.encryption = _ -> () -> TestKeys.upTo(1);
+    source.startRegion();
+    source.create("orders", "");
+    for (int i = 0; i < 30; i++) {
+      source.ok(
+          "TransactWriteItems",
+          "{'TransactItems':[{'Put':{'TableName':'orders','Item':{'p':{'S':'a%d'}}}},{'Put':{'TableName':'orders','Item':{'p':{'S':'b%d'}}}}]}"
+              .formatted(i, i));
+      written.add((SimulatedClock.WALL_MICROS_AT_START + simulator.nowNanos() / 1_000) / 1_000);
+      source.sleep(SECOND / 2);
+      switch (i) {
+        case 8, 22 -> source.ok("SnapshotArchive", "{}");
+        case 12 -> source.ok("CreateBackup", "{'TableName':'orders','BackupName':'noon'}");
+        case 15 -> source.ok("SplitPartition", "{'TableName':'orders','At':'4000'}");
+        default -> {}
+      }
+    }
+    source.sleep(6 * SECOND);
+    source.region.nodes().forEach(ZonedNode::stop);
+    target.region.restoreSources.put("copy", new ForeignArchive(copy, () -> sourceKeys));
+    target.startRegion();
+    copyIf(_ -> true);
+  }
+
+  private Calls cluster(String name, int nodes) {
+    ZonedRegion region = ZonedRegion.growing(name, simulator, nodes, ZonedRegion.LOG);
+    region.partitions(2);
+    region.scrubOptions(ZonedRegion.DAILY_SCRUB);
+    return new Calls(region);
+  }
+
+  private void copyIf(Predicate<String> hasArrived) {
+    copy.objects = new MemoryObjectStore();
+    original.names("").stream()
+        .filter(hasArrived)
+        .forEach(
+            name -> copy.objects.put(name, Objects.requireNonNull(original.objects.get(name))));
+  }
+
+  private ClientResponse restore(String more) {
+    return target.once(target.anyProcess(), "RestoreFromSource", REQUEST.formatted(more));
+  }
+
+  private Set<String> take() {
+    target.awaitActive("drill");
+    Set<String> keys = target.scan("drill");
+    target.delete("drill");
+    return keys;
+  }
+
+  @Test
+  void anyPartOfACopyRestoresToTheReportedTimeOrNamesWhatIsMissing() {
+    Random random = new Random(1);
+    Set<Integer> sizes = new TreeSet<>();
+    for (int run = 0; run < 40; run++) {
+      double lost = run * 0.005;
+      copyIf(_ -> random.nextDouble() >= lost);
+      // A restart discards the journals that were read from the previous copy.
+      target.stopRegion();
+      target.startRegion();
+      ClientResponse response = restore("");
+      if (!response.isOk()) {
+        assertThat(response.body()).containsPattern("is missing .*partition|has no table orders");
+        continue;
+      }
+      long millis =
+          Instant.parse(response.body().replaceAll(".*as of (\\S+Z).*", "$1")).toEpochMilli();
+      Set<String> keys = take();
+      sizes.add(keys.size());
+      for (int i = 0; i < written.size(); i++) {
+        assertThat(keys.contains("a" + i)).isEqualTo(keys.contains("b" + i));
+        if (Math.abs(written.get(i) - millis) > 300) {
+          assertThat(keys.contains("a" + i))
+              .as("item %d after %s", i, response)
+              .isEqualTo(written.get(i) < millis);
+        }
+      }
+    }
+    assertThat(sizes).contains(60).hasSizeGreaterThan(3);
+  }
+
+  @Test
+  void aRestoreOnlyReadsAndNeedsTheKeyAndAllObjects() {
+    assertThat(restore(",'Backup':'noon'").body()).contains("from backup noon");
+    assertThat(take()).hasSize(26);
+    assertThat(restore(",'At':" + BigDecimal.valueOf(written.get(4) + 250, 3)).isOk()).isTrue();
+    assertThat(take()).hasSize(10);
+    assertThat(restore(",'At':" + (written.getLast() / 1_000 + 60)).body())
+        .contains("the nearest earlier time is");
+    target.sleep(10 * SECOND);
+    assertThat(copy.puts).isZero();
+    assertThat(copy.names("")).isEqualTo(original.names(""));
+    copyIf(name -> !name.startsWith("backups/"));
+    assertThat(restore(",'Backup':'latest'").body()).contains("is missing backups/");
+    sourceKeys = EncryptionKeys.NONE;
+    assertThat(restore("").body()).contains("encrypted with key " + TestKeys.key(1).id());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", ",'Backup':'latest'"})
+  void itFailsIfTheSourceDeletesAnObjectMeanwhile(String more) {
+    target.ok("SetJobPace", "{'Pace':'paused','Seconds':5}");
+    assertThat(restore(more).isOk()).isTrue();
+    copyIf(_ -> false);
+    target.sleep(30 * SECOND);
+    target.until(
+        "ListJobs", "{}", jobs -> jobs.body().matches(".*\"failed\".*the source is incomplete.*"));
+    target.until("ListTables", "{}", tables -> !tables.body().contains("drill"));
+  }
+}
