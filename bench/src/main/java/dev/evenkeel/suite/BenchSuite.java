@@ -36,6 +36,8 @@ public final class BenchSuite {
       Set.of(
           "emptied",
           "against",
+          "warm-up-against",
+          "encryption",
           "cluster-against",
           "tables",
           "partitions",
@@ -85,6 +87,7 @@ public final class BenchSuite {
     parts.put("indexes", few -> Indexes.measure(plan, few));
     parts.put("backups", _ -> Backups.measure(plan));
     parts.put("archiving", _ -> Archiving.measure(plan));
+    parts.put("encryption", _ -> EncryptionCost.measure(plan));
     parts.put("tables", _ -> ManyTables.measure(plan));
     parts.put("partitions", _ -> ManyPartitions.measure(plan));
     parts.put("scrub", _ -> ScrubCost.measure(plan));
@@ -96,6 +99,7 @@ public final class BenchSuite {
     parts.put("transfers", _ -> Transfers.measure(plan));
     parts.put("counting", _ -> CountingCost.measure());
     parts.put("against", _ -> CommitComparison.measure(plan, commit));
+    parts.put("warm-up-against", _ -> Clusters.warmUp(plan, commit));
     parts.put("cluster-against", _ -> Clusters.againstCommit(plan, commit));
   }
 

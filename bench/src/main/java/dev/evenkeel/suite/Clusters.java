@@ -3,6 +3,7 @@ package dev.evenkeel.suite;
 import dev.evenkeel.tools.bench.BenchFailure;
 import dev.evenkeel.tools.bench.Workload;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -75,6 +76,33 @@ final class Clusters {
       }
     }
     return figures;
+  }
+
+  /// Compares the writes in the first minute of a new cluster with another commit's.
+  static List<Figure> warmUp(Plan plan, String commit) throws IOException, BenchFailure {
+    Rounds rounds = new Rounds(new ArrayList<>(), new ArrayList<>());
+    try (Checkout checkout = Checkout.of(plan, commit)) {
+      for (int round = 0; round < plan.rounds(); round++) {
+        rounds.first().add(firstMinute(plan.in(checkout.root()), "cold-there-" + round));
+        rounds.second().add(firstMinute(plan, "cold-here-" + round));
+      }
+    }
+    return List.of(
+        new Figure(
+            "PutItem in a cluster's first minute, against " + commit,
+            Text.of("%.2f ×", rounds.throughputRatio()),
+            "≥ 1.3 ×",
+            rounds.throughputRatio() >= 1.3,
+            rounds.throughputSpread() + "; " + rounds.throughputDetail(commit, "here")));
+  }
+
+  private static Rounds.Cost firstMinute(Plan plan, String name) throws IOException, BenchFailure {
+    try (Nodes nodes = new Nodes(plan, name)) {
+      Load writes = start(plan, nodes).withWorkload(Workload.WRITE_ONLY);
+      nodes.all().getFirst().call("CreateTable", Requests.table("few", false));
+      Tables.awaitActive(nodes.all().getFirst(), "few");
+      return writes.measure(Duration.ofMinutes(1));
+    }
   }
 
   private static Load start(Plan plan, Nodes nodes) throws IOException, BenchFailure {

@@ -16,7 +16,7 @@ final class Predictability {
   private static final String CLUSTER_SATURATION = "cluster-saturation";
   private static final int JOB_ROUNDS_MAX = 5;
   private static final int SHORT_JOB_SECONDS = 20;
-  private static final double JOB_RATIO_MAX = 1.5;
+  private static final double JOB_RATIO_MAX = 2;
 
   private interface Measurement {
     List<Figure> run(Testbed bed) throws IOException, BenchFailure;

@@ -34,6 +34,7 @@ class BackupScheduleTest {
   }
 
   private static Calls cluster(ZonedRegion region, ObservedObjects objects) {
+    region.clockError(0);
     region.archiveAll(objects);
     region.scrubOptions(ZonedRegion.DAILY_SCRUB);
     return new Calls(region);
