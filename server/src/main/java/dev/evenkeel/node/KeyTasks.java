@@ -6,12 +6,15 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.frontend.auth.AccessKeys;
 import dev.evenkeel.frontend.auth.ArchivedKeys;
 import dev.evenkeel.node.topology.Topology;
+import dev.evenkeel.platform.encryption.EncryptedStore;
+import dev.evenkeel.platform.encryption.EncryptionKey;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.TaskRunner;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The background tasks that audit, reload and archive a node's access keys.
@@ -65,7 +68,7 @@ record KeyTasks(Settings settings, AccessKeys accessKeys, Topology topology, Dat
     }
   }
 
-  void start(TaskRunner runner, @Nullable ArchivedKeys archived) {
+  void start(TaskRunner runner, @Nullable ArchivedKeys archived, @Nullable EncryptedStore store) {
     KeyChanges keyChanges = new KeyChanges(accessKeys, database.iam().authorizer().audit());
     runner.start(BackgroundTask.every("access-key-auditor", KEY_RELOAD_INTERVAL, keyChanges::poll));
     runner.start(BackgroundTask.every("access-key-reloader", KEY_RELOAD_INTERVAL, this::reload));
@@ -75,7 +78,15 @@ record KeyTasks(Settings settings, AccessKeys accessKeys, Topology topology, Dat
     }
     if (archived != null) {
       runner.start(
-          BackgroundTask.every("access-key-archiver", KEY_RELOAD_INTERVAL, archived::save));
+          BackgroundTask.every(
+              "access-key-archiver",
+              KEY_RELOAD_INTERVAL,
+              () ->
+                  archived.save(
+                      Optional.ofNullable(store)
+                          .map(EncryptedStore::writingKey)
+                          .map(EncryptionKey::id)
+                          .orElse(""))));
     }
   }
 

@@ -238,7 +238,7 @@ final class Node implements Launcher.Running {
     database.announceServing();
     fence.onServing(database.nodes()::replicas);
     watch.started();
-    keyTasks.start(runner, archivedKeys);
+    keyTasks.start(runner, archivedKeys, encrypted);
     finishStart(database, opened, runner, objects, warmsUp);
   }
 
@@ -291,7 +291,7 @@ final class Node implements Launcher.Running {
     AccessKeys accessKeys = Objects.requireNonNull(keys);
     Clock time = agreedTime(opened);
     MonitoringWiring monitoring = startMonitoring(database, environment, runner);
-    encryption.start(runner, accessKeys, database::allowsEncryption);
+    encryption.start(runner, encrypted, accessKeys, database::allowsEncryption);
     if (objects instanceof S3ObjectStore bucket) {
       environment.tasks().fork("archive-check", () -> ArchiveWiring.probe(bucket, environment));
     }

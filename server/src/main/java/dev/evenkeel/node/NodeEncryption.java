@@ -134,13 +134,21 @@ final class NodeEncryption implements EncryptedStore.Keys {
   }
 
   /// @param isAllowed whether the cluster version allows encryption
-  void start(TaskRunner runner, AccessKeys accessKeys, BooleanSupplier isAllowed) {
+  void start(
+      TaskRunner runner,
+      @Nullable EncryptedStore archive,
+      AccessKeys accessKeys,
+      BooleanSupplier isAllowed) {
     KeySource source = settings.protection().keys();
     if (source instanceof KeySource.None) {
       return;
     }
     runner.start(
         BackgroundTask.every("encryption-key-reloader", source.reloadInterval(), this::reload));
+    if (archive != null) {
+      runner.start(
+          BackgroundTask.every("archive-key-check", Duration.ofSeconds(5), archive::requireKeys));
+    }
     runner.start(
         BackgroundTask.every(
             "master-key-encrypter",

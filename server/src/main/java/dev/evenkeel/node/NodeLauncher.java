@@ -134,7 +134,8 @@ public final class NodeLauncher implements Launcher {
   private void restoreKeys(Settings settings, @Nullable Path masterKey) throws CommandException {
     try (Lifecycle lifecycle = new Lifecycle()) {
       ObjectStore archive = Objects.requireNonNull(ArchiveWiring.open(settings, lifecycle));
-      ArchivedKeys archived = new ArchivedKeys(accessKeys(settings), archive);
+      ArchivedKeys archived =
+          new ArchivedKeys(accessKeys(settings), new NodeEncryption(settings).wrap(archive));
       if (masterKey != null) {
         archived.restore(masterKey);
       }

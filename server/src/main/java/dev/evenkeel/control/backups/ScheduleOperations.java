@@ -138,7 +138,9 @@ public record ScheduleOperations(
                 before ->
                     before.pausedBecause().equals(reason)
                         ? before
-                        : before.restarted(before.rule(), reason, time.wallMillis()));
+                        : reason.isEmpty()
+                            ? before.resumed(time.wallMillis())
+                            : before.restarted(before.rule(), reason, time.wallMillis()));
     if (changed == null) {
       throw notFound(request.need(PAUSE_NAME));
     }
@@ -168,7 +170,7 @@ public record ScheduleOperations(
           .string("cron", rule.expression())
           .number("keepSeconds", rule.keepSeconds())
           .string("state", schedule.isPaused() ? "paused" : round.isComplete() ? "idle" : "running")
-          .string("latest", schedule.backupName())
+          .number("round", round.number())
           .string(
               "next",
               schedule.isPaused() || round.nextMillis() == Long.MAX_VALUE

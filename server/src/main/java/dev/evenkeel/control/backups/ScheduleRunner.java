@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -55,6 +56,10 @@ public final class ScheduleRunner {
   /// the task.
   private final Map<String, Map<Long, Attempt>> attempts = new HashMap<>();
 
+  /// Whether the guard has accepted this process. Accessed only by the task.
+  private boolean mayAct;
+
+  private final AtomicBoolean isStale = new AtomicBoolean();
   private volatile List<BackupSchedule> known = List.of();
 
   /// @param retryAt on the monotonic clock
@@ -75,7 +80,8 @@ public final class ScheduleRunner {
     this.guard = new CopyGuard(context, HOSTS, this::onCopy);
     region
         .catalogue()
-        .onItemChange(key -> key.startsWith(ScheduleStore.PREFIX) || key.equals(HOSTS), task::wake);
+        .onItemChange(
+            key -> key.startsWith(ScheduleStore.PREFIX) || key.equals(HOSTS), this::onChange);
   }
 
   public BackgroundTask task() {
@@ -91,8 +97,13 @@ public final class ScheduleRunner {
     var _ = backups.store();
     var _ = guard.check();
     T result = change.get();
-    task.wake();
+    onChange();
     return result;
+  }
+
+  private void onChange() {
+    isStale.set(true);
+    task.wake();
   }
 
   long newToken() {
@@ -122,13 +133,20 @@ public final class ScheduleRunner {
   }
 
   private void runOnce() {
-    known = store.all();
+    if (!isStale.getAndSet(false) && mayAct && !region.isSystemLeader()) {
+      task.wakeAfter(POLL_INTERVAL);
+      return;
+    }
+    mayAct = false;
+    // The first listing reads the whole catalogue, which a cluster without schedules is spared.
+    known = guard.isInUse() ? store.all() : List.of();
     if (known.isEmpty()) {
       guard.precedeUse();
       return;
     }
     boolean isBusy = false;
-    if (guard.check() && region.isSystemLeader()) {
+    mayAct = guard.check();
+    if (mayAct && region.isSystemLeader()) {
       known = store.all();
       attempts
           .keySet()

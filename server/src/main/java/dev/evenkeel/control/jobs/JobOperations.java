@@ -179,9 +179,13 @@ public final class JobOperations {
     if (backup == null) {
       return 0;
     }
-    return backup.state() == Backup.State.AVAILABLE
-        ? backup.bytes()
-        : size(nodes.region().catalogue().find(backup.table().arn()));
+    if (backup.state() == Backup.State.AVAILABLE) {
+      return backup.bytes();
+    }
+    @Nullable Table source = nodes.region().catalogue().owner(backup.table().id());
+    return source != null && source.identity().uuid().equals(backup.table().identity().uuid())
+        ? size(source)
+        : 0;
   }
 
   private long size(@Nullable Table table) {

@@ -102,6 +102,11 @@ public final class CopyGuard {
     registerMillis = context.clock.monotonicMillis();
   }
 
+  /// Whether any process has registered. Blocks.
+  public boolean isInUse() {
+    return record.get() != null;
+  }
+
   private long self() {
     return context.region.localNodes().self();
   }

@@ -79,6 +79,14 @@ public record BackupSchedule(
             round.number, nowMillis, next.nextMillis(nowMillis), round.isComplete, round.problem));
   }
 
+  /// A schedule that a copy has paused owns no backups, so its next round is due at once.
+  public BackupSchedule resumed(long nowMillis) {
+    BackupSchedule next = restarted(rule, "", nowMillis);
+    return pausedBecause.equals(BY_OPERATOR)
+        ? next
+        : next.with(new Round(round.number, nowMillis, nowMillis, true, ""));
+  }
+
   /// Returns the schedule for a restored or cloned cluster. The existing backups stay those of the
   /// original.
   public BackupSchedule inCopy(long newToken, String reason) {

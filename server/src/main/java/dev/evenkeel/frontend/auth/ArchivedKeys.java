@@ -1,5 +1,6 @@
 package dev.evenkeel.frontend.auth;
 
+import dev.evenkeel.platform.environment.DamagedObjectException;
 import dev.evenkeel.platform.environment.ObjectStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -28,6 +29,7 @@ public final class ArchivedKeys {
   /// The keys last archived. Accessed only by [#save].
   private KeyRing saved = KeyRing.NONE;
 
+  private String savedWith = "";
   private long saves;
 
   /// Whether [#restoreOwn] has failed, so that [#save] must retry it.
@@ -41,21 +43,31 @@ public final class ArchivedKeys {
   /// Archives the keys if they have changed, or if the archive has lost them. Call this every
   /// second.
   public void save() throws IOException {
+    save("");
+  }
+
+  /// Like [#save()], but also writes the keys again after the archive's key has changed.
+  ///
+  /// @param archiveKey the ID of the key with which the archive encrypts, or empty
+  public void save(String archiveKey) throws IOException {
+    boolean isCurrent = archiveKey.equals(savedWith);
     if (isRestorePending) {
       keys.merge(readArchived(keys.masterKey()).toString());
       isRestorePending = false;
     }
     KeyRing ring = keys.ring();
-    if (ring.equals(KeyRing.NONE) || (ring.equals(saved) && ++saves % SAVES_PER_CHECK != 0)) {
+    if (ring.equals(KeyRing.NONE)
+        || (ring.equals(saved) && isCurrent && ++saves % SAVES_PER_CHECK != 0)) {
       return;
     }
     byte[] master = keys.masterKey();
     KeyRing archived = readArchived(master);
     KeyRing merged = ring.merge(archived);
-    if (!merged.equals(archived)) {
+    if (!merged.equals(archived) || !isCurrent) {
       write(merged, master);
     }
     saved = ring;
+    savedWith = archiveKey;
   }
 
   private void write(KeyRing ring, byte[] master) throws IOException {
@@ -102,7 +114,12 @@ public final class ArchivedKeys {
   /// Reads the keys already archived, so that saving preserves them. This node may have started
   /// with a copy of a lost node's master key.
   private KeyRing readArchived(byte[] master) throws IOException {
-    byte @Nullable [] object = archive.get(objectName(master));
+    byte @Nullable [] object;
+    try {
+      object = archive.get(objectName(master));
+    } catch (DamagedObjectException _) {
+      object = new byte[0];
+    }
     try {
       return object == null ? KeyRing.NONE : KeyRing.parse(decrypt(object, master));
     } catch (IOException e) {

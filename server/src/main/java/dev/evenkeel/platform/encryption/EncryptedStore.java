@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 public final class EncryptedStore implements ObjectStore {
   static final String MARKERS = "encryption/";
 
-  /// Fencing must work without a key, and access keys are encrypted with a node's master key.
-  private static final List<String> EXEMPT = List.of("recoveries/", "keys/");
+  /// Fencing must work without a key.
+  private static final String EXEMPT = "recoveries/";
 
   private static final Duration CHECK_INTERVAL = Duration.ofMinutes(5);
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
@@ -117,7 +117,7 @@ public final class EncryptedStore implements ObjectStore {
 
   @Override
   public void put(String name, byte[] content) throws IOException {
-    if (EXEMPT.stream().anyMatch(name::startsWith)) {
+    if (name.startsWith(EXEMPT)) {
       objects.put(name, content);
       return;
     }

@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -24,10 +24,11 @@ public record KeyCensus(ObjectStore objects, Tasks tasks) {
   public static final String PLAIN = "plain";
   public static final String DAMAGED = "damaged";
 
-  private static final List<String> DIRECTORIES = List.of("backups/", "imports/", "regions/");
+  private static final List<String> DIRECTORIES =
+      List.of("backups/", "imports/", "keys/", "regions/");
 
-  /// The last journal object stays forever after its node has left.
-  private static final Pattern WATERMARKS = Pattern.compile("regions/[^/]+/journal/.*");
+  /// The access keys and the last journal object stay forever after their node has left.
+  private static final Pattern PERMANENT = Pattern.compile("(keys|regions/[^/]+/journal)/.*");
 
   /// Returns, for each key that the archive uses, the number of its objects in each backup and
   /// timeline.
@@ -53,25 +54,23 @@ public record KeyCensus(ObjectStore objects, Tasks tasks) {
     if (!marked.contains(id) && keys.find(id) == null) {
       throw new IOException("neither the archive nor the key file has this key");
     }
-    if (!marked.contains(active.id())) {
-      throw new IOException(
-          "no node has used the active key " + active.id() + " in this archive yet");
+    if (!marked.contains(active.id()) && keys.find(id) == null) {
+      throw new IOException("the key file does not belong to this archive");
     }
-    List<String> watermarks = new ArrayList<>();
-    AtomicLong others = new AtomicLong();
+    List<String> permanent = new ArrayList<>();
+    AtomicBoolean isNeeded = new AtomicBoolean();
     forEach((name, key) -> {
-      if (key.equals(id) && WATERMARKS.matcher(name).matches()) {
-        watermarks.add(name);
+      if (key.equals(id) && PERMANENT.matcher(name).matches()) {
+        permanent.add(name);
       } else if (key.equals(id)) {
-        others.incrementAndGet();
+        isNeeded.set(true);
       }
     });
-    if (others.get() > 0) {
-      throw new IOException(
-          (others.get() == 1 ? "1 object still needs" : others + " objects still need")
-              + " it; see 'evenkeel encryption status'");
+    if (isNeeded.get()) {
+      throw new IOException("backups or history still need it; see 'evenkeel encryption status'");
     }
-    for (String name : watermarks) {
+    objects.put(EncryptedStore.MARKERS + active.id(), new byte[0]);
+    for (String name : permanent) {
       byte @Nullable [] object = objects.get(name);
       if (object != null) {
         objects.put(name, active.encrypt(name, keys.decrypt(name, object)));

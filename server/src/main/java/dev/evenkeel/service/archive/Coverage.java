@@ -10,8 +10,10 @@ import dev.evenkeel.data.model.Split;
 import dev.evenkeel.replication.replica.ClockOffsets;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -91,6 +93,29 @@ public final class Coverage {
     long until = mark.slot() <= slot ? mark.micros() : 0;
     for (Gap gap : gaps(group)) {
       until = gap.slot() > 0 && gap.slot() <= slot ? Math.max(until, gap.from()) : until;
+    }
+    return until;
+  }
+
+  /// Like [#quietUntil], but a copy of an archive may have later watermarks than entries, so its
+  /// earlier watermarks count too. Blocks.
+  long provenQuietUntil(long group, long slot) throws IOException {
+    long until = quietUntil(group, slot);
+    if (!(archive.objects() instanceof ForeignArchive) || watermarks.of(group).slot() <= slot) {
+      return until;
+    }
+    Set<Integer> nodes = new HashSet<>();
+    for (JournalObject object : journals.reversed()) {
+      JournalObject.@Nullable Content content =
+          object.hasWatermarks() && !nodes.contains(object.node()) ? object.read(archive) : null;
+      if (content != null) {
+        ArchiveWatermarks earlier = new ArchiveWatermarks();
+        earlier.merge(content.watermarks());
+        if (earlier.of(group).slot() <= slot) {
+          nodes.add(object.node());
+          until = Math.max(until, earlier.of(group).micros());
+        }
+      }
     }
     return until;
   }

@@ -38,7 +38,7 @@ public record ForeignArchive(ObjectStore objects, Keys keys) implements ObjectSt
       throw new IOException(
           "the source is encrypted with key "
               + id
-              + "; pass its key file to every node with --restore-sources-keys");
+              + ", which is missing from --restore-sources-keys");
     }
     return all.decrypt(name, object);
   }

@@ -93,7 +93,8 @@ public final class ForeignRegion implements AutoCloseable {
           end.slot() == 0
               ? 0
               : Math.max(
-                  end.commitMicros() - 1, reader.coverage().quietUntil(end.group(), end.slot()));
+                  end.commitMicros() - 1,
+                  reader.coverage().provenQuietUntil(end.group(), end.slot()));
       reach =
           earlier(
               reach, until - lookahead, missing(subject, end), end.isCutShort(reader.coverage()));

@@ -196,7 +196,8 @@ public final class PartitionRebuilder {
     BooleanSupplier isComplete = () -> replay.isSplit() || replay.appliedSlot() >= lastSlot(group);
     for (List<LogBatch> plan = firstPlan; !isComplete.getAsBoolean(); plan = plan(history, chain)) {
       if (plan.isEmpty()) {
-        if (cut == null && reader.coverage().quietUntil(group, replay.appliedSlot()) >= micros) {
+        if (cut == null
+            && reader.coverage().provenQuietUntil(group, replay.appliedSlot()) >= micros) {
           return;
         }
         throw new DamagedObjectException(

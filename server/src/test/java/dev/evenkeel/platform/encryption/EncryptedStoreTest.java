@@ -13,6 +13,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.Charset;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -124,7 +125,7 @@ class EncryptedStoreTest {
                   key(2).id(),
                   Map.of("regions/r", 1L)));
       assertThatThrownBy(() -> census.retire(key(1).id(), upTo(2)))
-          .hasMessageContaining("1 object still needs it");
+          .hasMessageContaining("still need it");
       stored.delete(List.of(NAME));
       census.retire(key(1).id(), upTo(2));
     }
@@ -156,7 +157,7 @@ class EncryptedStoreTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"UTF-8", "UTF-16", "x-UTF-16LE-BOM"})
-  void aKeyFileSurvivesAnEditor(String encoding) throws IOException {
+  void aKeyFileSurvivesAnEditor(Charset encoding) throws IOException {
     byte[] file = upTo(2).toFile();
     String edited =
         new String(file, UTF_8)

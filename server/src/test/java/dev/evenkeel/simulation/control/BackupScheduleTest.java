@@ -103,7 +103,7 @@ class BackupScheduleTest {
     assertThat(restored.ok("RestoreRegion", "{}").body()).contains("start paused: often");
     awaitAlarm(restored, "restored from an archive");
     restored.ok("PauseBackupSchedule", "{'Name':'often','Paused':false}");
-    restored.sleep(59 * SECOND);
+    awaitBackups(restored, "often-1", "often-2");
     restored.sleep(20 * SECOND);
     awaitBackups(restored, "often-1", "often-3");
   }

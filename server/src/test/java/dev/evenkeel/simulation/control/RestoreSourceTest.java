@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.platform.encryption.EncryptionKeys;
 import dev.evenkeel.platform.encryption.TestKeys;
 import dev.evenkeel.platform.runtime.MemoryObjectStore;
+import dev.evenkeel.service.archive.ArchiveOptions;
 import dev.evenkeel.service.archive.ForeignArchive;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.SimulatedClock;
@@ -15,6 +16,7 @@ import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.simulation.campaign.Silence;
 import dev.evenkeel.simulation.fault.ObservedObjects;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +36,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("extended")
 @ExtendWith(Silence.class)
 class RestoreSourceTest {
-  private static final String REQUEST = "{'Source':'copy','Tables':{'orders':'drill'}%s}";
 
   private final Simulator simulator = new Simulator(1);
   private final ObservedObjects original = new ObservedObjects();
@@ -49,9 +50,18 @@ class RestoreSourceTest {
   RestoreSourceTest() {
     Calls source = cluster("source", 3);
     source.region.archiveAll(original);
+    Duration hour = Duration.ofHours(1);
+    source.region.archiveOptions(
+        new ArchiveOptions(
+            true,
+            new ArchiveOptions.Timing(
+                Duration.ofMillis(500), hour, Duration.ofSeconds(2), hour, hour, hour),
+            1 << 20,
+            1 << 20));
     source.region.encryption = _ -> () -> TestKeys.upTo(1);
     source.startRegion();
     source.create("orders", "");
+    source.sleep(6 * SECOND);
     for (int i = 0; i < 30; i++) {
       source.ok(
           "TransactWriteItems",
@@ -89,7 +99,10 @@ class RestoreSourceTest {
   }
 
   private ClientResponse restore(String more) {
-    return target.once(target.anyProcess(), "RestoreFromSource", REQUEST.formatted(more));
+    return target.once(
+        target.anyProcess(),
+        "RestoreFromSource",
+        "{'Source':'copy','Tables':{'orders':'drill'}%s}".formatted(more));
   }
 
   private Set<String> take() {
@@ -128,6 +141,18 @@ class RestoreSourceTest {
       }
     }
     assertThat(sizes).contains(60).hasSizeGreaterThan(3);
+  }
+
+  @Test
+  void aMissingFirstWriteDoesNotHideTheIdleTimeBeforeIt() {
+    long first = written.getFirst() * 1_000;
+    copyIf(name ->
+        !name.contains("/snapshots/")
+            && !(name.contains("/journal/")
+                && Math.abs(Long.parseLong(name.replaceAll(".*/|-.*", ""), 16) - first - 500_000)
+                    < 600_000));
+    assertThat(restore("").body()).contains("because the source is missing the log");
+    assertThat(take()).isEmpty();
   }
 
   @Test

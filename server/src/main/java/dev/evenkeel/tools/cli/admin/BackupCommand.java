@@ -43,7 +43,7 @@ public final class BackupCommand {
   private static int show(Fields response, ClientCommand command) throws ClientException {
     TextTable table = new TextTable(Integer.MAX_VALUE);
     table.add(
-        List.of("SCHEDULE", "TABLES", "CRON (UTC)", "KEEP", "STATE", "LATEST", "NEXT", "PROBLEM"));
+        List.of("SCHEDULE", "TABLES", "CRON (UTC)", "KEEP", "STATE", "ROUND", "NEXT", "PROBLEM"));
     response.list("schedules", BackupCommand::row).forEach(table::add);
     table.lines().forEach(command::print);
     return ExitCodes.OK;
@@ -63,7 +63,7 @@ public final class BackupCommand {
             ? keep.toDays() + "d"
             : keep.toString().substring("PT".length()).toLowerCase(Locale.ROOT),
         schedule.text("state"),
-        schedule.text("latest"),
+        Long.toString(schedule.number("round")),
         schedule.text("next"),
         schedule.text("problem"));
   }
@@ -184,7 +184,7 @@ public final class BackupCommand {
 
   @Command(
       name = "resume",
-      description = "Resume a paused schedule at its next time.",
+      description = "Resume a paused schedule.",
       mixinStandardHelpOptions = true)
   private static final class Resume extends Named {
     Resume(CommandContext context) {

@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
     mixinStandardHelpOptions = true)
 public final class EncryptionCommand {
   private static final String DIRECT =
-      "%nReads the archive directly. Run it with a node's settings and archive credentials.";
+      "%nReads the archive directly. Run it with a node's --config and archive credentials.";
 
   private EncryptionCommand() {}
 
@@ -76,6 +76,9 @@ public final class EncryptionCommand {
 
     void write(EncryptionKeys keys) throws IOException {
       boolean exists = Files.exists(file);
+      if (!Files.isDirectory(file.toAbsolutePath().resolveSibling("."))) {
+        throw new IOException("the directory of " + file + " does not exist");
+      }
       DurableFiles.replace(
           exists ? file.toRealPath() : file.toAbsolutePath(),
           DurableFiles.PRIVATE,
@@ -146,7 +149,7 @@ public final class EncryptionCommand {
       write(keys.activating(key));
       return "Activated key "
           + key.id()
-          + ". Give the file to every node and router. Then run 'evenkeel archive snapshot'.";
+          + ". Give the file to every node and router. When 'evenkeel status' shows it on every node, run 'evenkeel archive snapshot'.";
     }
   }
 
