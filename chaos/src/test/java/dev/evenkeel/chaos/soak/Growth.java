@@ -26,6 +26,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -50,6 +51,8 @@ final class Growth {
   private static final Pattern CATALOGUE_ROW =
       Pattern.compile("evenkeel_catalogue_bytes\\{\\S* (\\S+)");
 
+  private static final Pattern MAPPING = Pattern.compile("(?ms)^([0-9a-f]+)-.*?^Rss: +(\\d+)");
+
   private static final String CPU = "CPU time per request in the west, µs";
 
   private final Path directory;
@@ -61,6 +64,7 @@ final class Growth {
   private final Map<String, List<Sample>> instances = new TreeMap<>();
 
   private final Set<String> oldObjects = new ConcurrentSkipListSet<>();
+  private double residentKilobytesMax;
   private long cpuMicros;
   private long requests;
 
@@ -144,13 +148,31 @@ final class Growth {
   private long sampleProcess(long pid, String of) throws IOException {
     Path process = Path.of("/proc", Long.toString(pid));
     String status = Files.readString(process.resolve("status"));
-    add("Resident memory" + of + ", MB", find("VmRSS:\\s+(\\d+)", status) / 1e3);
+    residentKilobytesMax = Math.max(residentKilobytesMax, find("VmHWM:\\s+(\\d+)", status));
+    add(
+        "Resident memory outside the heap" + of + ", MB",
+        kilobytesOutsideHeap(Files.readString(process.resolve("smaps"))) / 1e3);
     add("Threads" + of, find("Threads:\\s+(\\d+)", status));
     try (Stream<Path> descriptors = Files.list(process.resolve("fd"))) {
       add("File descriptors" + of, (double) descriptors.count());
     }
     return TimeUnit.MICROSECONDS.convert(
         ProcessHandle.of(pid).orElseThrow().info().totalCpuDuration().orElseThrow());
+  }
+
+  /// The collector enlarges the heap in steps, at any time until it reaches its limit. A leak in
+  /// the heap shows in the histograms.
+  private static long kilobytesOutsideHeap(String mappings) {
+    Map<Boolean, Long> isHeap =
+        MAPPING
+            .matcher(mappings)
+            .results()
+            .collect(
+                Collectors.partitioningBy(
+                    each -> each.group(1).matches("f.{7}"),
+                    Collectors.summingLong(each -> Long.parseLong(each.group(2)))));
+    assertThat(isHeap.get(true)).as("the heap, in the last 256 MB below 4 GB").isPositive();
+    return isHeap.getOrDefault(false, 0L);
   }
 
   /// Samples the heaps. That pauses the nodes, so no fault may be active.
@@ -211,6 +233,11 @@ final class Growth {
   synchronized List<Result.Check> checks(Period run) {
     List<Result.Check> checks = new ArrayList<>();
     series.forEach((name, samples) -> checks.add(check(name, samples, run)));
+    checks.add(
+        new Result.Check(
+            "Peak resident memory",
+            verdict(residentKilobytesMax / 1024 > Region.MEMORY_MEGABYTES, run),
+            "%.0f of %d MB".formatted(residentKilobytesMax / 1024, Region.MEMORY_MEGABYTES)));
     List<String> growing =
         instances.entrySet().stream()
             .filter(each -> keepsGrowing(each.getValue(), run))

@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 
 /// A game day's cluster with TLS, access keys and an archive in S3.
 final class Region implements Site, AutoCloseable {
+  static final int MEMORY_MEGABYTES = 600;
+
   private static final int NODES = 3;
   private static final Credentials KEY =
       new Credentials("AKIASOAKSOAKSOAKSOAK", "a-secret-of-the-soak-test", null);
@@ -118,7 +120,7 @@ final class Region implements Site, AutoCloseable {
             "--functions=" + Triggers.FUNCTION + "=" + setup.functionUrl(),
             "--scrub-interval=" + Soak.RETENTION.toMinutes() + "m",
             // Six nodes share the machine.
-            "--memory=600MB"));
+            "--memory=" + MEMORY_MEGABYTES + "MB"));
     return settings;
   }
 
