@@ -145,6 +145,7 @@ final class SecureCluster implements AutoCloseable {
         Files.newDirectoryStream(file(node, "data"), each -> !each.endsWith("keys"))) {
       for (Path each : files) {
         DirectoryTrees.delete(each);
+        Files.deleteIfExists(each);
       }
     }
   }
