@@ -81,6 +81,21 @@ public final class TextCursor implements Closeable {
     return next;
   }
 
+  /// Moves up to `max` buffered characters into `to`. Stops before a quote, a backslash or a line
+  /// end.
+  void takeUnescaped(int quote, StringBuilder to, int max) {
+    int end = at;
+    int limit = Math.min(length, at + max);
+    while (end < limit && buffer[end] > '\r' && buffer[end] != quote && buffer[end] != '\\') {
+      end++;
+    }
+    if (end > at) {
+      to.append(buffer, at, end - at);
+      at = end;
+      previous = buffer[end - 1];
+    }
+  }
+
   /// Consumes the next character if it is `expected`.
   public boolean takeIf(char expected) throws IOException {
     return peek() == expected && take() != END;

@@ -181,6 +181,8 @@ final class Tokenizer {
       }
       if (prefix != null && prefix.length() < PREFIX_CHARS_MAX) {
         prefix.append((char) next);
+      } else {
+        text.takeUnescaped(quote, kept, SizeLimits.RECORD_CHARS_MAX - kept.length());
       }
     }
     return Token.UNCLOSED_STRING;

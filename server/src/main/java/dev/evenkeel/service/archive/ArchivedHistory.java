@@ -182,12 +182,14 @@ record ArchivedHistory(Tasks tasks, RegionArchive archive, JournalTail tail, lon
       throws IOException {
     String directory = snapshot.pairs(archive.layout(), group);
     List<Integer> numbers = IntStream.range(0, manifest.objects()).boxed().toList();
-    try (Prefetch<Integer, byte[]> contents =
-        new Prefetch<>(
-            tasks,
-            numbers,
-            _ -> ChunkedObject.OBJECT_BYTES,
-            number -> Records.fetch(archive.objects(), ChunkedObject.name(directory, number)))) {
+    try (SnapshotLoader loader = new SnapshotLoader(store);
+        Prefetch<Integer, byte[]> contents =
+            new Prefetch<>(
+                tasks,
+                numbers,
+                _ -> ChunkedObject.OBJECT_BYTES,
+                number ->
+                    Records.fetch(archive.objects(), ChunkedObject.name(directory, number)))) {
       for (int i = 0; i < manifest.objects(); i++) {
         List<byte[]> pairs = Records.parse(ChunkedObject.name(directory, i), contents.next());
         inSlices(
@@ -195,10 +197,11 @@ record ArchivedHistory(Tasks tasks, RegionArchive archive, JournalTail tail, lon
             2,
             progress,
             (from, to) -> {
-              ScratchStore.put(store, pairs.subList(from, to));
+              loader.add(pairs.subList(from, to));
               return true;
             });
       }
+      loader.commit();
     }
     return Replay.ofSnapshot(store, group, manifest.state());
   }
