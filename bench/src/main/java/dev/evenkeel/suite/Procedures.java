@@ -120,6 +120,7 @@ final class Procedures {
           return ChildProcess.totalCpuNanos(cluster.processes()) - before
               < Duration.ofMillis(300).toNanos();
         });
+    cluster.syncDisk();
   }
 
   private void delete(String table) throws IOException, BenchFailure {
@@ -149,6 +150,7 @@ final class Procedures {
   private void loseNode() throws IOException, BenchFailure {
     settle();
     cluster.erase(3);
+    cluster.syncDisk();
     Traffic.pause(Duration.ofSeconds(3));
   }
 

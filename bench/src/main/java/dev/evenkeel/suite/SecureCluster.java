@@ -150,6 +150,11 @@ final class SecureCluster implements AutoCloseable {
     }
   }
 
+  /// Waits until the file system has freed the blocks of deleted files.
+  void syncDisk() throws IOException, BenchFailure {
+    ChildProcess.run(List.of("sync"), log(""));
+  }
+
   List<ChildProcess> processes() {
     return List.copyOf(processes.values());
   }
