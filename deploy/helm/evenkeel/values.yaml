@@ -125,6 +125,13 @@ encryption:
   # Declares that the storage class encrypts its volumes.
   encryptedVolumes: false
 
+# For zones at distant sites.
+sites:
+  # The longest normal round trip between two zones, such as 70ms.
+  roundTrip: ""
+  # The names of the zones whose nodes should lead, the most preferred first.
+  leaderZones: []
+
 serviceAccount:
   annotations: {}
 

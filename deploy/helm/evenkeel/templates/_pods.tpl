@@ -223,6 +223,12 @@ encryption-keys=/run/evenkeel/encryption/keys
 {{- if (.Values.encryption).encryptedVolumes }}
 encrypted-volumes=true
 {{- end }}
+{{- with (.Values.sites).roundTrip }}
+zone-round-trip={{ . }}
+{{- end }}
+{{- with (.Values.sites).leaderZones }}
+leader-zones={{ join "," . }}
+{{- end }}
 no-canary={{ not .Values.canary.perZone }}
 {{- range $key, $value := .Values.settings }}
 {{- /* toJson prints large numbers without an exponent. */}}

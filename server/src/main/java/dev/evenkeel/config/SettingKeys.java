@@ -149,6 +149,24 @@ public final class SettingKeys {
               + " consumed capacity (default: enforce in new multi-node clusters, otherwise count).");
 
   /// The default leaves about 90% of the machine for requests.
+  public static final SettingKey<Duration> ZONE_ROUND_TRIP =
+      define(
+          Kind.VALUE,
+          "zone-round-trip",
+          "TIME",
+          "0ms",
+          SiteSettings::parseRoundTrip,
+          "Longest normal round trip between two zones, up to 200ms (default: {default}).");
+
+  public static final SettingKey<List<String>> LEADER_ZONES =
+      define(
+          Kind.LIST,
+          "leader-zones",
+          "ZONE",
+          "",
+          SiteSettings::parseZones,
+          "Zones whose nodes should lead, the most preferred first.");
+
   public static final SettingKey<Long> COPY_MAX =
       define(
           Kind.VALUE,

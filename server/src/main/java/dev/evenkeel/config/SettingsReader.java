@@ -43,6 +43,7 @@ import static dev.evenkeel.config.SettingKeys.JOIN;
 import static dev.evenkeel.config.SettingKeys.KEEP_VERSION;
 import static dev.evenkeel.config.SettingKeys.KEY;
 import static dev.evenkeel.config.SettingKeys.LATENCY_TARGET;
+import static dev.evenkeel.config.SettingKeys.LEADER_ZONES;
 import static dev.evenkeel.config.SettingKeys.LISTEN;
 import static dev.evenkeel.config.SettingKeys.LOAD_BALANCER;
 import static dev.evenkeel.config.SettingKeys.LOG_LEVEL;
@@ -78,6 +79,7 @@ import static dev.evenkeel.config.SettingKeys.TABLES_MAX;
 import static dev.evenkeel.config.SettingKeys.TEST_CONTROLS;
 import static dev.evenkeel.config.SettingKeys.ZONE;
 import static dev.evenkeel.config.SettingKeys.ZONES;
+import static dev.evenkeel.config.SettingKeys.ZONE_ROUND_TRIP;
 
 import dev.evenkeel.data.model.CapacityMode;
 import dev.evenkeel.platform.encryption.KeySource;
@@ -140,6 +142,10 @@ public final class SettingsReader {
     if (isSet(MEMORY)) {
       long _ = get(MEMORY);
     }
+    SiteSettings sites = new SiteSettings(get(ZONE_ROUND_TRIP), get(LEADER_ZONES));
+    if (member != null && member.joins().isEmpty()) {
+      sites.requireAmong(member.nodes().values().stream().map(MemberSettings.Peer::zone).toList());
+    }
     List<String> regions = regions(member);
     Path dataDirectory = get(DATA_DIR);
     ArchiveLocation archive = archive(member, inMemory ? null : dataDirectory);
@@ -165,12 +171,13 @@ public final class SettingsReader {
         new FunctionSettings(get(FUNCTIONS), get(FUNCTION_TIMEOUT), get(FUNCTION_CONCURRENCY)),
         serverTls(),
         member,
+        sites,
         get(CORS_ORIGIN),
         get(KEEP_VERSION),
         get(TABLES_MAX),
         get(SCRUB_INTERVAL),
         get(SCRUB_MAX),
-        monitoring(),
+        monitoring(sites),
         access(member),
         protection(archive, dataDirectory, buckets),
         testing(member, regions.isEmpty() ? List.of(get(REGION)) : regions),
@@ -311,13 +318,13 @@ public final class SettingsReader {
     }
   }
 
-  private MonitoringSettings monitoring() throws CommandException {
+  private MonitoringSettings monitoring(SiteSettings sites) throws CommandException {
     if (isSet(OTLP_TRACES) && !isSet(OTLP_ENDPOINT)) {
       throw error(OTLP_TRACES, " requires --otlp-endpoint");
     }
     return new MonitoringSettings(
         get(AVAILABILITY_TARGET),
-        get(LATENCY_TARGET),
+        getOr(LATENCY_TARGET, sites.latencyTarget(get(LATENCY_TARGET))),
         get(AVAILABILITY_DAYS),
         get(METRICS_TABLES_MAX),
         !get(NO_CANARY),
@@ -328,7 +335,7 @@ public final class SettingsReader {
         get(ALERTMANAGER),
         isSet(OTLP_ENDPOINT) ? get(OTLP_ENDPOINT) : null,
         isSet(OTLP_TRACES) ? get(OTLP_TRACES) : null,
-        get(SLOW_REQUEST),
+        getOr(SLOW_REQUEST, sites.plusTravel(get(SLOW_REQUEST))),
         get(LOG_LEVEL));
   }
 

@@ -51,6 +51,7 @@ class SettingsReaderTest {
                 new FunctionSettings(Map.of(), Duration.ofMinutes(1), 64),
                 null,
                 null,
+                SiteSettings.NONE,
                 Set.of(),
                 false,
                 2_500,

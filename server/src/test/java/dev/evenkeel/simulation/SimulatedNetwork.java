@@ -35,6 +35,7 @@ public final class SimulatedNetwork {
   private final Map<String, Wire> wires = new LinkedHashMap<>();
   private final List<Consumer<Wire>> onNewWire = new ArrayList<>();
   private final List<SimulatedConnection> connections = new ArrayList<>();
+  private long zoneDistanceNanos;
   private Predicate<ByteBuffer> duplicable = frame -> true;
   private NetworkObserver observer = (from, to, fate, frame) -> {};
 
@@ -83,6 +84,11 @@ public final class SimulatedNetwork {
   public void everyWire(Consumer<Wire> setting) {
     onNewWire.add(setting);
     wires.values().forEach(setting);
+  }
+
+  /// Adds a one-way delay between zones, which [#heal] keeps.
+  void separateZones(long nanos) {
+    zoneDistanceNanos = nanos;
   }
 
   /// Assigns a node to a zone.
@@ -193,7 +199,10 @@ public final class SimulatedNetwork {
   long delay(int from, int to, int bytes) {
     long slow = Math.max(host(from).slowNanosMax, host(to).slowNanosMax);
     Wire wire = wire(from, to);
-    return wire.delay(bytes) + (slow == 0 ? 0 : wire.nextInt((int) Math.min(slow, 1 << 30)));
+    long distance = host(from).zone.equals(host(to).zone) ? 0 : zoneDistanceNanos;
+    return distance
+        + wire.delay(bytes)
+        + (slow == 0 ? 0 : wire.nextInt((int) Math.min(slow, 1 << 30)));
   }
 
   void observe(int from, int to, Fate fate, ByteBuffer frame) {

@@ -84,7 +84,8 @@ public final class ZonedRegion implements FaultTarget {
                   32 << 10,
                   3,
                   16 << 10,
-                  1 << 20))
+                  1 << 20,
+                  Duration.ZERO))
           .withArchiveBacklog(new ArchiveBacklog(1_000, false));
 
   /// Archive options that take frequent snapshots.
@@ -343,6 +344,12 @@ public final class ZonedRegion implements FaultTarget {
 
   public StorageOptions storage() {
     return storage;
+  }
+
+  /// Puts the zones at distant sites, and tells the nodes so. Call it before they start.
+  public void spread(Duration roundTrip, String... leaderZones) {
+    network.separateZones(roundTrip.toNanos() / 2);
+    storage = storage.withSites(roundTrip, List.of(leaderZones));
   }
 
   /// Sets the storage options. They take effect when a node next starts.

@@ -131,11 +131,12 @@ public final class MemDs {
   ///
   /// @param done receives the routes that differ from those in the queries, or an empty list if the
   ///   server does not respond in time
-  public void locate(long server, List<RouteQuery> queries, Consumer<List<Route>> done) {
+  public void locate(
+      Duration roundTrip, long server, List<RouteQuery> queries, Consumer<List<Route>> done) {
     messenger.call(
         server,
         new RoutingMessage.GetRoutes(queries),
-        LOCATE_TIMEOUT,
+        LOCATE_TIMEOUT.plus(roundTrip),
         outcome ->
             done.accept(
                 message(outcome) instanceof RoutingMessage.Routes(var routes)

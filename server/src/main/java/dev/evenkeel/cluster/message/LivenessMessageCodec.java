@@ -40,6 +40,7 @@ final class LivenessMessageCodec {
   private static final int LOSSY = 40;
   private static final int SPARE_BYTES = 50;
   private static final int DELAYS = 51;
+  private static final int LEADER_RANK = 52;
 
   private LivenessMessageCodec() {}
 
@@ -90,6 +91,9 @@ final class LivenessMessageCodec {
     if (!report.delays().isEmpty()) {
       out.bytes(DELAYS, NodeDelay.encode(report.delays()));
     }
+    if (report.leaderRank() != 0) {
+      out.varint(LEADER_RANK, report.leaderRank());
+    }
     if (report.map() != NodeReport.MapRole.LEGACY) {
       out.varint(ROLE, report.map().number());
     }
@@ -114,6 +118,7 @@ final class LivenessMessageCodec {
     long bytes = 0;
     long spareBytes = 0;
     int role = 0;
+    int leaderRank = 0;
     int version = 0;
     String zone = "";
     byte[] busy = MessageFields.NO_BYTES;
@@ -132,6 +137,7 @@ final class LivenessMessageCodec {
         case VERSION -> version = in.count();
         case SHED -> shed = in.bytes();
         case ARCHIVE_REPORT -> archiveReport = ArchiveReport.decode(in.bytes());
+        case LEADER_RANK -> leaderRank = in.count();
         case LOSSY -> lossy = in.flag();
         case SPARE_BYTES -> spareBytes = in.signed();
         case DELAYS -> delays = NodeDelay.decode(in.bytes());
@@ -154,7 +160,8 @@ final class LivenessMessageCodec {
             version,
             lossy,
             spareBytes,
-            delays));
+            delays,
+            leaderRank));
   }
 
   private static void pairs(int field, SortedMap<Long, Long> pairs, MessageOutput out) {

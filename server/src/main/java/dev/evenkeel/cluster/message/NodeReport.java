@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 /// @param spareBytes the free disk space beyond the node's reserve; negative while the reserve is
 ///   in use, and 0 if the node's release does not report it
 /// @param delays longest first
+/// @param leaderRank a node with a lower rank should lead instead. Each node reports its own, so
+///   leaders settle even while the settings differ.
 public record NodeReport(
     String zone,
     int replicas,
@@ -34,7 +36,8 @@ public record NodeReport(
     int version,
     boolean lossy,
     long spareBytes,
-    List<NodeDelay> delays) {
+    List<NodeDelay> delays,
+    int leaderRank) {
   /// The message version that release 0.2.0 expects from its peers. Later messages are negotiated
   /// in the handshake instead; see [dev.evenkeel.data.model.Feature].
   public static final int VERSION = 3;
@@ -56,7 +59,8 @@ public record NodeReport(
           0,
           false,
           0,
-          List.of());
+          List.of(),
+          0);
 
   /// Whether this is a node's own report and not the placeholder.
   public boolean isReported() {

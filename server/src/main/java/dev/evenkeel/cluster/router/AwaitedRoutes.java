@@ -14,12 +14,14 @@ final class AwaitedRoutes {
   private static final Duration WAIT_MAX = Duration.ofMillis(100);
 
   private final Tasks tasks;
+  private final Duration waitMax;
 
   /// A queue is modified only inside the map's `compute`. The thread that removes a queue runs its
   /// requests.
   private final Map<Long, Queue<Runnable>> waiting = new ConcurrentHashMap<>();
 
-  AwaitedRoutes(Tasks tasks) {
+  AwaitedRoutes(Tasks tasks, Duration zoneRoundTrip) {
+    this.waitMax = WAIT_MAX.plus(zoneRoundTrip);
     this.tasks = tasks;
   }
 
@@ -34,7 +36,7 @@ final class AwaitedRoutes {
               return all;
             });
     tasks.after(
-        WAIT_MAX,
+        waitMax,
         () -> {
           if (waiting.remove(group, queue)) {
             queue.forEach(Runnable::run);

@@ -24,12 +24,14 @@ final class HedgedReads {
   private static final double DECREASE_FACTOR = 0.999;
 
   private final Environment environment;
+  private final double delayNanosMax;
 
   /// The delay before the second read. Concurrent updates may be lost, which is acceptable for an
   /// estimate.
   private volatile double delayNanos = 10 * DELAY_NANOS_MIN;
 
-  HedgedReads(Environment environment) {
+  HedgedReads(Environment environment, Duration zoneRoundTrip) {
+    this.delayNanosMax = DELAY_NANOS_MAX + zoneRoundTrip.toNanos();
     this.environment = environment;
   }
 
@@ -72,7 +74,7 @@ final class HedgedReads {
 
   private void recordLatency(long latencyNanos) {
     double next = delayNanos * (latencyNanos > delayNanos ? INCREASE_FACTOR : DECREASE_FACTOR);
-    delayNanos = Math.clamp(next, DELAY_NANOS_MIN, DELAY_NANOS_MAX);
+    delayNanos = Math.clamp(next, DELAY_NANOS_MIN, delayNanosMax);
   }
 
   /// @param attempt starts a read on the preferred replica if passed false, otherwise on the next

@@ -46,6 +46,11 @@ public interface ReplicaLocator {
     return List.of();
   }
 
+  /// Returns how much longer a response from another zone normally takes.
+  default Duration zoneRoundTrip() {
+    return Duration.ZERO;
+  }
+
   /// Returns the group's replica on the given node, or null if there is none in this process.
   @Nullable LocalReplica local(long node, long group);
 

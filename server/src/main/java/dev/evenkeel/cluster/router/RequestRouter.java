@@ -60,7 +60,7 @@ public final class RequestRouter {
     this.environment = environment;
     this.replicas = replicas;
     this.lookups = new RouteLookups(environment.tasks(), telemetry, replicas);
-    this.hedgedReads = new HedgedReads(environment);
+    this.hedgedReads = new HedgedReads(environment, replicas.zoneRoundTrip());
     this.vectors = new VectorRouter(environment, replicas, lookups, this);
   }
 

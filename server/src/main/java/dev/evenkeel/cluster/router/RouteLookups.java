@@ -66,7 +66,7 @@ public final class RouteLookups {
   public RouteLookups(Tasks tasks, Telemetry telemetry, ReplicaLocator replicas) {
     this.tasks = tasks;
     this.replicas = replicas;
-    this.awaited = new AwaitedRoutes(tasks);
+    this.awaited = new AwaitedRoutes(tasks, replicas.zoneRoundTrip());
     this.requested = telemetry.counter("router.questions", "Route lookups made for requests.");
     this.lost =
         telemetry.counter(

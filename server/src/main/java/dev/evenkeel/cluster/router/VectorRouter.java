@@ -43,7 +43,7 @@ public final class VectorRouter {
     this.environment = environment;
     this.replicas = replicas;
     this.lookups = lookups;
-    this.hedgedReads = new HedgedReads(environment);
+    this.hedgedReads = new HedgedReads(environment, replicas.zoneRoundTrip());
   }
 
   /// Blocks, so call it from a virtual thread.

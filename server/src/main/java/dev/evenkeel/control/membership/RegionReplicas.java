@@ -57,6 +57,11 @@ public final class RegionReplicas implements ReplicaLocator, TableStatistics {
   }
 
   @Override
+  public Duration zoneRoundTrip() {
+    return nodes.peers().zoneRoundTrip();
+  }
+
+  @Override
   public @Nullable StorageReplica localLeader(long group) {
     return nodes.leader(group);
   }

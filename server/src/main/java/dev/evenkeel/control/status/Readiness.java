@@ -34,10 +34,17 @@ public final class Readiness {
   /// Requests within this period share one check, because the endpoint is unauthenticated.
   private static final long SHARED_NANOS = Duration.ofSeconds(1).toNanos();
 
+  /// How long a late success speaks for the following checks. It spans several probes.
+  private static final long LATE_NANOS = Duration.ofSeconds(30).toNanos();
+
   private final Environment environment;
   private final Catalogue catalogue;
   private final RequestRouter router;
   private final AtomicReference<@Nullable Check> latest = new AtomicReference<>();
+
+  /// The last check to finish, if it succeeded after its timeout. Writes are then slow, perhaps on
+  /// all nodes, and being unready would turn that into an outage.
+  private volatile @Nullable Check lateSuccess;
 
   public Readiness(Environment environment, Catalogue catalogue, RequestRouter router) {
     this.environment = environment;
@@ -82,6 +89,7 @@ public final class Readiness {
     private final long startedAt;
     private final CompletableFuture<Health> result = new CompletableFuture<>();
     private final AtomicInteger accepted = new AtomicInteger();
+    private final AtomicInteger failed = new AtomicInteger();
     private volatile String problem = "no response from a leader";
 
     Check(long startedAt) {
@@ -102,16 +110,22 @@ public final class Readiness {
     private void record(WriteOutcome outcome, int sampled) {
       if (outcome instanceof WriteOutcome.Unavailable(var reason)) {
         problem = reason;
-      } else if ((outcome instanceof WriteOutcome.Batch || outcome instanceof WriteOutcome.Rejected)
-          && 2 * accepted.incrementAndGet() > sampled) {
-        result.complete(Health.READY);
+      }
+      if (outcome instanceof WriteOutcome.Batch || outcome instanceof WriteOutcome.Rejected) {
+        if (accepted.incrementAndGet() == sampled / 2 + 1) {
+          lateSuccess = result.complete(Health.READY) ? null : this;
+        }
+      } else if (failed.incrementAndGet() == Math.ceilDiv(sampled, 2)) {
+        lateSuccess = null;
       }
     }
 
     private void expire(int sampled) {
       String reason =
           accepted.get() + " of " + sampled + " sampled partitions accept writes: " + problem;
-      result.complete(new Health(false, Map.of("reason", reason)));
+      @Nullable Check late = lateSuccess;
+      boolean isOnlySlow = late != null && startedAt - late.startedAt < LATE_NANOS;
+      result.complete(isOnlySlow ? Health.READY : new Health(false, Map.of("reason", reason)));
     }
   }
 }

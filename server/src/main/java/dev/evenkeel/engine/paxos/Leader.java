@@ -94,8 +94,7 @@ final class Leader implements Role {
 
   private Progress add(long node, long now) {
     return others.computeIfAbsent(
-        node,
-        _ -> new Progress(node, participant.options.window(), participant.log.last() + 1, now));
+        node, _ -> new Progress(node, participant.options, participant.log.last() + 1, now));
   }
 
   /// Starts tracking any new members and requests their status immediately.
@@ -441,7 +440,11 @@ final class Leader implements Role {
   private void send(Progress progress, List<Entry> batch, long now) {
     List<Value> values = batch.stream().map(Entry::value).toList();
     long first = progress.next;
-    progress.sent(batch.getLast().slot(), now);
+    int bytes = 0;
+    for (Value value : values) {
+      bytes += value.size();
+    }
+    progress.sent(batch.getLast().slot(), bytes, now);
     progress.chosenSent = participant.learner.chosen();
     accept(progress, first, values, true);
   }
@@ -459,7 +462,7 @@ final class Leader implements Role {
       return;
     }
     long slot = Math.max(participant.log.truncated(), participant.configurations.slot());
-    progress.sent(slot, now);
+    progress.sent(slot, 0, now);
     participant.effects.send(
         progress.node, new Message.Base(ballot, slot, participant.configurations.current()));
   }

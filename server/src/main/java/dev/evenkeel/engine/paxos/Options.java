@@ -18,6 +18,7 @@ import java.time.Duration;
 /// @param openBytes a leader starts no new request while its unchosen entries total this many
 ///   bytes. A request of any size is therefore admitted when nothing else is open. Entries of a
 ///   started request or of a previous leader are always proposed.
+/// @param roundTrip the longest normal round trip between two zones; zero if they are close
 public record Options(
     Duration lease,
     Duration heartbeat,
@@ -28,7 +29,8 @@ public record Options(
     int messageBytes,
     int window,
     int memoryBytes,
-    long openBytes) {
+    long openBytes,
+    Duration roundTrip) {
   /// Maximum drift of a monotonic clock in either direction, in percent. Lease safety depends on
   /// this bound.
   public static final int DRIFT_PERCENT = 5;
@@ -48,7 +50,32 @@ public record Options(
           256 << 10,
           3,
           1 << 20,
-          28 << 20);
+          28 << 20,
+          Duration.ZERO);
+
+  /// The rate at which one group can send to a distant member.
+  private static final int BYTES_PER_MILLISECOND = 32 << 10;
+
+  /// Adapts the options to distant zones. The lease, on which safety depends, stays the same.
+  public Options withRoundTrip(Duration next) {
+    return new Options(
+        lease,
+        heartbeat,
+        retransmit.plus(next.multipliedBy(2)),
+        stagger.plus(next.dividedBy(2)),
+        grayFailureTimeout,
+        stall,
+        messageBytes,
+        window,
+        memoryBytes,
+        openBytes,
+        next);
+  }
+
+  /// Returns the bytes that fill the link to a member. Below this, [#window] does not apply.
+  long linkBytes() {
+    return roundTrip.toMillis() * BYTES_PER_MILLISECOND;
+  }
 
   /// Returns the most time that a clock within the drift bound can lose during one lease. A clock
   /// that loses more has stalled.

@@ -1,7 +1,13 @@
 package dev.evenkeel.engine.paxos;
 
+import java.util.ArrayDeque;
+
 /// The leader's view of one member's replication progress in the current ballot.
+
 final class Progress {
+  /// The least that a message counts for, which limits the number of small ones.
+  private static final int MESSAGE_BYTES_MIN = 16 << 10;
+
   final long node;
 
   /// The member has durably accepted every slot up to this one, or knows it to be chosen.
@@ -42,17 +48,21 @@ final class Progress {
   /// When a response was last requested from the member.
   long requestedAt;
 
-  /// The last slot of each in-flight message, oldest first.
-  private final long[] window;
+  private final Options options;
 
-  private int inWindow;
+  /// Oldest first.
+  private final ArrayDeque<Sent> inFlight = new ArrayDeque<>(0);
+
+  private long bytesInFlight;
 
   /// The slot at which sending resumed after a gap, or 0 once the resent entries are acknowledged.
   private long resumedFrom;
 
-  Progress(long node, int windowMax, long next, long now) {
+  private record Sent(long lastSlot, int bytes) {}
+
+  Progress(long node, Options options, long next, long now) {
     this.node = node;
-    this.window = new long[windowMax];
+    this.options = options;
     this.next = next;
     this.progressedAt = now;
     this.requestedAt = now;
@@ -60,11 +70,13 @@ final class Progress {
   }
 
   boolean canSend() {
-    return responded && !fetching && inWindow < window.length;
+    return responded
+        && !fetching
+        && (inFlight.size() < options.window() || bytesInFlight < options.linkBytes());
   }
 
   boolean isIdle() {
-    return inWindow == 0;
+    return inFlight.isEmpty();
   }
 
   /// Whether the member needs a message only to learn that slots are chosen. While entries are in
@@ -77,12 +89,13 @@ final class Progress {
   }
 
   /// Records a sent message that ends at slot `last`.
-  void sent(long last, long now) {
-    if (inWindow == 0) {
+  void sent(long last, int bytes, long now) {
+    if (isIdle()) {
       progressedAt = now;
       owingSince = resumedFrom == 0 ? now : owingSince;
     }
-    window[inWindow++] = last;
+    inFlight.add(new Sent(last, Math.max(bytes, MESSAGE_BYTES_MIN)));
+    bytesInFlight += inFlight.getLast().bytes;
     next = last + 1;
   }
 
@@ -93,13 +106,8 @@ final class Progress {
       progressedAt = now;
       next = Math.max(next, match + 1);
     }
-    int done = 0;
-    while (done < inWindow && window[done] <= upTo) {
-      done++;
-    }
-    System.arraycopy(window, done, window, 0, inWindow - done);
-    inWindow -= done;
-    if (done > 0) {
+    while (!isIdle() && inFlight.getFirst().lastSlot <= upTo) {
+      bytesInFlight -= inFlight.remove().bytes;
       resumedFrom = 0;
     }
   }
@@ -110,8 +118,9 @@ final class Progress {
   /// Every out-of-order message triggers such a report, but only the first has an effect. It treats
   /// all in-flight messages as lost, and resumes sending at `slot`.
   void missing(long slot, long now) {
-    if (inWindow == 0 || resumedFrom != slot) {
-      inWindow = 0;
+    if (isIdle() || resumedFrom != slot) {
+      inFlight.clear();
+      bytesInFlight = 0;
       resumedFrom = slot;
       next = slot;
       fetching = false;

@@ -22,7 +22,12 @@ public final class ReplicaJobs {
   /// Well below the timeout of a fetch.
   private static final Duration RESPONSE_DELAY_MAX = Duration.ofSeconds(1);
 
-  private final Semaphore chunks = new Semaphore(CONCURRENT_CHUNKS_MAX);
+  /// A replica fetches one chunk per round trip, so a longer one than this needs fewer, larger
+  /// chunks.
+  private static final Duration CHUNK_TIME = Duration.ofMillis(20);
+
+  private final int chunkFactor;
+  private final Semaphore chunks;
 
   private final Pace.Limit copyLimit;
 
@@ -39,7 +44,9 @@ public final class ReplicaJobs {
 
   /// Starts with a scheduler for an idle node, because replicas may have to be rebuilt before the
   /// rest of the process can start.
-  public ReplicaJobs(Environment environment, Pace.Limit copyLimit) {
+  public ReplicaJobs(Environment environment, Pace.Limit copyLimit, Duration roundTrip) {
+    this.chunkFactor = Math.clamp(roundTrip.dividedBy(CHUNK_TIME), 1, CONCURRENT_CHUNKS_MAX / 2);
+    this.chunks = new Semaphore(CONCURRENT_CHUNKS_MAX / chunkFactor);
     this.copyLimit = copyLimit;
     this.paces =
         new Paces(new BackgroundScheduler(environment, new Telemetry(), () -> false), copyLimit);
@@ -61,7 +68,7 @@ public final class ReplicaJobs {
   /// Returns the size of the chunk to read for another node. That node may be idle while this one
   /// is not.
   public int servedSize(int requested) {
-    return paces.source.stepSize(requested);
+    return Math.min(requested, chunkFactor * paces.source.stepSize(requested));
   }
 
   /// Charges a chunk that was read for another node, and returns how long to hold it back.
@@ -81,7 +88,7 @@ public final class ReplicaJobs {
     chunks.acquire();
     int bytes;
     try {
-      bytes = copy.applyAsInt(repair().stepSize(CHUNK_BYTES));
+      bytes = copy.applyAsInt(chunkFactor * repair().stepSize(CHUNK_BYTES));
     } finally {
       chunks.release();
     }

@@ -152,7 +152,7 @@ final class SplitProposer {
   /// Waits, while the partition stays open, until all members have the current entries and the
   /// current transactions have ended. Aborts if that takes longer than the partition may be closed.
   private void whenReady(Attempt current, Runnable next) {
-    current.deadline = environment.clock().monotonicNanos() + CLOSED_DURATION_MAX.toNanos();
+    current.deadline = deadline();
     poll(current, replica.participant().chosen(), replica.state().newestCommit(), next);
   }
 
@@ -167,9 +167,15 @@ final class SplitProposer {
     }
   }
 
+  /// A transaction that has just been prepared needs four round trips to finish everywhere.
+  private long deadline() {
+    return environment.clock().monotonicNanos()
+        + CLOSED_DURATION_MAX.plus(node.protocol().roundTrip().multipliedBy(4)).toNanos();
+  }
+
   private void close(Attempt current) {
     current.stage = Stage.CLOSED;
-    current.deadline = environment.clock().monotonicNanos() + CLOSED_DURATION_MAX.toNanos();
+    current.deadline = deadline();
     tryPropose(current);
   }
 

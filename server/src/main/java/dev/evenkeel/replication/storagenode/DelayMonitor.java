@@ -33,6 +33,10 @@ final class DelayMonitor {
   private static final long LASTING_NANOS = Duration.ofSeconds(15).toNanos();
 
   private final int self;
+
+  /// The round trip between zones, with a margin for jitter.
+  private final long normalLinkNanos;
+
   private final LatencyHistogram timerDelay;
   private final LatencyHistogram networkDelay;
 
@@ -52,13 +56,17 @@ final class DelayMonitor {
 
   /// The recent values of one delay.
   private static final class Series {
+    /// Only what exceeds this is a delay.
+    private final long normal;
+
     private long periodStart;
     private long peak;
     private long earlierPeak;
     private long fastAt;
     private boolean isLasting;
 
-    Series(long now) {
+    Series(long normal, long now) {
+      this.normal = normal;
       periodStart = now;
       fastAt = now;
     }
@@ -71,11 +79,12 @@ final class DelayMonitor {
         peak = 0;
       }
       peak = Math.max(peak, nanos);
-      fastAt = nanos < SLOW_NANOS ? now : fastAt;
+      long excess = nanos - normal;
+      fastAt = excess < SLOW_NANOS ? now : fastAt;
       isLasting =
           isLasting
-              ? nanos >= SLOW_NANOS / 2
-              : now - fastAt >= LASTING_NANOS && nanos > threadNanos;
+              ? excess >= SLOW_NANOS / 2
+              : now - fastAt >= LASTING_NANOS && excess > threadNanos;
     }
 
     long peak() {
@@ -83,7 +92,7 @@ final class DelayMonitor {
     }
 
     void report(NodeDelay.Source source, int peer, List<NodeDelay> into) {
-      if (peak() >= NOTICEABLE_NANOS) {
+      if (peak() - normal >= NOTICEABLE_NANOS) {
         into.add(new NodeDelay(source, peer, millis(peak()), isLasting));
       }
     }
@@ -122,8 +131,8 @@ final class DelayMonitor {
     private final Minimum recent;
     private long shortestEver = Long.MAX_VALUE;
 
-    Link(long now) {
-      series = new Series(now);
+    Link(long normal, long now) {
+      series = new Series(normal, now);
       recent = new Minimum(now);
       periodStart = now;
     }
@@ -143,10 +152,11 @@ final class DelayMonitor {
     }
   }
 
-  DelayMonitor(int self, Telemetry telemetry, long now) {
+  DelayMonitor(int self, long zoneRoundTripNanos, Telemetry telemetry, long now) {
+    this.normalLinkNanos = zoneRoundTripNanos + zoneRoundTripNanos / 4;
     this.self = self;
-    this.threads = new Series(now);
-    this.disk = new Series(now);
+    this.threads = new Series(0, now);
+    this.disk = new Series(0, now);
     this.diskMin = new Minimum(now);
     this.timerDelay = telemetry.loopDelay("timer");
     this.networkDelay = telemetry.loopDelay("network");
@@ -159,7 +169,10 @@ final class DelayMonitor {
   }
 
   void onRoundTrip(int peer, long nanos, long now) {
-    locked(() -> links.computeIfAbsent(peer, _ -> new Link(now)).add(nanos, threads.peak(), now));
+    locked(() ->
+        links
+            .computeIfAbsent(peer, _ -> new Link(normalLinkNanos, now))
+            .add(nanos, threads.peak(), now));
   }
 
   /// Updates [#delays].

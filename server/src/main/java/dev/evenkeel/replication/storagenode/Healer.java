@@ -418,6 +418,10 @@ public final class Healer implements AutoCloseable {
             .findFirst();
     if (failed.isPresent()) {
       replace(replica, failed.get().node(), now);
+      if (!joining.containsKey(replica.group()) && requestedMove(replica) != null) {
+        // There is no spare node, so the failure may last.
+        successor(replica).ifPresent(to -> participant.transfer(to, now));
+      }
     } else if (hasOnlyStorageReplicas(configuration)) {
       Optional<Long> successor = successor(replica);
       if (successor.isPresent()) {

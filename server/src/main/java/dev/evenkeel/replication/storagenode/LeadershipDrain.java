@@ -27,6 +27,8 @@ final class LeadershipDrain {
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
+  private static final int TRANSFER_ROUND_TRIPS = 4;
+
   private final StorageNode node;
   private final ReplicaContext context;
 
@@ -44,7 +46,7 @@ final class LeadershipDrain {
 
   /// Blocks until this node leads no group that another member could lead, or until the timeout.
   void run() throws InterruptedException {
-    long deadline = now() + TIMEOUT.toNanos();
+    long deadline = now() + TIMEOUT.plus(roundTrips(2 * TRANSFER_ROUND_TRIPS)).toNanos();
     announce();
     node.replicas().forEach(replica -> replica.prepareShutdown(0));
     int pending = poll();
@@ -71,7 +73,7 @@ final class LeadershipDrain {
   void linger() {
     if (!context.messenger().connected().isEmpty()) {
       try {
-        context.environment().tasks().pause(LINGER);
+        context.environment().tasks().pause(LINGER.plus(roundTrips(1)));
       } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
       }
@@ -108,7 +110,10 @@ final class LeadershipDrain {
     Attempt last = attempts.get(replica.group());
     if (last == null || now() - last.deadline >= 0) {
       int number = last == null ? 0 : last.number + 1;
-      attempts.put(replica.group(), new Attempt(number, now() + ATTEMPT_TIMEOUT.toNanos()));
+      attempts.put(
+          replica.group(),
+          new Attempt(
+              number, now() + ATTEMPT_TIMEOUT.plus(roundTrips(TRANSFER_ROUND_TRIPS)).toNanos()));
       List<Long> candidates = number == 0 ? preferred(successors) : successors;
       replica.prepareShutdown(
           candidates.get(Math.floorMod(replica.group() + number, candidates.size())));
@@ -116,11 +121,14 @@ final class LeadershipDrain {
     return true;
   }
 
-  /// Avoids a node that is also stopping, and then one that has just been restarted.
+  /// Avoids a node that is also stopping, and then one that has just been restarted. Among the
+  /// rest, the leader zones decide.
   private List<Long> preferred(List<Long> successors) {
     FailureDetector detector = node.healer().failureDetector();
     List<Long> willing = prefer(successors, each -> !detector.report(each).lossy());
-    return prefer(willing, each -> detector.isWarm(each, now()));
+    List<Long> warm = prefer(willing, each -> detector.isWarm(each, now()));
+    int best = warm.stream().mapToInt(each -> detector.report(each).leaderRank()).min().orElse(0);
+    return prefer(warm, each -> detector.report(each).leaderRank() == best);
   }
 
   private static List<Long> prefer(List<Long> nodes, Predicate<Long> condition) {
@@ -144,6 +152,10 @@ final class LeadershipDrain {
       }
     }
     return all;
+  }
+
+  private Duration roundTrips(int count) {
+    return context.protocol().roundTrip().multipliedBy(count);
   }
 
   private long now() {

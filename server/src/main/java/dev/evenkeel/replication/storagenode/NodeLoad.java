@@ -19,8 +19,11 @@ final class NodeLoad {
   /// Returns the load as a fraction of the node's limit, and starts the next measurement.
   static double of(ReplicaContext node) {
     long now = node.environment().clock().monotonicNanos();
-    // Even without a queue, a write waits for the current sync and then for its own.
-    long commitDelay = node.limits().commitDelay().poll(now) - 2 * node.log().syncNanos(now);
+    // Even without a queue, a write waits for the current sync, for its own, and for another zone.
+    long commitDelay =
+        node.limits().commitDelay().poll(now)
+            - 2 * node.log().syncNanos(now)
+            - node.protocol().roundTrip().toNanos();
     long delay = Math.max(commitDelay, node.environment().queueDelayNanos());
     return Math.max(node.log().pendingBytes() / PENDING_BYTES_MAX, delay / DELAY_NANOS_MAX);
   }

@@ -47,6 +47,8 @@ final class NodeReporter {
   private final BooleanSupplier keepsMap;
   private final boolean admits;
   private final long slowNanos;
+  private final long roundTripNanos;
+  private final int leaderRank;
   private final PacketLoss packetLoss = new PacketLoss();
 
   private final BusyPartitions busyPartitions = new BusyPartitions();
@@ -74,8 +76,11 @@ final class NodeReporter {
       Telemetry telemetry) {
     this.clock = node.environment().clock();
     this.environment = node.environment();
+    this.roundTripNanos = options.protocol().roundTrip().toNanos();
+    this.leaderRank = options.leaderRank(zone);
     this.delays =
-        new DelayMonitor(NodeIdentity.node(node.self()), telemetry, clock.monotonicNanos());
+        new DelayMonitor(
+            NodeIdentity.node(node.self()), roundTripNanos, telemetry, clock.monotonicNanos());
     this.log = node.log();
     this.reserve = node.reserve();
     this.limits = node.limits();
@@ -116,7 +121,8 @@ final class NodeReporter {
         NodeReport.VERSION,
         avoidsLeadership() || isStopping,
         reserve.spareBytes(),
-        delays.delays());
+        delays.delays(),
+        leaderRank);
   }
 
   /// See [Peers#setArchiveReportSource].
@@ -157,7 +163,7 @@ final class NodeReporter {
   /// A leader's lease can expire before the renewal returns. Its heartbeats still reach the
   /// followers, so they would never replace it.
   private boolean checkLinks() {
-    if (isSlow(delays.ownRoundTripNanos(), hasSlowLinks) == hasSlowLinks) {
+    if (isSlow(delays.ownRoundTripNanos() - roundTripNanos, hasSlowLinks) == hasSlowLinks) {
       return false;
     }
     hasSlowLinks = !hasSlowLinks;

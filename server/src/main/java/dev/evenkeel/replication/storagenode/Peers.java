@@ -92,6 +92,11 @@ public final class Peers {
     return 2 * (delays().roundTripNanos() + Duration.ofMillis(syncMillis).toNanos());
   }
 
+  /// Returns the round trip between zones that the operator has declared normal.
+  public Duration zoneRoundTrip() {
+    return node.protocol().roundTrip();
+  }
+
   /// Adds the round trip to each peer to a gauge, in seconds.
   public void addRoundTrips(Metric metric) {
     delays().addRoundTrips(metric);

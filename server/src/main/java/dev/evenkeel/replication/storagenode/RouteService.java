@@ -112,6 +112,7 @@ public final class RouteService implements MessageHandler<RoutingMessage> {
       done.run();
     } else {
       memds.locate(
+          node.protocol().roundTrip(),
           servers.getFirst(),
           List.of(queryFor(group)),
           found -> {
@@ -129,7 +130,11 @@ public final class RouteService implements MessageHandler<RoutingMessage> {
           .map(this::queryFor)
           .gather(Gatherers.windowFixed(QUERIES_MAX))
           .forEach(queries ->
-              memds.locate(servers.getFirst(), queries, updates -> updates.forEach(routes::learn)));
+              memds.locate(
+                  node.protocol().roundTrip(),
+                  servers.getFirst(),
+                  queries,
+                  updates -> updates.forEach(routes::learn)));
     }
   }
 

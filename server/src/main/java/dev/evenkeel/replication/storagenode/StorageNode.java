@@ -184,7 +184,8 @@ public final class StorageNode implements AutoCloseable {
         setup.telemetry.bugs(),
         setup.telemetry.counter(
             "store.tombstones.skipped", "Deleted entries that queries and scans stepped over."),
-        new ReplicaJobs(setup.environment, setup.storage.copyLimit()),
+        new ReplicaJobs(
+            setup.environment, setup.storage.copyLimit(), setup.storage.protocol().roundTrip()),
         new ReplicaVectors(setup.store),
         setup.storage.backlog().isEnabled(),
         new NodeLimits(setup.environment.clock()::monotonicNanos, this::pressure),

@@ -4,6 +4,7 @@ import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.engine.paxos.Options;
 import dev.evenkeel.platform.task.Pace;
 import java.time.Duration;
+import java.util.List;
 
 /// The settings of a storage node.
 ///
@@ -17,6 +18,7 @@ import java.time.Duration;
 /// @param backlog how much unarchived log the node may retain
 /// @param protocol the Paxos timeouts and limits
 /// @param retention the same for all nodes of a cluster
+/// @param leaderZones the zones whose nodes should lead, the most preferred first
 public record StorageOptions(
     Duration checkpointInterval,
     int logSegmentsMax,
@@ -26,7 +28,8 @@ public record StorageOptions(
     boolean admits,
     ArchiveBacklog backlog,
     Options protocol,
-    RetentionLimits retention) {
+    RetentionLimits retention,
+    List<String> leaderZones) {
   private static final Pace.Limit COPY_LIMIT = Pace.Limit.always(16 << 20);
 
   public static final StorageOptions DEFAULT =
@@ -43,7 +46,8 @@ public record StorageOptions(
         true,
         ArchiveBacklog.NONE,
         protocol,
-        RetentionLimits.DEFAULT);
+        RetentionLimits.DEFAULT,
+        List.of());
   }
 
   public StorageOptions(Duration checkpointInterval, int logSegmentsMax) {
@@ -60,7 +64,8 @@ public record StorageOptions(
         admits,
         backlog,
         protocol,
-        retention);
+        retention,
+        leaderZones);
   }
 
   /// Returns a copy with the given MemDS and global admission control roles.
@@ -74,7 +79,8 @@ public record StorageOptions(
         admission,
         backlog,
         protocol,
-        retention);
+        retention,
+        leaderZones);
   }
 
   /// Returns a copy for a node whose log is archived.
@@ -88,7 +94,8 @@ public record StorageOptions(
         admits,
         next,
         protocol,
-        retention);
+        retention,
+        leaderZones);
   }
 
   public StorageOptions withRetention(RetentionLimits next) {
@@ -101,6 +108,26 @@ public record StorageOptions(
         admits,
         backlog,
         protocol,
-        next);
+        next,
+        leaderZones);
+  }
+
+  public StorageOptions withSites(Duration roundTrip, List<String> leaders) {
+    return new StorageOptions(
+        checkpointInterval,
+        logSegmentsMax,
+        failedAfter,
+        copyLimit,
+        queriesRoutes,
+        admits,
+        backlog,
+        protocol.withRoundTrip(roundTrip),
+        retention,
+        leaders);
+  }
+
+  /// Returns the position of a zone among the leader zones. All others share the last position.
+  int leaderRank(String zone) {
+    return leaderZones.contains(zone) ? leaderZones.indexOf(zone) : leaderZones.size();
   }
 }

@@ -61,7 +61,8 @@ class TransactionsTest {
             usual.messageBytes(),
             usual.window(),
             usual.memoryBytes(),
-            OPEN_BYTES);
+            OPEN_BYTES,
+            usual.roundTrip());
     StorageOptions storage = StorageOptions.DEFAULT;
     partition =
         new OnePartition(

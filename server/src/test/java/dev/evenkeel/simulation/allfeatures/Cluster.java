@@ -124,6 +124,10 @@ final class Cluster {
         ZonedRegion.growing(name, deployment.simulator, nodes, deployment.logOptions);
     Cluster cluster = new Cluster(deployment, region, bucket, true);
     region.partitions(1 + deployment.random.nextInt(2));
+    if (deployment.seed % 11 == 5) {
+      // The lease has a tenth of its real length, so this stands for 150 ms.
+      region.spread(Duration.ofMillis(15), "b", "a");
+    }
     region.nodes().forEach(node -> node.runVersion(version));
     if (nodes > 1 && deployment.random.nextInt(3) == 0) {
       region.join("", version);

@@ -57,7 +57,7 @@ final class Deployment {
   /// Until when trouble delays each region's archive, by the region's name.
   private final Map<String, Long> delayedUntil = new TreeMap<>();
 
-  private final long seed;
+  final long seed;
   private long advancedMicros;
   private int troubles;
   private boolean hasWrongClock;

@@ -41,7 +41,8 @@ class AdmissionServersTest {
                         about.version(),
                         false,
                         about.spareBytes(),
-                        about.delays()))
+                        about.delays(),
+                        about.leaderRank()))
                 : message);
     region.sleep(RegionCalls.SECOND);
     return Objects.requireNonNull(List.copyOf(region.region().nodes()).getLast().storage()).peers();

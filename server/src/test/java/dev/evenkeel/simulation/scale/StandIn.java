@@ -121,7 +121,8 @@ final class StandIn implements Receiver<NodeMessage> {
                 NodeReport.VERSION,
                 false,
                 1,
-                List.of()));
+                List.of(),
+                0));
     messenger.connected().forEach(peer -> messenger.send(peer, heartbeat));
     long due = Math.ceilDiv(replicas, ROUTE_ROUND.dividedBy(Options.DEFAULT.heartbeat()));
     for (int i = 0; i < due; i++) {

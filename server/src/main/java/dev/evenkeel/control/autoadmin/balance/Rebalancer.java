@@ -22,7 +22,6 @@ import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.replication.storagenode.Peers;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -147,6 +146,36 @@ public final class Rebalancer {
     if (rebalances && !isBusy && missingSince.isEmpty() && areFullyReplicated(routes)) {
       rebalance(routes);
     }
+    transfer(
+        LeaderZones.handovers(
+            routes, this::leaderRank, eligibleLeaders(), moving(), transfersMax(routes)),
+        routes);
+  }
+
+  private int leaderRank(long node) {
+    return region.peers().status(node).report().leaderRank();
+  }
+
+  /// Returns the IDs of the nodes that may take over leadership.
+  private Set<Long> eligibleLeaders() {
+    Set<Long> eligible = new TreeSet<>();
+    Set<Long> warm = region.peers().warm();
+    region
+        .peers()
+        .stable()
+        .forEach((node, status) -> {
+          if (staysInZone(node)
+              && status.disks().equals(PeerDisks.State.HEALTHY)
+              && !status.report().lossy()
+              && warm.contains(node)) {
+            eligible.add(node);
+          }
+        });
+    return eligible;
+  }
+
+  private boolean staysInZone(long node) {
+    return !region.zones().of(node).isEmpty() && !region.zones().isLeaving(node);
   }
 
   private void addRepairJobs(SortedMap<Long, Route> routes) {
@@ -181,21 +210,14 @@ public final class Rebalancer {
     SortedMap<Integer, String> zones = new TreeMap<>();
     Map<Integer, Long> bytes = new HashMap<>();
     Map<Integer, Long> spare = new HashMap<>();
-    Set<Integer> eligible = new HashSet<>();
-    Set<Long> warm = region.peers().warm();
+
     steady.forEach((identity, status) -> {
       int node = NodeIdentity.node(identity);
-      String zone = region.zones().of(identity);
-      if (!zone.isEmpty() && !region.zones().isLeaving(identity)) {
-        zones.put(node, zone);
+      if (staysInZone(identity)) {
+        zones.put(node, region.zones().of(identity));
         bytes.put(node, status.report().bytes());
         if (status.report().spareBytes() != 0) {
           spare.put(node, status.report().spareBytes());
-        }
-        if (status.disks().equals(PeerDisks.State.HEALTHY)
-            && !status.report().lossy()
-            && warm.contains(identity)) {
-          eligible.add(node);
         }
       }
     });
@@ -220,12 +242,28 @@ public final class Rebalancer {
           router.bytes(move.group()),
           REBALANCE_REASON);
     }
+    transfer(
+        planner.handovers(
+            LeaderZones.preferred(eligibleLeaders(), this::leaderRank),
+            moving(),
+            transfersMax(routes)),
+        routes);
+  }
+
+  private static int transfersMax(SortedMap<Long, Route> routes) {
+    return TRANSFERS_MAX + routes.size() / GROUPS_PER_TRANSFER;
+  }
+
+  private Set<Long> moving() {
     Set<Long> moving = new TreeSet<>();
     jobs.latest().stream()
         .filter(job -> job.state().isOpen())
         .forEach(job -> moving.add(job.subject().partition()));
-    int transfers = TRANSFERS_MAX + routes.size() / GROUPS_PER_TRANSFER;
-    for (BalancePlanner.Handover handover : planner.handovers(eligible, moving, transfers)) {
+    return moving;
+  }
+
+  private void transfer(List<BalancePlanner.Handover> handovers, SortedMap<Long, Route> routes) {
+    for (BalancePlanner.Handover handover : handovers) {
       pollsToSkip = 0;
       Route route = routes.get(handover.group());
       if (route != null) {

@@ -255,8 +255,11 @@ final class UpdateTable implements Operation.Blocking {
   /// AWS requires two more regions, each with a replica or a witness.
   private static ApiException strongConsistency(Members request) {
     ApiException unsupported =
-        ApiException.notSupported(
-            "MultiRegionConsistency STRONG (multi-Region strong consistency)");
+        ApiException.validation(
+            ApiException.notSupported(
+                        "MultiRegionConsistency STRONG (multi-Region strong consistency)")
+                    .getMessage()
+                + "; one cluster across three sites gives the same guarantee, see docs/operate/distant-sites.md");
     int regions =
         request.get(REPLICA_UPDATES, List.of()).size()
             + request.get(WITNESS_UPDATES, List.of()).size();

@@ -135,6 +135,18 @@ public abstract sealed class InitCommand implements Callable<Integer> {
         description = "Declare that the data directories are on encrypted volumes.")
     private boolean hasEncryptedVolumes;
 
+    @Option(
+        names = "--zone-round-trip",
+        paramLabel = "TIME",
+        description = "Longest normal round trip between two zones, up to 200ms.")
+    private String zoneRoundTrip = "";
+
+    @Option(
+        names = "--leader-zones",
+        paramLabel = "ZONE,…",
+        description = "Zones whose nodes should lead, the most preferred first.")
+    private String leaderZones = "";
+
     Create(Launcher launcher, CommandContext context) {
       this.launcher = launcher;
       this.context = context;
@@ -144,6 +156,7 @@ public abstract sealed class InitCommand implements Callable<Integer> {
     void run(Duration validity) throws IOException, GeneralSecurityException, CommandException {
       Inventory inventory = new Inventory(settings());
       machines.addTo(inventory);
+      SettingsReader.ofFlags(inventory.settings()).read().sites().requireAmong(inventory.zones());
       ClusterDirectory directory = ClusterDirectory.create(root, inventory, validity, launcher);
       new Instructions(root, inventory, context).created(directory.expiry());
     }
@@ -163,6 +176,10 @@ public abstract sealed class InitCommand implements Callable<Integer> {
                   .path()
                   .toAbsolutePath()
                   .toString());
+      if (!zoneRoundTrip.isEmpty()) {
+        settings.put(SettingKeys.ZONE_ROUND_TRIP.name(), zoneRoundTrip);
+      }
+      settings.put(SettingKeys.LEADER_ZONES.name(), leaderZones);
       if (hasEncryptedVolumes) {
         settings.put(SettingKeys.ENCRYPTED_VOLUMES.name(), "true");
       }

@@ -281,8 +281,8 @@ class ProtocolBugsTest extends MutantSuite {
             .patch(
                 "engine/paxos/Leader.java",
                 "long slot = Math.max(participant.log.truncated(), "
-                    + "participant.configurations.slot()); progress.sent(slot, now);",
-                "long slot = participant.log.last(); progress.sent(slot, now);")
+                    + "participant.configurations.slot()); progress.sent(slot, 0, now);",
+                "long slot = participant.log.last(); progress.sent(slot, 0, now);")
             .caughtBy(
                 "LeaderTest.sendsTheTruncationPointAsBase",
                 "assertThat(subject.take(C, Message.Base.class))"));

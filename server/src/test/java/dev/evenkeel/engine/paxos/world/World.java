@@ -36,7 +36,8 @@ final class World {
           100,
           3,
           400,
-          2_000);
+          2_000,
+          Duration.ZERO);
 
   final long seed;
   final Set<FaultKind> faults;
