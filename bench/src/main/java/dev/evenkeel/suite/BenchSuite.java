@@ -38,6 +38,8 @@ public final class BenchSuite {
           "against",
           "warm-up-against",
           "encryption",
+          "sites",
+          "sites-health",
           "cluster-against",
           "tables",
           "partitions",
@@ -88,6 +90,8 @@ public final class BenchSuite {
     parts.put("backups", _ -> Backups.measure(plan));
     parts.put("archiving", _ -> Archiving.measure(plan));
     parts.put("encryption", _ -> EncryptionCost.measure(plan));
+    parts.put("sites", _ -> DistantSites.latency(plan));
+    parts.put("sites-health", _ -> DistantSites.health(plan));
     parts.put("tables", _ -> ManyTables.measure(plan));
     parts.put("partitions", _ -> ManyPartitions.measure(plan));
     parts.put("scrub", _ -> ScrubCost.measure(plan));

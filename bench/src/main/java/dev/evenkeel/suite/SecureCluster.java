@@ -1,6 +1,7 @@
 package dev.evenkeel.suite;
 
 import dev.evenkeel.platform.file.DirectoryTrees;
+import dev.evenkeel.platform.runtime.DelayedLink;
 import dev.evenkeel.tools.bench.BenchFailure;
 import dev.evenkeel.tools.bench.BenchOptions;
 import dev.evenkeel.tools.bench.Workload;
@@ -20,7 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +69,30 @@ final class SecureCluster implements AutoCloseable {
       }
       ChildProcess.run(init, log(""));
     }
+  }
+
+  /// Makes the nodes reach each other through delayed links. Call it before they start.
+  ///
+  /// @param delays returns the current one-way delay between two nodes
+  List<DelayedLink> separate(Function<Set<Integer>, Duration> delays) throws IOException {
+    List<DelayedLink> links = new ArrayList<>();
+    for (int node = 1; node <= nodes; node++) {
+      Path file = file(node, "evenkeel.properties");
+      String direct = properties(file).getProperty("nodes", "");
+      String[] peers = direct.split(",", -1);
+      for (int i = 0; i < nodes; i++) {
+        if (i + 1 != node) {
+          int portAt = peers[i].lastIndexOf(':') + 1;
+          Set<Integer> ends = Set.of(node, i + 1);
+          links.add(new DelayedLink(() -> delays.apply(ends)));
+          peers[i] =
+              peers[i].substring(0, portAt)
+                  + links.getLast().start(Integer.parseInt(peers[i].substring(portAt)));
+        }
+      }
+      Files.writeString(file, Files.readString(file).replace(direct, String.join(",", peers)));
+    }
+    return links;
   }
 
   Path archive() {

@@ -1,4 +1,4 @@
-package dev.evenkeel.chaos;
+package dev.evenkeel.platform.runtime;
 
 import java.io.EOFException;
 import java.io.IOException;
@@ -15,7 +15,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Supplier;
 
 /// Forwards TCP connections with a delay in each direction, without limiting their throughput.
-final class DelayedLink implements AutoCloseable {
+public final class DelayedLink implements AutoCloseable {
   private final ServerSocket listener = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final Supplier<Duration> delay;
@@ -23,12 +23,12 @@ final class DelayedLink implements AutoCloseable {
   @SuppressWarnings("ArrayRecordComponent")
   private record Chunk(long dueNanos, byte[] bytes) {}
 
-  DelayedLink(Supplier<Duration> delay) throws IOException {
+  public DelayedLink(Supplier<Duration> delay) throws IOException {
     this.delay = delay;
   }
 
   /// Starts forwarding, and returns the port to connect to.
-  int start(int targetPort) {
+  public int start(int targetPort) {
     fork(() -> {
       while (true) {
         Socket source = listener.accept();
