@@ -4,7 +4,6 @@ import dev.evenkeel.platform.runtime.DelayedLink;
 import dev.evenkeel.tools.bench.BenchFailure;
 import dev.evenkeel.tools.client.DynamoClient;
 import java.io.IOException;
-/// Measures three secure nodes with delayed links. The leaders belong on node 1.
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
@@ -18,6 +17,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
+/// Measures three secure nodes with delayed links. The leaders belong on node 1.
 final class DistantSites implements AutoCloseable {
   private static final List<String> TABLES = List.of("one", "two");
   private static final Duration ROUND = Duration.ofSeconds(2);

@@ -3,13 +3,13 @@ package dev.evenkeel.config;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
 /// The settings of a cluster whose zones are distant sites.
 ///
 /// @param roundTrip the longest normal round trip between two zones
 /// @param leaderZones the most preferred first
-import java.util.TreeSet;
-import java.util.stream.Stream;
-
 public record SiteSettings(Duration roundTrip, List<String> leaderZones) {
   public static final SiteSettings NONE = new SiteSettings(Duration.ZERO, List.of());
 

@@ -10,7 +10,6 @@ import dev.evenkeel.frontend.http.Health;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.replication.storagenode.StorageOptions;
 import dev.evenkeel.simulation.ClientResponse;
-/// Tests a cluster whose zones are 150 ms apart, with the real timeouts. Clients are in zone `b`.
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
+/// Tests a cluster whose zones are 150 ms apart, with the real timeouts. Clients are in zone `b`.
 @Tag("extended")
 @ExtendWith(Silence.class)
 class DistantSitesTest {
