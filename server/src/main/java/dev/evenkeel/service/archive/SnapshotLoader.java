@@ -5,10 +5,9 @@ import dev.evenkeel.engine.storage.ItemStore;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
-/// Writes a snapshot's keys and values to a store. They arrive in order, so a large snapshot
-// becomes whole files that need no flush or compaction.
 import org.jspecify.annotations.Nullable;
 
+/// Writes a snapshot's keys and values to a store. They arrive in order, so a large snapshot
 final class SnapshotLoader implements AutoCloseable {
   /// A smaller snapshot stays in the store's memory.
   static final long BATCHED_BYTES = 4L << 20;

@@ -7,8 +7,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-/// Plans the transfers that bring leaders to the zones that the operator prefers. A lower rank is
-// better.
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -17,6 +15,7 @@ import java.util.function.LongToIntFunction;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 
+/// Plans the transfers that bring leaders to the zones that the operator prefers. A lower rank is
 final class LeaderZones {
   private LeaderZones() {}
 
