@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/// The faults that a test can request; see `docs/get-started/test-controls.md`.
+/// The faults that a test can request; see `docs/develop/test-controls.md`.
 public enum FaultKind {
   ERROR,
   ERROR_AFTER_WRITE,
