@@ -241,7 +241,11 @@ public final class Monitoring implements AutoCloseable {
             "The average round trip of heartbeats to a storage node in a recent second.",
             Metric.Type.GAUGE);
     region.localNodes().forEach(node -> node.peers().addRoundTrips(metric));
-    return List.of(metric);
+    Metric normal =
+        new Metric(
+            "evenkeel_zone_round_trip_seconds", "The setting zone-round-trip.", Metric.Type.GAUGE);
+    normal.add(region.peers().zoneRoundTrip().toNanos() / 1e9);
+    return List.of(metric, normal);
   }
 
   /// Returns the admin operations, which block.

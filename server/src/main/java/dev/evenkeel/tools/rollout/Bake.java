@@ -267,13 +267,18 @@ final class Bake {
   ///
   /// @param isSettled whether latencies and rates have been measured for long enough
   private void compare(boolean isSettled) throws RolloutException {
+    double distance =
+        lastMetrics.values().stream()
+            .mapToDouble(ProcessMetrics::zoneRoundTripMillis)
+            .max()
+            .orElse(0);
     for (Map.Entry<String, Sample> each : upgraded.samples.entrySet()) {
       String kind = each.getKey();
       Sample reference = reference(kind);
       reject(rules.failures(kind, each.getValue(), reference));
       reject(rules.failures(kind, each.getValue(), earlier.getOrDefault(kind, reference)));
       if (isSettled) {
-        reject(rules.latency(kind, each.getValue(), reference));
+        reject(rules.latency(kind, each.getValue(), reference, distance));
       }
     }
     reject(trafficRules.errors(upgraded.outcomes, old.outcomes));

@@ -13,14 +13,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// The values that a rollout needs from one process's `/metrics`. Every release has them.
+/// The values that a rollout needs from one process's `/metrics`.
 ///
 /// @param run the start time, which changes with every restart
 /// @param node the node number, or 0 if the process is a router or still starting
 /// @param operations the requests that the process has served since its start, by operation
 /// @param outcomes also includes the operations that neither read nor write items
 record ProcessMetrics(
-    String run, int node, SortedMap<String, Sample> operations, Outcomes outcomes) {
+    String run,
+    int node,
+    SortedMap<String, Sample> operations,
+    Outcomes outcomes,
+    double zoneRoundTripMillis) {
   private static final Pattern LINE =
       Pattern.compile("(\\w+)(?:\\{(.*)})? ([0-9][0-9.]*(?:E-?[0-9]+)?)");
   private static final Pattern LABEL = Pattern.compile("(\\w+)=\"([^\"]*)\"");
@@ -36,6 +40,7 @@ record ProcessMetrics(
   static ProcessMetrics parse(String page) {
     String run = "";
     int node = 0;
+    double roundTrip = 0;
     SortedMap<String, NavigableMap<Long, Long>> cumulative = new TreeMap<>();
     SortedMap<String, SortedMap<String, Long>> outcomes = new TreeMap<>();
     for (Matcher line : page.lines().map(LINE::matcher).filter(Matcher::matches).toList()) {
@@ -57,6 +62,8 @@ record ProcessMetrics(
             outcomes
                 .computeIfAbsent(operation, _ -> new TreeMap<>())
                 .put(labels.getOrDefault("error", ""), value);
+        case "evenkeel_zone_round_trip_seconds" ->
+            roundTrip = 1e3 * Double.parseDouble(line.group(3));
         default -> {}
       }
     }
@@ -74,7 +81,7 @@ record ProcessMetrics(
       }
     });
     outcomes.remove(TRANSFER);
-    return new ProcessMetrics(run, node, operations, new Outcomes(outcomes));
+    return new ProcessMetrics(run, node, operations, new Outcomes(outcomes), roundTrip);
   }
 
   private static long micros(@Nullable String bound) {

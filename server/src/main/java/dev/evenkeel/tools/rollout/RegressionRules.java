@@ -49,12 +49,13 @@ record RegressionRules(double slowdownMax) {
             reference.requests()));
   }
 
-  Optional<String> latency(String kind, Sample upgraded, Sample reference) {
+  /// @param distanceMillis how much further from the leaders the upgraded processes may be
+  Optional<String> latency(String kind, Sample upgraded, Sample reference, double distanceMillis) {
     for (Quantile each : QUANTILES) {
       double now = upgraded.millis(each.quantile);
       double before = reference.millis(each.quantile);
       if (Math.min(upgraded.timed(), reference.timed()) >= each.requestsMin
-          && now > slowdownMax * before
+          && now > slowdownMax * (before + distanceMillis)
           && now > before + each.marginMillis) {
         return Optional.of(
             String.format(

@@ -51,19 +51,26 @@ class RegressionRulesTest {
     "30, 2, 20, false"
   })
   void comparesMedians(int requests, double millis, double oldMillis, boolean isWorse) {
-    assertThat(rules.latency("reads", timed(requests, millis), timed(100, oldMillis)).isPresent())
+    assertThat(
+            rules.latency("reads", timed(requests, millis), timed(100, oldMillis), 0).isPresent())
         .isEqualTo(isWorse);
+  }
+
+  @Test
+  void distanceFromTheLeadersIsNoRegression() {
+    assertThat(rules.latency("reads", timed(100, 72), timed(100, 2), 70)).isEmpty();
+    assertThat(rules.latency("reads", timed(100, 300), timed(100, 2), 70)).isPresent();
   }
 
   @Test
   void comparesTheTailOfLargeSamples() {
     Sample old = timed(1_000, 2);
-    assertThat(rules.latency("reads", timed(980, 2).plus(timed(20, 200)), old))
+    assertThat(rules.latency("reads", timed(980, 2).plus(timed(20, 200)), old, 0))
         .get()
         .asString()
         .startsWith("the p99 latency of reads");
-    assertThat(rules.latency("reads", timed(980, 2).plus(timed(20, 30)), old)).isEmpty();
-    assertThat(rules.latency("reads", timed(98, 2).plus(timed(2, 200)), old)).isEmpty();
+    assertThat(rules.latency("reads", timed(980, 2).plus(timed(20, 30)), old, 0)).isEmpty();
+    assertThat(rules.latency("reads", timed(98, 2).plus(timed(2, 200)), old, 0)).isEmpty();
   }
 
   @Test
