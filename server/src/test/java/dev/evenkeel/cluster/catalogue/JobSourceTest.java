@@ -44,6 +44,7 @@ class JobSourceTest {
 
   private static JobStatus backup(Table table, State state, String reason) {
     int partitions = table.schema().partitioning().count();
-    return new JobStatus(7, "backup", Subject.table("orders"), state, 0, partitions, 500, reason);
+    return new JobStatus(7, "backup", Subject.table("orders"), state, 0, partitions, 500, reason)
+        .with(new JobStatus.Amount("id", 0, 0, 7));
   }
 }
