@@ -3,13 +3,19 @@ package dev.evenkeel.tools.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.SimpleFileServer;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.security.MessageDigest;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -26,6 +32,7 @@ class LauncherScriptTest {
   private static final String MAVEN =
       """
       #!/bin/sh
+      test "$1" != --version || exec echo "Apache Maven 3.8.7"
       echo "[INFO] --- maven-compiler-plugin:1:compile"
       test ! -e "$PWD/broken" || exit 1
       for argument; do
@@ -65,6 +72,7 @@ class LauncherScriptTest {
     variables.put("PATH", directory.resolve("bin") + ":/usr/bin:/bin");
     variables.put("JAVA_HOME", directory.resolve("jdk").toString());
     variables.put("HOME", directory.toString());
+    variables.put("EVENKEEL_NO_DOWNLOADS", "1");
   }
 
   private void program(String name, String text) throws IOException {
@@ -182,6 +190,47 @@ class LauncherScriptTest {
     Path search = directory.resolve("scripts/find-java");
     Files.writeString(search, Files.readString(search).replace("wanted=25", "wanted=99"));
     assertRejected(run("start"), "no JDK 99");
+  }
+
+  @Test
+  void fetchesToolsThatDoNotFitAndKeepsOnlyVerifiedDownloads() throws Exception {
+    assumeTrue(Files.isExecutable(Path.of("/usr/bin/curl")), "curl is not installed");
+    program("bin/mvn", "#!/bin/sh\necho Apache Maven 3.6.3\n");
+    program("jdk/bin/mvn", MAVEN);
+    Path search = directory.resolve("scripts/find-java");
+    Files.writeString(search, Files.readString(search).replace("wanted=25", "wanted=99"));
+    byte[] archive =
+        new ProcessBuilder("tar", "-czf", "-", "-C", directory.toString(), "jdk")
+            .start()
+            .getInputStream()
+            .readAllBytes();
+    for (var each : Map.of("tool.sha256.txt", "SHA-256", "tool.sha512", "SHA-512").entrySet()) {
+      Files.writeString(
+          directory.resolve(each.getKey()),
+          HexFormat.of().formatHex(MessageDigest.getInstance(each.getValue()).digest(archive))
+              + "  tool\n");
+    }
+    HttpServer mirror =
+        SimpleFileServer.createFileServer(
+            new InetSocketAddress("127.0.0.1", 0), directory, SimpleFileServer.OutputLevel.NONE);
+    mirror.start();
+    try {
+      String url = "http://127.0.0.1:" + mirror.getAddress().getPort() + "/tool";
+      variables.putAll(
+          Map.of("EVENKEEL_NO_DOWNLOADS", "", "EVENKEEL_JDK_URL", url, "EVENKEEL_MAVEN_URL", url));
+      assertThat(run("start").err()).contains("cannot download");
+      Files.write(directory.resolve("tool"), Arrays.copyOf(archive, archive.length / 2));
+      assertThat(run("start").err()).contains("does not match its checksum");
+      assertThat(directory.resolve(".cache/evenkeel/tools")).isEmptyDirectory();
+
+      Files.write(directory.resolve("tool"), archive);
+      assertThat(run("start").err())
+          .contains("no JDK 99 found; downloading", "later found; downloading");
+    } finally {
+      mirror.stop(0);
+    }
+    changeSources();
+    assertThat(run("start").out()).endsWith("evenkeel.jar start\n");
   }
 
   /// Returns a directory with only the tools that the scripts need, excluding Maven and Java.
