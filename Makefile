@@ -31,8 +31,8 @@ SIMULATOR_JAVA := "$$("$(CURDIR)/scripts/find-java")/bin/java" -Djdk.trackAllThr
     --add-opens java.base/java.$(package)=ALL-UNNAMED) \
   -cp "$(CURDIR)/server/target/test-classes:$(CURDIR)/server/target/classes:$$(cat "$(CURDIR)/server/target/libraries")"
 # The build's own shell scripts.
-SCRIPTS := .ci/run spec/run evenkeel $(filter-out %.txt %/release-check,$(wildcard scripts/*)) \
-  $(addprefix packaging/,arm64-root dynamodb-local evenkeel image npm-package rehearse restore-times third-party variant) \
+SCRIPTS := .ci/run spec/run evenkeel $(filter-out %.txt %.java %/release-check,$(wildcard scripts/*)) \
+  $(addprefix packaging/,arm64-root dist dynamodb-local evenkeel image npm-package program rehearse restore-times tarball third-party variant) \
   $(addprefix conformance/src/test/packages/,arm64 project)
 # The npm and Python packages, with their tests.
 EXAMPLES := conformance/src/test/applications/examples
@@ -175,21 +175,8 @@ growth: simulator ## simulate an on-demand table that grows to 8,000 writes per 
 package: ## build the executable in server/target/app
 	./evenkeel --version
 
-dist: ## build the tarballs, container images, npm packages, wheels and the Debian package in dist/; VARIANTS= builds only for Linux x64; see docs/get-started/installation.md
-	@rm -rf dist
-	@set -e; program=$$(./packaging/program); \
-	  ./packaging/debian-package "$$program"; \
-	  ./packaging/npm-package --launcher "$$program"; \
-	  for platform in linux-x64 $(VARIANTS); do \
-	    folder=$$program; \
-	    [ $$platform = linux-x64 ] || folder=$$(./packaging/variant "$$program" $$platform); \
-	    ./packaging/tarball "$$folder"; \
-	    ./packaging/npm-package "$$folder"; \
-	    ./packaging/wheel.py "$$folder"; \
-	    [ $$platform != portable ] || continue; \
-	    ./packaging/image "$$folder"; \
-	    ./packaging/image --test "$$folder"; \
-	  done
+dist: ## build the tarballs, container images, npm packages, wheels and the Debian package in dist/; VARIANTS= builds only for Linux x64, and PORTABLE=1 only without a Java runtime; see docs/get-started/installation.md
+	@./packaging/dist $(VARIANTS)
 
 dist-test: ## install and test the packages from `make dist` in a clean environment; requires root
 	$(MAVEN) test -pl conformance -am -Dsurefire.failIfNoSpecifiedTests=false -Dtests.excluded=none -DforkCount=1 \

@@ -13,7 +13,8 @@ from collections.abc import Iterator
 from pathlib import Path
 
 SOURCES = Path(__file__).resolve().parent.parent / "clients" / "python"
-PLATFORM_TAGS = {"linux-x64": "manylinux_2_17_x86_64", "linux-arm64": "manylinux_2_38_aarch64", "portable": "any"}
+# RocksDB needs the C++ library of GCC 7 (CXXABI_1.3.11), which older tags do not promise.
+PLATFORM_TAGS = {"linux-x64": "manylinux_2_27_x86_64", "linux-arm64": "manylinux_2_38_aarch64", "portable": "any"}
 BUNDLED = ("evenkeel", "program", "runtime", "LICENSE", "THIRD-PARTY.txt")
 
 METADATA = """\

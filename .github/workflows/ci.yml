@@ -39,3 +39,15 @@ jobs:
         with:
           name: test-reports
           path: target/ci
+
+  # This job has never run.
+  macos:
+    runs-on: macos-15
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: make test
+      - run: make dist
+      - run: dist/evenkeel-*-portable/evenkeel --version

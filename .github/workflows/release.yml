@@ -31,8 +31,8 @@ jobs:
       - name: Build the packages
         run: |
           git config --global --add safe.directory "$PWD"
-          make dist
-          test -e "dist/evenkeel-${GITHUB_REF_NAME#v}.tgz"
+          make dist PUBLISH=1
+          test -e "dist/evenkeel-${GITHUB_REF_NAME#v}-linux-x64.tar.gz"
           awk '/^## / { entries++; next } entries == 1' CHANGELOG.md >dist/notes.md
       - uses: actions/upload-artifact@v4
         with:
@@ -45,6 +45,7 @@ jobs:
             dist/*.whl
             dist/notes.md
 
+  # Every step skips or replaces what an earlier attempt has published.
   publish:
     needs: build
     runs-on: ubuntu-24.04
@@ -52,25 +53,30 @@ jobs:
     timeout-minutes: 30
     permissions:
       contents: write
+      # npm and PyPI trust this workflow, so there are no stored tokens.
+      id-token: write
     steps:
       - uses: actions/download-artifact@v4
         with:
           name: packages
           path: dist
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 24
       - name: Publish the npm packages, with the launcher last
-        env:
-          NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
         run: |
-          registry=$(npm config get registry)
-          npm config set "${registry#https:}:_authToken" "$NPM_TOKEN"
-          for package in ./dist/evenkeel-{linux-*,portable-*,"${GITHUB_REF_NAME#v}"}.tgz; do
-            npm publish --access public "$package"
+          version=${GITHUB_REF_NAME#v}
+          for name in @evenkeel/{linux-x64,linux-arm64,portable} evenkeel; do
+            if [[ -z $(npm view "$name@$version" version 2>/dev/null) ]]; then
+              npm publish --access public "./dist/${name/@evenkeel\//evenkeel-}-$version.tgz"
+            fi
           done
+      - run: mkdir wheels && cp dist/*.whl wheels
       - name: Publish the wheels
-        env:
-          TWINE_USERNAME: __token__
-          TWINE_PASSWORD: ${{ secrets.PYPI_TOKEN }}
-        run: pipx run twine upload dist/*.whl
+        uses: pypa/gh-action-pypi-publish@release/v1
+        with:
+          packages-dir: wheels
+          skip-existing: true
       - name: Publish the images
         env:
           IMAGE_PREFIX: ${{ vars.IMAGE_PREFIX }}
@@ -90,4 +96,6 @@ jobs:
         env:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}
-        run: gh release create "$GITHUB_REF_NAME" --notes-file dist/notes.md dist/*.{deb,tar,tar.gz}
+        run: |
+          gh release view "$GITHUB_REF_NAME" || gh release create "$GITHUB_REF_NAME" --notes-file dist/notes.md
+          gh release upload "$GITHUB_REF_NAME" --clobber dist/*.{deb,tar,tar.gz}

@@ -18,7 +18,7 @@ function findProgram() {
   }
   throw new Error(
     `no Evenkeel executable is installed for ${platform}; ` +
-      'install evenkeel with its optional dependencies, or set EVENKEEL_PROGRAM',
+      'install the package for this platform or the portable one, or set EVENKEEL_PROGRAM',
   );
 }
 

@@ -1,3 +1,3 @@
 import { evenkeel } from 'evenkeel/vitest';
 
-export default { plugins: [evenkeel({ init: 'tables' })] };
+export default { plugins: [evenkeel({ init: 'tables' })], test: { globals: true } };

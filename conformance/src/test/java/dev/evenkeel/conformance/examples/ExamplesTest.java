@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ExamplesTest {
   private static final Path EXAMPLES = Path.of("src", "test", "applications", "examples");
   private static final Path PROGRAM = Path.of("src", "test", "applications", "bin");
-  private static final Path PAGE = Path.of("..", "docs", "get-started", "testing-with-evenkeel.md");
+  private static final Path PAGE = Path.of("..", "docs", "develop", "testing-with-evenkeel.md");
 
   // This timeout only catches hangs. It must be long enough for a busy machine.
   private static final Duration RUN_TIMEOUT = Duration.ofMinutes(20);

@@ -67,9 +67,11 @@ class LaunchersTest {
         npm ci
         node_modules/.bin/evenkeel --version
         .venv/bin/evenkeel --version
+        npm ci --omit=dev --offline
+        test ! -e node_modules/@evenkeel/portable
         """
             .formatted(commands);
-    tool("linux-x64")
+    tool("portable")
         .with("DIST", String.valueOf(npmPackage("evenkeel").getParent()))
         .run(Dist.TIMEOUT, List.of("bash", "-c", script, "install", project.toString()))
         .orFail();
