@@ -87,6 +87,15 @@ class DocumentsTest {
         });
   }
 
+  /// Without an endpoint, an example would change the reader's AWS account.
+  @ParameterizedTest
+  @MethodSource("pages")
+  void awsExamplesNameAnEndpoint(Path page) throws IOException {
+    assertThat(Files.readString(page).replace("\\\n", " ").lines())
+        .filteredOn(line -> line.matches("(\\s*|.*\\$[( ])aws [a-z-]+ .*"))
+        .allMatch(line -> line.contains("--endpoint-url"));
+  }
+
   @Test
   void documentedAdminRoutesEqualTheServedRoutes() throws IOException {
     String page = Files.readString(PROJECT.resolve("docs/reference/admin-api.md"));
