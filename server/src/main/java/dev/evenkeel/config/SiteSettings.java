@@ -32,7 +32,7 @@ public record SiteSettings(Duration roundTrip, List<String> leaderZones) {
     String zones =
         setting.matching(
             "(" + MemberSettings.ZONE + "( *, *" + MemberSettings.ZONE + ")*)?",
-            "a list of zones such as a,b");
+            "a list of zones in lower case, such as a,b");
     return Stream.of(zones.split(" *, *", -1)).filter(zone -> !zone.isEmpty()).distinct().toList();
   }
 

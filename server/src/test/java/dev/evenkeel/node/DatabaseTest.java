@@ -139,7 +139,9 @@ class DatabaseTest {
     assertThat(status.json(database.verdicts().fresh()))
         .startsWith("{\"region\":\"local\",\"nodes\":[{\"node\":1,")
         .contains("\"zone\":\"a\",\"peers\":[],\"groups\":", "\"repairs\":[],\"restores\":[]}")
-        .contains("\"indexes\":[],\"archive\":{},\"scrub\":{\"schedule\":\"on\"")
+        .contains(
+            "\"indexes\":[],\"archive\":{},\"encryption\":{\"archiveKey\":\"\"",
+            "\"scrub\":{\"schedule\":\"on\"")
         .endsWith(
             "\"findings\":[]},\"globalTables\":[],\"tolerates\":\"nothing\",\"state\":\"sound\",\"problems\":[]}");
     call(

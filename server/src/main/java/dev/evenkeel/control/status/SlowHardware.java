@@ -77,7 +77,7 @@ final class SlowHardware {
             + peers.keySet().stream().map(String::valueOf).collect(Collectors.joining(", "))
             + " ("
             + Collections.max(peers.values())
-            + " ms per round trip): check the network",
+            + " ms per round trip): check the network, or set --zone-round-trip for distant zones",
         "node " + node + " is no longer reported for slow links");
   }
 

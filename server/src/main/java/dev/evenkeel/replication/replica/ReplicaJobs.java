@@ -29,6 +29,9 @@ public final class ReplicaJobs {
   private final int chunkFactor;
   private final Semaphore chunks;
 
+  /// Smaller chunks would keep a distant copy below the rate that its pace allows.
+  private final int chunkBytesMin;
+
   private final Pace.Limit copyLimit;
 
   private volatile Paces paces;
@@ -47,6 +50,10 @@ public final class ReplicaJobs {
   public ReplicaJobs(Environment environment, Pace.Limit copyLimit, Duration roundTrip) {
     this.chunkFactor = Math.clamp(roundTrip.dividedBy(CHUNK_TIME), 1, CONCURRENT_CHUNKS_MAX / 2);
     this.chunks = new Semaphore(CONCURRENT_CHUNKS_MAX / chunkFactor);
+    this.chunkBytesMin =
+        Math.min(
+            chunkFactor * CHUNK_BYTES,
+            (int) (copyLimit.perSecond() * roundTrip.toMillis() / 1_000));
     this.copyLimit = copyLimit;
     this.paces =
         new Paces(new BackgroundScheduler(environment, new Telemetry(), () -> false), copyLimit);
@@ -68,12 +75,16 @@ public final class ReplicaJobs {
   /// Returns the size of the chunk to read for another node. That node may be idle while this one
   /// is not.
   public int servedSize(int requested) {
-    return Math.min(requested, chunkFactor * paces.source.stepSize(requested));
+    return Math.min(requested, chunkBytes(paces.source));
   }
 
   /// Charges a chunk that was read for another node, and returns how long to hold it back.
   public Duration responseDelay(int bytes) {
     return Collections.min(List.of(paces.source.delayAfter(bytes), RESPONSE_DELAY_MAX));
+  }
+
+  private int chunkBytes(Pace pace) {
+    return Math.max(chunkBytesMin, chunkFactor * pace.stepSize(CHUNK_BYTES));
   }
 
   Pace split() {
@@ -88,7 +99,7 @@ public final class ReplicaJobs {
     chunks.acquire();
     int bytes;
     try {
-      bytes = copy.applyAsInt(chunkFactor * repair().stepSize(CHUNK_BYTES));
+      bytes = copy.applyAsInt(chunkBytes(repair()));
     } finally {
       chunks.release();
     }

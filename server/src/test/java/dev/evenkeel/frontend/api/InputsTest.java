@@ -6,8 +6,9 @@ import dev.evenkeel.cluster.admission.NodeLimits;
 import dev.evenkeel.cluster.admission.RouterBuckets;
 import dev.evenkeel.cluster.catalogue.DeletedTables;
 import dev.evenkeel.cluster.catalogue.ScalingStore;
+import dev.evenkeel.cluster.router.NoReplicas;
 import dev.evenkeel.cluster.router.RequestRouter;
-import dev.evenkeel.control.membership.RegionReplicas;
+import dev.evenkeel.cluster.routing.RouteMap;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.TableStreams;
 import dev.evenkeel.frontend.api.capacity.TableAdmission;
@@ -20,7 +21,6 @@ import dev.evenkeel.frontend.api.wire.ServiceModel;
 import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
 import dev.evenkeel.platform.telemetry.Telemetry;
-import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.service.stream.StreamReader;
 import dev.evenkeel.service.transaction.TransactionService;
 import java.util.ArrayList;
@@ -42,8 +42,7 @@ final class InputsTest {
   static List<Operation> operations() {
     TestTables tables = new TestTables();
     List<Operation> operations = new ArrayList<>(tables.all);
-    RequestRouter router =
-        new RequestRouter(tables.environment, new RegionReplicas(new LocalNodes(List.of())));
+    RequestRouter router = new RequestRouter(tables.environment, new NoReplicas(new RouteMap()));
     TransactionService transactions =
         TransactionService.of(
             tables.environment,

@@ -18,6 +18,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -125,6 +127,49 @@ class DistantSitesTest {
 
     region.network().heal();
     awaitLeader(near);
+  }
+
+  @Test
+  void everyPartitionIsNearSoonAfterItsCreationAndAfterARestart() {
+    region.partitions(8);
+    calls.stopRegion();
+    calls.startRegion();
+    calls.sleep(25 * SECOND);
+    calls.create("new", "");
+    calls.sleep(5 * SECOND);
+
+    for (int i = 0; i < 40; i++) {
+      assertThat(
+              roundTrips(
+                  near, "PutItem", PUT.formatted(i, "").replace("one", i % 4 == 0 ? "one" : "new")))
+          .as("write %d", i)
+          .isLessThan(1.3);
+    }
+  }
+
+  @Test
+  void copyFillsTheLink() {
+    for (int i = 0; i < 50; i++) {
+      calls.ok("PutItem", PUT.formatted(i, "x".repeat(400_000)));
+    }
+    far.stop();
+    far.resume(true);
+    LongSupplier copied =
+        () ->
+            Stream.ofNullable(far.storage())
+                .flatMap(node -> node.replicas().stream())
+                .filter(each -> each.state().isServing())
+                .mapToLong(each -> each.state().items().bytes())
+                .sum();
+    calls.await(
+        "the copy starts",
+        () ->
+            Stream.ofNullable(far.storage())
+                .flatMap(node -> node.replicas().stream())
+                .anyMatch(each -> each.state().items().bytes() > 1_000_000));
+    calls.sleep(3 * SECOND);
+
+    assertThat(copied.getAsLong()).isGreaterThan(20_000_000);
   }
 
   @Test

@@ -36,6 +36,7 @@ class ConnectionOptionsTest {
           "start",
           "init",
           "keys",
+          "encryption",
           "restore region",
           "recover",
           "unblock",
@@ -68,6 +69,8 @@ class ConnectionOptionsTest {
           "--from 1 --to 2 --restart true --dry-run",
           "gameday",
           "crash --fault-command true",
+          "backup schedule",
+          "nightly places --cron 100 --keep 7d",
           "alarms silence",
           "NodeDown --for 1h");
 

@@ -56,7 +56,8 @@ class MentionedCommandsTest {
 
   /// The other texts that follow the word `evenkeel`.
   private static final Pattern PROSE =
-      Pattern.compile("bench: |clients|console session|data directory,.*|ended with .*");
+      Pattern.compile(
+          "bench: |clients|console session|data directory,.*|ended with .*|key ID|object");
 
   private static final Pattern WORD = Pattern.compile("(?:'[^']*'|\"[^\"]*\"|\\S)+");
   private static final Pattern END = Pattern.compile("[|&#<>;\\\\\\[…].*|2>.*|--|COMMAND");

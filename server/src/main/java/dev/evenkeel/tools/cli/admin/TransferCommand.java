@@ -13,7 +13,10 @@ import picocli.CommandLine.Parameters;
     description = "Transfer a partition's leadership to another node that has a replica of it.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    footer = {"", "The cluster also rebalances leadership automatically."})
+    footer = {
+      "",
+      "The cluster also rebalances leadership automatically, and returns it to the --leader-zones within seconds."
+    })
 public final class TransferCommand extends FleetCommand {
   @Parameters(index = "0", paramLabel = "PARTITION", description = "Partition number.")
   private String partition = "";

@@ -10,8 +10,9 @@ import dev.evenkeel.cluster.admission.RouterBuckets;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.IamEntity;
 import dev.evenkeel.cluster.router.InMemorySystemTable;
+import dev.evenkeel.cluster.router.NoReplicas;
 import dev.evenkeel.cluster.router.RequestRouter;
-import dev.evenkeel.control.membership.RegionReplicas;
+import dev.evenkeel.cluster.routing.RouteMap;
 import dev.evenkeel.engine.storage.MemoryItemStore;
 import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.frontend.api.Origin;
@@ -25,7 +26,6 @@ import dev.evenkeel.node.Database;
 import dev.evenkeel.node.DatabaseBuilder;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.telemetry.Telemetry;
-import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.replication.storagenode.StorageOptions;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
@@ -65,7 +65,7 @@ public final class AuthorizationCost {
         new GetItem(
             new ItemService(
                 database.iam().authorizer().catalogue(),
-                new RequestRouter(environment, new RegionReplicas(new LocalNodes(List.of()))),
+                new RequestRouter(environment, new NoReplicas(new RouteMap())),
                 new TableAdmission(
                     new RouterBuckets(),
                     environment.clock(),

@@ -105,7 +105,7 @@ final class UpdateTableTest {
           "OnDemandThroughput":{"MaxWriteRequestUnits":-2} | One or more parameter values were invalid: Requested MaxWriteRequestUnits for OnDemandThroughput for table is outside of valid range
           "WarmThroughput":{"ReadUnitsPerSecond":1} | One or more parameter values were invalid: Requested ReadUnitsPerSecond for WarmThroughput for table is lower than current WarmThroughput, decreasing WarmThroughput is not supported
           "ReplicaUpdates":[{"Create":{"RegionName":"x"}}] | Region x is not paired
-          "MultiRegionConsistency":"STRONG" | MultiRegionConsistency STRONG (multi-Region strong consistency) is not supported by this version of Evenkeel
+          "MultiRegionConsistency":"STRONG" | MultiRegionConsistency STRONG (multi-Region strong consistency) is not supported by this version of Evenkeel; one cluster across three sites gives the same guarantee, see docs/operate/distant-sites.md
           "GlobalTableWitnessUpdates":[{"Create":{"RegionName":"x"}}] | GlobalTableWitnessUpdates is not supported by this version of Evenkeel
           "DisassociationProtectionEnabled":true | DisassociationProtectionEnabled applies only to a replica of a global table
           "StreamSpecification":{"StreamEnabled":true} | One or more parameter values were invalid: If stream is being enabled then UpdateViewType is required
