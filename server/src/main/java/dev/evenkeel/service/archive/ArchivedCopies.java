@@ -17,7 +17,7 @@ public record ArchivedCopies(ArchiveReader reader) implements AutoCloseable {
   public static List<String> timelines(ObjectStore objects, ArchiveReaders readers)
       throws IOException {
     Map<String, Long> ends = new TreeMap<>();
-    for (String id : Listing.directories(objects, ArchiveLayout.REGIONS)) {
+    for (String id : Listing.timelines(objects)) {
       ends.put(id, readers.coverage(id).latest(ArchiveContext.SYSTEM));
     }
     return ends.entrySet().stream()

@@ -37,7 +37,7 @@ public final class ArchivedRegions {
   /// Returns all regions that have archived a catalogue.
   public List<Found> all() throws IOException {
     List<Found> all = new ArrayList<>();
-    for (String id : Listing.directories(objects, ArchiveLayout.REGIONS)) {
+    for (String id : Listing.timelines(objects)) {
       all.add(new Found(id, readers.coverage(id)));
     }
     return all.stream().filter(each -> each.latestMicros() > 0).toList();
@@ -56,7 +56,7 @@ public final class ArchivedRegions {
   /// Returns the timelines in one of the other archives, with IDs as in [Backup.Moment].
   public List<Found> inSource(String name) throws IOException {
     List<Found> all = new ArrayList<>();
-    for (String id : Listing.directories(readers.source(name), ArchiveLayout.REGIONS)) {
+    for (String id : Listing.timelines(readers.source(name))) {
       String timeline = id + Backup.Moment.SOURCE + name;
       all.add(new Found(timeline, readers.coverage(timeline)));
     }

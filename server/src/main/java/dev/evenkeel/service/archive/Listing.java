@@ -1,5 +1,6 @@
 package dev.evenkeel.service.archive;
 
+import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.platform.environment.ObjectStore;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -27,6 +28,14 @@ final class Listing {
     return names(objects, directory).stream()
         .map(name -> ArchiveLayout.numbers(directory, name))
         .filter(numbers -> numbers.length == count)
+        .toList();
+  }
+
+  /// Returns the IDs of an archive's timelines. A file server's own directory, such as `@eaDir`,
+  /// would look like a timeline of another archive.
+  static List<String> timelines(ObjectStore objects) throws IOException {
+    return directories(objects, ArchiveLayout.REGIONS).stream()
+        .filter(id -> id.indexOf(Backup.Moment.SOURCE) < 0)
         .toList();
   }
 
