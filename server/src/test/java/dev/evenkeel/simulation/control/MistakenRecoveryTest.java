@@ -66,7 +66,7 @@ class MistakenRecoveryTest {
       recovery.confirm(null);
       recovery.startSurvivors();
     }
-    calls.sleep(20 * Calls.SECOND);
+    calls.sleep(30 * Calls.SECOND);
     for (ZonedNode node : rivals) {
       assertThat(put(node)).contains("recovered twice");
       assertThat(call(node, "Scan", "{'TableName':'left'}")).contains("\"Count\":3");

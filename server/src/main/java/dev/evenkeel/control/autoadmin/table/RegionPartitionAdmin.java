@@ -142,13 +142,15 @@ public final class RegionPartitionAdmin implements PartitionAdmin {
 
   @Override
   public void drop(Partitioning table) throws IOException {
+    // Record the tombstones first, so that an unreachable node drops its replicas when it returns.
+    // Even without a placement, a restore may be about to create the groups.
+    tombstones.add(table);
     SystemRecord<Placement> record = Placement.record(table, items);
     Stored<Placement> placement = record.read();
     if (placement == null) {
       return;
     }
-    // Record the tombstones first, so that an unreachable node drops its replicas when it returns.
-    tombstones.add(table);
+
     for (long group : table.allGroups()) {
       drop(group, placement.value());
     }
