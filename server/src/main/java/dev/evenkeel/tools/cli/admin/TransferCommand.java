@@ -15,7 +15,8 @@ import picocli.CommandLine.Parameters;
     sortOptions = false,
     footer = {
       "",
-      "The cluster also rebalances leadership automatically, and returns it to the --leader-zones within seconds."
+      "The cluster also rebalances leadership automatically.",
+      "It returns leaders to the --leader-zones within seconds."
     })
 public final class TransferCommand extends FleetCommand {
   @Parameters(index = "0", paramLabel = "PARTITION", description = "Partition number.")
