@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.SimpleFileServer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -212,7 +213,9 @@ class LauncherScriptTest {
     }
     HttpServer mirror =
         SimpleFileServer.createFileServer(
-            new InetSocketAddress("127.0.0.1", 0), directory, SimpleFileServer.OutputLevel.NONE);
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+            directory,
+            SimpleFileServer.OutputLevel.NONE);
     mirror.start();
     try {
       String url = "http://127.0.0.1:" + mirror.getAddress().getPort() + "/tool";
