@@ -132,6 +132,9 @@ sites:
   # The names of the zones whose nodes should lead, the most preferred first.
   leaderZones: []
 
+# Check the cluster's health before each sync. It is automatic if Argo CD runs in the same Kubernetes cluster.
+argoCd: false
+
 serviceAccount:
   annotations: {}
 

@@ -93,6 +93,22 @@ env:
 - {name: EVENKEEL_CLIENT_URL, value: "{{ include "evenkeel.scheme" . }}://$(POD_IP):8000"}
 {{- end }}
 
+{{/* The `env` entries of a client. Takes a list of the root context and whether the access key may be missing. */}}
+{{- define "evenkeel.clientEnv" -}}
+{{- $ := first . -}}
+{{- $isOptional := last . -}}
+- {name: AWS_ENDPOINT_URL, value: {{ $.Values.canary.endpoint | default (include "evenkeel.endpoint" $) | quote }}}
+- {name: AWS_REGION, value: {{ quote $.Values.region }}}
+{{- range list "AWS_ACCESS_KEY_ID" "AWS_SECRET_ACCESS_KEY" }}
+- name: {{ . }}
+  valueFrom:
+    secretKeyRef: {name: {{ include "evenkeel.accessKeySecret" $ | quote }}, key: {{ . }}, optional: {{ $isOptional }}}
+{{- end }}
+{{- if and $.Values.tls.enabled $.Values.tls.privateCa }}
+- {name: AWS_CA_BUNDLE, value: /run/evenkeel/tls/ca.crt}
+{{- end }}
+{{- end }}
+
 {{/* The `env` entries for the archive. */}}
 {{- define "evenkeel.archiveEnv" -}}
 {{- with .Values.archive }}

@@ -20,16 +20,7 @@ spec:
       {{- include "evenkeel.pod" $canary | nindent 6 }}
       containers:
         - {{ include "evenkeel.container" $canary | indent 10 | trim }}
-            - {name: AWS_ENDPOINT_URL, value: {{ .Values.canary.endpoint | default (include "evenkeel.endpoint" .) | quote }}}
-            - {name: AWS_REGION, value: {{ quote .Values.region }}}
-            {{- range list "AWS_ACCESS_KEY_ID" "AWS_SECRET_ACCESS_KEY" }}
-            - name: {{ . }}
-              valueFrom:
-                secretKeyRef: {name: {{ include "evenkeel.accessKeySecret" $ | quote }}, key: {{ . }}}
-            {{- end }}
-            {{- if $hasCa }}
-            - {name: AWS_CA_BUNDLE, value: /run/evenkeel/tls/ca.crt}
-            {{- end }}
+            {{- include "evenkeel.clientEnv" (list . false) | nindent 12 }}
           args:
             - canary
             - --name=service

@@ -1,6 +1,7 @@
 package dev.evenkeel.conformance.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.evenkeel.config.ArchiveLocation;
@@ -75,7 +76,7 @@ class ChartTest {
   @ValueSource(
       strings = {
         "zones.names={a,b,c},archive.existingClaim=archive,image.pullSecrets={pull}," + OWN_SECRETS,
-        "zones.single=true,tls.enabled=false,nodeTls.enabled=false,canary.enabled=false",
+        "zones.single=true,tls.enabled=false,nodeTls.enabled=false,canary.enabled=false,argoCd=true",
         "archive.bucket=s3://b/p,archive.existingSecret=s3,archive.caConfigMap=ca,tls.privateCa=false,"
             + "settings.alertmanager=http://alerts:9093,service.type=LoadBalancer,"
             + OWN_SECRETS
@@ -200,6 +201,32 @@ class ChartTest {
     String upgrade = "upgrade old --namespace default";
     assertThat(helm(upgrade, OWN_SECRETS).errors()).contains("could stop all pods");
     helm(upgrade, "storage.updateStrategy=OnDelete," + OWN_SECRETS).orFail();
+  }
+
+  @Test
+  void argoCdSyncsOnlyANewOrHealthyCluster() throws Exception {
+    String render = "template --api-versions argoproj.io/v1alpha1/Application argo";
+    assertThat(helm("template plain", OWN_SECRETS).orFail().output()).doesNotContain("PreSync");
+    assertThat(helm(render, "storage.updateStrategy=OnDelete," + OWN_SECRETS).orFail().output())
+        .doesNotContain("PreSync");
+    api.apply(helm(render + " --show-only templates/argo-cd.yaml", OWN_SECRETS).orFail().output());
+
+    runHook("", "false").orFail();
+    runHook("yes", "true").orFail();
+    assertThatThrownBy(runHook("yes", "false")::orFail).hasMessageContaining("data unavailable");
+  }
+
+  /// @param status the shell command that replaces `evenkeel status`
+  private Tool.Outcome runHook(String installed, String status) throws Exception {
+    String script =
+        api.get("/apis/batch/v1/namespaces/db/jobs/argo-evenkeel-check")
+            .at("/spec/template/spec/containers/0/command/2")
+            .asText();
+    Path file = workspace.write("hook.sh", "evenkeel() { " + status + "; }\n" + script);
+    return workspace
+        .tool()
+        .with("INSTALLED", installed)
+        .run(Workspace.TIMEOUT, List.of("sh", file.toString()));
   }
 
   private Tool.Outcome helm(String command, String values) throws Exception {
