@@ -41,7 +41,7 @@ final class Growth {
   private static final Duration OBJECT_AGE_MAX = Soak.RETENTION.multipliedBy(6);
 
   /// The directories whose objects last as long as a process or a cluster.
-  private static final Set<String> LASTING = Set.of("writers", "keys");
+  private static final Set<String> LASTING = Set.of("writers", "keys", "encryption");
 
   /// A shorter run has not reached its steady state in the second quarter.
   private static final Duration LENGTH_MIN = Duration.ofHours(1);

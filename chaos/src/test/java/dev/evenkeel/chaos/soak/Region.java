@@ -29,7 +29,7 @@ import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A game day's cluster with TLS, access keys and an archive in S3.
+/// A game day's cluster with TLS, access keys and an encrypted archive in S3.
 final class Region implements Site, AutoCloseable {
   static final int MEMORY_MEGABYTES = 600;
 
@@ -68,8 +68,11 @@ final class Region implements Site, AutoCloseable {
             setup.buckets().endpoint().getPort(), () -> isArchiveLost, () -> isArchiveLost);
     setup.buckets().createBucket(name + "-archive");
     setup.buckets().createBucket(exports());
+    Path keys = directory.resolve("archive.keys");
+    succeed(command(List.of(), "encryption", "new-key", keys.toString(), "--activate"));
     this.archive =
         List.of(
+            "--encryption-keys=" + keys,
             "--archive=s3://" + name + "-archive/soak",
             "--archive-endpoint=http://127.0.0.1:" + archiveLink.start());
     // Only the certificates are used.

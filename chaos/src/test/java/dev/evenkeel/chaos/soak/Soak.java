@@ -53,6 +53,9 @@ final class Soak implements AutoCloseable {
   /// How long the servers keep streams and the archive.
   static final Duration RETENTION = RetentionLimits.SHORT.periodMax();
 
+  /// The table with a backup schedule.
+  private static final String SCHEDULED = "queue";
+
   private static final int DOCUMENT_BYTES = 250_000;
 
   /// No fault changes the settings of a node.
@@ -176,7 +179,7 @@ final class Soak implements AutoCloseable {
     full.add(new CheckedTable(west, "global", shared).enableRecovery());
     for (Region region : List.of(east, west)) {
       full.add(new CheckedTable(region, "orders", new History()).create(true));
-      use(new CheckedTable(region, "queue", new History()).create(false), 600, Workloads::queue);
+      use(new CheckedTable(region, SCHEDULED, new History()).create(false), 600, Workloads::queue);
       use(
           new CheckedTable(region, "sessions", new History()).create(false),
           1_000,
@@ -185,6 +188,7 @@ final class Soak implements AutoCloseable {
           new CheckedTable(region, "documents", new History(), DOCUMENT_BYTES).create(false),
           3_000,
           Workloads::documents);
+      region.run("backup", "schedule", "often", SCHEDULED, "--cron=rate(2 minutes)", "--keep=3m");
     }
     for (CheckedTable table : full) {
       triggers.add(table);
@@ -302,6 +306,7 @@ final class Soak implements AutoCloseable {
     });
     for (Region region : List.of(east, west)) {
       region.run("archive", "verify");
+      awaitRecentBackups(region);
       region.run("support-bundle", "--output", Items.unique("bundle") + ".zip");
       for (Member member : region.members()) {
         String log = Files.readString(region.nodes.node(member.node()).log());
@@ -311,6 +316,21 @@ final class Soak implements AutoCloseable {
             .isEmpty();
       }
     }
+  }
+
+  /// The schedule must keep taking backups, and delete the old ones.
+  private static void awaitRecentBackups(Region region) throws Exception {
+    Calls.until(
+        () ->
+            region
+                .calls()
+                .ok("ListBackups", "'TableName':'%s'".formatted(SCHEDULED))
+                .list("BackupSummaries"),
+        backups -> {
+          long oldest = Instant.now().minus(Duration.ofMinutes(6)).toEpochMilli() * 1_000;
+          return backups.stream().anyMatch(each -> each.text("BackupStatus").equals("AVAILABLE"))
+              && backups.stream().allMatch(each -> each.micros("BackupCreationDateTime") > oldest);
+        });
   }
 
   private void checkTables() throws Exception {
