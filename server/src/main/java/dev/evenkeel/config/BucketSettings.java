@@ -27,7 +27,9 @@ public record BucketSettings(Map<String, ArchiveLocation> allowed, @Nullable Pat
     for (String entry : list.value().split(",", -1)) {
       Matcher matcher = ENTRY.matcher(entry.strip());
       if (matcher.matches()) {
-        allowed.put(
+        ArchiveSetting.add(
+            allowed,
+            list,
             matcher.group(1),
             matcher.group(2) == null
                 ? new ArchiveLocation.Bucket(matcher.group(1), "", null)

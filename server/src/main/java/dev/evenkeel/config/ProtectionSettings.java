@@ -31,7 +31,9 @@ public record ProtectionSettings(
     for (String entry : list.value().split(",", -1)) {
       Matcher parts = SOURCE.matcher(entry.strip());
       if (parts.matches()) {
-        sources.put(
+        ArchiveSetting.add(
+            sources,
+            list,
             parts.group(1),
             ArchiveSetting.location(new SettingValue(list.source(), parts.group(2))));
       } else if (!entry.isBlank()) {
