@@ -39,6 +39,7 @@ public final class RocksItemStore implements ItemStore {
   private final RocksTuning tuning;
   private final RocksFailure failure;
   private final RocksDB database;
+  private final CachedLookups lookups;
   private static final long READ_AHEAD_BYTES = 256 << 10;
 
   private final ReadOptions anyTier = new ReadOptions();
@@ -55,6 +56,7 @@ public final class RocksItemStore implements ItemStore {
   private final LongAdder writeStalls = new LongAdder();
   private final LongAdder calls = new LongAdder();
   private final LongAdder writtenBytes = new LongAdder();
+  private final LongAdder bulkFiles = new LongAdder();
   private final CompactionPace pace = new CompactionPace();
   private final EmptyRanges empty = new EmptyRanges();
 
@@ -72,6 +74,7 @@ public final class RocksItemStore implements ItemStore {
     this.failure = failure;
     this.tuning = tuning;
     this.database = database;
+    this.lookups = new CachedLookups(database, memoryTier);
   }
 
   /// Opens the store in the configured directory, creating it if necessary.
@@ -142,26 +145,15 @@ public final class RocksItemStore implements ItemStore {
     }
   }
 
-  /// Reads from the memory tier only. This is cheaper than `keyMayExist` and distinguishes "absent"
-  /// from "unknown". Only the latter throws, and the disk read that follows costs more than the
-  /// exception. RocksDB returns an empty value if it finds a file closed, so an empty value is also
-  /// treated as unknown.
   @Override
   public Lookup lookup(byte[] key) {
     if (!references.acquire()) {
       return Lookup.ON_DISK;
     }
     try {
-      byte @Nullable [] value = database.get(memoryTier, key);
-      cache.count(true);
-      if (value == null) {
-        return Lookup.ABSENT;
-      }
-      return value.length == 0 ? Lookup.ON_DISK : new Lookup.Found(value);
-    } catch (RocksDBException e) {
-      cache.count(false);
-      // The error is not lost: the caller falls back to get(), which hits it again and reports it.
-      return Lookup.ON_DISK;
+      Lookup result = lookups.lookup(key);
+      cache.count(!result.equals(Lookup.ON_DISK));
+      return result;
     } finally {
       references.release();
     }
@@ -176,6 +168,7 @@ public final class RocksItemStore implements ItemStore {
   public BulkWriter bulkWriter() throws IOException {
     begin();
     try {
+      bulkFiles.increment();
       return new RocksBulk(
           database, references, empty, tuning.options(), RocksBulk.file(directory));
     } finally {
@@ -384,7 +377,7 @@ public final class RocksItemStore implements ItemStore {
       long allCalls = calls.sum() + cache.hits().sum() + cache.misses().sum();
       tuning.setRate(
           pace.next(
-              new CompactionPace.Sample(nanos, allCalls, writtenBytes.sum()),
+              new CompactionPace.Sample(nanos, allCalls, writtenBytes.sum(), bulkFiles.sum()),
               new CompactionPace.Backlog(
                   gauge("rocksdb.num-immutable-mem-table"),
                   level0Files(),

@@ -7,7 +7,9 @@ import dev.evenkeel.engine.storage.StoreMemory;
 import dev.evenkeel.platform.file.DirectoryTrees;
 import dev.evenkeel.service.archive.ScratchStore;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -23,6 +25,8 @@ public final class ScratchDirectory implements ScratchStore.Opener {
   /// Kept small because a scratch store fills faster than it flushes, so all its memtables are
   /// full.
   private static final long MEMTABLE_BYTES = 8L << 20;
+
+  private static final long DELETION_STEP_BYTES = 1 << 20;
 
   private final Path root;
   private final AtomicInteger opened = new AtomicInteger();
@@ -55,11 +59,27 @@ public final class ScratchDirectory implements ScratchStore.Opener {
         store.close();
         memory.close();
         try {
+          truncateFiles(directory);
           DirectoryTrees.delete(directory);
         } catch (IOException e) {
           throw new UncheckedIOException(e);
         }
       }
     };
+  }
+
+  /// On a file system that discards freed blocks, deleting a large file at once stalls the log.
+  private static void truncateFiles(Path directory) {
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
+      for (Path path : files) {
+        try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
+          while (file.length() > DELETION_STEP_BYTES) {
+            file.setLength(file.length() - DELETION_STEP_BYTES);
+          }
+        }
+      }
+    } catch (IOException _) {
+      // The deletion that follows reports any lasting problem.
+    }
   }
 }

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CompactionTest {
   private static final int KEYS = 100;
@@ -27,7 +29,8 @@ class CompactionTest {
   @Test
   void paceFollowsTheLoad() {
     CompactionPace.Backlog none = new CompactionPace.Backlog(1, 8, 0);
-    assertThat(rate(10, 1_000, none)).isEqualTo(CompactionPace.FULL_SPEED);
+    assertThat(rate(25, 1_000, none)).isEqualTo(CompactionPace.RATE_MIN);
+    assertThat(rate(4, 1_000, none)).isEqualTo(CompactionPace.FULL_SPEED);
     assertThat(rate(1_000, 0, none)).isEqualTo(CompactionPace.RATE_MIN);
     assertThat(rate(1_000, 50 << 20, none)).isBetween(100L << 20, 1L << 30);
   }
@@ -42,9 +45,19 @@ class CompactionTest {
         .allMatch(backlog -> rate(1_000, 0, backlog) == CompactionPace.FULL_SPEED);
   }
 
+  @ParameterizedTest
+  @CsvSource({"10, 16, 1", "10, 20, 128", "40, 14, 16"})
+  void aBulkLoadHurriesCompactionsOnlyNearAStall(long seconds, int files, long factor) {
+    CompactionPace pace = new CompactionPace();
+    CompactionPace.Backlog backlog = new CompactionPace.Backlog(0, files, 0);
+    pace.next(new CompactionPace.Sample(1, 0, 0, 1), backlog);
+    assertThat(pace.next(new CompactionPace.Sample(seconds * 1_000_000_000, 10_000, 0, 1), backlog))
+        .isEqualTo(factor * CompactionPace.RATE_MIN);
+  }
+
   private static long rate(long calls, long bytes, CompactionPace.Backlog backlog) {
     return new CompactionPace()
-        .next(new CompactionPace.Sample(1_000_000_000, calls, bytes), backlog);
+        .next(new CompactionPace.Sample(1_000_000_000, calls, bytes, 0), backlog);
   }
 
   @Test

@@ -130,6 +130,24 @@ class RocksItemStoreTest extends ItemStoreContract {
   }
 
   @Test
+  void aMissNeverUncoversAnOlderCachedValue() throws IOException {
+    RocksSettings settings = RocksSettings.of(parent.resolve("other"));
+    fill(settings);
+    try (RocksItemStore store = DiskStores.open(settings);
+        Batch batch = store.batch()) {
+      assertThat(store.get(key("key7"))).hasSize(1000);
+      batch.put(key("key7"), key("newer"));
+      store.write(batch);
+      store.flush();
+      for (int miss = 0; miss < 2; miss++) {
+        assertThat(store.lookup(key("key7"))).isEqualTo(Lookup.ON_DISK);
+      }
+      assertThat(store.get(key("key7"))).isEqualTo(key("newer"));
+      assertThat(((Lookup.Found) store.lookup(key("key7"))).value()).isEqualTo(key("newer"));
+    }
+  }
+
+  @Test
   void damagedBlockIsReportedWithItsFile() throws IOException {
     RocksSettings settings = RocksSettings.of(parent.resolve("other"));
     fill(settings);
