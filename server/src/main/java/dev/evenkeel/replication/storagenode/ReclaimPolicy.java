@@ -18,6 +18,14 @@ final class ReclaimPolicy {
   /// per interval on average.
   private static final long REWRITTEN_BYTES_MAX = 20 << 20;
 
+  /// A larger store holds a small share of overwritten values.
+  private static final long SMALL_STORE_BYTES = 1L << 30;
+
+  private boolean isIdle;
+
+  /// The least size of the store since the last pass.
+  private long leastStoreBytes;
+
   private long lastItemBytes;
 
   /// The greatest size of the items since the last pass, and since the last flush or pass.
@@ -41,7 +49,15 @@ final class ReclaimPolicy {
     peakSinceFlush = Math.max(peakSinceFlush, peakItemBytes);
     intervalsSincePass++;
     long worthwhile = Math.max(DELETED_BYTES_MIN, storeBytes / STORE_DIVISOR);
-    if ((!isShrinking && peakSincePass - itemBytes >= worthwhile)
+    leastStoreBytes = Math.min(leastStoreBytes, storeBytes);
+    long neededBytes = Math.max(itemBytes, leastStoreBytes);
+    boolean isOverwritten =
+        isIdle
+            && storeBytes <= SMALL_STORE_BYTES
+            && storeBytes - neededBytes >= Math.max(DELETED_BYTES_MIN, neededBytes / 2);
+    isIdle = false;
+    if (isOverwritten
+        || (!isShrinking && peakSincePass - itemBytes >= worthwhile)
         || (deletedBytes >= worthwhile && intervalsSincePass * REWRITTEN_BYTES_MAX >= storeBytes)) {
       return Action.COMPACT;
     }
@@ -52,7 +68,13 @@ final class ReclaimPolicy {
     return Action.NONE;
   }
 
+  /// Lets the next decision also remove the overwritten values of a small store.
+  void onIdle() {
+    isIdle = true;
+  }
+
   void onCompacted() {
+    leastStoreBytes = Long.MAX_VALUE;
     peakSincePass = lastItemBytes;
     peakSinceFlush = lastItemBytes;
     intervalsSincePass = 0;

@@ -6,6 +6,7 @@ import dev.evenkeel.replication.replica.ReplicaContext;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /// Paces the store's compactions, and returns the space of deleted data to the file system. The
@@ -42,6 +43,7 @@ final class SpaceReclaimer {
 
   private long checkedAt;
   private boolean isRequested;
+  private final AtomicBoolean hasBecomeIdle = new AtomicBoolean();
   private volatile boolean isRunning;
   private volatile long dueAt;
 
@@ -51,6 +53,11 @@ final class SpaceReclaimer {
     this.interval = retention.interval(INTERVAL);
     this.dueAt = node.environment().clock().monotonicNanos();
     this.checkedAt = dueAt;
+  }
+
+  /// Thread-safe.
+  void onIdle() {
+    hasBecomeIdle.set(true);
   }
 
   /// @param itemBytes the size of the node's items
@@ -105,6 +112,9 @@ final class SpaceReclaimer {
     try {
       StoreGauges gauges = node.store().gauges();
       long storeBytes = gauges.fileBytes() + gauges.memtableBytes();
+      if (hasBecomeIdle.getAndSet(false)) {
+        policy.onIdle();
+      }
       switch (policy.next(itemBytes, peakItemBytes, storeBytes, node.store().deletedBytes())) {
         case NONE -> {}
         case FLUSH -> checkpointer.request();

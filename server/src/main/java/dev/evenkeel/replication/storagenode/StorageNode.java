@@ -57,6 +57,7 @@ public final class StorageNode implements AutoCloseable {
   private final ReplicaRegistry replicas = new ReplicaRegistry();
   private final RouteMap routes = new RouteMap();
   private final Checkpointer checkpointer;
+  private final SpaceReclaimer reclaimer;
   private final TaskRunner runner;
   private final Preloading preloading;
   private volatile Predicate<Feature> allowedFeatures = feature -> feature.isIn(Feature.OLDEST);
@@ -153,14 +154,10 @@ public final class StorageNode implements AutoCloseable {
     if (!setup.storage.queriesRoutes()) {
       routeService.keepMap();
     }
+    this.reclaimer = new SpaceReclaimer(context, checkpointer, setup.storage.retention());
     this.ticker =
         new Ticker(
-            context,
-            replicas.view(),
-            healer,
-            reporter,
-            routeService.routePublisher(),
-            new SpaceReclaimer(context, checkpointer, setup.storage.retention()));
+            context, replicas.view(), healer, reporter, routeService.routePublisher(), reclaimer);
     this.dispatcher = new MessageDispatcher(new ReplicaHandler(this, context));
   }
 
@@ -595,9 +592,10 @@ public final class StorageNode implements AutoCloseable {
     replicas.all().stream().filter(StorageReplica::serves).forEach(this::notifyChangeListeners);
   }
 
-  /// Flushes the store and shortens the log of an idle node. Does not block.
+  /// Returns the disk space that an idle node does not need. Does not block.
   public void shrink() {
     checkpointer.shrink();
+    reclaimer.onIdle();
   }
 
   /// Whether requests wait for the disk, the network or other nodes.

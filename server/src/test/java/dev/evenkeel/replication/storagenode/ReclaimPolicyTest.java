@@ -32,6 +32,18 @@ class ReclaimPolicyTest {
     assertThat(next(100, 100, 200, 100)).isEqualTo(Action.COMPACT);
   }
 
+  @Test
+  void compactsASmallIdleStoreOnlyAfterItHasGrown() {
+    assertThat(next(40, 40, 200, 0)).isEqualTo(Action.NONE);
+    policy.onIdle();
+    assertThat(next(40, 40, 200, 0)).isEqualTo(Action.COMPACT);
+    policy.onCompacted();
+    policy.onIdle();
+    assertThat(next(40, 40, 100, 0)).as("stream records remain").isEqualTo(Action.NONE);
+    policy.onIdle();
+    assertThat(next(1_000, 1_000, 2_000, 0)).isEqualTo(Action.NONE);
+  }
+
   /// Takes sizes in megabytes.
   private Action next(long items, long peak, long store, long deleted) {
     return policy.next(items << 20, peak << 20, store << 20, deleted << 20);
