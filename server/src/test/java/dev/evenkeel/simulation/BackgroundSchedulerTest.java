@@ -10,6 +10,8 @@ import dev.evenkeel.platform.telemetry.Telemetry;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -28,6 +30,7 @@ class BackgroundSchedulerTest {
 
   private final Simulator simulator = new Simulator(1);
   private final Telemetry telemetry = new Telemetry();
+  private final List<SimulatedTasks> tasks = new ArrayList<>();
   private boolean isBusy = true;
   private boolean isCongested;
   private JobPace chosen = JobPace.NORMAL;
@@ -35,7 +38,10 @@ class BackgroundSchedulerTest {
       new SimulatedNode<>(
           simulator,
           "node",
-          (environment, _) -> new BackgroundScheduler(environment, telemetry, new Conditions()));
+          (environment, _) -> {
+            tasks.add((SimulatedTasks) environment.tasks());
+            return new BackgroundScheduler(environment, telemetry, new Conditions());
+          });
   private final BackgroundScheduler scheduler;
 
   BackgroundSchedulerTest() {
@@ -87,6 +93,16 @@ class BackgroundSchedulerTest {
     isCongested = !isCpu;
     run(3);
     assertThat(rate(job)).isLessThan(50);
+  }
+
+  @Test
+  void aJobGivesUpItsCpuOnlyWhileItUsesSpareCapacity() {
+    start(Work.EXPORT);
+    run(2);
+    assertThat(tasks.getLast().cpuYields).isZero();
+    node.idleCpuShare(0.5);
+    run(2);
+    assertThat(tasks.getLast().cpuYields).isGreaterThan(300);
   }
 
   @Test

@@ -19,6 +19,8 @@ final class SimulatedTasks implements Tasks {
 
   private long timers;
 
+  long cpuYields;
+
   /// The reads blocked by a hung disk, or null if the disk is not hung.
   private @Nullable List<Runnable> hanging;
 
@@ -40,6 +42,11 @@ final class SimulatedTasks implements Tasks {
   @Override
   public Executor reads() {
     return this::read;
+  }
+
+  @Override
+  public void yieldCpu() {
+    cpuYields++;
   }
 
   private void read(Runnable task) {

@@ -3,7 +3,6 @@ package dev.evenkeel.platform.environment;
 import dev.evenkeel.platform.memory.Memory;
 
 /// A node's access to the outside world. Each node has its own injected instance.
-
 public interface Environment {
   Clock clock();
 

@@ -47,6 +47,9 @@ public interface Tasks {
   /// @throws InterruptedException if the environment shuts down
   void pause(Duration time) throws InterruptedException;
 
+  /// Lets the operating system run any other thread that is waiting for this CPU.
+  default void yieldCpu() {}
+
   /// Runs the task once, after at least `delay`, on one of the environment's threads. The task must
   /// not block.
   Timer after(Duration delay, Runnable task);

@@ -10,7 +10,6 @@ import java.util.function.BiConsumer;
 /// @param backlog log entries that wait for a slow store
 /// @param indexes changes on their way to global indexes
 /// @param triggers records on their way to functions
-
 public record Memory(
     MemoryPool requests,
     MemoryPool replicas,

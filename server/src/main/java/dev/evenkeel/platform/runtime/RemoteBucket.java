@@ -11,7 +11,6 @@ import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
 
 /// A bucket of users' objects on Amazon S3 or an S3-compatible server.
-
 public final class RemoteBucket implements Bucket, AutoCloseable {
   private static final int FORBIDDEN = 403;
   private static final int NOT_FOUND = 404;

@@ -112,6 +112,11 @@ final class SystemTasks implements Tasks, AutoCloseable {
   }
 
   @Override
+  public void yieldCpu() {
+    YieldingThreads.yieldCpu();
+  }
+
+  @Override
   public void registerEventLoop(Executor loop) {
     WakeupBatch.register(loop);
   }

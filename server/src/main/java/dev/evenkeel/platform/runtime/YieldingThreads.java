@@ -28,7 +28,7 @@ public final class YieldingThreads {
 
   static final Duration SLICE = Duration.ofMillis(10);
   private static final Pattern NAMES =
-      Pattern.compile("C[12] Compiler|rocksdb:|long-step|log-segments");
+      Pattern.compile("C[12] Compiler|rocksdb:|long-step|log-segments|preload-files|scrub-reads");
   private static final Path THREADS = Path.of("/proc/self/task");
 
   /// The number of `sched_setattr`, or 0 if it is unknown. `sched_getattr` has the next number.
@@ -61,6 +61,13 @@ public final class YieldingThreads {
                     JAVA_LONG, JAVA_LONG, JAVA_LONG, ADDRESS, JAVA_LONG, JAVA_LONG),
                 Linker.Option.firstVariadicArg(1));
 
+    @SuppressWarnings("restricted")
+    private static final MethodHandle YIELD =
+        Linker.nativeLinker()
+            .downcallHandle(
+                Linker.nativeLinker().defaultLookup().findOrThrow("sched_yield"),
+                FunctionDescriptor.ofVoid());
+
     static boolean call(long number, long thread, MemorySegment attributes, long argument) {
       try {
         return (long) SYSCALL.invokeExact(number, thread, attributes, argument, 0L) == 0;
@@ -70,6 +77,17 @@ public final class YieldingThreads {
     }
 
     private Kernel() {}
+  }
+
+  /// On a virtual thread, `Thread.yield` would not reach the kernel. Thread-safe.
+  static void yieldCpu() {
+    try {
+      if (SET_ATTRIBUTES != 0) {
+        Kernel.YIELD.invokeExact();
+      }
+    } catch (Throwable e) {
+      throw new AssertionError("unexpected exception from a native call", e);
+    }
   }
 
   /// Adjusts the threads that have started since the last call.

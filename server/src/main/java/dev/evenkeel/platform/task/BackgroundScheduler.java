@@ -77,6 +77,7 @@ public final class BackgroundScheduler implements AutoCloseable {
   private boolean isSampling;
 
   private final SpareCapacity spare;
+  private volatile boolean isUsingSpareCapacity;
   private volatile boolean isClosed;
 
   /// What the jobs must adapt to. Called by their threads.
@@ -144,6 +145,14 @@ public final class BackgroundScheduler implements AutoCloseable {
     }
   }
 
+  /// Spare capacity belongs to a job only while no other thread wants it. A job within its budget
+  /// keeps its share of the CPU, so it cannot starve.
+  void yieldSpareCapacity() {
+    if (isUsingSpareCapacity) {
+      environment.tasks().yieldCpu();
+    }
+  }
+
   /// Returns how many slices a step that cannot pause may have.
   double stepSlices(Pace job, int slicesMin) {
     if (!conditions.isBusy() || conditions.pace() == JobPace.FULL) {
@@ -175,6 +184,7 @@ public final class BackgroundScheduler implements AutoCloseable {
       // The time that the work took counts towards the interval, but unused time is not saved up.
       long delay = Math.max(0, (long) (slices * NANOS_PER_SECOND / rate) - overdue);
       nextSliceAt.put(job, now + delay);
+      isUsingSpareCapacity = hasBudget && spare.slicesPerSecond() >= 1;
       isBudgetUsed |= hasBudget && delay > 0 && budgeted < job.budgetMax();
       if (hasBudget && !isSampling) {
         isSampling = true;

@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 /// Work that a [TaskRunner] repeats, either at an interval or on demand. The owner declares the
 /// task, and uses this object to wake it, to report partial failures and to check whether it has
 /// been stopped.
-
 public final class BackgroundTask {
   /// One run of a task. It has its own virtual thread, so it may block.
   @FunctionalInterface

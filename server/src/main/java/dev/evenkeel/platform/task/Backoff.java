@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /// Exponential backoff: the delay doubles with each retry, up to a maximum.
-
 public record Backoff(Duration initial, Duration max) {
   public static Backoff ofMillis(long initial, long max) {
     return new Backoff(Duration.ofMillis(initial), Duration.ofMillis(max));

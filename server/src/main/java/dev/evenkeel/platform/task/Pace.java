@@ -14,10 +14,13 @@ public final class Pace {
   /// speeds the job up even on an overloaded server.
   private static final double LIMIT_FRACTION_MIN = 0.25;
 
+  private static final int YIELDS_PER_SLICE = 4;
+
   private final BackgroundScheduler scheduler;
   private final Work work;
   private final Limit limit;
   private final AtomicLong uncharged = new AtomicLong();
+  private final AtomicLong sinceYield = new AtomicLong();
 
   /// The most that a job may do per second, in the unit of its [Work].
   public record Limit(double perSecond, Scope scope) {
@@ -54,6 +57,7 @@ public final class Pace {
   /// Reports work, and parks the calling virtual thread once it adds up to a slice. It is cheap
   /// enough to call for every item.
   public void charge(long amount) throws InterruptedIOException {
+    yieldAfter(amount);
     if (uncharged.addAndGet(amount) < work.slice()) {
       return;
     }
@@ -63,6 +67,14 @@ public final class Pace {
       long part = remaining < 2L * work.slice() ? remaining : work.slice();
       scheduler.pause(delayAfter(part));
       remaining -= part;
+    }
+  }
+
+  /// Lets requests interrupt long work that is charged separately. It does not park the thread.
+  public void yieldAfter(long amount) {
+    if (sinceYield.addAndGet(amount) >= work.slice() / YIELDS_PER_SLICE) {
+      sinceYield.set(0);
+      scheduler.yieldSpareCapacity();
     }
   }
 

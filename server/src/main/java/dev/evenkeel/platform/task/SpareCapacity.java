@@ -7,7 +7,7 @@ final class SpareCapacity {
   private static final long INTERVAL_NANOS = 100_000_000;
 
   /// The share of the CPU time that jobs leave idle.
-  private static final double IDLE_MIN = 0.12;
+  private static final double IDLE_MIN = 0.15;
 
   private static final double INCREASE = 30;
   private static final double INCREASE_FACTOR = 1.1;

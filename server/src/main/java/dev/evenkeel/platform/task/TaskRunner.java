@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 /// - A [FailureLog] summarizes the failures. An `ExpectedException` usually means that a group is
 ///   electing a leader, so it is logged only after [#QUIET_PERIOD].
 /// - Two gauges per task show when it last succeeded and how long it has been failing.
-
 public final class TaskRunner implements AutoCloseable {
   static final Duration RETRY_DELAY = Duration.ofSeconds(1);
   static final Duration QUIET_PERIOD = Duration.ofSeconds(10);

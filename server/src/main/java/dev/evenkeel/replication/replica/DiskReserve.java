@@ -16,7 +16,6 @@ import java.util.concurrent.ConcurrentHashMap;
 /// The reserve has a fixed part for log segments and flushes. It also has the size of the store, up
 /// to the size of the largest compaction. Sizes are multiples of the space below which the log
 /// stops, which is 64 MB by default. Thread-safe, but only one thread may call [#poll].
-
 public final class DiskReserve {
   private static final System.Logger LOGGER = System.getLogger(DiskReserve.class.getName());
 

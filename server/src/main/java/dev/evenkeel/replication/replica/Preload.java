@@ -153,6 +153,7 @@ public final class Preload implements AutoCloseable {
           () -> {
             for (Command.Mutation.Put item : items) {
               bulkWriter().put(item.key(), item.value());
+              node.jobs().restore().yieldAfter(item.value().length);
               bulkBytes += (long) item.key().length + item.value().length;
             }
           });

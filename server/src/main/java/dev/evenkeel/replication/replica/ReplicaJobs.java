@@ -36,12 +36,13 @@ public final class ReplicaJobs {
 
   private volatile Paces paces;
 
-  private record Paces(Pace repair, Pace source, Pace split) {
+  private record Paces(Pace repair, Pace source, Pace split, Pace restore) {
     Paces(BackgroundScheduler scheduler, Pace.Limit copyLimit) {
       this(
           scheduler.newPace(Work.REPAIR, copyLimit),
           scheduler.newPace(Work.REPAIR, Pace.Limit.underLoad(copyLimit.perSecond())),
-          scheduler.pace(Work.SPLIT));
+          scheduler.pace(Work.SPLIT),
+          scheduler.pace(Work.RESTORE));
     }
   }
 
@@ -85,6 +86,10 @@ public final class ReplicaJobs {
 
   private int chunkBytes(Pace pace) {
     return Math.max(chunkBytesMin, chunkFactor * pace.stepSize(CHUNK_BYTES));
+  }
+
+  Pace restore() {
+    return paces.restore;
   }
 
   Pace split() {

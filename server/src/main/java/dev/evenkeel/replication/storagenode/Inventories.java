@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /// Builds the [Inventory] of a node. Thread-safe.
-
 public final class Inventories {
   private Inventories() {}
 

@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 /// a live view, so a node that is reopened replaces its predecessor.
 ///
 /// The process talks to the rest of the region through its first node.
-
 public final class LocalNodes implements Iterable<StorageNode>, AutoCloseable {
   private final List<StorageNode> nodes;
 

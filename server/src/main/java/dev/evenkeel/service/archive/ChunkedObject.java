@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -86,7 +87,14 @@ public final class ChunkedObject implements Closeable {
   /// @throws IOException if the object is missing or corrupt
   public static List<byte[]> read(ObjectStore archive, String directory, int object)
       throws IOException {
-    return Records.read(archive, name(directory, object));
+    return read(archive, directory, object, _ -> {});
+  }
+
+  /// @param onRecord receives the size of each record as it is decompressed
+  public static List<byte[]> read(
+      ObjectStore archive, String directory, int object, LongConsumer onRecord) throws IOException {
+    String name = name(directory, object);
+    return Records.parse(name, Records.fetch(archive, name), onRecord);
   }
 
   /// Checks that all numbered objects exist, and that the selected ones are intact.

@@ -7,6 +7,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongConsumer;
 
 /// Reads and writes a sequence of byte strings as one compressed, checksummed archive object. See
 /// the package documentation for the format. Not thread-safe.
@@ -49,6 +50,11 @@ public final class Records {
   ///
   /// @throws DamagedObjectException if the object is corrupt
   static List<byte[]> parse(String name, byte[] content) throws IOException {
+    return parse(name, content, _ -> {});
+  }
+
+  /// @param onRecord receives the size of each record
+  static List<byte[]> parse(String name, byte[] content, LongConsumer onRecord) throws IOException {
     List<byte[]> records = new ArrayList<>();
     try (DataInputStream in = new DataInputStream(ObjectCodec.open(name, content))) {
       for (int first = in.read(); first >= 0; first = in.read()) {
@@ -58,6 +64,7 @@ public final class Records {
           throw new EOFException("truncated record");
         }
         records.add(record);
+        onRecord.accept(length);
       }
     } catch (IOException e) {
       throw new DamagedObjectException(

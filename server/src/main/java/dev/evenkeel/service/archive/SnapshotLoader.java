@@ -8,6 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Writes a snapshot's keys and values to a store. They arrive in order, so a large snapshot
+/// becomes sorted files that the store ingests whole.
 final class SnapshotLoader implements AutoCloseable {
   /// A smaller snapshot stays in the store's memory.
   static final long BATCHED_BYTES = 4L << 20;

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Reads and writes the chunks of a backup, which are archive objects containing items.
@@ -44,9 +45,10 @@ final class BackupChunks {
     /// Returns the chunk's items as writes to a table.
     ///
     /// @throws IOException if the chunk is missing or corrupt
-    List<ItemWrite> read(ObjectStore archive, TableSchema table) throws IOException {
+    List<ItemWrite> read(ObjectStore archive, TableSchema table, LongConsumer onItem)
+        throws IOException {
       List<ItemWrite> puts = new ArrayList<>();
-      for (byte[] item : ChunkedObject.read(archive, directory, number)) {
+      for (byte[] item : ChunkedObject.read(archive, directory, number, onItem)) {
         puts.add(put(table, BinaryItem.wrap(item)));
       }
       return puts;

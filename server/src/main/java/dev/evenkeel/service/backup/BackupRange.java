@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.LongConsumer;
 
 /// Reads the items of a backup that belong to one partition of a new table, regardless of how the
 /// source was partitioned.
@@ -27,11 +28,19 @@ final class BackupRange implements PreloadSource {
   private final List<BackupChunks.Chunk> chunks;
   private final long bytes;
 
+  /// Receives the size of each item that is read.
+  private final LongConsumer onItem;
+
   /// Index of the next chunk, or negative if the first chunk has not been located yet.
   private int next;
 
   BackupRange(
-      ObjectStore archive, List<Backup.Part> backup, TableSchema table, Partition partition) {
+      ObjectStore archive,
+      List<Backup.Part> backup,
+      TableSchema table,
+      Partition partition,
+      LongConsumer onItem) {
+    this.onItem = onItem;
     this.archive = archive;
     this.table = table;
     this.range = PartitionKeys.items(partition);
@@ -67,7 +76,7 @@ final class BackupRange implements PreloadSource {
     List<Command> commands = new ArrayList<>();
     int following = next + 1;
     long added = 0;
-    for (ItemWrite put : chunks.get(next).read(archive, table)) {
+    for (ItemWrite put : chunks.get(next).read(archive, table, onItem)) {
       byte[] key = put.storedKey();
       if (Arrays.compareUnsigned(key, range.to()) >= 0) {
         following = chunks.size();
@@ -94,7 +103,7 @@ final class BackupRange implements PreloadSource {
     int high = chunks.size() - 1;
     while (low < high) {
       int middle = (low + high) >>> 1;
-      if (isBefore(chunks.get(middle).read(archive, table).getLast().storedKey())) {
+      if (isBefore(chunks.get(middle).read(archive, table, onItem).getLast().storedKey())) {
         low = middle + 1;
       } else {
         high = middle;

@@ -8,6 +8,7 @@ import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.platform.environment.DamagedObjectException;
 import dev.evenkeel.platform.environment.Tasks;
+import dev.evenkeel.platform.task.Pace;
 import dev.evenkeel.platform.task.Work;
 import dev.evenkeel.platform.telemetry.Bugs;
 import dev.evenkeel.replication.partition.Command;
@@ -102,6 +103,10 @@ public final class Preloader implements AutoCloseable {
     }
   }
 
+  private Pace pace() {
+    return context.scheduler().pace(Work.RESTORE);
+  }
+
   private Executor thread() {
     return fileWriters.computeIfAbsent(
         Math.floorMod(nextWriter.getAndIncrement(), LARGE_LOADS_MAX),
@@ -137,7 +142,8 @@ public final class Preloader implements AutoCloseable {
           context.readers().archive(moment == null ? "" : moment.region()).objects(),
           backup.parts(),
           table,
-          partition);
+          partition,
+          pace()::yieldAfter);
     } catch (IOException e) {
       return _ -> {
         throw e;
@@ -252,7 +258,7 @@ public final class Preloader implements AutoCloseable {
         while (!pending.isEmpty() && !isOver()) {
           preload.add(pending.getFirst());
           long bytes = pending.removeFirst().statsDelta().pair(0).bytes();
-          context.scheduler().pace(Work.RESTORE).charge(bytes);
+          pace().charge(bytes);
           context.scheduler().awaitResume(this::isOver);
         }
         if (isOver()) {

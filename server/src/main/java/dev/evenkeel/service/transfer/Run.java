@@ -96,7 +96,9 @@ record Run(int range, String directory, int chunks, long items, long bytes) {
     Iterator<Integer> unread = IntStream.range(0, chunks).iterator();
     return () -> {
       if (chunk.isEmpty() && unread.hasNext()) {
-        chunk.addAll(ChunkedObject.read(share.archive().objects(), directory, unread.next()));
+        chunk.addAll(
+            ChunkedObject.read(
+                share.archive().objects(), directory, unread.next(), share.pace()::yieldAfter));
       }
       return chunk.isEmpty()
           ? null

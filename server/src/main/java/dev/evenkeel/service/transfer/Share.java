@@ -5,6 +5,7 @@ import dev.evenkeel.cluster.catalogue.TransferState;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.platform.environment.Bucket;
 import dev.evenkeel.platform.task.JobMeters;
+import dev.evenkeel.platform.task.Pace;
 import dev.evenkeel.platform.task.Work;
 import dev.evenkeel.service.archive.ArchiveContext;
 import dev.evenkeel.service.archive.ChunkedObject;
@@ -39,7 +40,11 @@ record Share(
     if (isCancelled.getAsBoolean()) {
       throw new IOException("the work was cancelled");
     }
-    archive.scheduler().pace(transfer.isExport() ? Work.EXPORT : Work.IMPORT).charge(bytes);
+    pace().charge(bytes);
+  }
+
+  Pace pace() {
+    return archive.scheduler().pace(transfer.isExport() ? Work.EXPORT : Work.IMPORT);
   }
 
   /// Returns the name of a temporary object or directory in the archive.

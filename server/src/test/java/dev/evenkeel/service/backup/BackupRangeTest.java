@@ -73,7 +73,7 @@ class BackupRangeTest {
     TableSchema table = new TableSchema(1_000, "copy", KEYS, List.of()).withPartitionCount(after);
 
     for (Partition partition : table.partitioning().all()) {
-      BackupRange range = new BackupRange(archive, parts, table, partition);
+      BackupRange range = new BackupRange(archive, parts, table, partition, _ -> {});
       List<Bytes> keys = new ArrayList<>();
       range.load(
           new PreloadSource.Target() {
