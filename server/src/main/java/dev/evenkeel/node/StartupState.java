@@ -27,7 +27,6 @@ import java.util.random.RandomGenerator;
 /// The state that must be read from the system partition before any request is served.
 ///
 /// @param enforces whether table throughput limits are enforced
-
 record StartupState(
     String regionId,
     ClusterVersion version,

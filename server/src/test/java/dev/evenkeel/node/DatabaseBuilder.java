@@ -49,7 +49,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Opens a [Database] with test defaults: one partition of unlimited size per table, throughput
 /// that is counted but not enforced, and no archive.
-
 public final class DatabaseBuilder {
   private final String region;
   private final TableOperations.Endpoint endpoint;

@@ -14,7 +14,6 @@ import java.util.TreeSet;
 
 /// A simulated process's view of the cluster's membership. It replaces the roster file and peer
 /// discovery of a real process.
-
 final class Membership {
   private final int number;
   private final String zone;

@@ -25,7 +25,7 @@ public record JobStatus(
   /// @param meter the name under which the nodes count the parts in progress
   /// @param storedShare the share of the parts that are recorded as complete
   /// @param totalBytes 0 if it is unknown
-  /// @param table the ID of a table whose size stands in for an unknown total, or 0
+  /// @param table the ID of a table whose size is used if the total is unknown, or 0
   public record Amount(String meter, double storedShare, long totalBytes, long table) {
     /// Returns the meter of the items that the replicas of a new table have loaded.
     public static String loadMeter(long table) {

@@ -11,7 +11,6 @@ import java.util.TreeMap;
 /// @param tolerates the failure that the region is designed to survive when healthy
 /// @param problems ordered by severity, worst first
 /// @param indispensable the nodes that must not be stopped now, by number, each with the reason
-
 public record HealthVerdict(
     State state,
     FailureDomain tolerates,

@@ -20,7 +20,6 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// Takes a [Survey]: reads the catalogue, then requests the inventory of every storage node.
-
 public final class Surveyor {
   private final RegionView region;
   private final DeletedTables deleted;

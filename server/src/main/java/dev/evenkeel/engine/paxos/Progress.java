@@ -3,7 +3,6 @@ package dev.evenkeel.engine.paxos;
 import java.util.ArrayDeque;
 
 /// The leader's view of one member's replication progress in the current ballot.
-
 final class Progress {
   /// The least that a message counts for, which limits the number of small ones.
   private static final int MESSAGE_BYTES_MIN = 16 << 10;

@@ -10,7 +10,6 @@ import java.util.Set;
 /// Reads a key range from a replica, and the keys of its damaged blocks from the next replica.
 ///
 /// @param replicas the replicas that hold the whole range, the most recent first
-
 record RangeReader(
     List<DumpedReplicas.Replica> replicas, DumpedReplicas.Sink sink, Set<String> problems) {
 

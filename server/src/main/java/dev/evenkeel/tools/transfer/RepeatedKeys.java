@@ -3,7 +3,6 @@ package dev.evenkeel.tools.transfer;
 import java.util.Arrays;
 
 /// Detects duplicate keys in bounded memory by remembering hashes of the first million keys.
-
 final class RepeatedKeys {
   private static final int KEYS_MAX = 1 << 20;
   private static final long FNV_BASIS = 0xCBF29CE484222325L;

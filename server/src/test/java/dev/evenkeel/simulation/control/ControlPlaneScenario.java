@@ -21,7 +21,6 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /// One run of the control-plane scenario, fully determined by its seed.
-
 public final class ControlPlaneScenario {
   private static final int ROUTERS = 2;
   private static final int ROUNDS = 2;

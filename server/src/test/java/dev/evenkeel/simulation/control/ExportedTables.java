@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.zip.GZIPInputStream;
 
 /// Exports tables of a simulated region, reads the exports, and imports them again.
-
 public record ExportedTables(Calls calls) {
   public static final String BUCKET = "transfers";
 

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 /// Records the control-plane requests for one table name and checks that they are linearizable.
 ///
 /// A table is modeled as a map of its settings. An empty map means that the table does not exist.
-
 public final class TableHistory {
   private static final int CONTEXT = 4;
 

@@ -16,6 +16,7 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 
 /// Plans the transfers that bring leaders to the zones that the operator prefers. A lower rank is
+/// preferred to a higher one.
 final class LeaderZones {
   private LeaderZones() {}
 

@@ -143,13 +143,15 @@ public final class Rebalancer {
     boolean isBusy =
         jobs.latest().stream()
             .anyMatch(job -> job.state() == State.RUNNING && job.kind() != Kind.MOVE);
+    Set<Long> eligible = eligibleLeaders();
     if (rebalances && !isBusy && missingSince.isEmpty() && areFullyReplicated(routes)) {
-      rebalance(routes);
+      rebalance(routes, eligible);
     }
-    transfer(
-        LeaderZones.handovers(
-            routes, this::leaderRank, eligibleLeaders(), moving(), transfersMax(routes)),
-        routes);
+    if (region.connected().stream().anyMatch(node -> leaderRank(node) > 0)) {
+      transfer(
+          LeaderZones.handovers(routes, this::leaderRank, eligible, moving(), transfersMax(routes)),
+          routes);
+    }
   }
 
   private int leaderRank(long node) {
@@ -205,7 +207,7 @@ public final class Rebalancer {
         .noneMatch(member -> member.kind() == Member.Kind.LOG);
   }
 
-  private void rebalance(SortedMap<Long, Route> routes) {
+  private void rebalance(SortedMap<Long, Route> routes, Set<Long> eligible) {
     SortedMap<Long, Peers.NodeStatus> steady = region.peers().stable();
     SortedMap<Integer, String> zones = new TreeMap<>();
     Map<Integer, Long> bytes = new HashMap<>();
@@ -244,9 +246,7 @@ public final class Rebalancer {
     }
     transfer(
         planner.handovers(
-            LeaderZones.preferred(eligibleLeaders(), this::leaderRank),
-            moving(),
-            transfersMax(routes)),
+            LeaderZones.preferred(eligible, this::leaderRank), moving(), transfersMax(routes)),
         routes);
   }
 

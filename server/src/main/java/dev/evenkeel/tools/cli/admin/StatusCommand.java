@@ -37,6 +37,7 @@ import picocli.CommandLine.Option;
       "  watch evenkeel status --text",
       "",
       "With --wait, the exit status is 0 only if the cluster is healthy.",
+      "In JSON, that state is 'sound'.",
     })
 public final class StatusCommand implements Callable<Integer> {
   static final String HEALTHY = "sound";
