@@ -8,7 +8,7 @@ import dev.evenkeel.platform.file.DirectoryTrees;
 import dev.evenkeel.service.archive.ScratchStore;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.io.UncheckedIOException;
+import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +18,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// Leftovers of a crashed process are deleted on the next start.
 public final class ScratchDirectory implements ScratchStore.Opener {
   public static final String NAME = "restoring";
+
+  private static final System.Logger LOGGER = System.getLogger(ScratchDirectory.class.getName());
 
   /// Memory budget per store. It can be small because a store is only used for one long scan.
   private static final long MEMORY_BYTES = 64L << 20;
@@ -62,7 +64,9 @@ public final class ScratchDirectory implements ScratchStore.Opener {
           truncateFiles(directory);
           DirectoryTrees.delete(directory);
         } catch (IOException e) {
-          throw new UncheckedIOException(e);
+          LOGGER.log(
+              System.Logger.Level.WARNING,
+              directory + " cannot be deleted and remains until the next start: " + e);
         }
       }
     };
@@ -78,7 +82,7 @@ public final class ScratchDirectory implements ScratchStore.Opener {
           }
         }
       }
-    } catch (IOException _) {
+    } catch (IOException | DirectoryIteratorException _) {
       // The deletion that follows reports any lasting problem.
     }
   }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -142,6 +143,8 @@ public final class FileObjectStore implements ObjectStore {
       }
     } catch (NoSuchFileException | NotDirectoryException _) {
       return;
+    } catch (DirectoryIteratorException e) {
+      throw new IOException("cannot list " + directory, e);
     }
     Collections.sort(entries);
     for (String name : entries) {

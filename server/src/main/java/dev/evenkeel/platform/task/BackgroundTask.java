@@ -4,6 +4,7 @@ import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.telemetry.Bugs;
 import dev.evenkeel.platform.telemetry.ExpectedException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -181,7 +182,7 @@ public final class BackgroundTask {
     failures.clear();
     try {
       body.runOnce();
-    } catch (IOException | ExpectedException e) {
+    } catch (IOException | UncheckedIOException | ExpectedException e) {
       failed("task " + name + " failed", e);
     }
     return failures;

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Runs [BackgroundTask]s, each on its own virtual thread, under one failure policy.
 ///
-/// - An `IOException` or `ExpectedException` fails one run. A periodic task is retried at its next
+/// - An I/O error or `ExpectedException` fails one run. A periodic task is retried at its next
 ///   interval, and an on-demand task after [#RETRY_DELAY]. Any other exception is a bug and stops
 ///   the process.
 /// - A [FailureLog] summarizes the failures. An `ExpectedException` usually means that a group is

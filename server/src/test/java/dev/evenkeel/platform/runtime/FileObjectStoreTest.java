@@ -7,7 +7,12 @@ import dev.evenkeel.platform.environment.ObjectStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +31,24 @@ class FileObjectStoreTest extends ObjectStoreContract {
     objects.put("log/1", new byte[] {1});
     Files.write(directory.resolve("archive/log/2-0.part"), new byte[] {1});
     assertThat(objects.list("log/", "")).isEqualTo(List.of("log/1"));
+  }
+
+  @Test
+  void severalNodesCanDeleteTheSameObjects() throws Exception {
+    Path backup = directory.resolve("backup");
+    for (int run = 0; run < 500; run++) {
+      Files.createFile(Files.createDirectories(backup.resolve("run-" + run)).resolve("0"));
+    }
+    Callable<Boolean> delete =
+        () -> {
+          new FileObjectStore(directory, 0).deleteAll("backup/");
+          return Files.exists(backup);
+        };
+    try (ExecutorService nodes = Executors.newCachedThreadPool()) {
+      for (Future<Boolean> remains : nodes.invokeAll(Collections.nCopies(8, delete))) {
+        assertThat(remains.get()).isFalse();
+      }
+    }
   }
 
   @Test

@@ -9,6 +9,7 @@ import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.simulation.SimulatedNode;
 import dev.evenkeel.simulation.Simulator;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -127,6 +128,17 @@ class TaskRunnerTest {
     task.wake();
     passSeconds(3);
     assertThat(warnings.messages()).hasSize(2);
+  }
+
+  @Test
+  void anUncheckedIoErrorIsRetriedToo() {
+    body =
+        () -> {
+          throw new UncheckedIOException(new IOException("no disk"));
+        };
+    start(BackgroundTask.onDemand("test", this::runOnce));
+    passSeconds(2.5);
+    assertThat(runs).isEqualTo(3);
   }
 
   @Test
