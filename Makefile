@@ -47,7 +47,7 @@ VARIANTS ?= portable linux-arm64
 SKIPPED := ./scripts/missing-clients | sed 's/^/not installed, so tests that need it are skipped: /'
 
 .DEFAULT_GOAL := help
-.PHONY: help build test test-extended test-long test-reseeded release-check deep-check format check check-scripts check-launchers simulator simulate model mutants fuzz fuzz-parsers chaos soak upgrade-test conformance clients bench scale growth package dist dist-test deploy-test clean
+.PHONY: help build test test-extended test-long test-reseeded release-check deep-check format check check-scripts check-launchers simulator simulate model mutants fuzz fuzz-parsers chaos soak upgrade-test conformance clients bench figures scale growth package dist dist-test deploy-test clean
 
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-15s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -162,6 +162,9 @@ clients: ## run sample applications with third-party clients; ENDPOINT=http://ho
 
 bench: ## run the benchmarks; see bench/README.md
 	./bench/run $(ARGS)
+
+figures: ## regenerate the documentation's tables and chart from bench/results.tsv
+	"$$(./scripts/find-java)/bin/java" bench/src/main/java/dev/evenkeel/suite/PublishedResults.java .
 
 scale: simulator ## measure the control plane of simulated clusters with NODES nodes, a catalogue of TABLES tables, and the partition map at a million partitions; writes charts to docs/images
 	@for program in 'simulation.scale.ControlPlaneGrowth $(or $(NODES),6 30 60)' 'simulation.scale.LargeCatalogue 300 $(or $(TABLES),1000)' \

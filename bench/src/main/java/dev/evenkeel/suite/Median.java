@@ -2,9 +2,7 @@ package dev.evenkeel.suite;
 
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.IntStream;
 
 /// Computes medians.
 final class Median {
@@ -24,17 +22,6 @@ final class Median {
   /// Returns the median of the pairwise ratios `above[i] / below[i]`.
   static double ofRatios(double[] above, double[] below) {
     return of(ratios(above, below));
-  }
-
-  /// Returns the index of the pair with the median ratio. Of two middle pairs, returns the one with
-  /// the higher ratio.
-  static int pair(double[] above, double[] below) {
-    double[] ratios = ratios(above, below);
-    return IntStream.range(0, ratios.length)
-        .boxed()
-        .sorted(Comparator.comparingDouble(i -> ratios[i]))
-        .toList()
-        .get(ratios.length / 2);
   }
 
   /// Formats the interquartile and full range of the pairwise ratios for the report.

@@ -31,10 +31,6 @@ final class Predictability {
   private final Plan plan;
   private final String name;
   private final List<Row> rows = new ArrayList<>();
-  private final List<String> jobs = new ArrayList<>();
-  private final RatioChart chart =
-      new RatioChart(
-          "p99 latency during background work, relative to the steady state", JOB_RATIO_MAX);
 
   /// @param name the prefix of the directories and logs
   private Predictability(Plan plan, String name) {
@@ -78,7 +74,7 @@ final class Predictability {
   }
 
   private void job(String row, String title, Job preparation, Job job) {
-    jobs.add(row);
+
     onCluster(
         row,
         bed -> {
@@ -103,9 +99,7 @@ final class Predictability {
     }
     Collection<String> selected = chosen.isEmpty() ? names : chosen;
     here.run(selected, report);
-    if (selected.containsAll(here.jobs)) {
-      here.chart.write(plan.root().resolve("docs/images/predictability.svg"));
-    }
+
     if (commit.isEmpty()) {
       here.saturate(selected, plan, "the same build", report);
     } else {
@@ -181,7 +175,7 @@ final class Predictability {
     Traffic.pause(plan.round());
     double idle = time(cluster, job);
     cluster.cleanUp();
-    pairs.draw(chart, title);
+
     double[] seconds = durations.stream().mapToDouble(Double::doubleValue).toArray();
     return pairs.figure(
         title,

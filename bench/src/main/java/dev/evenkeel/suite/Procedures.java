@@ -102,7 +102,7 @@ final class Procedures {
   }
 
   /// Removes what other procedures have left, and waits for the work that they have caused.
-  private void settle() throws IOException, BenchFailure {
+  void settle() throws IOException, BenchFailure {
     cluster.startAll();
     delete(COPY);
     if (client.call("DescribeTable", NAMED).contains("IndexStatus")) {
@@ -128,6 +128,8 @@ final class Procedures {
     if (!isGone.test(client.call("ListTables", "{}"))) {
       client.call("DeleteTable", Tables.named(table));
       client.await("ListTables", "{}", isGone);
+      // The nodes decide to reclaim the space within this time.
+      Traffic.pause(Duration.ofSeconds(20));
     }
   }
 

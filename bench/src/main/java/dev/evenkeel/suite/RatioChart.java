@@ -1,10 +1,5 @@
 package dev.evenkeel.suite;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -28,16 +23,11 @@ final class RatioChart {
     this.target = target;
   }
 
-  /// Adds a bar for the pair of latencies with the median ratio. The label shows that same pair,
-  /// because the medians of the two sides can come from different rounds.
-  void add(String name, double[] duringMillis, double[] steadyMillis) {
-    int pair = Median.pair(duringMillis, steadyMillis);
-    double during = duringMillis[pair];
-    double steady = steadyMillis[pair];
-    bars.add(new Bar(name, during / steady, Text.of("%.1f ms, steady %.1f ms", during, steady)));
+  void add(String name, double ratio, String detail) {
+    bars.add(new Bar(name, ratio, detail));
   }
 
-  void write(Path file) throws IOException {
+  String svg() {
     bars.sort(Comparator.comparingDouble(Bar::ratio));
     double scale = BARS / Math.max(2 * target, bars.getLast().ratio);
     int bottom = TOP + ROW * bars.size();
@@ -82,6 +72,6 @@ final class RatioChart {
             </svg>
             """,
             LEFT + target * scale, TOP - 6, bottom, bottom + 16, target));
-    Files.writeString(file, svg, UTF_8);
+    return svg.toString();
   }
 }

@@ -35,8 +35,10 @@ record RealSize(Plan plan, Path directory, Set<String> rows, Consumer<Figure> re
           "scrub",
           "recover",
           "restore-region");
+
+  /// A replaced node starts with cold code, so that row is last.
   private static final List<String> JOB_ROWS =
-      List.of("backup", "replace", "restore", "backfill", "scrub", "export", "import");
+      List.of("backup", "backfill", "scrub", "export", "restore", "import", "replace");
 
   /// Three replicas of the table and of a copy, with their logs, snapshots and backups.
   private static final int DISK_FACTOR = 14;
@@ -46,6 +48,12 @@ record RealSize(Plan plan, Path directory, Set<String> rows, Consumer<Figure> re
   private static final int QUIET_RATE = 100;
   private static final int QUIET_ITEMS = 1_000;
   private static final String BUSY = "-busy";
+  private static final String STEADY = " steady";
+  private static final String P99 = " p99";
+  private static final String CLOSED_P99 = " closed-loop p99";
+
+  /// Three compilers share the cores with the requests.
+  private static final Duration WARM_UP = Duration.ofSeconds(45);
 
   /// @param commit the commit to measure instead of this checkout, or empty
   static void measure(
@@ -102,17 +110,22 @@ record RealSize(Plan plan, Path directory, Set<String> rows, Consumer<Figure> re
             Stream.concat(
                     Stream.of("load"), JOB_ROWS.stream().flatMap(row -> Stream.of(row, row + BUSY)))
                 .toList());
+    double[] steady = steady(results, P99);
     for (String row : JOB_ROWS) {
       if (!results.get(row).isEmpty() && !results.get(row + BUSY).isEmpty()) {
         double speed = results.number(row) / results.number(row + BUSY);
-        double p99 = results.number(row + BUSY + " p99") / results.number("steady p99");
+        double p99 = results.number(row + BUSY + P99) / Median.of(steady);
         report.accept(
             new Figure(
                 row + " beside light traffic: speed and the other table's p99",
                 Text.of("%.2f × and %.1f ×", speed, p99),
                 "≥ 0.5 × and ≤ 2 ×",
                 speed >= 0.5 && p99 <= 2,
-                Text.of("steady p99 %.1f ms", results.number("steady p99"))));
+                Text.of(
+                    "steady p99 %.1f ms (%s), or %.1f ms since sending",
+                    Median.of(steady),
+                    Text.range(steady),
+                    Median.of(steady(results, CLOSED_P99)))));
       }
     }
   }
@@ -147,11 +160,12 @@ record RealSize(Plan plan, Path directory, Set<String> rows, Consumer<Figure> re
       for (String row : all) {
         if (rows.isEmpty() ? results.get(row).isEmpty() : rows.contains(row)) {
           Procedures.Procedure procedure = procedures.named(row.replace(BUSY, ""));
-          procedure.preparation().run();
-          if (row.endsWith(BUSY) && !isWarm) {
-            results.put("steady p99", steadyP99(cluster));
+          if (row.endsWith(BUSY)) {
+            procedures.settle();
+            measureSteady(cluster, isWarm, row + STEADY, results);
             isWarm = true;
           }
+          procedure.preparation().run();
           time(cluster, procedure, row, results);
         }
         if (!results.get(row).isEmpty() && (rows.isEmpty() || rows.contains(row))) {
@@ -169,14 +183,34 @@ record RealSize(Plan plan, Path directory, Set<String> rows, Consumer<Figure> re
     return results;
   }
 
-  private double steadyP99(SecureCluster cluster) throws IOException {
-    try (Traffic _ = traffic(cluster, 10 * QUIET_RATE)) {
-      Traffic.pause(plan.warmup().multipliedBy(2));
+  private static void measureSteady(
+      SecureCluster cluster, boolean isWarm, String name, SavedResults results) throws IOException {
+    if (!isWarm) {
+      try (Traffic _ = traffic(cluster, 15 * QUIET_RATE)) {
+        Traffic.pause(WARM_UP);
+      }
     }
     try (Traffic traffic = traffic(cluster, QUIET_RATE)) {
-      Traffic.pause(plan.warmup());
-      return traffic.window(plan.halfLoad().plusSeconds(10)).percentile(99);
+      Traffic.pause(Duration.ofSeconds(isWarm ? 2 : 10));
+      int first = traffic.position();
+      Traffic.pause(Duration.ofSeconds(10));
+      saveP99(traffic, first, name, results);
     }
+  }
+
+  private static void saveP99(Traffic traffic, int first, String name, SavedResults results)
+      throws IOException {
+    int last = traffic.position();
+    results.put(name + P99, traffic.between(first, last).percentile(99));
+    results.put(name + CLOSED_P99, traffic.sinceSent(first, last).percentile(99));
+  }
+
+  private static double[] steady(SavedResults results, String measure) {
+    return JOB_ROWS.stream()
+        .map(row -> results.get(row + BUSY + STEADY + measure))
+        .filter(each -> !each.isEmpty())
+        .mapToDouble(Double::parseDouble)
+        .toArray();
   }
 
   private static void time(
@@ -197,11 +231,11 @@ record RealSize(Plan plan, Path directory, Set<String> rows, Consumer<Figure> re
               seconds,
               100 * (idleSeconds() - idle) / seconds / Runtime.getRuntime().availableProcessors());
       if (traffic != null) {
-        Latencies latencies = traffic.between(first, traffic.position());
-        results.put(row + " p99", latencies.percentile(99));
+        saveP99(traffic, first, row, results);
         detail +=
             Text.of(
-                "; p50 %.1f ms, p99 %.1f ms", latencies.percentile(50), latencies.percentile(99));
+                "; p99 %.1f ms, or %.1f ms since sending",
+                results.number(row + P99), results.number(row + CLOSED_P99));
       }
     }
     procedure.check().run();

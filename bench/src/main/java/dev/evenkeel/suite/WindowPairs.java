@@ -41,10 +41,6 @@ final class WindowPairs {
             failures));
   }
 
-  void draw(RatioChart chart, String name) {
-    chart.add(name, p99(during), baseline());
-  }
-
   /// Returns the median steady p99 for each pair. A disturbance can spill into the next steady
   /// window, which must not improve the next ratio.
   private double[] baseline() {
