@@ -164,7 +164,8 @@ bench: ## run the benchmarks; see bench/README.md
 	./bench/run $(ARGS)
 
 figures: ## regenerate the documentation's tables and chart from bench/results.tsv
-	"$$(./scripts/find-java)/bin/java" bench/src/main/java/dev/evenkeel/suite/PublishedResults.java .
+	$(MAVEN) --quiet -pl bench -am test-compile
+	"$$(./scripts/find-java)/bin/java" -cp bench/target/classes dev.evenkeel.suite.PublishedResults .
 
 scale: simulator ## measure the control plane of simulated clusters with NODES nodes, a catalogue of TABLES tables, and the partition map at a million partitions; writes charts to docs/images
 	@for program in 'simulation.scale.ControlPlaneGrowth $(or $(NODES),6 30 60)' 'simulation.scale.LargeCatalogue 300 $(or $(TABLES),1000)' \
