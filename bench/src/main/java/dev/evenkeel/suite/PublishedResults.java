@@ -4,13 +4,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-/// Generates the tables and the chart of the documentation from `bench/results.tsv`.
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+/// Generates the tables and the chart of the documentation from `bench/results.tsv`.
 public final class PublishedResults {
   private static final List<String> PAGES =
       List.of("README.md", "docs/reference/performance.md", "docs/operate/hardware.md");

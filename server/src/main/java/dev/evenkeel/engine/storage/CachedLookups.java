@@ -1,15 +1,15 @@
 package dev.evenkeel.engine.storage;
 
 import org.jspecify.annotations.Nullable;
-/// Reads keys from RocksDB's memtables and block cache, without touching the disk. Thread-safe.
-///
-/// `get` is the cheaper call for a hit, but reports a miss with an exception that costs as much as
-/// the lookup. After a miss, the next few lookups therefore start with `keyMayExist`.
 import org.rocksdb.Holder;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
+/// Reads keys from RocksDB's memtables and block cache, without touching the disk. Thread-safe.
+///
+/// `get` is the cheaper call for a hit, but reports a miss with an exception that costs as much as
+/// the lookup. After a miss, the next few lookups therefore start with `keyMayExist`.
 final class CachedLookups {
   private static final int LOOKUPS_AFTER_MISS = 8;
 
