@@ -2,7 +2,6 @@ package dev.evenkeel.config;
 
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -44,16 +43,6 @@ final class ArchiveSetting {
     SettingValue directory =
         new SettingValue(location.source(), location.value().substring(FILE.length()));
     return new ArchiveLocation.Directory(directory.path().toAbsolutePath());
-  }
-
-  /// Adds an entry of a list, in which a name may have only one location.
-  static void add(
-      Map<String, ArchiveLocation> named, SettingValue list, String name, ArchiveLocation location)
-      throws CommandException {
-    if (!named.computeIfAbsent(name, _ -> location).equals(location)) {
-      throw CommandException.usage(
-          list.source() + ": '" + name + "' has two different locations; remove one");
-    }
   }
 
   /// Parses the S3 endpoint. The error omits the value, because the URL may contain a password.

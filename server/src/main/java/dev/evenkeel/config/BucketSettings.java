@@ -27,9 +27,7 @@ public record BucketSettings(Map<String, ArchiveLocation> allowed, @Nullable Pat
     for (String entry : list.value().split(",", -1)) {
       Matcher matcher = ENTRY.matcher(entry.strip());
       if (matcher.matches()) {
-        ArchiveSetting.add(
-            allowed,
-            list,
+        allowed.put(
             matcher.group(1),
             matcher.group(2) == null
                 ? new ArchiveLocation.Bucket(matcher.group(1), "", null)

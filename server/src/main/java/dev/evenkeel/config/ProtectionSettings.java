@@ -31,9 +31,11 @@ public record ProtectionSettings(
     for (String entry : list.value().split(",", -1)) {
       Matcher parts = SOURCE.matcher(entry.strip());
       if (parts.matches()) {
-        ArchiveSetting.add(
-            sources,
-            list,
+        if (sources.containsKey(parts.group(1))) {
+          throw CommandException.usage(
+              list.source() + ": '" + parts.group(1) + "' is listed twice; remove one entry");
+        }
+        sources.put(
             parts.group(1),
             ArchiveSetting.location(new SettingValue(list.source(), parts.group(2))));
       } else if (!entry.isBlank()) {

@@ -10,8 +10,6 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class BucketSettingsTest {
   @TempDir private Path directory;
@@ -43,11 +41,10 @@ class BucketSettingsTest {
                 Map.of("exports", new ArchiveLocation.Bucket("exports", "", null)), null));
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"buckets", "restore-sources"})
-  void aNameHasOneLocation(String setting) {
-    SettingsFixture.of(directory, setting + "=old=file:/a,old=file:/a");
-    assertThatThrownBy(() -> SettingsFixture.of(directory, setting + "=old=file:/a,old=file:/b"))
-        .hasStackTraceContaining("'old' has two different locations");
+  @Test
+  void aRestoreSourceHasOneLocation() {
+    assertThatThrownBy(
+            () -> SettingsFixture.of(directory, "restore-sources=old=file:/a,old=file:/b"))
+        .hasStackTraceContaining("'old' is listed twice");
   }
 }
