@@ -103,6 +103,9 @@ class BackgroundSchedulerTest {
     node.idleCpuShare(0.5);
     run(2);
     assertThat(tasks.getLast().cpuYields).isGreaterThan(300);
+    tasks.getLast().cpuYields = 0;
+    scheduler.pace(Work.TTL).yieldAfter(Work.TTL.slice());
+    assertThat(tasks.getLast().cpuYields).isZero();
   }
 
   @Test

@@ -72,7 +72,8 @@ public final class Pace {
 
   /// Lets requests interrupt long work that is charged separately. It does not park the thread.
   public void yieldAfter(long amount) {
-    if (sinceYield.addAndGet(amount) >= work.slice() / YIELDS_PER_SLICE) {
+    if (work.usesSpareCapacity()
+        && sinceYield.addAndGet(amount) >= work.slice() / YIELDS_PER_SLICE) {
       sinceYield.set(0);
       scheduler.yieldSpareCapacity();
     }
