@@ -203,6 +203,11 @@ final class Calls {
 
   /// Returns the records of a table's stream, with each shard after its parent.
   List<Reply> streamRecords(String table) throws Exception {
+    return until(() -> readStream(table), Optional::isPresent).orElseThrow();
+  }
+
+  /// Returns nothing if the oldest records expire between two requests.
+  private Optional<List<Reply>> readStream(String table) throws Exception {
     String stream = "'StreamArn':'%s'".formatted(describe(table).text("LatestStreamArn"));
     Reply description = ok("DynamoDBStreams_20120810.DescribeStream", stream);
     List<Reply> records = new ArrayList<>();
@@ -212,11 +217,17 @@ final class Calls {
           ok("DynamoDBStreams_20120810.GetShardIterator", start).text("ShardIterator");
       while (!iterator.isEmpty()) {
         Reply page =
-            ok("DynamoDBStreams_20120810.GetRecords", "'ShardIterator':'%s'".formatted(iterator));
+            ok(
+                "DynamoDBStreams_20120810.GetRecords",
+                "'ShardIterator':'%s'".formatted(iterator),
+                "TrimmedDataAccessException");
+        if (!page.isPresent()) {
+          return Optional.empty();
+        }
         records.addAll(page.list("Records"));
         iterator = page.list("Records").isEmpty() ? "" : page.text("NextShardIterator");
       }
     }
-    return records;
+    return Optional.of(records);
   }
 }
