@@ -24,13 +24,14 @@ class WritesInFlightTest {
       int fit = Math.toIntExact(Options.DEFAULT.openBytes() / VALUE_BYTES);
       List<CompletableFuture<WriteOutcome>> outcomes = new ArrayList<>();
       // Queue all writes before any of them runs, so that none can become durable in between.
-      replica
-          .serial()
-          .execute(() -> {
-            for (int i = 0; i < fit + 5; i++) {
-              outcomes.add(put(partition, "k" + i));
-            }
-          });
+      CompletableFuture.runAsync(
+              () -> {
+                for (int i = 0; i < fit + 5; i++) {
+                  outcomes.add(put(partition, "k" + i));
+                }
+              },
+              replica.serial())
+          .join();
       List<WriteOutcome> all =
           outcomes.stream().map(each -> each.orTimeout(30, TimeUnit.SECONDS).join()).toList();
       assertThat(all.subList(0, fit)).allMatch(WriteOutcome.Applied.class::isInstance);
