@@ -15,7 +15,7 @@ async function signIn(id) {
   const page = await newPage();
   await until(async () =>
     (await fetch(`${endpoint}/console/session`, { method: 'POST', body: JSON.stringify({ id, secret: process.env.SECRET }) })).ok);
-  await page.goto(`${endpoint}/console/#/cluster`);
+  await page.visit(`${endpoint}/console/#/cluster`);
   await page.getByLabel('Access key ID').fill(id);
   await page.getByLabel('Secret access key').fill(process.env.SECRET);
   await page.button('Sign in').click();
@@ -25,7 +25,7 @@ async function signIn(id) {
 
 /** Returns the buttons of a view once the permissions have arrived. */
 async function buttonsOf(page, path, text) {
-  await page.goto(`${endpoint}/console/#/${path}`);
+  await page.visit(`${endpoint}/console/#/${path}`);
   await page.reload({ waitUntil: 'networkidle' });
   await page.getByText(text).first().waitFor();
   return page.locator('main button').allInnerTexts();
@@ -38,14 +38,14 @@ test('adds and shows a replica in another region', { skip }, async () => {
   await until(async () => (await fetch(`${other}/health`)).ok);
   await createTable(other, 'orders');
   const page = await newPage();
-  await page.goto(`${other}/console/#/table/orders/replicas`);
+  await page.visit(`${other}/console/#/table/orders/replicas`);
   await page.button('Add a replica of orders…').click();
   await page.getByText('Enter one of the paired regions: west.').waitFor();
   await page.getByLabel('Region', { exact: true }).fill('west');
   await page.button('Add replica').click();
   await page.getByRole('row', { name: /west Active [\d.]+ s/ }).waitFor();
   await inspect(page, 'replicas');
-  await page.getByRole('link', { name: 'Verification' }).click();
+  await page.follow(page.getByRole('link', { name: 'Verification' }));
   await page.getByRole('row', { name: /orders west Active/ }).waitFor();
 });
 

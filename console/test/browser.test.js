@@ -28,8 +28,8 @@ async function add(fields, more = {}) {
 }
 
 test('creates a table', { skip }, async () => {
-  await page.goto(`${ENDPOINT}/console`);
-  await page.getByRole('link', { name: 'Create table' }).first().click();
+  await page.visit(`${ENDPOINT}/console`);
+  await page.follow(page.getByRole('link', { name: 'Create table' }).first());
   await page.getByLabel('Name', { exact: true }).fill(TABLE);
   await page.getByLabel('Partition key').fill('country');
   await page.getByLabel('Sort key (optional)').fill('city');
@@ -102,7 +102,7 @@ test('imports a CSV file from a spreadsheet', { skip }, async () => {
 });
 
 test('runs a PartiQL statement and reruns it from its link', { skip }, async () => {
-  await page.getByRole('link', { name: 'PartiQL' }).click();
+  await page.follow(page.getByRole('link', { name: 'PartiQL' }));
   await page.getByLabel('Statement').fill(`SELECT city FROM "${TABLE}" WHERE country = 'FR'`);
   await button('Run').click();
   await page.getByRole('cell', { name: 'Brest' }).waitFor();
@@ -119,7 +119,7 @@ test('asks before a PartiQL DELETE, and reports that it succeeded', { skip }, as
 });
 
 test('shows items at once, and sorts and hides columns', { skip }, async () => {
-  await page.getByRole('link', { name: TABLE }).click();
+  await page.follow(page.getByRole('link', { name: TABLE }));
   await button('people').click();
   await page.locator('[aria-sort=ascending]').waitFor();
   assert.match(await rows().first().innerText(), /Cork/);
@@ -152,21 +152,21 @@ test('asks before it discards edits', { skip }, async () => {
 });
 
 test('asks before it turns off a stream', { skip }, async () => {
-  await page.getByRole('link', { name: 'Settings' }).click();
+  await page.follow(page.getByRole('link', { name: 'Settings' }));
   const card = page.getByRole('region', { name: 'Stream' });
   await card.getByRole('button', { name: 'Turn on' }).click();
   await card.getByRole('button', { name: 'Turn off…' }).click();
   await page.getByText('Consumers receive no further changes.').waitFor();
   await button('Cancel').click();
-  await page.getByRole('link', { name: 'Stream' }).click();
+  await page.follow(page.getByRole('link', { name: 'Stream' }));
   await inspect(page, 'stream');
-  await page.getByRole('link', { name: 'Settings' }).click();
+  await page.follow(page.getByRole('link', { name: 'Settings' }));
   await card.getByText('On', { exact: true }).waitFor();
 });
 
 test('manages tags, capacity and backups', { skip }, async () => {
-  await page.getByRole('link', { name: 'Tags' }).click();
-  await page.getByLabel('Key').fill('team');
+  await page.follow(page.getByRole('link', { name: 'Tags' }));
+  await page.getByLabel('Key', { exact: true }).fill('team');
   await page.getByLabel('Value').fill('maps');
   await button('Add tag').click();
   await page.getByRole('cell', { name: 'maps' }).waitFor();
@@ -177,7 +177,7 @@ test('manages tags, capacity and backups', { skip }, async () => {
   await button('Replace').click();
   await page.getByRole('cell', { name: 'maps' }).waitFor({ state: 'detached' });
 
-  await page.getByRole('link', { name: 'Capacity' }).click();
+  await page.follow(page.getByRole('link', { name: 'Capacity' }));
   await page.getByLabel('Capacity mode').selectOption('PROVISIONED');
   await page.getByLabel('Read capacity units').fill('77');
   await page.getByLabel('Write capacity units').fill('88');
@@ -186,7 +186,7 @@ test('manages tags, capacity and backups', { skip }, async () => {
   await page.getByRole('cell', { name: '77' }).waitFor();
   await page.getByText('Auto scaling is off.').waitFor();
 
-  await page.getByRole('main').getByRole('link', { name: 'Backups' }).click();
+  await page.follow(page.getByRole('main').getByRole('link', { name: 'Backups' }));
   await button(`Back up ${TABLE}…`).click();
   await page.getByLabel('Backup name').fill('first');
   await button('Create backup').click();
@@ -202,8 +202,8 @@ test('manages tags, capacity and backups', { skip }, async () => {
 });
 
 test('deletes a table only after the user types its name', { skip }, async () => {
-  await page.getByRole('link', { name: TABLE, exact: true }).click();
-  await page.getByRole('link', { name: 'Settings' }).click();
+  await page.follow(page.getByRole('link', { name: TABLE, exact: true }));
+  await page.follow(page.getByRole('link', { name: 'Settings' }));
   await inspect(page, 'settings');
   await button('Delete table…').click();
   assert.ok(await button('Delete').isDisabled());

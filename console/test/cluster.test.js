@@ -21,7 +21,7 @@ function start(at) {
     '--archive', 'file:archive', '--partitions', 6, '--exit-with-parent');
 }
 
-const visit = (path) => page.goto(`${endpoint}/console/#/${path}`);
+const visit = (path) => page.visit(`${endpoint}/console/#/${path}`);
 const card = (name) => page.getByRole('region', { name, exact: true });
 const verdict = (text) => card('Health').getByText(text, { exact: true }).waitFor({ timeout: 120_000 });
 

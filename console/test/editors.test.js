@@ -20,7 +20,7 @@ async function open(items = [], more = {}) {
     const puts = items.slice(at, at + 25).map((Item) => ({ PutRequest: { Item } }));
     assert.deepEqual((await call(ENDPOINT, 'BatchWriteItem', { RequestItems: { [TableName]: puts } })).UnprocessedItems, {});
   }
-  await page.goto(`${ENDPOINT}/console/#/table/${TableName}`);
+  await page.visit(`${ENDPOINT}/console/#/table/${TableName}`);
   await page.getByRole('heading', { name: TableName }).waitFor();
   return TableName;
 }
@@ -98,7 +98,7 @@ test('a whole result survives an export and an import in every format', { skip }
     ({ id: { S: `+${seed}` }, zip: { S: '10115' }, ...randomItem(picker(seed)) }));
   const source = await open(items);
   for (const form of ['ARRAY', 'LINES', 'TYPED', 'CSV']) {
-    await page.goto(`${ENDPOINT}/console/#/table/${source}`);
+    await page.visit(`${ENDPOINT}/console/#/table/${source}`);
     await page.getByRole('heading', { name: source }).waitFor();
     await button('Export…').click();
     await page.getByLabel('Format').selectOption(form);

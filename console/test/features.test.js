@@ -25,7 +25,7 @@ test('a vector search shows the nearest items of a HASH value', { skip }, async 
   await Promise.all([['mug', 'porto', 3, 4], ['<b>jug', 'porto', 0, 1], ['rug', 'faro', 0, 0]].map(([id, shop, ...vector]) =>
     api('PutItem', { TableName: 'products',
       Item: { id: { S: id }, shop: { S: shop }, embedding: { L: vector.map((each) => ({ N: String(each) })) } } })));
-  await page.goto(`${endpoint}/console/#/table/products/vectors`);
+  await page.visit(`${endpoint}/console/#/table/products/vectors`);
   await page.getByLabel('shop equals').fill('porto');
   await page.getByLabel('Vector (2 numbers)').fill('[0, x]');
   await page.button('Search').click();
@@ -42,7 +42,7 @@ test('a vector search shows the nearest items of a HASH value', { skip }, async 
 test('a failing trigger shows its error', { skip }, async () => {
   await createTable(endpoint, 'orders', { StreamSpecification });
   evenkeel('trigger', 'add', 'orders', 'audit', '--endpoint', endpoint);
-  await page.goto(`${endpoint}/console/#/table/orders/triggers`);
+  await page.visit(`${endpoint}/console/#/table/orders/triggers`);
   await page.getByText('Enabled', { exact: true }).waitFor();
   await api('PutItem', { TableName: 'orders', Item: { id: { S: 'first' } } });
 

@@ -48,6 +48,16 @@ export async function newPage() {
   page.setDefaultTimeout(60_000);
   page.button = (name) => page.getByRole('button', { name, exact: true });
   page.closed = () => page.waitForFunction(() => !document.querySelector('dialog'));
+
+  // A new view appears some time after the URL changes. Until then, a locator would match the previous view.
+  await page.addInitScript(() => {
+    const record = () => { globalThis.shownHash = location.hash; };
+    record();
+    addEventListener('hashchange', () => setTimeout(() => setTimeout(record)));
+  });
+  const shown = () => page.waitForFunction(() => globalThis.shownHash === location.hash);
+  page.follow = (link) => link.click().then(shown);
+  page.visit = (url) => page.goto(url).then(shown);
   return page;
 }
 

@@ -8,7 +8,7 @@ const page = skip || await newPage();
 const { button } = page;
 
 const api = (operation, body) => call(ENDPOINT, operation, body);
-const visit = (path) => page.goto(`${ENDPOINT}/console/#/${path}`);
+const visit = (path) => page.visit(`${ENDPOINT}/console/#/${path}`);
 const shows = (text) => page.getByText(text).waitFor();
 const units = (ReadCapacityUnits, WriteCapacityUnits) =>
   ({ ProvisionedThroughput: { ReadCapacityUnits, WriteCapacityUnits } });
@@ -128,7 +128,7 @@ test('finds and restores the backups of a deleted table', { skip }, async () => 
   await api('DeleteTable', { TableName });
   await until(() => api('DescribeTable', { TableName }).then(() => false, () => true));
   await visit(`table/${TableName}`);
-  await page.getByRole('link', { name: 'restore it from a backup' }).click();
+  await page.follow(page.getByRole('link', { name: 'restore it from a backup' }));
   await page.getByRole('row', { name: `nightly ${TableName} Deleted` }).waitFor();
   const earlier = button(`Restore ${TableName} to an earlier time…`);
   await earlier.waitFor();
@@ -139,7 +139,7 @@ test('finds and restores the backups of a deleted table', { skip }, async () => 
   await button('item-0').waitFor();
 
   // The new table has the same name, but the backups are not its own.
-  await page.getByRole('main').getByRole('link', { name: 'Backups' }).click();
+  await page.follow(page.getByRole('main').getByRole('link', { name: 'Backups' }));
   await page.getByRole('row', { name: `nightly ${TableName} Deleted` }).waitFor();
   assert.equal(await earlier.count(), 0);
 });
