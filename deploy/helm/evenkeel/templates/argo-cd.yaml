@@ -1,6 +1,15 @@
 {{- /* Argo CD renders the chart without `lookup`, so this hook replaces the health check in storage.yaml. */ -}}
 {{- $hasArgo := .Capabilities.APIVersions.Has "argoproj.io/v1alpha1/Application" }}
 {{- $isArgo := or .Values.argoCd (and $hasArgo (not (lookup "v1" "Secret" .Release.Namespace ""))) }}
+{{- $checksum := include "evenkeel.storagePod" . | sha256sum }}
+{{- if $isArgo }}
+apiVersion: v1
+kind: ConfigMap
+metadata: {{- include "evenkeel.metadata" (list . "-synced" "check") | nindent 2 }}
+data:
+  storage-pod: {{ $checksum | quote }}
+---
+{{- end }}
 {{- if and $isArgo (eq .Values.storage.updateStrategy "RollingUpdate") }}
 {{- $canary := list . "canary" }}
 {{- $hasCa := and .Values.tls.enabled .Values.tls.privateCa }}
@@ -23,11 +32,15 @@ spec:
             - name: INSTALLED
               valueFrom:
                 configMapKeyRef: {name: {{ include "evenkeel.name" . }}, key: router.properties, optional: true}
+            - name: SYNCED_POD
+              valueFrom:
+                configMapKeyRef: {name: {{ include "evenkeel.name" . }}-synced, key: storage-pod, optional: true}
           command:
             - sh
             - -c
             - |
               [ -n "$INSTALLED" ] || exit 0
+              [ "$SYNCED_POD" != {{ $checksum }} ] || exit 0
               if ! evenkeel status --text --wait --timeout 120; then
                 echo 'restarting a storage pod could make data unavailable; wait, or set storage.updateStrategy=OnDelete and delete only the broken pods'
                 exit 1

@@ -204,18 +204,26 @@ class ChartTest {
   }
 
   @Test
-  void argoCdSyncsOnlyANewOrHealthyCluster() throws Exception {
+  void argoCdRestartsStoragePodsOnlyInAHealthyCluster() throws Exception {
     String render = "template --api-versions argoproj.io/v1alpha1/Application argo";
     assertThat(helm("template plain", OWN_SECRETS).orFail().output()).doesNotContain("PreSync");
     assertThat(helm(render, "storage.updateStrategy=OnDelete," + OWN_SECRETS).orFail().output())
         .doesNotContain("PreSync");
     api.apply(helm(render + " --show-only templates/argo-cd.yaml", OWN_SECRETS).orFail().output());
 
+    String current =
+        api.get(ControlPlane.CORE + "configmaps/argo-evenkeel-synced")
+            .at("/data/storage-pod")
+            .asText();
+    assertThat(helm(render, OWN_SECRETS).orFail().output())
+        .contains("checksum/pod: \"" + current + '"');
     runHook("", "false").orFail();
-    runHook("yes", "true").orFail();
-    assertThatThrownBy(runHook("yes", "false")::orFail).hasMessageContaining("data unavailable");
+    runHook(current, "false").orFail();
+    runHook("other", "true").orFail();
+    assertThatThrownBy(runHook("other", "false")::orFail).hasMessageContaining("data unavailable");
   }
 
+  /// @param installed the checksum of the storage pods, or empty before the first sync
   /// @param status the shell command that replaces `evenkeel status`
   private Tool.Outcome runHook(String installed, String status) throws Exception {
     String script =
@@ -226,6 +234,7 @@ class ChartTest {
     return workspace
         .tool()
         .with("INSTALLED", installed)
+        .with("SYNCED_POD", installed)
         .run(Workspace.TIMEOUT, List.of("sh", file.toString()));
   }
 
