@@ -387,6 +387,11 @@ public final class RocksItemStore implements ItemStore {
     }
   }
 
+  /// Spreads the deletion of replaced files over time, in a new store that is not paced.
+  public void limitDeletions(long bytesPerSecond) {
+    tuning.setDeletionRate(bytesPerSecond);
+  }
+
   @Override
   public void stopPacing() {
     if (references.acquire()) {

@@ -109,8 +109,11 @@ final class RocksTuning implements AutoCloseable {
   /// See [CompactionPace].
   void setRate(long bytesPerSecond) {
     limiter.setBytesPerSecond(bytesPerSecond);
-    deletions.setDeleteRateBytesPerSecond(
-        bytesPerSecond == CompactionPace.FULL_SPEED ? 0 : bytesPerSecond);
+    setDeletionRate(bytesPerSecond == CompactionPace.FULL_SPEED ? 0 : bytesPerSecond);
+  }
+
+  void setDeletionRate(long bytesPerSecond) {
+    deletions.setDeleteRateBytesPerSecond(bytesPerSecond);
   }
 
   /// A rate of 0 deletes files at once, and so does a backlog as large as the store.

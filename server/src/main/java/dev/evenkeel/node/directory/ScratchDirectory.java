@@ -5,11 +5,9 @@ import dev.evenkeel.engine.storage.RocksItemStore;
 import dev.evenkeel.engine.storage.RocksSettings;
 import dev.evenkeel.engine.storage.StoreMemory;
 import dev.evenkeel.platform.file.DirectoryTrees;
+import dev.evenkeel.platform.runtime.GradualFiles;
 import dev.evenkeel.service.archive.ScratchStore;
 import java.io.IOException;
-import java.io.RandomAccessFile;
-import java.nio.file.DirectoryIteratorException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -28,7 +26,8 @@ public final class ScratchDirectory implements ScratchStore.Opener {
   /// full.
   private static final long MEMTABLE_BYTES = 8L << 20;
 
-  private static final long DELETION_STEP_BYTES = 1 << 20;
+  /// More than the store's compactions replace.
+  private static final long DELETED_BYTES_PER_SECOND = 200L << 20;
 
   private final Path root;
   private final AtomicInteger opened = new AtomicInteger();
@@ -49,6 +48,7 @@ public final class ScratchDirectory implements ScratchStore.Opener {
     RocksItemStore store =
         RocksItemStore.open(
             RocksSettings.of(directory).withMemtableBytes(MEMTABLE_BYTES), memory, _ -> {});
+    store.limitDeletions(DELETED_BYTES_PER_SECOND);
     return new ScratchStore() {
       @Override
       public ItemStore store() {
@@ -61,8 +61,7 @@ public final class ScratchDirectory implements ScratchStore.Opener {
         store.close();
         memory.close();
         try {
-          truncateFiles(directory);
-          DirectoryTrees.delete(directory);
+          DirectoryTrees.delete(directory, GradualFiles::truncateAndDelete);
         } catch (IOException e) {
           LOGGER.log(
               System.Logger.Level.WARNING,
@@ -70,20 +69,5 @@ public final class ScratchDirectory implements ScratchStore.Opener {
         }
       }
     };
-  }
-
-  /// On a file system that discards freed blocks, deleting a large file at once stalls the log.
-  private static void truncateFiles(Path directory) {
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
-      for (Path path : files) {
-        try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
-          while (file.length() > DELETION_STEP_BYTES) {
-            file.setLength(file.length() - DELETION_STEP_BYTES);
-          }
-        }
-      }
-    } catch (IOException | DirectoryIteratorException _) {
-      // The deletion that follows reports any lasting problem.
-    }
   }
 }

@@ -14,15 +14,24 @@ import java.util.stream.Stream;
 public final class DirectoryTrees {
   private DirectoryTrees() {}
 
+  /// Deletes one file, link or empty directory, if it exists.
+  public interface Deleter {
+    void delete(Path entry) throws IOException;
+  }
+
   /// Deletes a directory with its contents, if it exists. Symbolic links are not followed. Another
   /// process may delete the same directory at the same time.
   public static void delete(Path directory) throws IOException {
+    delete(directory, Files::deleteIfExists);
+  }
+
+  public static void delete(Path directory, Deleter deleter) throws IOException {
     if (Files.isDirectory(directory)) {
-      deleteEntry(directory);
+      deleteEntry(directory, deleter);
     }
   }
 
-  private static void deleteEntry(Path path) throws IOException {
+  private static void deleteEntry(Path path, Deleter deleter) throws IOException {
     if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
       List<Path> entries;
       try (Stream<Path> listed = Files.list(path)) {
@@ -33,9 +42,9 @@ public final class DirectoryTrees {
         throw new IOException("cannot list " + path, e);
       }
       for (Path entry : entries) {
-        deleteEntry(entry);
+        deleteEntry(entry, deleter);
       }
     }
-    Files.deleteIfExists(path);
+    deleter.delete(path);
   }
 }

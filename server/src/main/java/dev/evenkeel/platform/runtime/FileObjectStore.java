@@ -6,8 +6,6 @@ import dev.evenkeel.platform.file.DirectoryTrees;
 import dev.evenkeel.platform.file.DurableDirectories;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -15,7 +13,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -82,14 +79,7 @@ public final class FileObjectStore implements ObjectStore {
     }
 
     try {
-      try (FileChannel channel =
-          FileChannel.open(part, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-        ByteBuffer remaining = ByteBuffer.wrap(content);
-        while (remaining.hasRemaining()) {
-          channel.write(remaining);
-        }
-        channel.force(true);
-      }
+      GradualFiles.write(part, content);
       Files.move(part, path, StandardCopyOption.ATOMIC_MOVE);
     } finally {
       Files.deleteIfExists(part);
@@ -163,14 +153,14 @@ public final class FileObjectStore implements ObjectStore {
   @Override
   public void delete(List<String> names) throws IOException {
     for (String name : names) {
-      Files.deleteIfExists(path(name));
+      GradualFiles.delete(path(name));
     }
     quota.onDeleted();
   }
 
   @Override
   public void deleteAll(String directory) throws IOException {
-    DirectoryTrees.delete(path(directory));
+    DirectoryTrees.delete(path(directory), GradualFiles::delete);
     quota.onDeleted();
   }
 }

@@ -42,7 +42,7 @@ record ArchivedHistory(Tasks tasks, RegionArchive archive, JournalTail tail, lon
   /// A batch that waits for its turn. It stays compressed, because the garbage collector would have
   /// to copy its records.
   private interface Fetched {
-    EncodedBatch parse() throws IOException;
+    EncodedBatch parse(Progress progress) throws IOException;
   }
 
   /// Batches ordered by last slot.
@@ -104,7 +104,7 @@ record ArchivedHistory(Tasks tasks, RegionArchive archive, JournalTail tail, lon
   }
 
   EncodedBatch read(LogBatch batch) throws IOException {
-    return fetch(batch).parse();
+    return fetch(batch).parse(Progress.IGNORED);
   }
 
   /// Returns no entries for a damaged batch, which the audit reports.
@@ -119,11 +119,12 @@ record ArchivedHistory(Tasks tasks, RegionArchive archive, JournalTail tail, lon
   private Fetched fetch(LogBatch batch) throws IOException {
     @Nullable EncodedBatch recent = tail.read(group, batch);
     if (recent != null) {
-      return () -> recent;
+      return _ -> recent;
     }
     String name = batch.name(directory());
     byte[] content = Records.fetch(archive.objects(), name);
-    return () -> EncodedBatch.parse(name, content, batch);
+    return progress ->
+        EncodedBatch.checked(name, Records.parse(name, content, progress::onDecompressed), batch);
   }
 
   /// Reads planned batches, and checks that each continues the chain.
@@ -134,7 +135,7 @@ record ArchivedHistory(Tasks tasks, RegionArchive archive, JournalTail tail, lon
     try (Prefetch<LogBatch, Fetched> batches =
         new Prefetch<>(tasks, plan, LogBatch::bytes, this::fetch)) {
       for (int i = 0; i < plan.size(); i++) {
-        EncodedBatch batch = batches.next().parse();
+        EncodedBatch batch = batches.next().parse(progress);
         chain.advance(batch);
         if (!inSlices(
             batch.records(), 1, progress, (from, to) -> reader.accept(batch.entries(from, to)))) {
@@ -191,7 +192,9 @@ record ArchivedHistory(Tasks tasks, RegionArchive archive, JournalTail tail, lon
                 number ->
                     Records.fetch(archive.objects(), ChunkedObject.name(directory, number)))) {
       for (int i = 0; i < manifest.objects(); i++) {
-        List<byte[]> pairs = Records.parse(ChunkedObject.name(directory, i), contents.next());
+        List<byte[]> pairs =
+            Records.parse(
+                ChunkedObject.name(directory, i), contents.next(), progress::onDecompressed);
         inSlices(
             pairs,
             2,

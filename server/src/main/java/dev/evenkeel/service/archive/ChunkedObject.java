@@ -93,8 +93,7 @@ public final class ChunkedObject implements Closeable {
   /// @param onRecord receives the size of each record as it is decompressed
   public static List<byte[]> read(
       ObjectStore archive, String directory, int object, LongConsumer onRecord) throws IOException {
-    String name = name(directory, object);
-    return Records.parse(name, Records.fetch(archive, name), onRecord);
+    return Records.read(archive, name(directory, object), onRecord);
   }
 
   /// Checks that all numbered objects exist, and that the selected ones are intact.

@@ -85,9 +85,9 @@ record EncodedBatch(LogBatch header, List<byte[]> records) {
     object.write(archive, header.name(directory));
   }
 
-  /// @throws DamagedObjectException if the object is corrupt or does not match its name
-  static EncodedBatch parse(String name, byte[] content, LogBatch header) throws IOException {
-    List<byte[]> records = Records.parse(name, content);
+  /// @throws DamagedObjectException if the object's records do not match its name
+  static EncodedBatch checked(String name, List<byte[]> records, LogBatch header)
+      throws IOException {
     EncodedBatch batch = new EncodedBatch(header, records);
     if (records.size() != header.last() - header.first() + 1
         || digest(records) != header.digest()

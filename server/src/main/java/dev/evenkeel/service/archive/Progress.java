@@ -7,4 +7,7 @@ public interface Progress {
   Progress IGNORED = _ -> {};
 
   void onRead(long bytes) throws IOException;
+
+  /// Lets requests interrupt the decompression of data that [#onRead] reports later.
+  default void onDecompressed(long bytes) {}
 }

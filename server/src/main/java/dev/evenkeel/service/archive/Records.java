@@ -32,7 +32,12 @@ public final class Records {
   ///
   /// @throws DamagedObjectException if the object is missing or corrupt
   static List<byte[]> read(ObjectStore archive, String name) throws IOException {
-    return parse(name, fetch(archive, name));
+    return read(archive, name, _ -> {});
+  }
+
+  static List<byte[]> read(ObjectStore archive, String name, LongConsumer onRecord)
+      throws IOException {
+    return parse(name, fetch(archive, name), onRecord);
   }
 
   /// Returns an object's content, still compressed.

@@ -8,11 +8,13 @@ import dev.evenkeel.data.model.LogCut;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.engine.storage.Cursor;
+import dev.evenkeel.platform.task.BackgroundScheduler;
 import dev.evenkeel.platform.task.Work;
 import dev.evenkeel.replication.partition.OrphanedLocks;
 import dev.evenkeel.service.archive.ArchiveContext;
 import dev.evenkeel.service.archive.ArchiveReader;
 import dev.evenkeel.service.archive.PartitionRebuilder;
+import dev.evenkeel.service.archive.Progress;
 import dev.evenkeel.service.archive.ScratchStore;
 import java.io.IOException;
 import java.util.HashMap;
@@ -72,7 +74,7 @@ public final class PointInTime implements AutoCloseable {
               cut == null
                   ? new PartitionRebuilder(reader, table, moment.micros(), stores)
                   : new PartitionRebuilder(reader, table, cut, stores))
-          .reportingTo(this::onReplayed)
+          .reportingTo(new PacedReplay(context.scheduler()))
           .rebuild(
               wanted,
               (store, partition) -> {
@@ -92,9 +94,17 @@ public final class PointInTime implements AutoCloseable {
     }
   }
 
-  private void onReplayed(long bytes) throws IOException {
-    context.scheduler().awaitResume(() -> false);
-    context.scheduler().pace(Work.REPLAY).charge(bytes);
+  private record PacedReplay(BackgroundScheduler scheduler) implements Progress {
+    @Override
+    public void onRead(long bytes) throws IOException {
+      scheduler.awaitResume(() -> false);
+      scheduler.pace(Work.REPLAY).charge(bytes);
+    }
+
+    @Override
+    public void onDecompressed(long bytes) {
+      scheduler.pace(Work.REPLAY).yieldAfter(bytes);
+    }
   }
 
   @Override

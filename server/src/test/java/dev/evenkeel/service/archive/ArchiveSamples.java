@@ -92,7 +92,7 @@ public final class ArchiveSamples {
     LogBatch batch = Objects.requireNonNull(LogBatch.of(ArchiveLayout.numbers(directory, name)));
     String name = batch.name(directory);
     List<Entry> entries =
-        EncodedBatch.parse(name, Records.fetch(archive().objects(), name), batch).entries();
+        EncodedBatch.checked(name, Records.read(archive().objects(), name), batch).entries();
     return compressed(
         List.of(batch, entries),
         () -> EncodedBatch.of(entries, batch.micros(), batch.before()).write(sink, directory));
