@@ -35,7 +35,7 @@ test('adds and shows a replica in another region', { skip }, async () => {
   const otherPort = await freePort();
   evenkeel('start', '--port', otherPort, '--data-dir', 'regions', '--regions', 'east,west', '--zones', 1, '--exit-with-parent');
   const other = `http://127.0.0.1:${otherPort}`;
-  await until(async () => (await fetch(`${other}/health`)).ok);
+  await until(async () => (await call(other, 'EvenkeelAdmin_1.ListPeers', {})).peers.length > 0);
   await createTable(other, 'orders');
   const page = await newPage();
   await page.visit(`${other}/console/#/table/orders/replicas`);
@@ -59,11 +59,11 @@ test('hides the actions that a key may not perform', { skip }, async () => {
   await addKey('watcher', '--policy', 'monitoring');
   await addKey('writer', '--policy', 'read-write', '--table', 'orders');
 
-  assert.ok((await buttonsOf(await signIn('operator'), 'cluster', 'Zone a')).includes('Drain…'));
+  assert.ok((await buttonsOf(await signIn('operator'), 'cluster', 'Drain…')).includes('Drain…'));
   const watcher = await signIn('watcher');
   assert.deepEqual(await buttonsOf(watcher, 'cluster', 'Zone a'), []);
   assert.deepEqual(await buttonsOf(watcher, 'backups', 'nightly'), []);
-  assert.ok((await buttonsOf(await signIn('writer'), 'table/orders', 'No items')).includes('Create item'));
+  assert.ok((await buttonsOf(await signIn('writer'), 'table/orders', /^Create item$/)).includes('Create item'));
   const reader = await signIn('reader');
   assert.ok(!(await buttonsOf(reader, 'table/orders', 'No items')).includes('Create item'));
   assert.deepEqual(await buttonsOf(reader, 'table/orders/settings', 'Deletion protection'), []);

@@ -16,7 +16,7 @@ const rows = () => page.locator('.grid tbody tr');
 async function add(fields, more = {}) {
   await button('Create item').click();
   for (const [name, value] of Object.entries(fields)) {
-    await page.getByLabel(name, { exact: true }).last().fill(value);
+    await page.getByRole('dialog').getByLabel(name, { exact: true }).fill(value);
   }
   for (const [name, value] of Object.entries(more)) {
     await page.getByLabel('New attribute name').fill(name);
@@ -42,6 +42,7 @@ test('creates, queries, edits and deletes items', { skip }, async () => {
   await add({ country: 'PT', city: 'Porto' }, { river: 'Douro' });
   await add({ country: 'PT', city: 'Lisboa' }, { river: 'Tejo' });
   await add({ country: 'ES', city: 'Vigo' });
+  await page.getByRole('cell', { name: 'Vigo' }).waitFor();
   await page.getByText('Query', { exact: true }).click();
   await page.getByLabel('country').fill('PT');
   await button('Query').click();

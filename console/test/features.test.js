@@ -11,7 +11,8 @@ const StreamSpecification = { StreamEnabled: true, StreamViewType: 'KEYS_ONLY' }
 
 if (!skip) {
   // Nothing listens on the function's port.
-  evenkeel('start', '--in-memory', '--port', new URL(endpoint).port, '--functions', `audit=http://127.0.0.1:${await freePort()}/`);
+  evenkeel('start', '--in-memory', '--port', new URL(endpoint).port, '--index-wait', 5000,
+    '--functions', `audit=http://127.0.0.1:${await freePort()}/`);
   await until(() => api('ListTables', {}));
 }
 

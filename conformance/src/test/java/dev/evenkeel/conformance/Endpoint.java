@@ -52,7 +52,7 @@ public final class Endpoint {
   private static URI startNode(String region) {
     try {
       Path directory = Files.createTempDirectory("evenkeel-conformance");
-      Settings settings = SettingsFixture.of(directory, "region=" + region);
+      Settings settings = SettingsFixture.of(directory, "region=" + region, "index-wait=5000");
       Launcher.Running node = new NodeLauncher().start(settings, _ -> {});
       Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(node, directory)));
       return URI.create("http://127.0.0.1:" + node.address().getPort());

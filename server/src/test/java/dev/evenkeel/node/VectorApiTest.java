@@ -29,9 +29,10 @@ class VectorApiTest {
 
   @BeforeAll
   static void start() throws Exception {
-    node = new KeyedNode(data, "zones=1", "test-controls=true");
+    node = new KeyedNode(data, "zones=1", "test-controls=true", "index-wait=5000");
     root = node.root();
     root.call("CreateTable", TABLE.formatted("things", INDEX)).ok();
+    awaitActive("things");
     put("things", "five", "a", "0.1", "3", "4").ok();
     put("things", "one", "a", "9007199254740993", "0", "1").ok();
     put("things", "far", "a", "7", "30", "40").ok();
@@ -315,8 +316,9 @@ class VectorApiTest {
   }
 
   @Test
-  void onlyNumbersAreOrdered() {
+  void onlyNumbersAreOrdered() throws Exception {
     root.call("CreateTable", TABLE.formatted("texts", INDEX).replace("'N'", "'S'")).ok();
+    awaitActive("texts");
     assertThat(
             json(
                 root.call(
@@ -343,5 +345,14 @@ class VectorApiTest {
                     SEARCH.replace("things", "notes").replaceFirst(",'SearchCondition.*", "}"))))
         .contains("secret", "'Score':5.0")
         .doesNotContain("'e'");
+  }
+
+  private static void awaitActive(String table) throws Exception {
+    AccessClient.await(
+        table,
+        () ->
+            root.call("DescribeTable", "{'TableName':'" + table + "'}")
+                .get("TableStatus")
+                .equals("ACTIVE"));
   }
 }

@@ -1,6 +1,6 @@
 // Stores the current view in the URL, so that a link reopens it.
 
-import { useEffect, useState } from './vendor/preact.js';
+import { useLayoutEffect, useState } from './vendor/preact.js';
 import { parseJson } from './values.js';
 
 /**
@@ -56,7 +56,7 @@ let unsaved = 0;
 
 /** Asks before the user leaves the view or the page. @param {boolean} hasChanges */
 export function useUnsaved(hasChanges) {
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (!hasChanges) {
       return undefined;
     }
@@ -73,7 +73,7 @@ export function useUnsaved(hasChanges) {
 /** @returns {Route} */
 export function useRoute() {
   const [route, setRoute] = useState(current);
-  useEffect(() => {
+  useLayoutEffect(() => {
     const follow = (/** @type {HashChangeEvent} */ event) => {
       if (unsaved === 0 || confirm('Discard your changes?')) {
         setRoute(current());

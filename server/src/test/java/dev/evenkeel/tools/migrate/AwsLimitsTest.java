@@ -126,6 +126,9 @@ class AwsLimitsTest extends MigrationFixture {
     finish().assertExit(1, "has not been cut over");
     Invocation back = cutover("--reverse");
     back.awaitOutput("ready: ");
+    // The reverse direction starts once the cutover has released its lock.
+    target.fill(0, 1, 1);
+    awaitEqual(back);
 
     Invocation finish = finish();
     finish.await(() -> {
