@@ -16,6 +16,8 @@ import org.rocksdb.RateLimiterMode;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileManager;
+import org.rocksdb.SstPartitionerFactory;
+import org.rocksdb.SstPartitionerFixedPrefixFactory;
 
 /// The RocksDB configuration and the reasons for it. Owns the native option objects, which must
 /// outlive the database opened with them.
@@ -83,6 +85,12 @@ final class RocksTuning implements AutoCloseable {
   private final StoreMemory memory;
   private final BloomFilter filter;
   private final Options options;
+
+  /// Keeps the ledger, whose keys sort last and have another first byte, in files of its own. A
+  /// shared file would span the keys of every new table, so a restore's files would start in level
+  /// 0 and be rewritten on their way down.
+  private final SstPartitionerFactory fileBoundaries = new SstPartitionerFixedPrefixFactory(1);
+
   private final SstFileManager deletions = deletions();
   private final RateLimiter limiter =
       new RateLimiter(
@@ -196,6 +204,7 @@ final class RocksTuning implements AutoCloseable {
         .setLevel0StopWritesTrigger(LEVEL0_STOP_FILES)
         .setMaxBytesForLevelBase(BASE_LEVEL_BYTES)
         .setTargetFileSizeBase(FILE_BYTES)
+        .setSstPartitionerFactory(fileBoundaries)
         .setOptimizeFiltersForHits(false);
   }
 
@@ -228,5 +237,6 @@ final class RocksTuning implements AutoCloseable {
     limiter.close();
     deletions.close();
     filter.close();
+    fileBoundaries.close();
   }
 }

@@ -69,13 +69,13 @@ class CompactionTest {
       for (byte key = 0; key < KEYS; key++) {
         byte[] value = new byte[VALUE_BYTES];
         random.nextBytes(value);
-        batch.put(new byte[] {key}, value);
+        batch.put(new byte[] {0, key}, value);
       }
       store.write(batch);
       store.flush();
       batch.clear();
       for (int key = 0; key < KEYS; key += 2) {
-        batch.delete(new byte[] {(byte) key});
+        batch.delete(new byte[] {0, (byte) key});
       }
       store.write(batch);
       store.flush();
@@ -85,7 +85,7 @@ class CompactionTest {
       assertThat(store.gauges().fileBytes() / VALUE_BYTES).isEqualTo(KEYS / 2);
 
       batch.clear();
-      batch.deleteRange(new byte[] {2}, new byte[] {KEYS});
+      batch.deleteRange(new byte[] {0, 2}, new byte[] {0, KEYS});
       store.write(batch);
       assertThat(store.deletedBytes() / VALUE_BYTES).isBetween(KEYS / 2 - 2L, KEYS / 2L);
       store.compact();

@@ -57,6 +57,31 @@ class RocksItemStoreTest extends ItemStoreContract {
   }
 
   @Test
+  void bulkFileOfANewTableNeedsNoCompaction() throws IOException {
+    try (RocksItemStore store = DiskStores.open(RocksSettings.of(parent.resolve("other")))) {
+      // The first compaction only moves its file.
+      for (int round = 0; round < 2; round++) {
+        try (Batch batch = store.batch()) {
+          batch.put(new byte[] {0, 1}, key("an old table"));
+          batch.put(new byte[] {0x40, 0}, key("the ledger"));
+          store.write(batch);
+        }
+        store.compact();
+      }
+
+      try (BulkWriter bulk = store.bulkWriter()) {
+        bulk.put(new byte[] {0, 2}, key("a new table"));
+        bulk.seal();
+        bulk.commit();
+      }
+
+      assertThat(((RocksFiles) store.files()).tables())
+          .extracting(TableFile::level)
+          .containsOnly(6);
+    }
+  }
+
+  @Test
   void rejectsDirectoryWithoutParent() {
     RocksSettings nowhere = RocksSettings.of(parent.resolve("missing/store"));
     assertThatThrownBy(() -> DiskStores.open(nowhere))
