@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,7 @@ final class ImportStages {
   private static final int SORTED_BYTES = 32 << 20;
 
   private static final int ITEM_OVERHEAD = 130;
+  private static final int SLAB_BYTES = 2_000_000;
   private static final int MERGED_MAX = 16;
 
   /// The objects of a share add up to at least this, so that small objects do not make small runs.
@@ -121,14 +123,16 @@ final class ImportStages {
 
   private final class Sorter {
     /// Kept in order, because a sort could not pause. The last item with a key wins.
-    private final SortedMap<byte[], Run.Keyed> items = new TreeMap<>(Arrays::compareUnsigned);
+    private final SortedMap<byte[], ItemSlabs.Packed> items =
+        new TreeMap<>(Arrays::compareUnsigned);
 
+    private final ItemSlabs slabs = new ItemSlabs(SLAB_BYTES);
     private final List<byte[]> runs = new ArrayList<>();
     private long bytes;
 
     void add(BinaryItem item) throws IOException {
       Run.Keyed keyed = Run.Keyed.of(share.backup().table().schema(), item);
-      items.put(keyed.key(), keyed);
+      items.put(keyed.key(), slabs.pack(item.bytes()));
       bytes += (long) item.bytes().length + keyed.key().length + ITEM_OVERHEAD;
       if (bytes >= SORTED_BYTES) {
         flush();
@@ -140,11 +144,16 @@ final class ImportStages {
       for (int number = 0; !items.isEmpty(); number++) {
         Partition range = ranges.get(number);
         if (startsIn(range)) {
-          Run.Source part = () -> startsIn(range) ? items.remove(items.firstKey()) : null;
+          Run.Source part = () -> startsIn(range) ? takeFirst() : null;
           runs.add(Run.write(share, number, runsWritten++, part).encode());
         }
       }
       bytes = 0;
+    }
+
+    private Run.Keyed takeFirst() {
+      Map.Entry<byte[], ItemSlabs.Packed> first = items.pollFirstEntry();
+      return new Run.Keyed(first.getKey(), first.getValue().unpack());
     }
 
     private boolean startsIn(Partition range) {

@@ -92,17 +92,19 @@ record Run(int range, String directory, int chunks, long items, long bytes) {
   }
 
   private Source open(Share share) {
-    Deque<byte[]> chunk = new ArrayDeque<>();
+    Deque<ItemSlabs.Packed> chunk = new ArrayDeque<>();
     Iterator<Integer> unread = IntStream.range(0, chunks).iterator();
     return () -> {
       if (chunk.isEmpty() && unread.hasNext()) {
-        chunk.addAll(
+        List<byte[]> read =
             ChunkedObject.read(
-                share.archive().objects(), directory, unread.next(), share.pace()::yieldAfter));
+                share.archive().objects(), directory, unread.next(), share.pace()::yieldAfter);
+        ItemSlabs slab = new ItemSlabs(read.stream().mapToInt(each -> each.length).sum());
+        read.forEach(each -> chunk.add(slab.pack(each)));
       }
       return chunk.isEmpty()
           ? null
-          : Keyed.of(share.backup().table().schema(), BinaryItem.wrap(chunk.removeFirst()));
+          : Keyed.of(share.backup().table().schema(), chunk.removeFirst().unpack());
     };
   }
 
