@@ -217,6 +217,12 @@ final class LogRecovery {
   private void search(Segment segment, int start, SegmentReader.RecordVisitor found)
       throws IOException {
     SegmentReader reader = new SegmentReader(segment, window);
+    if (reader.isTruncatedAfter(start)) {
+      throw new CorruptLogException(
+          directory.segment(segment.number()),
+          start,
+          "the file is truncated, and should have " + segment.bytes() + " bytes");
+    }
     reader.search(start, found);
     window = reader.window();
   }
@@ -280,6 +286,8 @@ final class LogRecovery {
     }
     segments.forEach(segment -> locator.open(segment.identity(), segment.end()));
     Segment active = segments.get(tail);
+    // The copy also gives a file that has lost only unused blocks its full size again.
+    sealed &= active.file().size() >= active.bytes();
     String spareForCopy = sealed ? null : spareForCopy(active, spares);
     return new RecoveredLog(
         full, range, active, lastBatch, lastBatchBytes, sealed, remainsEnd, spares, spareForCopy);

@@ -1,6 +1,7 @@
 package dev.evenkeel.engine.wal;
 
 import dev.evenkeel.platform.environment.Disk;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -66,6 +67,9 @@ public final class LogSalvage {
       expected = position;
       nextBatch = isLast ? batch + 1 : batch;
       visit(window, at, isAfterGap);
+    }
+    if (reader.isTruncatedAfter(expected)) {
+      throw new EOFException("the segment is truncated");
     }
   }
 

@@ -112,6 +112,14 @@ final class SegmentReader {
     return segment.records().mayBegin(window, at, remainingBytes);
   }
 
+  /// Whether the file has lost its end, and records may have followed `position`. No crash can
+  /// cause that, because a segment has its full size before it gets its name.
+  boolean isTruncatedAfter(int position) throws IOException {
+    long size = segment.file().size();
+    return size < segment.bytes()
+        && (size < position + RecordFormat.HEADER_BYTES || mayBegin(position));
+  }
+
   /// Reports every valid record from `start` onward, trying each aligned offset.
   void search(int start, RecordVisitor visitor) throws IOException {
     int position = start;

@@ -48,7 +48,8 @@
 ///   spans segments.
 /// - The last batch may be torn in any of its blocks. It is then dropped entirely, and its remains
 ///   are overwritten before anything else is written. An invalid batch followed by a valid record
-///   of a later batch is corruption: [CorruptLogException].
+///   of a later batch is corruption: [CorruptLogException]. So is a file that is truncated where
+///   records may have been.
 /// - Writes bypass the page cache, so only a read from the device proves that a record is damaged
 ///   or missing. Recovery always reads the device; a live read does so after a cached read has
 ///   failed.

@@ -35,7 +35,34 @@ class LogDamageTest {
   private final SplittableRandom random = new SplittableRandom(11);
 
   @Test
-  void dropsOnlyLastBatchWhenTruncatedAnywhere() throws IOException {
+  void truncatedFileKeepsAllRecordsOrIsCorrupt() throws IOException {
+    SimulatedDisk disk = threeBatches(1).world().disk();
+    int end = LAST_BATCH + SegmentFormat.BLOCK_BYTES;
+    for (int cut = SegmentFormat.BLOCK_BYTES; cut < end + 512; cut += 64) {
+      SimulatedDisk copy = truncated(disk, cut);
+      if (cut <= end) {
+        assertThatThrownBy(() -> slots(copy))
+            .as("cut at %d", cut)
+            .hasMessageContaining("is truncated");
+      } else {
+        assertThat(slots(copy)).isEqualTo(SIX);
+        assertThat(slots(copy)).isEqualTo(SIX);
+      }
+    }
+  }
+
+  @Test
+  void sealedFileThatHasLostOnlyUnusedBlocksGetsThemBack() throws IOException {
+    SimulatedDisk disk = threeBatches(1).world().disk().durableCopy();
+    assertThat(slots(disk)).isEqualTo(SIX);
+    int size = disk.contents(SEGMENT).length;
+    SimulatedDisk copy = truncated(disk, size - 512);
+    assertThat(slots(copy)).isEqualTo(SIX);
+    assertThat(copy.contents(SEGMENT)).hasSize(size);
+  }
+
+  @Test
+  void dropsOnlyLastBatchWhenTornAnywhere() throws IOException {
     SimulatedDisk disk = threeBatches(1).world().disk();
     int recordsEnd = LAST_BATCH + RecordFormat.bytes(40) + RecordFormat.HEADER_BYTES + 40;
     for (int cut = LAST_BATCH; cut < LAST_BATCH + SegmentFormat.BLOCK_BYTES; cut++) {
@@ -331,5 +358,15 @@ class LogDamageTest {
       }
     }
     return last;
+  }
+
+  private static SimulatedDisk truncated(SimulatedDisk disk, int size) throws IOException {
+    SimulatedDisk copy = disk.durableCopy();
+    copy.delete(SEGMENT);
+    try (Disk.File file = copy.open(SEGMENT)) {
+      file.write(0, ByteBuffer.wrap(disk.contents(SEGMENT), 0, size));
+      file.sync(_ -> {});
+    }
+    return copy;
   }
 }
