@@ -39,6 +39,9 @@ public record KeyCensus(ObjectStore objects, Tasks tasks) {
         counts
             .computeIfAbsent(key, _ -> new TreeMap<>())
             .merge(name.replaceFirst("^([^/]*/[^/]*).*", "$1"), 1L, Long::sum));
+    if (counts.isEmpty()) {
+      throw new IOException("the archive is empty; check --archive");
+    }
     return counts;
   }
 
@@ -56,6 +59,9 @@ public record KeyCensus(ObjectStore objects, Tasks tasks) {
     }
     if (!marked.contains(active.id()) && keys.find(id) == null) {
       throw new IOException("the key file does not belong to this archive");
+    }
+    if (marked.stream().allMatch(each -> keys.find(each) == null)) {
+      throw new IOException("this archive has never used a key of the key file; check --archive");
     }
     List<String> permanent = new ArrayList<>();
     AtomicBoolean isNeeded = new AtomicBoolean();

@@ -126,6 +126,10 @@ class EncryptedStoreTest {
                   Map.of("regions/r", 1L)));
       assertThatThrownBy(() -> census.retire(key(1).id(), upTo(2)))
           .hasMessageContaining("still need it");
+      KeyCensus elsewhere = new KeyCensus(new MemoryObjectStore(), environment.tasks());
+      assertThatThrownBy(elsewhere::count).hasMessageContaining("check --archive");
+      assertThatThrownBy(() -> elsewhere.retire(key(1).id(), upTo(2)))
+          .hasMessageContaining("check --archive");
       stored.delete(List.of(NAME));
       census.retire(key(1).id(), upTo(2));
     }
