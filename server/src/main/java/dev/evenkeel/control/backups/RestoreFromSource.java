@@ -263,7 +263,7 @@ public record RestoreFromSource(
           new Restore(
               id ->
                   Backup.asOf(
-                      Backup.Moment.of(timeline, ledger, reach.micros()),
+                      reach.moment(timeline, table.schema().partitioning(), ledger),
                       id,
                       table,
                       time.wallMillis()),

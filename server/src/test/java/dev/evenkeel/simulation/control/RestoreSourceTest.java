@@ -76,7 +76,7 @@ class RestoreSourceTest {
         default -> {}
       }
     }
-    source.sleep(6 * SECOND);
+    source.sleep(2 * SECOND);
     source.region.nodes().forEach(ZonedNode::stop);
     target.region.restoreSources.put("copy", new ForeignArchive(copy, () -> sourceKeys));
     target.startRegion();
@@ -141,6 +141,12 @@ class RestoreSourceTest {
       }
     }
     assertThat(sizes).contains(60).hasSizeGreaterThan(3);
+  }
+
+  @Test
+  void theLastWritesOfAStoppedSourceAreRestored() {
+    assertThat(restore("").isOk()).isTrue();
+    assertThat(take()).hasSize(60);
   }
 
   @Test
