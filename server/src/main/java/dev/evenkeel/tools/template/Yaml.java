@@ -123,8 +123,12 @@ public final class Yaml {
     return NULLS.contains(scalar) ? Null.INSTANCE : new S(scalar);
   }
 
-  private static AttributeValue tagged(Optional<String> given, AttributeValue value) {
+  private static AttributeValue tagged(Optional<String> given, AttributeValue value)
+      throws SyntaxException {
     String tag = given.orElse("");
+    if (tag.endsWith(":binary")) {
+      throw new SyntaxException("!!binary is not supported; use DynamoDB JSON for binary values");
+    }
     if (!tag.matches("!\\w+")) {
       return value;
     }
