@@ -95,10 +95,14 @@ class DumpTest {
 
     Files.write(StoppedServer.files(server.data.resolve("zone-b/log")).getLast(), new byte[1]);
     assertThat(dump(server, "zone-b", "log")).isEqualTo(ExitCodes.INCOMPLETE);
-    assertThat(directory.resolve("log/things.jsonl"))
+    assertThat(directory.resolve("log/things~incomplete.jsonl"))
         .hasSameTextualContentAs(directory.resolve("all/things.jsonl"));
 
     Files.delete(server.sortedFile("zone-c"));
-    assertThat(dump(server, "zone-c", "none")).as(server.shell::out).isEqualTo(ExitCodes.FAILURE);
+    assertThat(dump(server, "zone-c", "earlier"))
+        .as(server.shell::out)
+        .isEqualTo(ExitCodes.INCOMPLETE);
+    assertThat(directory.resolve("earlier/things~incomplete.jsonl"))
+        .hasSameTextualContentAs(directory.resolve("all/things.jsonl"));
   }
 }

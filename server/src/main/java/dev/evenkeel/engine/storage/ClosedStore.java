@@ -129,6 +129,11 @@ public record ClosedStore(Path directory) {
   /// Fills an empty directory with a store for rescuing data, whose sorted files are symbolic links
   /// to these. A flipped bit in the manifest or the root file is corrected there.
   public void linkInto(Path copy) throws IOException {
+    linkInto(copy, 0);
+  }
+
+  /// Like the other `linkInto`, but for the store as it was before the manifest's last few records.
+  public void linkInto(Path copy, int omittedRecords) throws IOException {
     @Nullable Path named = Manifest.find(directory);
     List<Path> manifests = named == null ? list(Manifest.PREFIX + "*[0-9]") : List.of(named);
     if (manifests.size() != 1) {
@@ -137,7 +142,9 @@ public record ClosedStore(Path directory) {
     byte[] content = read(manifests.getFirst());
     new Manifest(content).correctFlippedBits();
     Path name = manifests.getFirst().getFileName();
-    Files.write(copy.resolve(name), content);
+    Files.write(
+        copy.resolve(name),
+        omittedRecords == 0 ? content : new Manifest(content).withoutLast(omittedRecords));
     Files.writeString(copy.resolve(RocksItemStore.ROOT), name + "\n");
     for (Path file : list(SORTED)) {
       if (!Files.isReadable(file)) {

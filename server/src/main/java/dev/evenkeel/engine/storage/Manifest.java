@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +60,14 @@ final class Manifest {
       at += left < HEADER_BYTES ? left : HEADER_BYTES + length(at);
     }
     return bytes.length;
+  }
+
+  /// Returns the intact records, except for the last few.
+  byte[] withoutLast(int records) {
+    byte[] kept = Arrays.copyOf(bytes, intactBytes());
+    return records == 0 || kept.length == 0
+        ? kept
+        : new Manifest(Arrays.copyOf(kept, kept.length - 1)).withoutLast(records - 1);
   }
 
   /// Whether something follows the intact records that an interrupted append cannot have left.

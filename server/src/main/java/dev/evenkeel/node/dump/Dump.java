@@ -40,6 +40,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -124,19 +125,18 @@ public final class Dump {
   }
 
   private void add(Path home, Path copy) throws CommandException {
+    Function<IOException, String> reason =
+        e ->
+            String.valueOf(e.getMessage())
+                .replace(copy.toString(), home.resolve(StoreDirectory.NAME).toString());
     try {
       replicas.add(
           home,
           copy,
           damage ->
-              problem("recent writes of " + home + " may be missing: " + damage.getMessage()));
+              problem("recent writes of " + home + " may be missing: " + reason.apply(damage)));
     } catch (IOException e) {
-      problem(
-          "cannot read "
-              + home
-              + ": "
-              + String.valueOf(e.getMessage())
-                  .replace(copy.toString(), home.resolve(StoreDirectory.NAME).toString()));
+      problem("cannot read " + home + ": " + reason.apply(e));
     }
   }
 
@@ -240,6 +240,9 @@ public final class Dump {
     Set<String> problems = new TreeSet<>();
     for (DumpedReplicas.Replica replica : replicas.of(table)) {
       settleTransactions(replica, problems);
+    }
+    if (replicas.mayLackWrites(table)) {
+      problems.add("some items may be missing or outdated, because a file is damaged");
     }
     Path part = output.resolve(name + ".part");
     Files.createFile(part, DurableFiles.permissions(part, DurableFiles.PRIVATE));

@@ -21,6 +21,7 @@ import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.replication.replica.OfflineReplay;
 import dev.evenkeel.replication.replica.ReplicaState;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -39,6 +40,8 @@ import org.jspecify.annotations.Nullable;
 /// The replicas in the directories of stopped nodes, which are only read. Each store is opened as a
 /// temporary copy, whose sorted files are symbolic links to the originals.
 final class DumpedReplicas {
+  private static final int OMITTED_RECORDS_MAX = 16;
+
   private final Lifecycle lifecycle;
   private final StoreMemory memory;
 
@@ -47,7 +50,8 @@ final class DumpedReplicas {
 
   private @Nullable String cluster;
 
-  record Replica(ItemStore store, ReplicaState state) {}
+  /// @param mayLackWrites whether damage has kept a part of its node's files from being applied
+  record Replica(ItemStore store, ReplicaState state, boolean mayLackWrites) {}
 
   /// Receives items in key order.
   @FunctionalInterface
@@ -64,18 +68,56 @@ final class DumpedReplicas {
   /// Adds the replicas of a node.
   ///
   /// @param copy an empty directory
-  /// @param onLogDamage see [OfflineReplay#run]
-  void add(Path home, Path copy, Consumer<IOException> onLogDamage)
+  /// @param onDamage receives the reasons why writes may be missing
+  void add(Path home, Path copy, Consumer<IOException> onDamage)
       throws IOException, CommandException {
-    new ClosedStore(home.resolve(StoreDirectory.NAME)).linkInto(copy);
-    ItemStore store = lifecycle.add(RocksItemStore.openLeniently(RocksSettings.of(copy), memory));
-    try (RealEnvironment environment = RealEnvironment.open(home, _ -> {})) {
-      for (ReplicaState state : OfflineReplay.run(environment.disk(), store, onLogDamage)) {
-        tables
-            .computeIfAbsent(state.partition().table(), _ -> new ArrayList<>())
-            .add(new Replica(store, state));
+    try {
+      addVersion(home, copy, 0, onDamage);
+    } catch (IOException damage) {
+      // The state of the replicas is in the newest sorted file. Without it, an earlier state and
+      // the log may still have most writes, or all.
+      for (int omitted = 1; omitted <= OMITTED_RECORDS_MAX; omitted++) {
+        try {
+          addVersion(home, Files.createTempDirectory(copy, ""), omitted, onDamage);
+          onDamage.accept(damage);
+          return;
+        } catch (IOException e) {
+          damage.addSuppressed(e);
+        }
       }
+      throw damage;
     }
+  }
+
+  /// @param omittedRecords see [ClosedStore#linkInto(Path, int)]
+  private void addVersion(Path home, Path copy, int omittedRecords, Consumer<IOException> onDamage)
+      throws IOException, CommandException {
+    new ClosedStore(home.resolve(StoreDirectory.NAME)).linkInto(copy, omittedRecords);
+    ItemStore store = lifecycle.add(RocksItemStore.openLeniently(RocksSettings.of(copy), memory));
+    List<IOException> damage = new ArrayList<>();
+    List<ReplicaState> states;
+    try (RealEnvironment environment = RealEnvironment.open(home, _ -> {})) {
+      states = OfflineReplay.run(environment.disk(), store, damage::add);
+    }
+    damage.forEach(onDamage);
+    for (ReplicaState state : states) {
+      tables
+          .computeIfAbsent(state.partition().table(), _ -> new ArrayList<>())
+          .add(new Replica(store, state, omittedRecords > 0 || !damage.isEmpty()));
+    }
+    requireOneCluster(home, store);
+  }
+
+  /// Whether a partition of the table has only replicas that may lack writes.
+  boolean mayLackWrites(long table) {
+    Map<Long, Boolean> byGroup = new HashMap<>();
+    of(table)
+        .forEach(each ->
+            byGroup.merge(each.state.partition().group(), each.mayLackWrites, Boolean::logicalAnd));
+    return byGroup.containsValue(true);
+  }
+
+  private void requireOneCluster(Path home, ItemStore store) throws IOException, CommandException {
     byte @Nullable [] region = store.get(RegionId.storedKey());
     String id = region == null ? DataDirectory.readCluster(home).id() : RegionId.decode(region);
     if (!id.isEmpty()) {

@@ -330,7 +330,11 @@ public final class GroupRecovery implements LogReplay {
         group.state = chooseAsSoleMember(number, group, group.state, self);
         if (group.missing != 0) {
           throw new IOException(
-              "group " + number + " is missing slots up to " + group.missing + " in the log");
+              "group "
+                  + number
+                  + " is missing slots up to "
+                  + group.missing
+                  + " in the log, so the store is older than the log or has lost files; if no peers can rebuild the node, restore a backup or rescue the tables with 'evenkeel dump'");
         }
       }
     }

@@ -2,11 +2,11 @@ package dev.evenkeel.service.transfer;
 
 import dev.evenkeel.data.codec.BinaryItem;
 import java.nio.ByteBuffer;
-/// Packs items that wait for a sort or a merge into large arrays, which the garbage collector does
-// not move. It would pause all requests while it copied megabytes of separate items. Not
-// thread-safe.
 import java.util.Arrays;
 
+/// Packs items that wait for a sort or a merge into large arrays, which the garbage collector does
+/// not move. It would pause all requests while it copied megabytes of separate items. Not
+/// thread-safe.
 final class ItemSlabs {
   private final int slabBytes;
   private ByteBuffer slab = ByteBuffer.allocate(0);

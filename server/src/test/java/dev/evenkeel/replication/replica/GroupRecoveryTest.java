@@ -177,7 +177,7 @@ class GroupRecoveryTest {
     store(ReplicaState.first(PARENT, MEMBERS));
     assertThatIOException()
         .isThrownBy(() -> recovered(noop(7, 6), noop(8, 7)))
-        .withMessage("group 7 is missing slots up to 6 in the log");
+        .withMessageStartingWith("group 7 is missing slots up to 6 in the log");
     AcceptorRecord marker = new AcceptorRecord.Based(MembershipMarker.SLOT, MEMBERS);
     assertThat(recovered(noop(7, 6), noop(8, 7), marker, noop(1, 0), noop(2, 1)).applied()).isOne();
   }
