@@ -341,6 +341,23 @@ class BucketTransferTest {
   }
 
   @Test
+  void importsNothingFromADamagedObject() throws Exception {
+    String line = "{\"Item\":{\"p\":{\"S\":\"%s\"}}}\n";
+    byte[] wrongChecksum = gzip(line.formatted("wrong").repeat(100_000));
+    wrongChecksum[wrongChecksum.length - 8] ^= 1;
+    put("checksum/a.gz", wrongChecksum);
+    put("checksum/b.gz", gzip(line.formatted("right")));
+    put("checksum/c.gz", new byte[0]);
+    put("checksum/_SUCCESS", new byte[0]);
+
+    ImportTableDescription loaded =
+        load("from-checksum", "local", "checksum/", "DYNAMODB_JSON", "GZIP");
+
+    assertThat(loaded.errorCount()).isEqualTo(2);
+    assertThat(items("from-checksum")).containsExactly(item("p", "right"));
+  }
+
+  @Test
   void damagedHeaderOfALaterGzipMemberFailsTheImport() throws Exception {
     String line = "{\"Item\":{\"p\":{\"S\":\"k\"}}}\n";
     byte[] object = gzip(line, line, line);

@@ -7,9 +7,11 @@ import dev.evenkeel.data.text.GzipMembers;
 import dev.evenkeel.platform.environment.Bucket;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.PushbackInputStream;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The uncompressed content of an object. It distinguishes damaged content, which is a
@@ -27,6 +29,11 @@ final class Decompressed extends BulkInputStream {
   private final Transfer.Compression compression;
   private @Nullable InputStream content;
   private long bytes;
+
+  /// An empty object with another name may be a marker, such as `_SUCCESS`.
+  private final boolean hasCompressedName;
+
+  private ItemFormats.@Nullable MalformedException damage;
 
   /// Remembers a failure, because a decompressor may wrap or ignore it.
   private static final class Source extends BulkInputStream {
@@ -61,6 +68,7 @@ final class Decompressed extends BulkInputStream {
     this.share = share;
     this.source = new Source(share.bucket().open(object.key()));
     this.compression = compression;
+    this.hasCompressedName = object.key().endsWith(".gz") || object.key().endsWith(".zst");
   }
 
   long bytes() {
@@ -69,6 +77,30 @@ final class Decompressed extends BulkInputStream {
 
   @Override
   public int read(byte[] into, int offset, int length) throws IOException {
+    if (damage != null) {
+      throw damage;
+    }
+    try {
+      return decompress(into, offset, length);
+    } catch (ItemFormats.MalformedException e) {
+      damage = e;
+      throw e;
+    }
+  }
+
+  /// Reads on to the checksum, and returns why the content cannot be trusted, if it cannot.
+  Optional<String> verify() throws IOException {
+    try {
+      if (compression != Transfer.Compression.NONE) {
+        transferTo(OutputStream.nullOutputStream());
+      }
+      return Optional.empty();
+    } catch (ItemFormats.MalformedException e) {
+      return Optional.of(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private int decompress(byte[] into, int offset, int length) throws IOException {
     long before = source.bytes;
     int count;
     try {
@@ -102,6 +134,9 @@ final class Decompressed extends BulkInputStream {
     PushbackInputStream in = new PushbackInputStream(source, ZSTD.length);
     byte[] start = in.readNBytes(ZSTD.length);
     in.unread(start);
+    if (start.length == 0 && hasCompressedName && compression != Transfer.Compression.NONE) {
+      throw new IOException("the object is empty");
+    }
     Transfer.Compression found =
         Arrays.equals(start, ZSTD)
             ? Transfer.Compression.ZSTD

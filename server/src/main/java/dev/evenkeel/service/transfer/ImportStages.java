@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -105,15 +106,39 @@ final class ImportStages {
 
   /// Parses objects, and writes their items as sorted runs.
   Share.Result read() throws IOException {
-    Sorter sorter = new Sorter();
-    ObjectReader reader = new ObjectReader(share, spec, sorter::add);
+
     SortedMap<Integer, List<Bucket.Entry>> objects = objects();
     share
         .meter()
         .setTotal(
             objects.values().stream().flatMap(List::stream).mapToLong(Bucket.Entry::bytes).sum());
-    for (Bucket.Entry object : objects.getOrDefault(share.number(), List.of())) {
-      reader.read(object);
+    return read(objects.getOrDefault(share.number(), List.of()), Map.of());
+  }
+
+  /// Damaged data can decompress to valid items with wrong values, and the checksum comes last. So
+  /// the share starts again without the damaged objects.
+  ///
+  /// @param damaged the reasons, by key
+  private Share.Result read(List<Bucket.Entry> objects, Map<String, String> damaged)
+      throws IOException {
+    Sorter sorter = new Sorter();
+    ObjectReader reader = new ObjectReader(share, spec, sorter::add);
+    Map<String, String> found = new HashMap<>(damaged);
+    for (Bucket.Entry object : objects) {
+      @Nullable String damage = damaged.get(object.key());
+      if (damage == null) {
+        reader.read(object).ifPresent(reason -> found.put(object.key(), reason));
+      } else {
+        reader.rejectWhole(object, damage);
+      }
+    }
+    if (found.size() > damaged.size()) {
+      sorter.items.clear();
+      share
+          .archive()
+          .objects()
+          .deleteAll(ImportErrors.directory(share.transfer().id(), share.number()) + "/");
+      return read(objects, found);
     }
     sorter.flush();
     Counts counts = reader.finish();

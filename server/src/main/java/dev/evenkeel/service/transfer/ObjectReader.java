@@ -19,6 +19,7 @@ import dev.evenkeel.service.archive.ChunkedObject;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the objects of one share of an import. It passes on the items that the table accepts, and
@@ -48,12 +49,19 @@ final class ObjectReader implements ItemFormats.Sink {
         table.derivedState().globalIndexes().stream().map(TableIndex::definition).toList();
   }
 
-  void read(Bucket.Entry object) throws IOException {
+  /// Returns the damage that the decompression has found, if any.
+  Optional<String> read(Bucket.Entry object) throws IOException {
     key = object.key();
     try (Decompressed content = new Decompressed(share, object, spec.compression())) {
       share.formats().read(spec, table, content, this);
       bytes += content.bytes();
+      return content.verify();
     }
+  }
+
+  void rejectWhole(Bucket.Entry object, String reason) throws IOException {
+    key = object.key();
+    reject(1, reason + "; none of its items were imported");
   }
 
   @Override
