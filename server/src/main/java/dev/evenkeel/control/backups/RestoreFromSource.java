@@ -259,11 +259,15 @@ public record RestoreFromSource(
                 + (atMillis == null ? ", and the source is missing " + reach.missing() : ""));
       }
       source.requireUnambiguous(table, ledger, reach.micros());
+      String omitted =
+          atMillis == null && source.hasWritesAfter(table, reach.micros())
+              ? ", WITHOUT its later writes; if the source has stopped, 'evenkeel restore region' includes them"
+              : "";
       restores.add(
           new Restore(
               id ->
                   Backup.asOf(
-                      reach.moment(timeline, table.schema().partitioning(), ledger),
+                      Backup.Moment.of(timeline, ledger, reach.micros()),
                       id,
                       table,
                       time.wallMillis()),
@@ -273,7 +277,7 @@ public record RestoreFromSource(
                   + reach.time()
                   + (reach.isBehind()
                       ? ", because the source is missing " + reach.missing()
-                      : "")));
+                      : omitted)));
     }
     return restores;
   }

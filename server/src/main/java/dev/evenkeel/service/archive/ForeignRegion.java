@@ -1,21 +1,15 @@
 package dev.evenkeel.service.archive;
 
-import dev.evenkeel.cluster.catalogue.ReservedGroups;
 import dev.evenkeel.cluster.catalogue.SystemTableSnapshot;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.LogCut;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Table;
 import java.io.IOException;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /// Selects what to restore from a timeline in a [ForeignArchive]. Its cluster may still be writing,
 /// and any object may not have arrived yet, so only an unbroken log counts. Times are in µs since
@@ -30,27 +24,9 @@ public final class ForeignRegion implements AutoCloseable {
   ///
   /// @param missing what keeps them from a later time
   /// @param isBehind whether the archive shows that the missing part has existed
-  /// @param cut the ends of the logs, or null if the time selects the entries
-  public record Reach(long micros, String missing, boolean isBehind, @Nullable LogCut cut) {
-    Reach(long micros, String missing, boolean isBehind) {
-      this(micros, missing, isBehind, null);
-    }
-
+  public record Reach(long micros, String missing, boolean isBehind) {
     public String time() {
-      return cut == null
-          ? LostRegion.time(micros)
-          : Instant.ofEpochMilli(micros / 1_000).toString();
-    }
-
-    public Backup.Moment moment(String timeline, Partitioning table, Partitioning ledger) {
-      Backup.Moment moment = Backup.Moment.of(timeline, ledger, micros);
-      if (cut == null) {
-        return moment;
-      }
-      Set<Long> own = Set.copyOf(table.numbers());
-      SortedMap<Long, Long> slots = new TreeMap<>(cut.slots());
-      slots.keySet().removeIf(group -> !own.contains(group) && !ReservedGroups.has(group));
-      return moment.with(LogCut.at(slots));
+      return LostRegion.time(micros);
     }
   }
 
@@ -104,45 +80,7 @@ public final class ForeignRegion implements AutoCloseable {
                 true);
       }
     }
-    return reach.micros == 0 || reach.micros == microsMax || reach.isBehind
-        ? reach
-        : extendToEnd(reach, tables, ledger, microsMax);
-  }
-
-  /// A time needs the ledger's lookahead, which a stopped cluster never archives for its last
-  /// writes. If all logs are quiet at one later time, their ends are the state at that time.
-  private Reach extendToEnd(Reach settled, List<Table> tables, Partitioning ledger, long microsMax)
-      throws IOException {
-    List<LogEnd> ends = new ArrayList<>(LogEnd.of(reader, ledger));
-    Set<Long> needed = new HashSet<>();
-    for (Table table : tables) {
-      ends.addAll(LogEnd.of(reader, table.schema().partitioning()));
-      needed.addAll(table.schema().partitioning().numbers());
-    }
-    Coverage coverage = reader.coverage();
-    List<LogEnd> leaves = LogEnd.leaves(ends);
-    long quiet =
-        leaves.stream()
-                .mapToLong(end -> coverage.quietUntil(end.group(), end.slot()))
-                .reduce(microsMax, Math::min)
-            / 1_000
-            * 1_000;
-    if (quiet <= settled.micros
-        || leaves.stream()
-            .anyMatch(end -> end.commitMicros() > quiet || end.isCutShort(coverage))) {
-      return settled;
-    }
-    for (Table table : tables) {
-      if (coverage.window(table.schema().partitioning(), ledger).isInGap(quiet)) {
-        return settled;
-      }
-    }
-    FinalCut last = new FinalCut(reader, ends, group -> !needed.contains(group), settled.micros);
-    LogCut cut = last.of(ends);
-    return last.isProven()
-            && leaves.stream().allMatch(end -> cut.lastSlot(end.group()) == end.slot())
-        ? new Reach(quiet, "the log up to that time", false, cut)
-        : settled;
+    return reach;
   }
 
   /// @param lookahead how much further this log must reach
@@ -175,6 +113,12 @@ public final class ForeignRegion implements AutoCloseable {
     return end.slot() == 0
         ? "a complete snapshot or the start of the log of " + partition
         : "the log of " + partition + " after slot " + end.slot();
+  }
+
+  /// Whether the table's archived log has commits after the time.
+  public boolean hasWritesAfter(Table table, long micros) throws IOException {
+    return LogEnd.of(reader, table.schema().partitioning()).stream()
+        .anyMatch(end -> end.commitMicros() > micros);
   }
 
   /// @throws IOException if the clock of the source makes the time ambiguous

@@ -76,7 +76,7 @@ class RestoreSourceTest {
         default -> {}
       }
     }
-    source.sleep(2 * SECOND);
+    source.sleep(6 * SECOND);
     source.region.nodes().forEach(ZonedNode::stop);
     target.region.restoreSources.put("copy", new ForeignArchive(copy, () -> sourceKeys));
     target.startRegion();
@@ -144,9 +144,16 @@ class RestoreSourceTest {
   }
 
   @Test
-  void theLastWritesOfAStoppedSourceAreRestored() {
-    assertThat(restore("").isOk()).isTrue();
+  void saysThatTheLastWritesAreLeftOut() {
+    assertThat(restore("").body()).doesNotContain("WITHOUT");
     assertThat(take()).hasSize(60);
+    long end = (written.getLast() + 1_000) * 1_000;
+    copyIf(name -> !name.contains("/journal/") || journalMicros(name) < end);
+    target.stopRegion();
+    target.startRegion();
+
+    assertThat(restore("").body()).contains("WITHOUT its later writes");
+    assertThat(take()).hasSizeLessThan(60);
   }
 
   @Test
@@ -155,8 +162,7 @@ class RestoreSourceTest {
     copyIf(name ->
         !name.contains("/snapshots/")
             && !(name.contains("/journal/")
-                && Math.abs(Long.parseLong(name.replaceAll(".*/|-.*", ""), 16) - first - 500_000)
-                    < 600_000));
+                && Math.abs(journalMicros(name) - first - 500_000) < 600_000));
     assertThat(restore("").body()).contains("because the source is missing the log");
     assertThat(take()).isEmpty();
   }
@@ -188,5 +194,9 @@ class RestoreSourceTest {
     target.until(
         "ListJobs", "{}", jobs -> jobs.body().matches(".*\"failed\".*the source is incomplete.*"));
     target.until("ListTables", "{}", tables -> !tables.body().contains("drill"));
+  }
+
+  private static long journalMicros(String name) {
+    return Long.parseLong(name.replaceAll(".*/|-.*", ""), 16);
   }
 }
