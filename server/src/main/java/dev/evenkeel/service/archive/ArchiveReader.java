@@ -70,6 +70,14 @@ public final class ArchiveReader implements AutoCloseable {
     return values;
   }
 
+  /// Returns the names of the journal objects that were listed, but could not be read.
+  List<String> unreadableJournals() {
+    return coverage.journals().stream()
+        .filter(tail::lacks)
+        .map(each -> each.name(archive().layout()))
+        .toList();
+  }
+
   ArchivedHistory history(long group) {
     return new ArchivedHistory(tasks, archive(), tail, group);
   }

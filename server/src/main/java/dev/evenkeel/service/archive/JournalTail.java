@@ -6,10 +6,10 @@ import dev.evenkeel.platform.task.Prefetch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /// The batches in a timeline's journals, sorted by group in a scratch store. Thread-safe, but
@@ -20,7 +20,7 @@ final class JournalTail implements AutoCloseable {
   private final Tasks tasks;
   private final RegionArchive archive;
   private final ScratchStore.Opener stores;
-  private final Set<JournalObject> loaded = new HashSet<>();
+  private final Set<JournalObject> loaded = ConcurrentHashMap.newKeySet();
 
   /// Null while there are no batches.
   private volatile @Nullable ScratchStore scratch;
@@ -39,8 +39,7 @@ final class JournalTail implements AutoCloseable {
   ///
   /// @return whether all of them were intact
   boolean load(List<JournalObject> objects) throws IOException {
-    List<JournalObject> missing =
-        objects.stream().filter(each -> each.bytes() > 0 && !loaded.contains(each)).toList();
+    List<JournalObject> missing = objects.stream().filter(this::lacks).toList();
     boolean isIntact = true;
     try (Prefetch<JournalObject, Optional<JournalObject.Content>> contents =
         new Prefetch<>(
@@ -58,6 +57,11 @@ final class JournalTail implements AutoCloseable {
       }
     }
     return isIntact;
+  }
+
+  /// Whether the object has batches that are not loaded.
+  boolean lacks(JournalObject object) {
+    return object.bytes() > 0 && !loaded.contains(object);
   }
 
   private void put(List<byte[]> pairs) throws IOException {

@@ -196,10 +196,26 @@ public final class LostRegion implements AutoCloseable {
         losses,
         "the end of its archived log"
             + (complete < now && settled > 0 ? " (" + time(settled) + " or later)" : ""),
-        cut.isProven()
-            ? List.of()
-            : List.of(
-                "a recent part of the log is missing, so the last transactions may be incomplete"));
+        damageWarnings(cut, ofLedger));
+  }
+
+  private List<String> damageWarnings(FinalCut cut, List<LogEnd> ofLedger) {
+    List<String> warnings = new ArrayList<>();
+    if (!cut.isProven()) {
+      warnings.add(
+          "a recent part of the log is missing, so the last transactions may be incomplete");
+    }
+    if (LogEnd.leaves(ofLedger).stream()
+        .anyMatch(end -> end.slot() < coverage.lastSlot(end.group()))) {
+      warnings.add(
+          "a part of the transaction ledger's log is missing, so the last writes may be left out");
+    }
+    reader.unreadableJournals().stream()
+        .findFirst()
+        .ifPresent(name ->
+            warnings.add(
+                "archive object " + name + " is damaged, so the last writes may be left out"));
+    return warnings;
   }
 
   private static List<Table> served(SystemTableSnapshot system) {

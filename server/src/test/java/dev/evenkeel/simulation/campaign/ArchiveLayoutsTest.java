@@ -78,6 +78,21 @@ class ArchiveLayoutsTest {
   }
 
   @Test
+  void restoreOfARegionNamesADamagedJournalObject() {
+    ArchivedRegion lost = start(Feature.NEWEST);
+    lost.stop();
+    // Its name claims batches, and no later watermark shows that they are missing.
+    String name =
+        lost.archive
+            .names("/journal/")
+            .getLast()
+            .replaceFirst("-.*", "-0000000000000063-0000000000000000");
+    lost.archive.objects.put(name, new byte[0]);
+
+    assertThat(successor(lost).call("RestoreRegion", "{}").body()).contains(name + " is damaged");
+  }
+
+  @Test
   void steadyStateWritesOneObjectPerNodeAndListsNothing() {
     ArchivedRegion region =
         new ArchivedRegion(
