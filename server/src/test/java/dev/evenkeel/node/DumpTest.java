@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.evenkeel.config.ExitCodes;
+import dev.evenkeel.platform.file.DirectoryTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,12 +28,7 @@ class DumpTest {
   @Test
   void rejectsCopiesThatHaveGivenOneIdToTwoTables() throws Exception {
     StoppedServer server = new StoppedServer(directory);
-    Path copy = directory.resolve("copy");
-    for (Path file : StoppedServer.files(server.data)) {
-      Path target = copy.resolve(server.data.relativize(file));
-      Files.createDirectories(Objects.requireNonNull(target.getParent()));
-      Files.copy(file, target);
-    }
+    Path copy = server.copyTo(directory.resolve("copy"));
     for (Path data : List.of(server.data, copy)) {
       try (var _ = server.start(data)) {
         server.run("create", "in-" + data.getFileName(), "p");
@@ -45,6 +40,21 @@ class DumpTest {
             server.shell.run("dump", server.data.toString(), copy.toString(), "--output", output))
         .isEqualTo(ExitCodes.FAILURE);
     assertThat(server.shell.err()).contains("in-data", "in-copy", "dump each copy on its own");
+  }
+
+  @Test
+  void zonesFromAnOlderCopyDoNotStartButAreDumped() throws Exception {
+    StoppedServer server = new StoppedServer(directory);
+    Path copy = server.copyTo(directory.resolve("copy"));
+    server.start(server.data).close();
+    for (String zone : List.of("zone-a", "zone-b")) {
+      DirectoryTrees.delete(server.data.resolve(zone));
+      Files.move(copy.resolve(zone), server.data.resolve(zone));
+      assertThatThrownBy(() -> server.start(server.data))
+          .hasMessageContainingAll("older copy", zone);
+    }
+    assertThat(dump(server, "", "rescued")).as(server.shell::out).isZero();
+    assertThat(server.shell.out()).contains("200 items");
   }
 
   @Test

@@ -58,11 +58,7 @@ class EveryFileLostTest {
   private void check(StoppedServer server, Path file, Loss loss) throws Exception {
     Path copy = directory.resolve("copy");
     DirectoryTrees.delete(copy);
-    for (Path each : StoppedServer.files(server.data)) {
-      Path target = copy.resolve(server.data.relativize(each));
-      Files.createDirectories(target.getParent());
-      Files.copy(each, target);
-    }
+    server.copyTo(copy);
     Files.delete(copy.resolve(file));
     switch (loss) {
       case MISSING -> {}

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -44,6 +45,15 @@ final class StoppedServer {
     shell.variables.put(
         "AWS_ENDPOINT_URL_DYNAMODB", "http://127.0.0.1:" + node.address().getPort());
     return node;
+  }
+
+  Path copyTo(Path copy) throws IOException {
+    for (Path file : files(data)) {
+      Path target = copy.resolve(data.relativize(file));
+      Files.createDirectories(Objects.requireNonNull(target.getParent()));
+      Files.copy(file, target);
+    }
+    return copy;
   }
 
   String run(String... command) {

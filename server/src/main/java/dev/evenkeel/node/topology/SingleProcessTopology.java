@@ -9,6 +9,7 @@ import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.node.directory.MissingZones;
 import dev.evenkeel.node.directory.Quarantine;
 import dev.evenkeel.node.directory.StoreDirectory;
+import dev.evenkeel.node.directory.ZoneStarts;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.platform.telemetry.Telemetry;
@@ -85,13 +86,22 @@ public final class SingleProcessTopology implements Topology {
   public Opened open(AffiliationSource affiliations) throws IOException, CommandException {
     requireSameZoneCount();
     List<Quarantine> quarantines = quarantines();
+    ZoneStarts starts =
+        new ZoneStarts(
+            settings.inMemory() || settings.zones() == 1
+                ? List.of()
+                : quarantines.stream().map(Quarantine::path).toList());
+    starts.requireNoOldCopy();
+    Opened opened;
     try {
-      return open(affiliations, quarantines);
+      opened = open(affiliations, quarantines);
     } catch (Quarantine.IdentityLostException _) {
       nodes.clear();
       reopeners.clear();
-      return open(affiliations, quarantines);
+      opened = open(affiliations, quarantines);
     }
+    starts.record();
+    return opened;
   }
 
   private Opened open(AffiliationSource affiliations, List<Quarantine> quarantines)
