@@ -36,7 +36,10 @@ final class Growth {
 
   /// An archive holds the writes of the last 6 to 25 minutes, depending on when each partition took
   /// its snapshots, so its size swings by a quarter. A leak shows in the age of its objects.
-  private static final double ARCHIVE_GROWTH_MAX = 1.3;
+  ///
+  /// The catalogue swings as much, because about half of it describes recent jobs, deleted tables
+  /// and alarms. `BoundedGrowthTest` checks it under an even load.
+  private static final double SWINGING_GROWTH_MAX = 1.3;
 
   private static final Duration OBJECT_AGE_MAX = Soak.RETENTION.multipliedBy(6);
 
@@ -276,7 +279,8 @@ final class Growth {
         name,
         verdict(
             Double.isNaN(ratio)
-                || ratio > (name.startsWith("Archive") ? ARCHIVE_GROWTH_MAX : GROWTH_MAX),
+                || ratio
+                    > (name.matches("(Archive|Catalogue).*") ? SWINGING_GROWTH_MAX : GROWTH_MAX),
             run),
         String.format(
             Locale.ROOT,
