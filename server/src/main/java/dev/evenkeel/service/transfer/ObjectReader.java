@@ -16,7 +16,9 @@ import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.data.text.SizeLimits;
 import dev.evenkeel.platform.environment.Bucket;
 import dev.evenkeel.service.archive.ChunkedObject;
+import java.io.FilterInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -53,10 +55,20 @@ final class ObjectReader implements ItemFormats.Sink {
   Optional<String> read(Bucket.Entry object) throws IOException {
     key = object.key();
     try (Decompressed content = new Decompressed(share, object, spec.compression())) {
-      share.formats().read(spec, table, content, this);
+      share.formats().read(spec, table, new KeptOpen(content), this);
       bytes += content.bytes();
       return content.verify();
     }
+  }
+
+  /// A parser closes its input, possibly before it has reached the checksum.
+  private static final class KeptOpen extends FilterInputStream {
+    KeptOpen(InputStream in) {
+      super(in);
+    }
+
+    @Override
+    public void close() {}
   }
 
   void rejectWhole(Bucket.Entry object, String reason) throws IOException {
