@@ -3,12 +3,17 @@
 {{- $isArgo := or .Values.argoCd (and $hasArgo (not (lookup "v1" "Secret" .Release.Namespace ""))) }}
 {{- $checksum := include "evenkeel.storagePod" . | sha256sum }}
 {{- if $isArgo }}
+{{- /* After a failed sync, the StatefulSet has the checksum of that sync or of an earlier one. */}}
+{{- range list "-attempted" "-synced" }}
 apiVersion: v1
 kind: ConfigMap
-metadata: {{- include "evenkeel.metadata" (list . "-synced" "check") | nindent 2 }}
+metadata: {{- include "evenkeel.metadata" (list $ . "check") | nindent 2 }}
+  annotations:
+    argocd.argoproj.io/sync-wave: {{ eq . "-synced" | ternary 1 -1 | quote }}
 data:
   storage-pod: {{ $checksum | quote }}
 ---
+{{- end }}
 {{- end }}
 {{- if and $isArgo (eq .Values.storage.updateStrategy "RollingUpdate") }}
 {{- $canary := list . "canary" }}
@@ -32,6 +37,9 @@ spec:
             - name: INSTALLED
               valueFrom:
                 configMapKeyRef: {name: {{ include "evenkeel.name" . }}, key: router.properties, optional: true}
+            - name: ATTEMPTED_POD
+              valueFrom:
+                configMapKeyRef: {name: {{ include "evenkeel.name" . }}-attempted, key: storage-pod, optional: true}
             - name: SYNCED_POD
               valueFrom:
                 configMapKeyRef: {name: {{ include "evenkeel.name" . }}-synced, key: storage-pod, optional: true}
@@ -40,7 +48,7 @@ spec:
             - -c
             - |
               [ -n "$INSTALLED" ] || exit 0
-              [ "$SYNCED_POD" != {{ $checksum }} ] || exit 0
+              [ "$ATTEMPTED_POD $SYNCED_POD" != "{{ $checksum }} {{ $checksum }}" ] || exit 0
               if ! evenkeel status --text --wait --timeout 120; then
                 echo 'restarting a storage pod could make data unavailable; wait, or set storage.updateStrategy=OnDelete and delete only the broken pods'
                 exit 1

@@ -217,15 +217,19 @@ class ChartTest {
             .asText();
     assertThat(helm(render, OWN_SECRETS).orFail().output())
         .contains("checksum/pod: \"" + current + '"');
-    runHook("", "false").orFail();
-    runHook(current, "false").orFail();
-    runHook("other", "true").orFail();
-    assertThatThrownBy(runHook("other", "false")::orFail).hasMessageContaining("data unavailable");
+    runHook("", "", "false").orFail();
+    runHook(current, current, "false").orFail();
+    runHook("other", "other", "true").orFail();
+    assertThatThrownBy(runHook("other", current, "false")::orFail)
+        .hasMessageContaining("data unavailable");
+    assertThatThrownBy(runHook(current, "other", "false")::orFail)
+        .hasMessageContaining("data unavailable");
   }
 
   /// @param installed the checksum of the storage pods, or empty before the first sync
+  /// @param attempted the checksum in the last sync, which may have failed
   /// @param status the shell command that replaces `evenkeel status`
-  private Tool.Outcome runHook(String installed, String status) throws Exception {
+  private Tool.Outcome runHook(String installed, String attempted, String status) throws Exception {
     String script =
         api.get("/apis/batch/v1/namespaces/db/jobs/argo-evenkeel-check")
             .at("/spec/template/spec/containers/0/command/2")
@@ -235,6 +239,7 @@ class ChartTest {
         .tool()
         .with("INSTALLED", installed)
         .with("SYNCED_POD", installed)
+        .with("ATTEMPTED_POD", attempted)
         .run(Workspace.TIMEOUT, List.of("sh", file.toString()));
   }
 
