@@ -18,6 +18,8 @@ class SettingFuzzer {
         "1=a@10.0.0.1:9000,2=b@[::1]:9000",
         "s3://bucket/prefix",
         "exports=file:/mnt/shared",
+        "a,b,c",
+        "70ms",
         "15m",
         "400MB",
         "99.99");
