@@ -43,6 +43,11 @@ public final class JobMeters {
       doneBytes.addAndGet(bytes);
     }
 
+    /// Records that the part starts again.
+    public void reset() {
+      doneBytes.set(0);
+    }
+
     /// Sets the size of the whole job.
     public void setTotal(long bytes) {
       totalBytes = bytes;

@@ -112,17 +112,22 @@ final class ImportStages {
         .meter()
         .setTotal(
             objects.values().stream().flatMap(List::stream).mapToLong(Bucket.Entry::bytes).sum());
-    return read(objects.getOrDefault(share.number(), List.of()), Map.of());
+    return read(
+        objects.getOrDefault(share.number(), List.of()),
+        Map.of(),
+        spec.compression() != Transfer.Compression.NONE);
   }
 
   /// Damaged data can decompress to valid items with wrong values, and the checksum comes last. So
   /// the share starts again without the damaged objects.
   ///
   /// @param damaged the reasons, by key
-  private Share.Result read(List<Bucket.Entry> objects, Map<String, String> damaged)
+  /// @param isProvisional whether the objects have not been verified yet
+  private Share.Result read(
+      List<Bucket.Entry> objects, Map<String, String> damaged, boolean isProvisional)
       throws IOException {
     Sorter sorter = new Sorter();
-    ObjectReader reader = new ObjectReader(share, spec, sorter::add);
+    ObjectReader reader = new ObjectReader(share, spec, sorter::add, isProvisional);
     Map<String, String> found = new HashMap<>(damaged);
     for (Bucket.Entry object : objects) {
       @Nullable String damage = damaged.get(object.key());
@@ -132,13 +137,10 @@ final class ImportStages {
         reader.rejectWhole(object, damage);
       }
     }
-    if (found.size() > damaged.size()) {
+    if (found.size() > damaged.size() || reader.hasDroppedErrors()) {
       sorter.items.clear();
-      share
-          .archive()
-          .objects()
-          .deleteAll(ImportErrors.directory(share.transfer().id(), share.number()) + "/");
-      return read(objects, found);
+      share.meter().reset();
+      return read(objects, found, false);
     }
     sorter.flush();
     Counts counts = reader.finish();

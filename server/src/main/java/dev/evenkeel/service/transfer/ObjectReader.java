@@ -32,6 +32,7 @@ final class ObjectReader implements ItemFormats.Sink {
   private final Share share;
   private final Transfer.Import spec;
   private final ArchivedItems.Receiver<BinaryItem> receiver;
+  private final boolean isProvisional;
   private final Table table;
   private final List<GlobalIndex> indexes;
   private final List<byte[]> rejections = new ArrayList<>();
@@ -42,7 +43,14 @@ final class ObjectReader implements ItemFormats.Sink {
   private String firstError = "";
   private int pages;
 
-  ObjectReader(Share share, Transfer.Import spec, ArchivedItems.Receiver<BinaryItem> receiver) {
+  /// @param isProvisional whether to store no errors before [#finish]. All attempts at a share
+  ///   write the same pages, so a page must not describe an object that may turn out to be damaged.
+  ObjectReader(
+      Share share,
+      Transfer.Import spec,
+      ArchivedItems.Receiver<BinaryItem> receiver,
+      boolean isProvisional) {
+    this.isProvisional = isProvisional;
     this.share = share;
     this.spec = spec;
     this.receiver = receiver;
@@ -135,10 +143,17 @@ final class ObjectReader implements ItemFormats.Sink {
     if (errors++ == 0) {
       firstError = key + ", line " + line + ": " + shown;
     }
+    if (hasDroppedErrors()) {
+      return;
+    }
     rejections.add(new ImportErrors.Rejection(key, line, shown).encode());
     if (rejections.size() == ImportErrors.PAGE_ERRORS) {
       writePage();
     }
+  }
+
+  boolean hasDroppedErrors() {
+    return isProvisional && errors >= ImportErrors.PAGE_ERRORS;
   }
 
   private void writePage() throws IOException {
