@@ -93,27 +93,30 @@ final class DumpedReplicas {
   private void addVersion(Path home, Path copy, int omittedRecords, Consumer<IOException> onDamage)
       throws IOException, CommandException {
     new ClosedStore(home.resolve(StoreDirectory.NAME)).linkInto(copy, omittedRecords);
-    ItemStore store = lifecycle.add(RocksItemStore.openLeniently(RocksSettings.of(copy), memory));
+    ItemStore store = RocksItemStore.openLeniently(RocksSettings.of(copy), memory);
     List<IOException> damage = new ArrayList<>();
     List<ReplicaState> states;
     try (RealEnvironment environment = RealEnvironment.open(home, _ -> {})) {
       states = OfflineReplay.run(environment.disk(), store, damage::add);
+      requireOneCluster(home, store);
+    } catch (IOException | CommandException | RuntimeException e) {
+      store.close();
+      throw e;
     }
+    lifecycle.add(store);
     damage.forEach(onDamage);
     for (ReplicaState state : states) {
       tables
           .computeIfAbsent(state.partition().table(), _ -> new ArrayList<>())
           .add(new Replica(store, state, omittedRecords > 0 || !damage.isEmpty()));
     }
-    requireOneCluster(home, store);
   }
 
-  /// Whether a partition of the table has only replicas that may lack writes.
+  /// Whether a partition of the table has no intact replica among its most recent ones.
   boolean mayLackWrites(long table) {
     Map<Long, Boolean> byGroup = new HashMap<>();
     of(table)
-        .forEach(each ->
-            byGroup.merge(each.state.partition().group(), each.mayLackWrites, Boolean::logicalAnd));
+        .forEach(each -> byGroup.putIfAbsent(each.state.partition().group(), each.mayLackWrites));
     return byGroup.containsValue(true);
   }
 
@@ -139,7 +142,8 @@ final class DumpedReplicas {
     return tables.getOrDefault(table, List.of()).stream()
         .sorted(
             Comparator.comparing((Replica replica) -> !replica.state.hasItems())
-                .thenComparingLong(replica -> -replica.state.appliedSlot()))
+                .thenComparingLong(replica -> -replica.state.appliedSlot())
+                .thenComparing(Replica::mayLackWrites))
         .toList();
   }
 
