@@ -4,6 +4,7 @@ import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.JobPace;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /// Stores the pace of the cluster's jobs in the system item `job-pace`, from cluster version 5 on.
 /// Thread-safe.
@@ -27,8 +28,8 @@ public final class JobPaceStore {
   private final Clock time;
   private final BackgroundTask task = BackgroundTask.onDemand("job-pace-watch", this::refresh);
 
-  /// Written only by the task.
-  private volatile Setting cached = Setting.NORMAL;
+  /// Written only by the task. Null until its first read.
+  private volatile @Nullable Setting cached;
 
   /// Times are epoch milliseconds on the region clock.
   public record Setting(JobPace pace, long sinceMillis, long untilMillis) {
@@ -50,9 +51,10 @@ public final class JobPaceStore {
     cached = record.getOrElse(Setting.NORMAL);
   }
 
-  /// Does not block, and may lag by a second.
+  /// Does not block, and may lag by a second. Jobs wait after a restart until the pace is known.
   public JobPace cached() {
-    return inEffect(cached).pace;
+    @Nullable Setting known = cached;
+    return known == null ? JobPace.PAUSED : inEffect(known).pace;
   }
 
   /// Blocks.
