@@ -61,6 +61,8 @@ public final class GradualFiles {
           open.setLength(open.length() - STEP_BYTES);
           pauseAfter(start);
         }
+      } catch (IOException _) {
+        // The deletion may still succeed, for example on a full copy-on-write file system.
       }
     }
     Files.deleteIfExists(file);
