@@ -29,7 +29,8 @@ public final class BenchSuite {
 
   /// Parts that run without others, because they need other JVM options and an otherwise idle
   /// machine.
-  private static final Set<String> ALONE = Set.of(PREDICTABILITY, RealSize.SIZE, RealSize.JOBS);
+  private static final Set<String> ALONE =
+      Set.of(PREDICTABILITY, RealSize.SIZE, RealSize.JOBS, RealSize.JOBS_WITH_TLS);
 
   /// Parts that run only on request, because they take long or build another commit.
   private static final Set<String> EXTRA =

@@ -62,6 +62,7 @@ final class Predictability {
     job("split", "Split", _ -> {}, Disturbances::split);
     onCluster("restart", bed -> new RollingRestart(bed).measure());
     job("move", "Replica move", Disturbances::addSpareNode, Disturbances::move);
+    rows.add(new Row("cold-overload", Testbed.Layout.THREE_COLD_NODES, Overload::measure));
     rows.add(new Row("compactions", Testbed.Layout.ONE_ZONE, Compactions::measure));
   }
 

@@ -19,9 +19,10 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param directory has the clusters and the results until a run is complete
 /// @param rows the procedures to run, even if they have a result; empty for all that have none
-record RealSize(Plan plan, Path directory, Set<String> rows, Consumer<Figure> report) {
+record RealSize(Plan plan, String part, Path directory, Set<String> rows, Consumer<Figure> report) {
   static final String SIZE = "size";
   static final String JOBS = "jobs";
+  static final String JOBS_WITH_TLS = "jobs-tls";
 
   private static final List<String> SIZE_ROWS =
       List.of(
@@ -66,6 +67,7 @@ record RealSize(Plan plan, Path directory, Set<String> rows, Consumer<Figure> re
       RealSize run =
           new RealSize(
               plan.in(checkout.root()),
+              part,
               Files.createDirectories(directory),
               rows,
               figure -> report.accept(commit.isEmpty() ? figure : figure.at(commit)));
@@ -155,6 +157,9 @@ record RealSize(Plan plan, Path directory, Set<String> rows, Consumer<Figure> re
             "EVENKEEL_PARTITION_MAX=256MB",
             "EVENKEEL_BUCKETS=bench=file:" + Files.createDirectories(data.resolve("bucket")));
     try (SecureCluster cluster = new SecureCluster(plan, data.resolve("large"), 3, variables)) {
+      if (part.equals(JOBS)) {
+        cluster.removeTls();
+      }
       Procedures procedures = new Procedures(cluster, megabytes, results);
       boolean isWarm = false;
       for (String row : all) {
@@ -234,8 +239,10 @@ record RealSize(Plan plan, Path directory, Set<String> rows, Consumer<Figure> re
         saveP99(traffic, first, row, results);
         detail +=
             Text.of(
-                "; p99 %.1f ms, or %.1f ms since sending",
-                results.number(row + P99), results.number(row + CLOSED_P99));
+                "; p99 %.1f ms, or %.1f ms since sending; p99 of each 2 s: %s",
+                results.number(row + P99),
+                results.number(row + CLOSED_P99),
+                traffic.between(first, traffic.position()).timeline(2 * QUIET_RATE, 99));
       }
     }
     procedure.check().run();

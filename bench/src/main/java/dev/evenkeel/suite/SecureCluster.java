@@ -95,6 +95,14 @@ final class SecureCluster implements AutoCloseable {
     return links;
   }
 
+  /// Makes all connections plain, but keeps requests signed. Call it before the nodes start.
+  void removeTls() throws IOException {
+    for (int node = 1; node <= nodes; node++) {
+      Path file = file(node, "evenkeel.properties");
+      Files.writeString(file, Files.readString(file).replaceAll("(?m)^.*/tls/.*$", ""));
+    }
+  }
+
   Path archive() {
     return Path.of(directory + "-archive");
   }
@@ -209,10 +217,12 @@ final class SecureCluster implements AutoCloseable {
     if (trust == null) {
       trust = Trust.only(directory.resolve("ca/ca.crt"));
     }
+    Properties server = properties(file(node, "evenkeel.properties"));
     return new Target(
         URI.create(
-            "https://localhost:"
-                + properties(file(node, "evenkeel.properties")).getProperty("port")),
+            (server.containsKey("cert") ? "https" : "http")
+                + "://localhost:"
+                + server.getProperty("port")),
         "local",
         new Credentials(
             client.getProperty("AWS_ACCESS_KEY_ID", ""),

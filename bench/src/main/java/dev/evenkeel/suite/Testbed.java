@@ -28,6 +28,8 @@ final class Testbed implements AutoCloseable {
   enum Layout {
     THREE_ZONES,
     THREE_NODES,
+    /// Without the warm-up.
+    THREE_COLD_NODES,
     ONE_ZONE
   }
 
@@ -49,7 +51,7 @@ final class Testbed implements AutoCloseable {
       switch (layout) {
         case THREE_ZONES -> nodes.launch(List.of());
         case ONE_ZONE -> nodes.launch(List.of("--zones=1"));
-        case THREE_NODES -> {
+        case THREE_NODES, THREE_COLD_NODES -> {
           Path shared = plan.work().resolve("data").resolve(name);
           nodes.bootstrap(
               3,
@@ -65,6 +67,9 @@ final class Testbed implements AutoCloseable {
         ports.add(server.port());
       }
       age();
+      if (layout != Layout.THREE_COLD_NODES) {
+        warmUp();
+      }
     } catch (IOException | BenchFailure e) {
       nodes.close();
       throw e;
@@ -76,7 +81,6 @@ final class Testbed implements AutoCloseable {
     create(QUIET, false);
     write(QUIET, ITEMS * 3 / 2, i -> Requests.putRequest(Requests.item(i)));
     write(QUIET, ITEMS / 2, i -> Requests.deleteRequest(Requests.key(ITEMS + i)));
-    warmUp();
   }
 
   /// Warms up the quiet table's requests. Few clients leave CPU time to the compilers.
