@@ -7,6 +7,7 @@ import dev.evenkeel.config.CommandException;
 import dev.evenkeel.platform.file.DirectoryTrees;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -14,8 +15,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Starts a server with each file of its data directory missing, empty and unreadable. The server
-/// must serve every item, or name the file if no zone has a copy of it.
+/// Starts a server with each file of its data directory missing, empty, truncated and unreadable.
+/// The server must serve every item, or name the file if no zone has a copy of it.
 @Tag("slow")
 @Tag("long")
 class EveryFileLostTest {
@@ -38,6 +39,7 @@ class EveryFileLostTest {
   private enum Loss {
     MISSING,
     EMPTY,
+    TRUNCATED,
     UNREADABLE
   }
 
@@ -63,10 +65,16 @@ class EveryFileLostTest {
     switch (loss) {
       case MISSING -> {}
       case EMPTY -> Files.createFile(copy.resolve(file));
+      case TRUNCATED -> {
+        byte[] content = Files.readAllBytes(server.data.resolve(file));
+        // A log segment is mostly unused.
+        Files.write(
+            copy.resolve(file), Arrays.copyOf(content, Math.min(content.length / 2, 100_000)));
+      }
       // Permissions would not stop root.
       case UNREADABLE -> Files.createDirectory(copy.resolve(file));
     }
-    if (REJECTED.contains(file + " " + loss)) {
+    if (REJECTED.contains(file + " " + (loss == Loss.TRUNCATED ? Loss.EMPTY : loss))) {
       assertThatThrownBy(() -> server.start(copy).close())
           .isInstanceOf(CommandException.class)
           .hasMessageContaining(file.toString());

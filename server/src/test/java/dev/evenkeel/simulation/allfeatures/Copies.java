@@ -227,7 +227,11 @@ final class Copies {
                       .startImport(copy, ExportedTables.dataPrefix(export), "DYNAMODB_JSON"));
           if (succeeded(imported.body().contains("\"COMPLETED\""), imported)) {
             Guarantee.EXACT.require(cluster.awaitCreated(copy), "a completed import has no table");
-            check(table, take(copy), time(export, "ExportTime"), seconds, request);
+            Map<String, String> items = take(copy);
+            check(table, items, time(export, "ExportTime"), seconds, request);
+            if (seconds != null && !items.isEmpty()) {
+              new DamagedExport(cluster, ExportedTables.dataPrefix(export)).checkImport(items);
+            }
           }
         }
       });
@@ -432,7 +436,7 @@ final class Copies {
   }
 
   /// Returns the items of a table, and deletes it.
-  private Map<String, String> take(String table) {
+  Map<String, String> take(String table) {
     Map<String, String> items = cluster.items(table);
     calls.okOr("ResourceNotFoundException", "DeleteTable", Calls.named(table));
     return items;

@@ -48,6 +48,9 @@ class AllFeaturesBugsTest extends MutantSuite {
                 "snapshot.state().newestCommit(), snapshot",
                 "snapshot.state().newestCommit() / 2, snapshot")
             .caughtBy(plan(Procedure.CLONE).seed(1), broken(Guarantee.EXACT)),
+        mutant("imports items from a damaged object")
+            .patch("service/transfer/ImportStages.java", "found.size() > damaged.size()", "false")
+            .caughtBy(plan(Procedure.EXPORT_AND_IMPORT).seed(1), broken(Guarantee.EXACT)),
         mutant("a preload never ends")
             .patch(
                 "replication/replica/Preload.java",
