@@ -229,7 +229,7 @@ final class Copies {
             Guarantee.EXACT.require(cluster.awaitCreated(copy), "a completed import has no table");
             Map<String, String> items = take(copy);
             check(table, items, time(export, "ExportTime"), seconds, request);
-            if (seconds != null && !items.isEmpty()) {
+            if (!isHealthy && !items.isEmpty()) {
               new DamagedExport(cluster, ExportedTables.dataPrefix(export)).checkImport(items);
             }
           }
