@@ -305,8 +305,8 @@ public final class DataDirectory implements AutoCloseable {
 
   private static int readFormat(Path path) throws IOException, CommandException {
     String text = read(path.resolve(MARKER));
-    if (text.isEmpty()) {
-      throw lostMarker(path, "empty");
+    if (FORMAT.startsWith(text)) {
+      throw lostMarker(path, text.isEmpty() ? "empty" : "truncated");
     }
     Matcher format = MARKER_TEXT.matcher(text);
     if (!format.matches() || Integer.parseInt(format.group(1)) > Feature.NEWEST) {

@@ -1,5 +1,7 @@
 package dev.evenkeel.node.directory;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import dev.evenkeel.engine.storage.RocksItemStore;
 import dev.evenkeel.engine.storage.StoppedStoreException;
 import dev.evenkeel.engine.wal.LogOptions;
@@ -18,9 +20,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Checks whether a node has failed to open because one of its files is missing, empty or
-/// unreadable. That is damage, which its peers can repair. Wrong permissions and a directory that
-/// is not mounted are not: the data still exists, and all nodes may have the same problem.
+/// Checks whether a node has failed to open because one of its files is missing, empty, truncated
+/// or unreadable. That is damage, which its peers can repair. Wrong permissions and a directory
+/// that is not mounted are not: the data still exists, and all nodes may have the same problem.
 final class LostFiles {
   private static final Pattern STORE_FILE = Pattern.compile("\\b([0-9]+\\.sst|MANIFEST-[0-9]+)");
 
@@ -71,7 +73,8 @@ final class LostFiles {
         return file + " is " + problem;
       }
     }
-    return null;
+    Path node = home.resolve(NodeFile.NAME);
+    return NodeFile.isTruncated(Files.readString(node, ISO_8859_1)) ? node + " is truncated" : null;
   }
 
   private static @Nullable String problem(Path file, boolean isNeeded) throws IOException {

@@ -186,9 +186,18 @@ public record NodeFile(
     write(disk, values);
   }
 
+  /// The start of a line can have a valid but wrong value, such as a lower start count.
+  public static boolean isTruncated(String content) {
+    return !content.isEmpty() && !content.endsWith("\n");
+  }
+
   private static Map<String, String> read(Disk disk) throws IOException {
     Map<String, String> values = new LinkedHashMap<>();
-    for (String line : disk.readText(NAME).split("\n", -1)) {
+    String text = disk.readText(NAME);
+    if (isTruncated(text)) {
+      throw new IOException("the file " + NAME + " is truncated");
+    }
+    for (String line : text.split("\n", -1)) {
       int at = line.indexOf('=');
       if (at > 0) {
         values.put(line.substring(0, at), line.substring(at + 1));

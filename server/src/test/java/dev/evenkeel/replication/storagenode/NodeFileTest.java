@@ -97,6 +97,13 @@ class NodeFileTest {
   }
 
   @Test
+  void rejectsATruncatedStartCount() throws IOException {
+    write("region=local\nidentity=" + NodeIdentity.of(2, 77) + "\nlife=4");
+
+    assertThatThrownBy(() -> open(2)).hasMessageContaining("truncated");
+  }
+
+  @Test
   void rejectsAnEmptyNodeFile() throws IOException {
     open(2);
     write("");
