@@ -3,8 +3,6 @@ package dev.evenkeel.simulation.allfeatures;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.guarantees.Guarantee;
-/// Changes a key in an export, whose checksum is then wrong. An import must report the damage, and
-// store no item that the export did not have.
 import dev.evenkeel.platform.environment.Bucket;
 import dev.evenkeel.platform.runtime.MemoryBucket;
 import dev.evenkeel.simulation.ClientResponse;
@@ -17,6 +15,7 @@ import java.util.Comparator;
 import java.util.Map;
 import java.util.zip.GZIPOutputStream;
 
+/// Changes a key in an export, whose checksum is then wrong. An import must report the damage, and
 record DamagedExport(Cluster cluster, String prefix) {
   private static final int GZIP_TRAILER_BYTES = 8;
 

@@ -50,7 +50,7 @@ class AllFeaturesBugsTest extends MutantSuite {
             .caughtBy(plan(Procedure.CLONE).seed(1), broken(Guarantee.EXACT)),
         mutant("imports items from a damaged object")
             .patch("service/transfer/ImportStages.java", "found.size() > damaged.size()", "false")
-            .caughtBy(plan(Procedure.EXPORT_AND_IMPORT).seed(1), broken(Guarantee.EXACT)),
+            .caughtBy(plan(Procedure.EXPORT_AND_IMPORT).seed(1), broken(Guarantee.READS)),
         mutant("a preload never ends")
             .patch(
                 "replication/replica/Preload.java",
