@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.zip.GZIPOutputStream;
 
 /// Changes a key in an export, whose checksum is then wrong. An import must report the damage, and
+/// store no item that the export did not have.
 record DamagedExport(Cluster cluster, String prefix) {
   private static final int GZIP_TRAILER_BYTES = 8;
 
