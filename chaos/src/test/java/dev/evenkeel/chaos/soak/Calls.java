@@ -96,6 +96,11 @@ final class Calls {
     }
   }
 
+  /// Returns a client for each node.
+  List<Calls> byNode() {
+    return nodes.stream().map(node -> new Calls(List.of(node), sent)).toList();
+  }
+
   Target anyNode() {
     return nodes.get(ThreadLocalRandom.current().nextInt(nodes.size()));
   }

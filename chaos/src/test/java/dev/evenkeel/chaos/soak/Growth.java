@@ -82,6 +82,29 @@ final class Growth {
     List.of(east, west).forEach(each -> series.put(catalogue(each), new ArrayList<>()));
   }
 
+  /// A node's first large response fills a pool of 2 MB, which is a sixteenth of its heap. In the
+  /// second half of a run, that would look like growth.
+  void fillResponsePools() throws Exception {
+    Calls calls = west.calls();
+    String name = "large-response";
+    String table = Calls.named(name);
+    calls.ok(
+        "CreateTable",
+        table
+            + ",'BillingMode':'PAY_PER_REQUEST','KeySchema':[{'AttributeName':'p','KeyType':'HASH'}]"
+            + ",'AttributeDefinitions':[{'AttributeName':'p','AttributeType':'S'}]",
+        "ResourceInUseException");
+    calls.awaitSettled(name);
+    // A control character takes six bytes in JSON.
+    calls.ok(
+        "PutItem",
+        table + ",'Item':{'p':{'S':'k'},'v':{'S':'%s'}}".formatted("\\u0001".repeat(400_000)));
+    for (Calls node : calls.byNode()) {
+      node.ok("GetItem", table + ",'Key':{'p':{'S':'k'}},'ConsistentRead':true");
+    }
+    calls.delete(name);
+  }
+
   /// Samples what rises and falls with every job and cleanup, so that a mean needs many samples.
   void sampleUsage() throws IOException {
     sampleProcesses();

@@ -171,6 +171,7 @@ final class Soak implements AutoCloseable {
 
   private void start() throws Exception {
     awaitHealthy();
+    growth.fillResponsePools();
     faults.pair();
     setup.log("the regions are paired");
     History shared = new History();
