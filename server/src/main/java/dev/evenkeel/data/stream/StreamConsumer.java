@@ -64,7 +64,8 @@ public final class StreamConsumer<R> {
   /// Begins with the records that are written after this call.
   ///
   /// If iterators are opaque, a shard has no durable position until it returns a record. A consumer
-  /// that restarts before then reads that shard from its oldest record instead.
+  /// that restarts before then reads that shard from its oldest record, unless it has saved
+  /// [#unopenedIterators].
   public void beginAtLatest() throws IOException, InterruptedException {
     long now = wallMillis.getAsLong();
     Map<String, Shard> shards = listUntilStable();
@@ -116,6 +117,11 @@ public final class StreamConsumer<R> {
   /// can return any number of empty pages first.
   public void resumeWith(String shardId, String iterator) {
     latest.put(shardId, iterator);
+  }
+
+  /// Returns the iterators to save for [#resumeWith] before any shard is read, by shard ID.
+  public Map<String, String> unopenedIterators() {
+    return Map.copyOf(latest);
   }
 
   /// Returns a reader that continues at a shard's checkpoint. Does not block.

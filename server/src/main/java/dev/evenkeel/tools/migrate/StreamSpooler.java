@@ -80,6 +80,7 @@ final class StreamSpooler {
   void begin() throws IOException, InterruptedException {
     try {
       consumer.beginAtLatest();
+      state.iterators.putAll(consumer.unopenedIterators());
     } catch (ApiException e) {
       throw new MigrationException(e.getMessage() + "; run the command again");
     }

@@ -35,6 +35,22 @@ class AwsLimitsTest extends MigrationFixture {
   }
 
   @Test
+  void theIteratorsSurviveAStopBeforeTheirFirstPage() throws Exception {
+    source.create("");
+    AwsLikeProxy proxy = proxySource(Integer.MAX_VALUE);
+    proxy.interceptor =
+        (operation, _) ->
+            rejectIf(operation.equals("GetRecords"), "ThrottlingException", "Rate exceeded");
+    follow().close();
+    proxy.interceptor = (_, _) -> {};
+    proxy.emptyFrom(0);
+    source.fill(0, 10, 1);
+
+    cutover("--settle", "0").assertExit(0, "ready: ");
+    assertThat(target.items()).isEqualTo(source.items());
+  }
+
+  @Test
   void theCutoverReplaysNoOldValueAndNoticesAWriteBehindEmptyPages() throws Exception {
     source.create("," + SampleTable.stream("NEW_IMAGE")).fill(0, 1, 1);
     source.fill(0, 1, 2);
