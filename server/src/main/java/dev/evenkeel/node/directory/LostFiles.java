@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// that is not mounted are not: the data still exists, and all nodes may have the same problem.
 final class LostFiles {
   private static final Pattern STORE_FILE = Pattern.compile("\\b([0-9]+\\.sst|MANIFEST-[0-9]+)");
+  private static final int NODE_FILE_BYTES_MAX = 4_096;
 
   private LostFiles() {}
 
@@ -73,13 +74,17 @@ final class LostFiles {
         return file + " is " + problem;
       }
     }
-    Path node = home.resolve(NodeFile.NAME);
-    return NodeFile.isTruncated(Files.readString(node, ISO_8859_1)) ? node + " is truncated" : null;
+    return null;
   }
 
   private static @Nullable String problem(Path file, boolean isNeeded) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
-      return in.transferTo(OutputStream.nullOutputStream()) == 0 && isNeeded ? "empty" : null;
+      String start = new String(in.readNBytes(NODE_FILE_BYTES_MAX), ISO_8859_1);
+      in.transferTo(OutputStream.nullOutputStream());
+      if (file.endsWith(NodeFile.NAME) && NodeFile.isTruncated(start)) {
+        return "truncated";
+      }
+      return start.isEmpty() && isNeeded ? "empty" : null;
     } catch (NoSuchFileException _) {
       return isNeeded ? "missing" : null;
     } catch (IOException e) {

@@ -186,9 +186,10 @@ public record NodeFile(
     write(disk, values);
   }
 
-  /// The start of a line can have a valid but wrong value, such as a lower start count.
+  /// The start of a line can have a valid but wrong value, such as a lower start count. Every
+  /// release writes `alone`, and the lines after it are optional.
   public static boolean isTruncated(String content) {
-    return !content.isEmpty() && !content.endsWith("\n");
+    return !content.isEmpty() && !(content.endsWith("\n") && content.contains("alone="));
   }
 
   private static Map<String, String> read(Disk disk) throws IOException {

@@ -97,10 +97,13 @@ class NodeFileTest {
   }
 
   @Test
-  void rejectsATruncatedStartCount() throws IOException {
-    write("region=local\nidentity=" + NodeIdentity.of(2, 77) + "\nlife=4");
+  void rejectsAFileThatEndsWithinItsRequiredLines() throws IOException {
+    String whole = "region=local\nidentity=" + NodeIdentity.of(2, 77) + "\nlife=42\nalone=false\n";
+    for (int length = 1; length < whole.length(); length++) {
+      write(whole.substring(0, length));
 
-    assertThatThrownBy(() -> open(2)).hasMessageContaining("truncated");
+      assertThatThrownBy(() -> open(2)).hasMessageContaining("truncated");
+    }
   }
 
   @Test
