@@ -58,6 +58,22 @@ class DumpTest {
   }
 
   @Test
+  void anOlderIntactReplicaDoesNotMakeADumpComplete() throws Exception {
+    StoppedServer server = new StoppedServer(directory);
+    Path older = server.copyTo(directory.resolve("copy")).resolve("zone-a");
+    try (var _ = server.start(server.data)) {
+      server.run("import", "things", directory.resolve("items.jsonl").toString());
+    }
+    Path newer = server.data.resolve("zone-b");
+    Files.write(StoppedServer.files(newer.resolve("log")).getLast(), new byte[1]);
+
+    Path output = directory.resolve("both");
+    server.shell.run("dump", older.toString(), newer.toString(), "--output", output.toString());
+
+    assertThat(output.resolve("things~incomplete.jsonl")).as(server.shell::out).exists();
+  }
+
+  @Test
   void unblocksOnlyAZoneWhoseFilesAreIntactAgain() throws Exception {
     StoppedServer server = new StoppedServer(directory);
     List<Path> manifests =
