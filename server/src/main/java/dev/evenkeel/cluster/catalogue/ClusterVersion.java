@@ -20,42 +20,53 @@ public final class ClusterVersion {
                   .put("current", state.current)
                   .put("target", state.target)
                   .put("unique events", unlessZero(state.uniqueEventsMillis))
-                  .put("dated events", unlessZero(state.datedEventsMillis)),
+                  .put("dated events", unlessZero(state.datedEventsMillis))
+                  .put("whole events", unlessZero(state.wholeEventsMillis)),
           item ->
               new State(
                   (int) item.number("current"),
                   (int) item.number("target"),
                   item.has("unique events") ? item.number("unique events") : 0,
-                  item.has("dated events") ? item.number("dated events") : 0));
+                  item.has("dated events") ? item.number("dated events") : 0,
+                  item.has("whole events") ? item.number("whole events") : 0));
 
   /// @param target above `current` while a finalization is in progress; from then on, nodes cannot
   ///   be rolled back
   /// @param uniqueEventsMillis see [#hasUniqueEventId]; 0 unless the cluster was upgraded
   /// @param datedEventsMillis the same for [#hasDatedEventId]
-  public record State(int current, int target, long uniqueEventsMillis, long datedEventsMillis) {
+  /// @param wholeEventsMillis the same for [#hasWholeEventId]
+  public record State(
+      int current,
+      int target,
+      long uniqueEventsMillis,
+      long datedEventsMillis,
+      long wholeEventsMillis) {
     static final State NEVER_FINALIZED = new State(Feature.OLDEST, Feature.OLDEST);
 
     /// Long enough for every process to see the new version, and to cover clock offsets.
     private static final Duration EVENT_ID_DELAY = Duration.ofMinutes(10);
 
     public State(int current, int target) {
-      this(current, target, 0, 0);
+      this(current, target, 0, 0, 0);
     }
 
     public State withTarget(int version) {
-      return new State(current, version, uniqueEventsMillis, datedEventsMillis);
+      return new State(current, version, uniqueEventsMillis, datedEventsMillis, wholeEventsMillis);
     }
 
     /// Returns the state after the finalization has completed at the given wall-clock time.
     public State completed(long nowMillis) {
       long soon = nowMillis + EVENT_ID_DELAY.toMillis();
-      boolean addsDates =
-          Feature.DATED_EVENT_IDS.isIn(target) && !Feature.DATED_EVENT_IDS.isIn(current);
       return new State(
           target,
           target,
           Feature.UNIQUE_EVENT_IDS.isIn(current) ? uniqueEventsMillis : soon,
-          addsDates ? soon : datedEventsMillis);
+          adds(Feature.DATED_EVENT_IDS) ? soon : datedEventsMillis,
+          adds(Feature.WHOLE_EVENT_IDS) ? soon : wholeEventsMillis);
+    }
+
+    private boolean adds(Feature feature) {
+      return feature.isIn(target) && !feature.isIn(current);
     }
 
     /// Whether a stream record with this commit time has a globally unique ID. Earlier records keep
@@ -64,9 +75,14 @@ public final class ClusterVersion {
       return Feature.UNIQUE_EVENT_IDS.isIn(current) && commitMillis >= uniqueEventsMillis;
     }
 
-    /// Whether that ID also depends on the record's time and item.
+    /// Whether that ID also depends on the record's time and new item.
     public boolean hasDatedEventId(long commitMillis) {
       return Feature.DATED_EVENT_IDS.isIn(current) && commitMillis >= datedEventsMillis;
+    }
+
+    /// Whether it also depends on the old item, which is all that tells two deletions apart.
+    public boolean hasWholeEventId(long commitMillis) {
+      return Feature.WHOLE_EVENT_IDS.isIn(current) && commitMillis >= wholeEventsMillis;
     }
 
     private State max(State other) {
@@ -74,7 +90,8 @@ public final class ClusterVersion {
           Math.max(current, other.current),
           Math.max(target, other.target),
           Feature.UNIQUE_EVENT_IDS.isIn(current) ? uniqueEventsMillis : other.uniqueEventsMillis,
-          Feature.DATED_EVENT_IDS.isIn(current) ? datedEventsMillis : other.datedEventsMillis);
+          Feature.DATED_EVENT_IDS.isIn(current) ? datedEventsMillis : other.datedEventsMillis,
+          Feature.WHOLE_EVENT_IDS.isIn(current) ? wholeEventsMillis : other.wholeEventsMillis);
     }
   }
 

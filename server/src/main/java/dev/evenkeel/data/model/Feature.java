@@ -47,7 +47,8 @@ public enum Feature {
   JOB_CONTROL(5, "the progress and pace of jobs"),
   ENCRYPTION(5, "encryption"),
   BACKUP_SCHEDULES(5, "backup schedules"),
-  RESTORE_SOURCES(5, "restores from other archives");
+  RESTORE_SOURCES(5, "restores from other archives"),
+  WHOLE_EVENT_IDS(5, "IDs of stream records that depend on the whole change");
 
   /// The version of a cluster that has never been finalized, and the oldest that this release
   /// supports.

@@ -369,17 +369,26 @@ public final class StreamReader {
       return local;
     }
     String global = page.stream.table().identity().uuid() + page.stream.settings().label() + local;
-    if (version.hasDatedEventId(commitMillis(record))) {
-      global += timeAndItem(record);
-    }
+    global += details(version, record);
     return UUID.nameUUIDFromBytes(global.getBytes(UTF_8)).toString().replace("-", "");
   }
 
-  /// Tells apart the changes that copies of a partition have at the same position.
-  private static String timeAndItem(ChangeRecord record) {
-    CRC32C item = new CRC32C();
-    item.update(Objects.requireNonNullElse(record.after(), BinaryItem.EMPTY).bytes());
-    return "/" + record.commitMicros() + "/" + item.getValue();
+  /// Tells apart the changes that copies of a partition have at the same position. Their commit
+  /// times can be equal too, if a clock was ahead when the copy was made.
+  private static String details(ClusterVersion.State version, ChangeRecord record) {
+    if (!version.hasDatedEventId(commitMillis(record))) {
+      return "";
+    }
+    String dated = "/" + record.commitMicros() + "/" + checksum(record.after());
+    return version.hasWholeEventId(commitMillis(record))
+        ? dated + "/" + checksum(record.before()) + "/" + record.byService()
+        : dated;
+  }
+
+  private static long checksum(@Nullable BinaryItem item) {
+    CRC32C checksum = new CRC32C();
+    checksum.update(Objects.requireNonNullElse(item, BinaryItem.EMPTY).bytes());
+    return checksum.getValue();
   }
 
   private static long commitMillis(ChangeRecord record) {

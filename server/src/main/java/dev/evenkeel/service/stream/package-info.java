@@ -12,9 +12,11 @@
 /// sequence number = "1" ‖ slot (19 digits) ‖ number within the entry (10 digits)
 /// local event ID  = hex(group (8) ‖ slot (8) ‖ number (4))
 /// event ID        = hex(version 3 UUID of TableId ‖ label ‖ local event ID ‖ "/" ‖
-///                   commit time (decimal µs) ‖ "/" ‖ decimal CRC-32C of the new item). Records from
-///                   before `Feature.DATED_EVENT_IDS` omit the time and the checksum, and those from
-///                   before `Feature.UNIQUE_EVENT_IDS` have the local event ID.
+///                   commit time (decimal µs) ‖ "/" ‖ decimal CRC-32C of the new item ‖ "/" ‖
+///                   that of the old item ‖ "/" ‖ "true" for an expiry, or "false"). Records from
+///                   before `Feature.WHOLE_EVENT_IDS` omit the last two fields, those from before
+///                   `Feature.DATED_EVENT_IDS` omit the last four, and those from before
+///                   `Feature.UNIQUE_EVENT_IDS` have the local event ID.
 /// iterator        = stream ARN ‖ "|" ‖ shard id ‖ "|" ‖
 ///                   base64url(version (1: 0x01) ‖ slot (8) ‖ number (4) ‖ issued (8: epoch ms)
 ///                             ‖ CRC-32 of everything before, including the strings (4))

@@ -205,6 +205,38 @@ final class StreamReaderTest {
     catalogue.refresh();
     assertThat(reader.eventId(page, stored)).isEqualTo(before);
     assertThat(reader.eventId(page, later)).isEqualTo(ofVersion3);
+
+    ChangeRecord last =
+        new ChangeRecord(
+            stored.position(), stored.commitMicros() + 3 * hour, stored.after(), null, false);
+    String ofVersion4 = reader.eventId(page, last);
+    clockOffset = Duration.ofHours(4);
+    new ClusterVersion(items).raise(new ClusterVersion.State(4, 5).completed(clock.wallMillis()));
+    catalogue.refresh();
+    assertThat(reader.eventId(page, later)).isEqualTo(ofVersion3);
+    assertThat(reader.eventId(page, last)).isEqualTo(ofVersion4);
+  }
+
+  @Test
+  void changesAtOnePositionAndTimeHaveDifferentIds() {
+    new ClusterVersion(items).raise(new ClusterVersion.State(5, 5));
+    catalogue.refresh();
+    StreamReader.Records page =
+        reader.records(iterator(StreamReader.Start.TRIM_HORIZON, null), 2, StreamReader.BYTES_MAX);
+    ChangePosition at = page.records().getFirst().position();
+    var one = page.records().getFirst().after();
+    var other = page.records().getLast().after();
+
+    assertThat(
+            List.of(
+                new ChangeRecord(at, 1, one, null, false),
+                new ChangeRecord(at, 1, one, null, true),
+                new ChangeRecord(at, 1, other, null, false),
+                new ChangeRecord(at, 1, other, one, false),
+                new ChangeRecord(at, 1, null, one, false),
+                new ChangeRecord(at, 1, null, other, false)))
+        .extracting(change -> reader.eventId(page, change))
+        .doesNotHaveDuplicates();
   }
 
   @Test

@@ -72,8 +72,9 @@ final class CheckedTriggers {
     int accepted = fate == 0 ? 0 : fate == 1 ? random.nextInt(records.size()) : records.size();
     for (SimulatedFunctions.Change record : records.subList(0, accepted)) {
       Change change = all.items.change(record.json());
-      if (!events.computeIfAbsent(record.text("eventID"), _ -> change).equals(change)) {
-        reusedEventId = record.text("eventID");
+      Change first = events.computeIfAbsent(record.text("eventID"), _ -> change);
+      if (!first.equals(change)) {
+        reusedEventId = record.text("eventID") + ": " + first + " and " + change;
       }
       @Nullable Watched stream = watched.get(record.text("eventSourceARN"));
       if (stream != null) {

@@ -64,7 +64,7 @@ class AllFeaturesBugsTest extends MutantSuite {
                 "tail.forEach(this::add); run.clear();")
             .caughtBy(plan(Procedure.CLONE).seed(1), broken(Guarantee.HONEST)),
         mutant("a region that was put back reuses event IDs")
-            .patch("service/stream/StreamReader.java", "global += timeAndItem(record);", "")
+            .patch("service/stream/StreamReader.java", "global += details(version, record);", "")
             .caughtBy(plan(Procedure.PUT_BACK).seed(1), broken(Guarantee.TRIGGERED)),
         mutant("a query fetches its items from the live store")
             .patch(
