@@ -38,14 +38,14 @@ class ClusterVersionTest {
   @Test
   void skippingAVersionKeepsTheIdsOfEarlierStreamRecords() {
     State raised = version.raise(version.raise(new State(2, 4)).completed(1_000));
-    assertThat(raised).isEqualTo(new State(4, 4, 601_000, 601_000));
+    assertThat(raised).isEqualTo(new State(4, 4, 601_000, 601_000, 0));
   }
 
   @Test
   void aLaterFinalizationDoesNotChangeEventIds() {
     version.raise(new State(2, 3).completed(1_000));
     State raised = version.raise(version.raise(new State(3, 4)).completed(9_000_000));
-    assertThat(raised).isEqualTo(new State(4, 4, 601_000, 9_600_000));
+    assertThat(raised).isEqualTo(new State(4, 4, 601_000, 9_600_000, 0));
   }
 
   @Test
