@@ -49,6 +49,7 @@ class RestoreSourceTest {
 
   RestoreSourceTest() {
     Calls source = cluster("source", 3);
+    source.region.clockError(0);
     source.region.archiveAll(original);
     Duration hour = Duration.ofHours(1);
     source.region.archiveOptions(
