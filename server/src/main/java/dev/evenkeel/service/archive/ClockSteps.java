@@ -47,7 +47,7 @@ final class ClockSteps {
 
   /// A gap that is not in the archive yet.
   ///
-  /// @param isStartKnown false if this process has not seen the step, but only its commit times
+  /// @param isStartKnown false if only commit times show the step
   record Unrecorded(Gap gap, boolean isStartKnown) {}
 
   /// @param nanos on the monotonic clock
@@ -143,7 +143,8 @@ final class ClockSteps {
     }
     if (to - now.micros > RecoveryWindow.CLOCK_STEP_MAX) {
       // If the clock has returned to a time that it had skipped, it has been wrong since that step.
-      add(startOfSkip(now.micros, from), to, isStep(previous, now));
+      long start = startOfSkip(now.micros, from);
+      add(start, to, start < from || isStep(previous, now));
     } else if (isStep(previous, now)) {
       onSkipped(previous.micros, now.micros);
     }

@@ -56,6 +56,21 @@ class LatestStateTest {
   }
 
   @Test
+  void anIdleTimeBeforeAWrongClockStaysRestorable() {
+    RecoverableRegion region = new RecoverableRegion(1);
+    region.calls.sleep(10 * SECOND);
+    long idle = region.quietTime();
+    region.calls.sleep(6 * SECOND);
+    for (int hours : List.of(2, 0)) {
+      setClocks(region, hours, true);
+      region.put(5);
+      region.calls.sleep(8 * SECOND);
+    }
+
+    assertThat(region.restore(idle)).containsExactly("k0");
+  }
+
+  @Test
   void startOfArchivingInsideAClockGapIsNoLostLog() throws IOException {
     RecoverableRegion region = new RecoverableRegion(1);
     region.calls.sleep(6 * SECOND);
