@@ -140,6 +140,15 @@ class ReleaseCheckTest {
     assertThat(check("built installing").orFail()).containsOnlyOnce("mkdir");
     shell("rm -r built");
     assertThat(check("--again installing").orFail()).contains("mkdir");
+
+    shell("rm -r built && touch built");
+    assertThat(check("--again installing").status()).as("the build fails").isOne();
+  }
+
+  @Test
+  void rejectsAPartWithoutClasses() throws Exception {
+    shell("rm src/*Test.java");
+    assertThat(check("good").output()).contains("no test class belongs to the part 'classes'");
   }
 
   @Test
