@@ -29,8 +29,6 @@ class GoldenFilesTest {
               "AttributeValue.Type.(BOOL|NULL|SS|NS|BS|L|M)",
               // The wire carries the AWS name, which another kind shares.
               "ApiException.Kind.SCALED_NOT_FOUND",
-              // Only the request router repeats a request with a newer table definition.
-
               // Only the request router creates the errors of IAM and STS.
               "ApiException.Kind.(EXPIRED_TOKEN|NO_SUCH_ENTITY|ENTITY_ALREADY_EXISTS|DELETE_CONFLICT)",
               "ApiException.Kind.(IAM_LIMIT_EXCEEDED|MALFORMED_POLICY_DOCUMENT)",

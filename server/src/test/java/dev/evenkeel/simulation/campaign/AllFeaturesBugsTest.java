@@ -31,7 +31,7 @@ class AllFeaturesBugsTest extends MutantSuite {
                 "service/globaltable/HistoryGate.java",
                 "!callBack(sender).contains(request.run())",
                 "callBack(sender).isEmpty()")
-            .caughtBy(plan(Procedure.CLONE).seed(1), broken(Guarantee.READS)),
+            .caughtBy(plan(Procedure.CLONE).seed(2), broken(Guarantee.READS)),
         mutant("a repeated restore revives what was deleted")
             .patch(
                 "control/fleet/RestoredResources.java",
@@ -76,14 +76,6 @@ class AllFeaturesBugsTest extends MutantSuite {
             .caughtBy(
                 during(Trouble.SLOW_READS, Procedure.CHANGE_ACCESS).seed(3),
                 broken(Guarantee.READS)),
-        mutant("a batch reports an unknown outcome as a rejection")
-            .patch(
-                "frontend/api/item/BatchWriteItem.java",
-                "outcome instanceof WriteOutcome.Unknown",
-                "false")
-            .caughtBy(
-                during(Trouble.PAUSED_MAJORITY, Procedure.CHANGE_CAPACITY).seed(6),
-                broken(Guarantee.AUTHENTIC)),
         mutant("a campaign times out too early for a narrow link")
             .patch("engine/paxos/Candidate.java", "!awaitsLargeChunk(now)", "true")
             .patch(

@@ -29,6 +29,12 @@ class ReplicaBugsTest extends MutantSuite {
 
   private static List<Mutant> writes() {
     return List.of(
+        mutant("a batch reports an unknown outcome as a rejection")
+            .patch(
+                "frontend/api/item/BatchWriteItem.java",
+                "outcome instanceof WriteOutcome.Unknown",
+                "false")
+            .caughtBy("BatchOutcomeTest.anUnprocessedItemIsNeverWritten", "unprocessed items"),
         mutant("acknowledges a write that is only in the local log")
             .patch(
                 "replication/replica/StorageReplica.java",

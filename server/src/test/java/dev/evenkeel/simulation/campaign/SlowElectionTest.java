@@ -17,6 +17,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A group elects a leader even if its open entries take longer to transfer than a campaign
 /// normally lasts. The protocol runs with its production timeouts.
@@ -26,44 +28,43 @@ class SlowElectionTest {
   private static final long BYTES_PER_SECOND = 100_000;
   private static final int ITEMS = 5;
 
-  private final RegionCalls calls =
-      RegionCalls.start(
-          new ZonedRegion(new Simulator(1), 3, World.LOG, new Telemetry()),
-          1,
-          region -> region.storage(new StorageOptions(Duration.ofMinutes(1), 100)));
-  private final ZonedRegion region = calls.region();
-  private final List<ZonedNode> nodes = List.copyOf(region.nodes());
-
   /// Each large message takes longer than a connection may be silent.
   @Test
   void lastWriteIsReadableAfterAPowerFailure() {
-    restartOnNarrowLinks();
+    RegionCalls calls = restartOnNarrowLinks(1);
     calls.sleep(60 * SECOND);
-    requireItems();
+    requireItems(calls);
   }
 
-  @Test
-  void aLostChunkOfAPromiseIsSoonReplaced() {
-    restartOnNarrowLinks();
+  /// Only with some seeds does the election depend on the lost chunk.
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4})
+  void aLostChunkOfAPromiseIsSoonReplaced(int seed) {
+    RegionCalls calls = restartOnNarrowLinks(seed);
     calls.sleep(6 * SECOND);
-    region.network().everyWire(wire -> wire.breaks(1));
+    calls.region().network().everyWire(wire -> wire.breaks(1));
     calls.sleep(SECOND / 2);
-    region.network().everyWire(Wire::heal);
+    calls.region().network().everyWire(Wire::heal);
     calls.sleep(5 * SECOND);
-    requireItems();
+    requireItems(calls);
   }
 
-  private void restartOnNarrowLinks() {
+  private static RegionCalls restartOnNarrowLinks(int seed) {
+    ZonedRegion region = new ZonedRegion(new Simulator(seed), 3, World.LOG, new Telemetry());
+    RegionCalls calls =
+        RegionCalls.start(
+            region, 1, _ -> region.storage(new StorageOptions(Duration.ofMinutes(1), 100)));
+    List<ZonedNode> nodes = List.copyOf(region.nodes());
     calls.createTable("large");
     String puts = IntStream.range(0, ITEMS).mapToObj(SlowElectionTest::put).collect(joining(","));
     calls.call("BatchWriteItem", "{\"RequestItems\":{\"large\":[" + puts + "]}}");
     nodes.forEach(ZonedNode::stop);
     region.network().everyWire(wire -> wire.fairBandwidth(BYTES_PER_SECOND));
     nodes.forEach(node -> node.resume(false));
+    return calls;
   }
 
-  private void requireItems() {
-
+  private static void requireItems(RegionCalls calls) {
     for (int i = 0; i < ITEMS; i++) {
       assertThat(calls.once("GetItem", get(i)).string("p")).isEqualTo("" + i);
     }

@@ -90,7 +90,8 @@ class GlobalTableRulesTest extends ThreeRegions {
   void aReplicatedWriteWaitsForATransactionThatHasCheckedTheItem() {
     east.jumpClock(60 * SECOND_MICROS);
     west.calls.create("other", "");
-    for (int round = 0; round < 10; round++) {
+    // The replicated write meets the lock only in some rounds.
+    for (int round = 0; round < 60; round++) {
       String key = "k" + round;
       west.put(key, "checked");
       east.awaitValue(key, "checked");
