@@ -121,7 +121,7 @@ public final class StreamConsumer<R> {
 
   /// Returns the iterators to save for [#resumeWith] before any shard is read, by shard ID.
   public Map<String, String> unopenedIterators() {
-    return Map.copyOf(latest);
+    return new LinkedHashMap<>(latest);
   }
 
   /// Returns a reader that continues at a shard's checkpoint. Does not block.
