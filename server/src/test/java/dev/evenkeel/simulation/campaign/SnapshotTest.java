@@ -3,9 +3,9 @@ package dev.evenkeel.simulation.campaign;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.cluster.message.ReplicaMessage;
+import dev.evenkeel.platform.task.Pace;
 import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.storagenode.StorageNode;
-import dev.evenkeel.replication.storagenode.StorageOptions;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
@@ -29,7 +29,7 @@ class SnapshotTest {
   private static final int ITEM_BYTES = 60_000;
 
   /// The maximum rate at which a replica may fetch a snapshot.
-  private static final double BYTES_PER_SECOND_MAX = StorageOptions.DEFAULT.copyLimit().perSecond();
+  private static final double BYTES_PER_SECOND_MAX = 1_000_000;
 
   private static final int DAMAGED = 3;
 
@@ -117,6 +117,11 @@ class SnapshotTest {
 
   @Test
   void chunksRespectTheRateLimit() {
+    region.storage(
+        region
+            .storage()
+            .withLimits(
+                Pace.Limit.always(BYTES_PER_SECOND_MAX), region.storage().logSegmentsMax()));
     rebuild(0);
     double seconds = (arrivals.getLast().nanos - arrivals.getFirst().nanos) / (double) SECOND;
     // The limit allows a burst of one chunk.
