@@ -4,10 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.frontend.auth.AccessKeys;
 import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.tools.client.ClientException;
+import dev.evenkeel.tools.client.Credentials;
+import dev.evenkeel.tools.client.DynamoClient;
+import dev.evenkeel.tools.client.Target;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("chaos")
 class GrowingRegionTest {
   private static final Duration LIMIT = Duration.ofSeconds(30);
+  private static final String SECRET = "0123456789abcdef";
   private static final Clock CLOCK =
       new Clock() {
         @Override
@@ -75,13 +82,18 @@ class GrowingRegionTest {
     try (RegionProcesses region = new RegionProcesses(directory, RegionSetup.of(1, List.of()))) {
       region.start();
       AccessKeys keys = AccessKeys.open(region.directory(0).resolve("keys"), CLOCK);
-      keys.add("BUILDER", "0123456789abcdef");
+      keys.add("BUILDER", SECRET);
       try (ServerProcess second = region.join(2, 'b')) {
         Await.until(LIMIT, "a node that asks for the key", () -> isRejected(second));
+        Await.until(LIMIT, "the first key", () -> error(second, "BUILDER").isEmpty());
         keys.remove("BUILDER");
-        Await.until(LIMIT, "a node that has no key any more", () -> !isRejected(second));
-        keys.add("ANOTHER", "0123456789abcdef");
-        Await.until(LIMIT, "a node that asks for the next one", () -> isRejected(second));
+        Await.until(
+            LIMIT,
+            "its removal",
+            () -> error(second, "BUILDER").equals("UnrecognizedClientException"));
+        assertThat(isRejected(second)).as("an unsigned request after the last key").isTrue();
+        keys.add("ANOTHER", SECRET);
+        Await.until(LIMIT, "the next key", () -> error(second, "ANOTHER").isEmpty());
       }
     }
   }
@@ -91,6 +103,18 @@ class GrowingRegionTest {
       return connection.call("ListTables", "{}").status() == 400;
     } catch (IOException notYet) {
       return false;
+    }
+  }
+
+  /// Returns the error code of a signed request, or an empty string if it succeeds.
+  private static String error(ServerProcess server, String key) throws InterruptedException {
+    Target target =
+        new Target(URI.create(server.endpoint()), "local", new Credentials(key, SECRET, null));
+    try {
+      new DynamoClient(target, Duration.ZERO).call("ListTables", Map.of());
+      return "";
+    } catch (ClientException e) {
+      return e.code();
     }
   }
 }
