@@ -76,8 +76,8 @@ class LogReadConcurrentTest {
     }
 
     /// Appends the next record. The test thread appends the first one, and the log's thread all
-    /// others.
-    void append() {
+    /// others. The first one can be durable before its append returns, hence the lock.
+    synchronized void append() {
       long slot = group.appended() + 1;
       byte[] payload = ByteBuffer.allocate(PAYLOAD_BYTES).putLong(slot).array();
       AppendOutcome outcome = group.append((byte) 1, 1, slot, payload);
@@ -87,7 +87,7 @@ class LogReadConcurrentTest {
     }
 
     @Override
-    public void durable(long sequence) {
+    public synchronized void durable(long sequence) {
       durable = sequence;
       group.release(sequence - KEPT);
       while (!done.isDone() && group.appended() < Math.min(RECORDS, sequence + IN_FLIGHT)) {

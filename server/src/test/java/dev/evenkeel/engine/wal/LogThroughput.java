@@ -125,7 +125,7 @@ final class LogThroughput {
       throw new AssertionError(cause);
     }
 
-    private void append(long records) {
+    private synchronized void append(long records) {
       for (long i = 0; i < records; i++) {
         appended++;
         group.append((byte) 1, 1, appended, payload);
