@@ -70,6 +70,27 @@ class LatestStateTest {
     assertThat(region.restore(idle)).containsExactly("k0");
   }
 
+  /// Only the commit times in the log then show when the clock became wrong.
+  @Test
+  void aCorrectionCoversAStepThatWasNeverRecorded() {
+    RecoverableRegion region = new RecoverableRegion(1);
+    long before = region.quietTime();
+    region.calls.sleep(4 * SECOND);
+    region.put(5);
+    setClocks(region, 2, true);
+    region.put(1);
+    long hidden = region.quietTime() - 2 * 3_600;
+    region.calls.sleep(8 * SECOND);
+    region.calls.stopRegion();
+    region.archive.objects.delete(region.archive.names("/gaps/7fff"));
+    setClocks(region, 0, false);
+    region.put(1);
+
+    assertThat(region.restoreLatest()).isEqualTo(region.written);
+    region.assertRejects(hidden);
+    assertThat(region.restore(before)).containsExactly("k0");
+  }
+
   @Test
   void startOfArchivingInsideAClockGapIsNoLostLog() throws IOException {
     RecoverableRegion region = new RecoverableRegion(1);
