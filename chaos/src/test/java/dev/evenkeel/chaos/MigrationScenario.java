@@ -72,8 +72,10 @@ final class MigrationScenario implements AutoCloseable {
     private final AtomicLong writes = new AtomicLong();
     private final FutureTask<Boolean> task;
     private volatile boolean isStopped;
+    volatile boolean deletes;
 
-    Application(SampleTable table) {
+    Application(SampleTable table, boolean deletes) {
+      this.deletes = deletes;
       task = new FutureTask<>(() -> write(table));
       Thread.ofPlatform().daemon().start(task);
     }
@@ -83,7 +85,7 @@ final class MigrationScenario implements AutoCloseable {
       while (!isStopped) {
         // Half of the writes go to a few items, for which the order matters most.
         int number = random.nextInt(random.nextBoolean() ? 20 : 2 * ITEMS);
-        if (random.nextInt(3) == 0) {
+        if (deletes && random.nextInt(3) == 0) {
           table.delete(number);
         } else {
           table.fill(number, number + 1, System.nanoTime());
@@ -126,7 +128,7 @@ final class MigrationScenario implements AutoCloseable {
     assertEqual(peer, ours);
     assertThat(ours.table.describe()).contains("inverse", "\"TimeToLiveStatus\":\"ENABLED\"");
 
-    try (Application application = new Application(ours.table)) {
+    try (Application application = new Application(ours.table, true)) {
       application.awaitWrites(200);
       cluster.run("split", name);
       back.kill();
@@ -152,7 +154,9 @@ final class MigrationScenario implements AutoCloseable {
 
   /// Kills the migration during its copy and again afterwards. Returns its third process.
   private Migrator copyUnderWrites(Side from, Side to, Callable<?> split) throws Exception {
-    try (Application application = new Application(from.table)) {
+    // Dynoxide 1.2.1 ends the scan of a segment if the item at its start key has been deleted.
+    boolean deletesDuringCopy = !from.profile.equals("peer");
+    try (Application application = new Application(from.table, deletesDuringCopy)) {
       Migrator slow = migrate(from, to, List.of("migrate", "--yes", "--read-units", "2"));
       slow.await("copying: ");
       split.call();
@@ -160,6 +164,7 @@ final class MigrationScenario implements AutoCloseable {
       assertThat(slow.output).content().doesNotContain("copied");
       Migrator resumed = migrate(from, to, List.of("migrate"));
       resumed.await("following the stream");
+      application.deletes = true;
       split.call();
       resumed.kill();
       Migrator last = migrate(from, to, List.of("migrate"));
