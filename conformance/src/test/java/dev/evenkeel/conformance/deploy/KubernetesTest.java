@@ -120,8 +120,11 @@ class KubernetesTest {
     kubelet.await(
         "four canaries pass on all endpoints",
         () -> {
-          String matrix = client.run("evenkeel canary status");
-          return matrix.contains("canary service")
+          // The command fails until every canary has its first result.
+          Tool.Outcome status = client.exec(List.of("evenkeel", "canary", "status"));
+          String matrix = status.output();
+          return status.exitCode() == 0
+              && matrix.contains("canary service")
               && matrix
                       .lines()
                       .filter(line -> line.matches("https:\\S+( +ok, \\S+ m?s){4}"))
