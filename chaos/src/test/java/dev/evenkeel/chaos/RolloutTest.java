@@ -99,10 +99,19 @@ class RolloutTest {
   private void assertRolledBack(BadBuild build, String reason) throws Exception {
     builds.put("new", build.compile(directory));
     awaitCleanup();
+    awaitEndpoints();
     restarts.clear();
     drainOutput();
     assertEnds(start("--bake", "40s"), 1, "rolled back to old: ", reason);
     assertThat(restarts).containsExactly("1 new", "1 old");
+  }
+
+  /// The nodes have different ports, which they announce again after a restart.
+  private void awaitEndpoints() throws Exception {
+    Await.until(
+        LIMIT,
+        "the endpoints are known",
+        () -> call("DescribeCanaries").split("\"url\"", -1).length > 4);
   }
 
   private void awaitCleanup() throws Exception {
@@ -129,11 +138,7 @@ class RolloutTest {
           operator.repeat("restarts", this::restartIfRequested);
           try {
             Await.until(LIMIT, "a healthy cluster", () -> region.state(ROUTER).equals("sound"));
-
-            Await.until(
-                LIMIT,
-                "the endpoints are known",
-                () -> call("DescribeCanaries").split("\"url\"", -1).length > 4);
+            awaitEndpoints();
             scenario.run();
           } finally {
             processes.forEach(Process::destroyForcibly);
