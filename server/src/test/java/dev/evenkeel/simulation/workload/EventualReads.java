@@ -158,7 +158,8 @@ public final class EventualReads implements Workload {
     static @Nullable ServingReplica at(ZonedNode node, byte[] key) {
       StorageNode storage = node.storage();
       StorageReplica replica = storage == null ? null : ZonedRegion.replicaFor(storage, key);
-      if (storage == null || replica == null) {
+      // A replica that is far behind passes reads to its leader.
+      if (storage == null || replica == null || replica.lag().isFarBehind()) {
         return null;
       }
       long group = replica.group();
