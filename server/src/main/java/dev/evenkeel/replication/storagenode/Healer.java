@@ -249,7 +249,8 @@ public final class Healer implements AutoCloseable {
 
   private void poll(boolean all, long now) {
     if (all) {
-      active.clear();
+      // The loop below ends a replacement that is no longer needed, but only in an active group.
+      active.addAll(joining.keySet());
       replicas.values().forEach(each -> activateIfNeeded(each, now));
       delegate.removeNonMembers(
           replicas.values().stream().filter(each -> !each.state().isSplit()).toList());

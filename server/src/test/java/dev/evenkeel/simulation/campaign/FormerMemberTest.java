@@ -70,6 +70,17 @@ class FormerMemberTest {
     return region.nodes().stream().filter(node -> replica(node) != null && node != leader).toList();
   }
 
+  private ZonedNode spare() {
+    return region.nodes().stream().filter(node -> replica(node) == null).findFirst().orElseThrow();
+  }
+
+  private static void dropProtocolMessages(ZonedNode node) {
+    node.whenReceived(message ->
+        message instanceof ReplicaMessage.Protocol(long group, _) && group == GROUP
+            ? new ReplicaMessage.Flush()
+            : message);
+  }
+
   private static StorageNode storage(ZonedNode node) {
     return Objects.requireNonNull(node.storage());
   }
@@ -77,13 +88,7 @@ class FormerMemberTest {
   @Test
   void nodeResignsItsBallotInAGroupOfWhichItHasNoReplica() {
     ZonedNode member = followers().getFirst();
-    long absent =
-        storage(
-                region.nodes().stream()
-                    .filter(node -> replica(node) == null)
-                    .findFirst()
-                    .orElseThrow())
-            .self();
+    long absent = storage(spare()).self();
     Ballot ballot = new Ballot(9, absent);
     List<NodeMessage> received = new ArrayList<>();
     member.whenReceived(message -> {
@@ -124,14 +129,10 @@ class FormerMemberTest {
   void replicaThatMissedItsRemovalIsStillDeleted() {
     ZonedNode former = followers().getFirst();
     long identity = storage(former).self();
-    ZonedNode spare =
-        region.nodes().stream().filter(node -> replica(node) == null).findFirst().orElseThrow();
+    ZonedNode spare = spare();
     StorageNode leader = storage(Objects.requireNonNull(leader()));
     await(() -> leader.peers().stable().size() == 4);
-    former.whenReceived(message ->
-        message instanceof ReplicaMessage.Protocol(long group, _) && group == GROUP
-            ? new ReplicaMessage.Flush()
-            : message);
+    dropProtocolMessages(former);
 
     leader
         .peers()
@@ -141,6 +142,25 @@ class FormerMemberTest {
     assertThat(Objects.requireNonNull(replica(former)).configuration().contains(identity)).isTrue();
 
     simulator.runUntil(() -> replica(former) == null, 70 * SECOND);
+  }
+
+  @Test
+  void unfinishedReplacementIsDeletedWhenTheMemberReturns() {
+    ZonedNode member = followers().getFirst();
+    ZonedNode spare = spare();
+    StorageNode leader = storage(Objects.requireNonNull(leader()));
+    dropProtocolMessages(spare);
+    region.network().isolate(member.number());
+    await(() -> replica(spare) != null);
+    assertThat(leader.healer().inProgress()).contains(GROUP);
+
+    region.network().heal();
+    await(() -> !leader.healer().underReplicated().contains(GROUP));
+    spare.whenReceived(message -> message);
+
+    simulator.runUntil(() -> replica(spare) == null, 70 * SECOND);
+    assertThat(isMember(storage(member).self())).isTrue();
+    assertThat(leader.healer().inProgress()).doesNotContain(GROUP);
   }
 
   /// A member that has lost its leader adopts the ballot of a removed replica, which is then
