@@ -194,6 +194,9 @@ public final class ControlPlaneScenario {
     }
     new ExportedTables(calls).check(seed % 3 == 1 ? operator::act : () -> {});
     new Tenant(calls).run(seed % 3 == 2 ? operator::act : () -> {});
+    if (seed % 3 == 0) {
+      new ScheduledCopy(calls).check(operator::act);
+    }
     assertThat(calls.ok("DescribeUpgrade", "{}").body())
         .as("the version of a new or upgraded region")
         .contains("\"clusterVersion\":" + Feature.NEWEST);
