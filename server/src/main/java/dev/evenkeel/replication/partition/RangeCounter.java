@@ -32,6 +32,7 @@ public final class RangeCounter implements AutoCloseable {
 
   private PartitionStats stored = PartitionStats.NONE;
   private PartitionStats changed = PartitionStats.NONE;
+  private @Nullable IOException trackingFailure;
 
   /// Looks up a key's value before a change.
   @FunctionalInterface
@@ -69,10 +70,15 @@ public final class RangeCounter implements AutoCloseable {
     }
   }
 
-  /// Counts a command that is about to be proposed.
-  void track(Command command, SpeculativeState newest) throws IOException {
-    for (Command.Mutation mutation : command.mutations()) {
-      count(mutation, key -> newest.value(key).value());
+  /// Counts a command that is not yet part of the speculative state. The command is already in the
+  /// log, so a read error fails the count and not the command.
+  void track(Command command, SpeculativeState newest) {
+    try {
+      for (Command.Mutation mutation : command.mutations()) {
+        count(mutation, key -> newest.value(key).value());
+      }
+    } catch (IOException e) {
+      trackingFailure = e;
     }
   }
 
@@ -133,7 +139,12 @@ public final class RangeCounter implements AutoCloseable {
 
   /// Returns the totals once all tracked commands are applied. Valid only after [#step] has
   /// finished the scan.
-  public PartitionStats total() {
+  ///
+  /// @throws IOException if a command could not be counted
+  public PartitionStats total() throws IOException {
+    if (trackingFailure != null) {
+      throw trackingFailure;
+    }
     return stored.plus(changed);
   }
 

@@ -90,8 +90,9 @@ public final class WriteEvaluator {
     rangeCounter = null;
   }
 
-  /// Records that a command is now in flight.
-  public void onProposed(Proposal proposal) throws IOException {
+  /// Records that a command is now in flight. This must not fail, because the command can no longer
+  /// be withdrawn.
+  public void onProposed(Proposal proposal) {
     RangeCounter count = rangeCounter;
     if (count != null) {
       count.track(proposal.command, newest);

@@ -8,6 +8,7 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.task.Pace;
+import dev.evenkeel.replication.partition.PartitionStats;
 import dev.evenkeel.replication.partition.RangeCounter;
 import dev.evenkeel.replication.partition.SpeculativeState;
 import dev.evenkeel.replication.partition.SplitEntry;
@@ -183,9 +184,16 @@ final class SplitProposer {
     if (attempt != current || current.stage != Stage.CLOSED) {
       return;
     }
+    PartitionStats firstChild;
+    try {
+      firstChild = current.count.total();
+    } catch (IOException e) {
+      abort(current, String.valueOf(e.getMessage()));
+      return;
+    }
     long now = environment.clock().monotonicNanos();
     boolean isQuiet = speculative.proposals() == 0 && !replica.hasPendingTransactions();
-    if (isQuiet && propose(current, now)) {
+    if (isQuiet && propose(current, firstChild, now)) {
       current.stage = Stage.PROPOSED;
       replica.afterStep(now);
     } else {
@@ -205,13 +213,12 @@ final class SplitProposer {
 
   /// Proposes the split. This node may now inherit leadership of the children, so it sends nothing
   /// in their groups until they exist or it loses leadership.
-  private boolean propose(Attempt current, long now) {
+  private boolean propose(Attempt current, PartitionStats firstChild, long now) {
     node.host().expectChildren(current.request.first(), true);
     long micros =
         Math.max(replica.clocks().wallMicros(), replica.state().order().clockMicros() + 1);
     SplitEntry splitEntry =
-        new SplitEntry(
-            current.request.first(), current.request.at(), micros, current.count.total());
+        new SplitEntry(current.request.first(), current.request.at(), micros, firstChild);
     boolean isProposed = replica.participant().split(splitEntry.encode(), now) > 0;
     if (!isProposed) {
       node.host().expectChildren(current.request.first(), false);

@@ -563,8 +563,7 @@ final class Writes {
   }
 
   /// Proposes the entries in order. The last one is applied only if all earlier ones are.
-  private void propose(List<Verdict.Entry> entries, WriteOutcome outcome, Caller done)
-      throws IOException {
+  private void propose(List<Verdict.Entry> entries, WriteOutcome outcome, Caller done) {
     for (Verdict.Entry entry : entries) {
       if (entry.encodedBytes() > commandBytesMax) {
         // The log would stop the node, and each retry would stop the next leader.
@@ -589,7 +588,7 @@ final class Writes {
         : Math.max(now, lastCommitMicros + STEP_MIN);
   }
 
-  private void propose(Verdict.Entry entry, WriteOutcome outcome, Caller done) throws IOException {
+  private void propose(Verdict.Entry entry, WriteOutcome outcome, Caller done) {
     long micros = entry.micros() > lastCommitMicros ? entry.micros() : lastCommitMicros + STEP_MIN;
     Command plain = new Command(micros, barrier, entry.statsDelta(), entry.mutations());
     Command command = host.allows(Feature.ITEM_DELTAS) ? plain.withDeltas() : plain;

@@ -80,6 +80,11 @@ class SplitBugsTest extends MutantSuite {
             .caughtBy(
                 "SplitReplicaTest.droppingTheParentLeavesItsChildrenIntact",
                 "assertThat(node.store().get(stored(key))).isNotNull()"),
+        mutant("splits with a count that has missed a write")
+            .patch("replication/partition/RangeCounter.java", "trackingFailure = e;", "")
+            .caughtBy(
+                "PendingSplitTest.aReadErrorDuringTheCountAffectsNeitherWritesNorTotals",
+                "scrub has a finding"),
         mutant("splits a partition at a key outside its range")
             .patch(
                 "replication/replica/SplitProposer.java",
