@@ -121,7 +121,8 @@ final class ReplicaLifecycle {
     if (!request.joins() && !configuration.contains(context.self())) {
       throw new IOException("the request is for a different incarnation of this node");
     }
-    ReplicaState former = neverOpened.contains(request.group()) ? null : stateOf(request.group());
+    boolean isRetry = neverOpened.contains(request.group());
+    ReplicaState former = isRetry ? null : stateOf(request.group());
     Ballot promised = former == null ? Ballot.NONE : former.promised();
     ReplicaState state =
         request.joins()
@@ -148,10 +149,11 @@ final class ReplicaLifecycle {
       context.store().write(batch);
     }
     // After a crash, a store that still recorded the removal would hide the new replica's votes.
-    if (former != null && !callbacks.flush()) {
+    // The state of a failed attempt may not match the new log either.
+    if ((isRetry || former != null) && !callbacks.flush()) {
       throw new IOException("the store cannot be flushed");
     }
-    if (former == null && !request.joins()) {
+    if (former == null) {
       neverOpened.add(request.group());
     }
     StorageReplica replica = new StorageReplica(context, state, null);
@@ -258,6 +260,7 @@ final class ReplicaLifecycle {
           replicas.add(replica);
           throw e;
         }
+        neverOpened.remove(group);
         dropped.add(group);
         callbacks.onDropped(group);
       }

@@ -43,7 +43,9 @@ public enum Trouble {
   /// The links within the region have little bandwidth from now on, so waiting does not help a
   /// protocol that cannot make progress on them. In such a plan, clients write items of nearly the
   /// maximum size just before each trouble.
-  NARROW_LINKS;
+  NARROW_LINKS,
+  /// A tenth of the disk reads of every store fail.
+  READ_ERRORS;
 
   /// A transaction of large items then takes longer to transfer than a campaign normally lasts.
   private static final long NARROW_BYTES_PER_SECOND = 1_000_000;
@@ -86,6 +88,9 @@ public enum Trouble {
                   .forEach(each -> each.pause(6 * SECOND)));
       case SLOW_READS ->
           toggle(on -> running(cluster).forEach(each -> each.delayReads(on ? 100 * MILLI : 0)));
+      case READ_ERRORS ->
+          toggle(on ->
+              cluster.region.machines().forEach(each -> each.store().readFailures(on ? 0.1 : 0)));
       case SPLIT -> once(() -> cluster.tables.keySet().forEach(cluster::split));
       case CUT_LINK -> all.cutLink(cluster);
       case LOSSY_LINKS -> toggle(all.world::setUnreliable);

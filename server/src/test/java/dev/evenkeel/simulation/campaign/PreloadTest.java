@@ -65,6 +65,20 @@ class PreloadTest {
   }
 
   @Test
+  void restoreContinuesAfterItsReplicasFailedToOpen() {
+    PreloadScenario scenario = withoutFaults();
+    RegionCalls calls = scenario.calls;
+    calls.region().machines().forEach(each -> each.store().readFailures(0.3));
+    scenario.restore();
+    calls.sleep(30 * RegionCalls.SECOND);
+
+    calls.region().heal();
+
+    calls.awaitActive("copy");
+    scenario.assertRestored();
+  }
+
+  @Test
   void oneMembersConfirmationIsNotEnough() {
     PreloadScenario scenario = withoutFaults();
     RegionCalls calls = scenario.calls;

@@ -234,8 +234,8 @@ class ReplicaBugsTest extends MutantSuite {
         mutant("rejoins a group before its store is durable")
             .patch(
                 "replication/storagenode/ReplicaLifecycle.java",
-                "former != null && !callbacks.flush()",
-                "former != null && closed")
+                "&& !callbacks.flush()",
+                "&& closed")
             .caughtBy(
                 "RejoinTest.votesOfTheNewMembershipAreKept",
                 "assertThat(partition.node().replica(GROUP)).isNotNull()"));
