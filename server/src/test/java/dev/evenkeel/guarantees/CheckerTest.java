@@ -196,4 +196,14 @@ class CheckerTest {
             .mapToObj(i -> new Change("k", i == 0 ? null : values[i - 1], values[i], false))
             .toList());
   }
+
+  @Test
+  void aTrailingTimeThatTheClocksSkippedStandsForTheirJump() {
+    RegionClock jumped = new RegionClock(0);
+    jumped.set(20 * SECOND, HOUR);
+
+    assertThat(jumped.whenTrailing(HOUR + 16 * SECOND, 5 * SECOND, 50 * SECOND))
+        .isEqualTo(new Period(19 * SECOND, 21 * SECOND));
+    assertBreaks(Guarantee.EXACT, () -> jumped.whenTrailing(HOUR, 5 * SECOND, 50 * SECOND));
+  }
 }

@@ -3,6 +3,7 @@ package dev.evenkeel.guarantees;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 
@@ -46,6 +47,25 @@ public final class RegionClock {
   /// Returns the period that a reported time stands for. It begins when the clocks first showed
   /// that time, and ends when they last showed an earlier one.
   public Period when(long reported, long now) {
+    return shown(reported, now)
+        .orElseThrow(
+            () -> Guarantee.EXACT.violation("no clock has shown the reported time", reported));
+  }
+
+  /// Like [#when], for a time that trails the clocks by up to `lag`. Just after a jump forward, no
+  /// clock has shown that time, and it stands for the moment of the jump.
+  public Period whenTrailing(long reported, long lag, long now) {
+    return shown(reported, now)
+        .or(() ->
+            steps()
+                .filter(step ->
+                    shownAt(step) - lag <= reported && hasSkipped(reported, new Period(step, step)))
+                .mapToObj(step -> new Period(step - TOLERANCE, step + TOLERANCE))
+                .findFirst())
+        .orElseGet(() -> when(reported, now));
+  }
+
+  private Optional<Period> shown(long reported, long now) {
     long from = Period.NEVER;
     long to = 0;
     for (Map.Entry<Long, Long> step : offsets.entrySet()) {
@@ -58,8 +78,7 @@ public final class RegionClock {
         }
       }
     }
-    Guarantee.EXACT.require(from != Period.NEVER, "no clock has shown the reported time", reported);
-    return new Period(from, to);
+    return from == Period.NEVER ? Optional.empty() : Optional.of(new Period(from, to));
   }
 
   /// Whether the clocks have jumped forward over a time during a period.

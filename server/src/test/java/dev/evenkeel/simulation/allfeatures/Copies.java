@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 /// that they meet whatever happens next. A job may fail if there was trouble, but its result must
 /// be right.
 final class Copies {
+  /// How far a restore from another archive stays behind the end of its ledger, with rounding.
+  private static final long SOURCE_LAG = 5 * RegionClock.TOLERANCE;
 
   private final Cluster cluster;
   private final Deployment all;
@@ -138,9 +140,10 @@ final class Copies {
     all.note(response.body());
     if (succeeded(target.awaitCreated(copy) && response.isOk(), response)) {
       Period period =
-          cluster.clock.when(
+          cluster.clock.whenTrailing(
               Instant.parse(response.body().replaceAll(".*as of (\\S+Z).*", "$1")).toEpochMilli()
                   * 1_000,
+              SOURCE_LAG,
               all.now());
       Map<String, String> items = new Copies(target).take(copy);
       @Nullable CheckedTable table = cluster.tableDuring(name, period);
