@@ -20,11 +20,15 @@ public final class TokenBucket {
   /// The maximum debt, as a multiple of the bucket's capacity.
   private static final long DEBT_FACTOR_MAX = 300;
 
+  /// Keeps the balance from overflowing. No process can use that many parts in a second.
+  private static final long CAPACITY_MAX = Long.MAX_VALUE / (2 * DEBT_FACTOR_MAX);
+
   /// @param partsPerNano the refill rate
   /// @param capacity the bucket's capacity in parts
   private record Flow(double partsPerNano, long capacity) {
     static Flow of(double perSecond, double capacity) {
-      return new Flow(perSecond * PARTS / NANOS, Math.max(PARTS, (long) (capacity * PARTS)));
+      return new Flow(
+          perSecond * PARTS / NANOS, Math.clamp((long) (capacity * PARTS), PARTS, CAPACITY_MAX));
     }
   }
 
@@ -79,7 +83,7 @@ public final class TokenBucket {
 
   /// Tops the bucket up to at least the given amount, limited by its capacity.
   public void topUpTo(long halves) {
-    long target = Math.min(halves * PARTS, flow.capacity);
+    long target = Math.min(Math.min(halves, CAPACITY_MAX / PARTS) * PARTS, flow.capacity);
     long current = level.get();
     while (current < target && !level.compareAndSet(current, target)) {
       current = level.get();
@@ -94,7 +98,7 @@ public final class TokenBucket {
     if ((elapsed >= REFILL_INTERVAL_NANOS || elapsed < 0)
         && refilledAt.compareAndSet(last, now)
         && elapsed > 0) {
-      add((long) (elapsed * flow.partsPerNano));
+      add(Math.min((long) (elapsed * flow.partsPerNano), Long.MAX_VALUE - CAPACITY_MAX));
     }
   }
 

@@ -75,4 +75,17 @@ final class TokenBucketTest {
     }
     return taken;
   }
+
+  @Test
+  void noRateOverflowsTheBalance() {
+    for (long rate = 10; rate < 1_000_000_000_000_000L; rate *= 3) {
+      TokenBucket bucket = new TokenBucket(1, 1, 0);
+      bucket.correct(100);
+      bucket.setRate((double) rate, (double) rate);
+      bucket.topUpTo(rate);
+
+      assertThat(bucket.take(2, 0)).as("at rate %d", rate).isTrue();
+      assertThat(bucket.take(2, YEAR)).as("after an idle year at rate %d", rate).isTrue();
+    }
+  }
 }
