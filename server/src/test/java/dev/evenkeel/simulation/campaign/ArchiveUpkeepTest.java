@@ -64,6 +64,24 @@ class ArchiveUpkeepTest {
     assertThat(objectsByGroup.values()).isNotEmpty().allMatch(count -> count < 300);
   }
 
+  /// The cleaner deletes objects that were still needed when the audit's pass began.
+  @Test
+  void slowAuditDoesNotReportExpiredObjects() {
+    ObservedObjects archive = new ObservedObjects();
+    RegionCalls region = RegionCalls.start(7, 1, 1, each -> each.archiveAll(archive));
+    region.createTable("tab");
+    archive.delay(region.simulator(), "audit.*", 3 * RegionCalls.SECOND / 2);
+
+    for (int round = 0; round < 80; round++) {
+      write(region, 40);
+      region.sleep(5 * RegionCalls.SECOND);
+    }
+
+    assertThat(region.region().telemetry().probes().counts())
+        .containsKey("archive.audited")
+        .doesNotContainKeys("archive.fault-audit", "archive.fault-gap");
+  }
+
   @Test
   void archiveStaysBoundedAndMatchesStoredData() {
     MemoryObjectStore archive = new MemoryObjectStore();

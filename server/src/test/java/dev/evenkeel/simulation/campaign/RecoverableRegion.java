@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -79,14 +78,7 @@ final class RecoverableRegion {
 
   /// Delays the archive requests of the threads whose name matches the pattern.
   void delayArchive(String threads, long millis) {
-    archive.onRequest =
-        () -> {
-          if (Thread.currentThread().getName().matches(threads)) {
-            CompletableFuture<Void> elapsed = new CompletableFuture<>();
-            calls.simulator.after(millis * Calls.MILLI, "bucket", () -> elapsed.complete(null));
-            elapsed.join();
-          }
-        };
+    archive.delay(calls.simulator, threads, millis * Calls.MILLI);
   }
 
   void stopTransactions() {

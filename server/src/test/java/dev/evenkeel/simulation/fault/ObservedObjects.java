@@ -3,10 +3,12 @@ package dev.evenkeel.simulation.fault;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.environment.StoreFullException;
 import dev.evenkeel.platform.runtime.MemoryObjectStore;
+import dev.evenkeel.simulation.Simulator;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /// An object store that counts requests, and can be unreachable or full.
@@ -37,6 +39,18 @@ public final class ObservedObjects implements ObjectStore {
       throw new IOException("the object store does not answer");
     }
     return objects;
+  }
+
+  /// Delays the requests of the threads whose name matches the pattern.
+  public void delay(Simulator simulator, String threads, long nanos) {
+    onRequest =
+        () -> {
+          if (Thread.currentThread().getName().matches(threads)) {
+            CompletableFuture<Void> elapsed = new CompletableFuture<>();
+            simulator.after(nanos, "bucket", () -> elapsed.complete(null));
+            elapsed.join();
+          }
+        };
   }
 
   /// Returns the names of all objects that contain the text.
