@@ -7,6 +7,7 @@ import dev.evenkeel.cluster.message.Transaction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Gatherers;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -27,7 +28,10 @@ class LedgerSweeperTest {
       groups.ledger.begin(TransactionFixture.singleGroup(all.getLast()));
       groups.requests().clear();
     }
-    groups.ledger.markDone(all);
+    // Requests have a deadline in real time, which a slow machine misses if all are sent at once.
+    all.stream()
+        .gather(Gatherers.windowFixed(LedgerSweeper.ENTRIES_PER_PAGE))
+        .forEach(page -> assertThat(groups.ledger.markDone(page)).isEqualTo(page));
     groups.requests().clear();
   }
 
