@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -44,6 +45,10 @@ final class Settlement {
   private final Map<Long, List<SalvagedGroup>> successors = new HashMap<>();
   private final Map<Transaction, List<SalvagedGroup>> open = new LinkedHashMap<>();
   private final List<SalvagedGroup> incomplete = new ArrayList<>();
+
+  /// The groups of internal tables, whose losses need no action.
+  private final Set<Long> internal = new HashSet<>();
+
   private final Map<Transaction, Long> committed = new HashMap<>();
   private final SortedMap<TransactionId, String> partial = new TreeMap<>();
 
@@ -64,6 +69,9 @@ final class Settlement {
             .forEach(each -> open.computeIfAbsent(each, _ -> new ArrayList<>()).add(group));
         if (!group.isComplete()) {
           incomplete.add(group);
+        }
+        if (table.table() != null && table.table().isInternal()) {
+          internal.add(group.group());
         }
       }
     }
@@ -191,7 +199,8 @@ final class Settlement {
     }
   }
 
-  private void notePartial(Transaction transaction, List<Long> missing) {
+  private void notePartial(Transaction transaction, List<Long> groups) {
+    List<Long> missing = groups.stream().filter(group -> !internal.contains(group)).toList();
     if (!missing.isEmpty()) {
       partial.put(
           transaction.id(),

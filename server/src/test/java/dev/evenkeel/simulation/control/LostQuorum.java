@@ -104,7 +104,7 @@ public final class LostQuorum {
     return List.copyOf(region.nodes()).get(number - 1);
   }
 
-  private List<Long> groups(String table) {
+  List<Long> groups(String table) {
     return Calls.members(calls.ok("ListPartitions", Calls.named(table)), "partition").stream()
         .map(Long::valueOf)
         .toList();

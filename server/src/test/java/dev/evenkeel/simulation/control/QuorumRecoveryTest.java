@@ -6,9 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.evenkeel.cluster.catalogue.ReservedGroups;
 import dev.evenkeel.control.recovery.Recovery;
+import dev.evenkeel.node.DatabaseBuilder;
+import dev.evenkeel.simulation.Canaries;
 import dev.evenkeel.simulation.campaign.RegionCalls;
 import dev.evenkeel.simulation.campaign.Silence;
 import java.io.IOException;
+import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -107,6 +110,21 @@ public class QuorumRecoveryTest {
     run.write(1);
     assertThat(run.recover(false, 1).notes().toString()).contains("only in part: 1", "key-0,");
     run.checkPromises();
+  }
+
+  @Test
+  void planLeavesOutTheTransactionsOfCanaries() {
+    LostQuorum run = new LostQuorum(5, 3);
+    run.calls.stopRegion();
+    run.calls.region.monitoring(DatabaseBuilder.monitoring(Duration.ofDays(1), null));
+    var _ = new Canaries(run.calls.region);
+    run.calls.startRegion();
+    run.calls.sleep(30 * SECOND);
+    long behind = run.groups("evenkeel.internal.canary").getFirst();
+    run.withhold(1, (group, _) -> group == behind);
+    run.calls.sleep(20 * SECOND);
+
+    assertThat(run.recover(false, 1).notes().toString()).doesNotContain("only in part");
   }
 
   @Test
