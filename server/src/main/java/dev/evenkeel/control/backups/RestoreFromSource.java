@@ -55,6 +55,9 @@ public record RestoreFromSource(
   private static final int TABLES_MAX = 100;
   private static final int LISTED_MAX = 1_000;
 
+  /// Leaves room for the ledger's lookahead.
+  private static final long MICROS_MAX = Long.MAX_VALUE / 2;
+
   private static final Structure.Builder INPUT = Structure.of("RestoreFromSourceInput");
   private static final Member<String> SOURCE = INPUT.required("Source", Shape.string(1, 2_048));
 
@@ -187,6 +190,9 @@ public record RestoreFromSource(
   private List<Restore> fromBackups(
       ForeignRegion source, String timeline, List<String> names, String wanted) throws IOException {
     List<Backup> all = available(source.newest());
+    // An incomplete copy may have later backups, which its catalogue does not list.
+    String recency =
+        wanted.equals(LATEST) ? ", the latest " + source.catalogueReach(MICROS_MAX).describe() : "";
     List<Restore> restores = new ArrayList<>();
     for (String name : names) {
       Backup backup =
@@ -208,7 +214,7 @@ public record RestoreFromSource(
               id -> backup.borrowed(timeline, id, time.wallMillis()),
               backup.arn(),
               time.wallMillis(),
-              "from " + describe(backup)));
+              "from " + describe(backup) + recency));
     }
     return restores;
   }
@@ -217,12 +223,11 @@ public record RestoreFromSource(
       ForeignRegion source, String timeline, List<String> names, @Nullable Long atMillis)
       throws IOException {
     SystemTableSnapshot newest = source.newest();
-    // Leaves room for the ledger's lookahead.
     long wanted =
         Math.clamp(
             atMillis == null ? Long.MAX_VALUE : TimeUnit.MILLISECONDS.toMicros(atMillis),
             1,
-            Long.MAX_VALUE / 2);
+            MICROS_MAX);
     List<Table> known =
         atMillis == null ? newest.tables() : source.catalogueAt(wanted).orElse(newest).tables();
     List<Table> tables = new ArrayList<>();
@@ -260,7 +265,7 @@ public record RestoreFromSource(
       }
       source.requireUnambiguous(table, ledger, reach.micros());
       String omitted =
-          atMillis == null && source.hasWritesAfter(table, reach.micros())
+          atMillis == null && !reach.isBehind() && source.hasWritesAfter(table, reach.micros())
               ? ", WITHOUT its later writes; if the source has stopped, 'evenkeel restore region' includes them"
               : "";
       restores.add(
@@ -273,11 +278,7 @@ public record RestoreFromSource(
                       time.wallMillis()),
               "",
               reach.micros() / 1_000,
-              "as of "
-                  + reach.time()
-                  + (reach.isBehind()
-                      ? ", because the source is missing " + reach.missing()
-                      : omitted)));
+              reach.describe() + omitted));
     }
     return restores;
   }

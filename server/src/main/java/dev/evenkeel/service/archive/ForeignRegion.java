@@ -28,6 +28,11 @@ public final class ForeignRegion implements AutoCloseable {
     public String time() {
       return LostRegion.time(micros);
     }
+
+    /// Returns the time, and the reason if the source should reach further.
+    public String describe() {
+      return "as of " + time() + (isBehind ? ", because the source is missing " + missing : "");
+    }
   }
 
   ForeignRegion(ArchiveReader reader, ScratchStore.Opener stores) {
@@ -50,12 +55,16 @@ public final class ForeignRegion implements AutoCloseable {
   /// Returns nothing if the catalogue's history, which is kept for only a day, does not include the
   /// time.
   public Optional<SystemTableSnapshot> catalogueAt(long micros) throws IOException {
-    return limit(new Reach(micros, "", false), "the catalogue", ArchiveContext.SYSTEM, 0).micros
-            < micros
+    return catalogueReach(micros).micros < micros
         ? Optional.empty()
         : Optional.of(
             LostRegion.system(
                 new PartitionRebuilder(reader, ArchiveContext.SYSTEM, micros, stores)));
+  }
+
+  /// Returns the latest time, up to the given one, at which the catalogue is known.
+  public Reach catalogueReach(long microsMax) throws IOException {
+    return limit(new Reach(microsMax, "", false), "the catalogue", ArchiveContext.SYSTEM, 0);
   }
 
   /// Returns the latest time, up to the given one, to which all tables can be restored. It is 0 if

@@ -158,6 +158,18 @@ class RestoreSourceTest {
   }
 
   @Test
+  void theLatestBackupOfAnOutdatedCopyNamesTheTimeOfItsCatalogue() {
+    long endMillis = written.get(27);
+    copyIf(name -> !name.contains("/journal/") || journalMicros(name) < endMillis * 1_000);
+
+    String message = restore(",'Backup':'latest'").body();
+
+    assertThat(message).contains("from backup noon", "the latest as of");
+    assertThat(Instant.parse(message.replaceAll(".*as of (\\S+Z).*", "$1")).toEpochMilli())
+        .isBetween(written.get(22), endMillis);
+  }
+
+  @Test
   void aMissingFirstWriteDoesNotHideTheIdleTimeBeforeIt() {
     long first = written.getFirst() * 1_000;
     copyIf(name ->
