@@ -205,12 +205,15 @@ public final class DataDirectory implements AutoCloseable {
 
   private static void requireLock(Path path, LockFile file) throws IOException, CommandException {
     if (!file.tryLock()) {
+      // Readers leave no note, so it may be that of a server that has ended.
       String holder = file.note().strip();
+      boolean isRunning =
+          holder.matches("[0-9]{1,18}") && ProcessHandle.of(Long.parseLong(holder)).isPresent();
       throw CommandException.failure(
           "data directory "
               + path
               + " is in use by another process"
-              + (holder.isEmpty() ? "" : " (" + holder + ")"));
+              + (isRunning ? " (" + holder + ")" : ""));
     }
   }
 

@@ -61,7 +61,7 @@ public final class ArchiveWatch {
       problem =
           "the objects of node "
               + claim.node()
-              + " are not in this node's archive: give all nodes the same bucket or shared directory";
+              + " are not in this node's archive: check that it can write there, and give all nodes the same bucket or shared directory";
     }
   }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.engine.rpc.Affiliation;
 import dev.evenkeel.engine.rpc.ClusterIdentity;
+import dev.evenkeel.platform.file.LockFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,6 +60,18 @@ class DataDirectoryTest {
           held.path(), "is in use by another process (" + ProcessHandle.current().pid() + ")");
     }
     DataDirectory.open(root).close();
+  }
+
+  @Test
+  void doesNotNameAnEndedServerAsTheHolderOfAReadersLock() throws Exception {
+    DataDirectory.open(root).close();
+    Files.writeString(root.resolve("lock"), Integer.toString(Integer.MAX_VALUE));
+    try (LockFile reader = LockFile.openShared(root.resolve("lock"))) {
+      assertThat(reader.tryLock()).isTrue();
+      assertThatExceptionOfType(CommandException.class)
+          .isThrownBy(() -> DataDirectory.open(root).close())
+          .withMessageEndingWith("is in use by another process");
+    }
   }
 
   @Test
