@@ -7,6 +7,7 @@ import dev.evenkeel.tools.cluster.Member;
 import dev.evenkeel.tools.gameday.Result;
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -209,18 +210,10 @@ final class Growth {
   }
 
   private void sampleHeap(long pid, String of) throws Exception {
-    // The histogram follows a full collection. The files show which classes have grown.
-    Path histogram =
-        Files.createDirectories(directory.resolve("heaps"))
-            .resolve(pid + "-" + History.now() / 1_000_000 + ".txt");
-    new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
-            Long.toString(pid),
-            "GC.class_histogram")
-        .redirectOutput(histogram.toFile())
-        .start()
-        .waitFor();
-    String classes = Files.readString(histogram);
+    // This shows the code cache, and how much of the memory of `malloc` is in use.
+    var _ = diagnose(pid, "VM.info");
+    // The histogram follows a full collection.
+    String classes = diagnose(pid, "GC.class_histogram");
     add("Heap" + of + ", MB", find("Total\\s+\\d+\\s+(\\d+)", classes) / 1e6);
     Map<String, Long> counts = new TreeMap<>();
     instances.keySet().stream().filter(key -> key.endsWith(of)).forEach(key -> counts.put(key, 0L));
@@ -232,6 +225,21 @@ final class Growth {
         instances
             .computeIfAbsent(key, _ -> new ArrayList<>())
             .add(new Sample(History.now(), count)));
+  }
+
+  /// Runs a command of `jcmd`, and returns its output. The saved files show what has grown.
+  private String diagnose(long pid, String command) throws Exception {
+    Path output =
+        Files.createDirectories(directory.resolve("heaps"))
+            .resolve(pid + "-" + History.now() / 1_000_000 + "-" + command + ".txt");
+    new ProcessBuilder(
+            Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
+            Long.toString(pid),
+            command)
+        .redirectOutput(output.toFile())
+        .start()
+        .waitFor();
+    return Files.readString(output, StandardCharsets.ISO_8859_1);
   }
 
   private static double find(String pattern, String text) {

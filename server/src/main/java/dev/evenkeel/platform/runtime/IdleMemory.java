@@ -12,7 +12,8 @@ import java.util.function.Supplier;
 /// idle.
 ///
 /// It does nothing under load, because freed memory is soon reused and faulting in a new page costs
-/// as much as a small request. Not thread-safe.
+/// as much as a small request. A trim also stalls requests, for about 150 ms in a process of 2 GB.
+/// Not thread-safe.
 public final class IdleMemory {
   /// How often to poll.
   public static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
