@@ -107,7 +107,7 @@ public record RestoreFromSource(
         List<String> names = List.copyOf(tables.keySet());
         String message =
             names.isEmpty()
-                ? describe(source.newest())
+                ? describe(source.newest()) + "\nlisted " + recency(source)
                 : begin(
                     request.has(BACKUP)
                         ? fromBackups(source, timeline.id(), names, request.need(BACKUP))
@@ -179,6 +179,11 @@ public record RestoreFromSource(
         + ")";
   }
 
+  /// An incomplete copy may have later tables and backups, which its catalogue does not list.
+  private static String recency(ForeignRegion source) throws IOException {
+    return source.catalogueReach(MICROS_MAX).describe();
+  }
+
   /// Returns the latest first.
   private static List<Backup> available(SystemTableSnapshot system) {
     return new BackupStore(system)
@@ -190,9 +195,7 @@ public record RestoreFromSource(
   private List<Restore> fromBackups(
       ForeignRegion source, String timeline, List<String> names, String wanted) throws IOException {
     List<Backup> all = available(source.newest());
-    // An incomplete copy may have later backups, which its catalogue does not list.
-    String recency =
-        wanted.equals(LATEST) ? ", the latest " + source.catalogueReach(MICROS_MAX).describe() : "";
+    String recency = recency(source);
     List<Restore> restores = new ArrayList<>();
     for (String name : names) {
       Backup backup =
@@ -209,12 +212,14 @@ public record RestoreFromSource(
                           + name
                           + "; omit the tables to list what it has"));
       source.requireComplete(backup);
+      // Several backups can have the same name.
+      boolean isUnique = wanted.equals(backup.id()) || wanted.equals(backup.arn());
       restores.add(
           new Restore(
               id -> backup.borrowed(timeline, id, time.wallMillis()),
               backup.arn(),
               time.wallMillis(),
-              "from " + describe(backup) + recency));
+              "from " + describe(backup) + (isUnique ? "" : ", the latest " + recency)));
     }
     return restores;
   }

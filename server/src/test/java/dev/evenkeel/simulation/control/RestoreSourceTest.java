@@ -182,7 +182,7 @@ class RestoreSourceTest {
 
   @Test
   void aRestoreOnlyReadsAndNeedsTheKeyAndAllObjects() {
-    assertThat(restore(",'Backup':'noon'").body()).contains("from backup noon");
+    assertThat(restore(",'Backup':'noon'").body()).contains("from backup noon", "the latest as of");
     assertThat(take()).hasSize(26);
     assertThat(restore(",'At':" + BigDecimal.valueOf(written.get(4) + 250, 3)).isOk()).isTrue();
     assertThat(take()).hasSize(10);
