@@ -7,6 +7,7 @@ import dev.evenkeel.cluster.message.GossipMessage;
 import dev.evenkeel.cluster.message.ReplicaMessage;
 import dev.evenkeel.cluster.message.Roster;
 import dev.evenkeel.control.recovery.Recovery;
+import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.engine.paxos.Message;
 import dev.evenkeel.engine.paxos.Value;
 import dev.evenkeel.replication.partition.Command;
@@ -181,6 +182,15 @@ public final class LostQuorum {
                 && entry instanceof Value.Command(var bytes)
                 && Command.decode(ByteBuffer.wrap(bytes)).mutations().stream()
                     .anyMatch(Command.Mutation.Delete.class::isInstance));
+  }
+
+  /// Returns whether the entry locks an item for a transaction.
+  static boolean locks(Value entry) {
+    return entry instanceof Value.Command(var bytes)
+        && Command.decode(ByteBuffer.wrap(bytes)).mutations().stream()
+            .anyMatch(each ->
+                each instanceof Command.Mutation.Put put
+                    && StoredKeys.isOf(StoredKeys.Kind.LOCK, put.key()));
   }
 
   /// Stops a node, and flips a bit in the first log record that has a text.

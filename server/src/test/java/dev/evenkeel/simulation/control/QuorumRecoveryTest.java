@@ -6,12 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.evenkeel.cluster.catalogue.ReservedGroups;
 import dev.evenkeel.control.recovery.Recovery;
+import dev.evenkeel.engine.paxos.Value;
 import dev.evenkeel.node.DatabaseBuilder;
 import dev.evenkeel.simulation.Canaries;
 import dev.evenkeel.simulation.campaign.RegionCalls;
 import dev.evenkeel.simulation.campaign.Silence;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -121,9 +124,11 @@ public class QuorumRecoveryTest {
     run.calls.startRegion();
     run.calls.sleep(30 * SECOND);
     long behind = run.groups("evenkeel.internal.canary").getFirst();
-    run.withhold(1, (group, _) -> group == behind);
+    List<Value> missed = new ArrayList<>();
+    run.withhold(1, (group, entry) -> group == behind && missed.add(entry));
     run.calls.sleep(20 * SECOND);
 
+    assertThat(missed).anyMatch(LostQuorum::locks);
     assertThat(run.recover(false, 1).notes().toString()).doesNotContain("only in part");
   }
 

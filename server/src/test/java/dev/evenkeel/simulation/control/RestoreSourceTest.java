@@ -167,6 +167,8 @@ class RestoreSourceTest {
     assertThat(message).contains("from backup noon", "the latest as of");
     assertThat(Instant.parse(message.replaceAll(".*as of (\\S+Z).*", "$1")).toEpochMilli())
         .isBetween(written.get(22), endMillis);
+    assertThat(target.once(target.anyProcess(), "RestoreFromSource", "{'Source':'copy'}").body())
+        .contains("table orders", "listed " + message.replaceAll(".*(as of \\S+Z).*", "$1"));
   }
 
   @Test
