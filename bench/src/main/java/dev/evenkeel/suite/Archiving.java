@@ -39,7 +39,7 @@ final class Archiving {
         lag = Math.max(lag, archived.metrics(List.of(LAG))[0]);
       }
       Rounds rounds = new Rounds(new ArrayList<>(), new ArrayList<>());
-      for (int round = 0; round < Plan.PAIRS; round++) {
+      for (int round = 0; round < plan.longPairs(); round++) {
         rounds.first().add(runRound(without).cost());
         rounds.second().add(runRound(with).cost());
       }

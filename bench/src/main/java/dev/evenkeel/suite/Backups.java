@@ -31,7 +31,7 @@ final class Backups {
 
   static List<Figure> measure(Plan plan) throws IOException, BenchFailure {
     try (Server server = Server.start(plan, "backups", ZONES)) {
-      return new Backups(server).measure(Plan.PAIRS);
+      return new Backups(server).measure(plan.longPairs());
     }
   }
 

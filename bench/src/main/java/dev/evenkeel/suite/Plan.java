@@ -30,7 +30,7 @@ record Plan(
   /// The number of rounds for a comparison with high variance.
   static final int PAIRS = 15;
 
-  /// Returns the plan used for published results.
+  /// Returns the most accurate plan.
   static Plan full(Path root, Path work) {
     return new Plan(
         root,
@@ -45,7 +45,7 @@ record Plan(
         500_000);
   }
 
-  /// Returns a plan that takes less than three minutes and is less accurate.
+  /// Returns a plan with fewer and shorter rounds, which is less accurate.
   static Plan quick(Path root, Path work) {
     return new Plan(
         root,
@@ -58,6 +58,11 @@ record Plan(
         10_000,
         100_000,
         100_000);
+  }
+
+  /// Returns the number of rounds for a slow comparison with high variance.
+  int longPairs() {
+    return 2 * rounds + 1;
   }
 
   /// Returns a copy that runs the executable of another checkout.
