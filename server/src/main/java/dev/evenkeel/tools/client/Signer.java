@@ -75,7 +75,7 @@ public final class Signer {
   }
 
   /// Returns the current time as an `X-Amz-Date` value: 16 characters, of which the first 8 are the
-  /// date.
+  /// date. Only this method reads the clock, so all parts of a signature use the same second.
   public String stamp() {
     Instant now = clock.instant();
     if (now.getEpochSecond() != second) {
@@ -101,23 +101,16 @@ public final class Signer {
   }
 
   private Signed sign(String request, String target, byte[] body) {
-    while (true) {
-      String at = stamp();
-      String authorization = authorization() + signature(request, target, body, 0);
-      // Retry if the clock moved on to the next second while signing.
-      if (at.equals(stamp)) {
-        return new Signed(at, authorization);
-      }
-    }
+    return new Signed(stamp(), authorization() + signature(request, target, body, 0));
   }
 
-  /// Returns the `Authorization` header up to, but excluding, the signature.
+  /// Returns the `Authorization` header up to, but excluding, the signature. Call [#stamp] first.
   public String authorization() {
     String name = credentials == null ? "evenkeelbench" : credentials.accessKey();
     return "AWS4-HMAC-SHA256 Credential="
         + name
         + '/'
-        + stamp().substring(0, 8)
+        + day
         + '/'
         + region
         + "/dynamodb/aws4_request, SignedHeaders="
@@ -125,8 +118,8 @@ public final class Signer {
         + ", Signature=";
   }
 
-  /// Returns the signature of a request for `target` at time [#stamp], with the body `message[from,
-  /// message.length)`.
+  /// Returns the signature of a request for `target` with the body `message[from, message.length)`.
+  /// Call [#stamp] first.
   public String signature(String target, byte[] message, int from) {
     return signature("POST\n/", target, message, from);
   }
@@ -142,22 +135,21 @@ public final class Signer {
     if (credentials == null) {
       return UNSIGNED;
     }
-    String at = stamp();
     sha256.update(message, from, message.length - from);
-    String canonical = request + canonicalRequest(target, at, hex(sha256.digest()));
+    String canonical = request + canonicalRequest(target, hex(sha256.digest()));
     String scope = day + '/' + region + "/dynamodb/aws4_request";
     String hash = hex(sha256.digest(canonical.getBytes(UTF_8)));
-    return hex(hmac(signingKey, "AWS4-HMAC-SHA256\n" + at + '\n' + scope + '\n' + hash));
+    return hex(hmac(signingKey, "AWS4-HMAC-SHA256\n" + stamp + '\n' + scope + '\n' + hash));
   }
 
-  private String canonicalRequest(String target, String at, String bodyHash) {
+  private String canonicalRequest(String target, String bodyHash) {
     String token = sessionToken();
     return "\n\ncontent-type:"
         + CONTENT_TYPE
         + "\nhost:"
         + host
         + "\nx-amz-date:"
-        + at
+        + stamp
         + (token == null ? "" : "\nx-amz-security-token:" + token)
         + "\nx-amz-target:"
         + target
