@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -50,6 +51,11 @@ final class Growth {
   /// A shorter run has not reached its steady state in the second quarter.
   private static final Duration LENGTH_MIN = Duration.ofHours(1);
 
+  /// The capacities of the caches that take longer than a run to fill, by the class of their
+  /// entries.
+  private static final Map<String, Long> CAPACITIES =
+      Map.of("engine.storage.EmptyRanges$Known", 4_096L);
+
   private static final Pattern CLASS_ROW = Pattern.compile("(\\d+) +\\d+ +dev\\.evenkeel\\.(\\S+)");
 
   private static final Pattern CATALOGUE_ROW =
@@ -57,6 +63,7 @@ final class Growth {
 
   private static final Pattern MAPPING = Pattern.compile("(?ms)^([0-9a-f]+)-.*?^Rss: +(\\d+)");
 
+  private static final String HEAP = "Heap";
   private static final String CPU = "CPU time per request in the west, µs";
 
   private final Path directory;
@@ -214,17 +221,25 @@ final class Growth {
     var _ = diagnose(pid, "VM.info");
     // The histogram follows a full collection.
     String classes = diagnose(pid, "GC.class_histogram");
-    add("Heap" + of + ", MB", find("Total\\s+\\d+\\s+(\\d+)", classes) / 1e6);
+    add(HEAP + of + ", MB", find("Total\\s+\\d+\\s+(\\d+)", classes) / 1e6);
     Map<String, Long> counts = new TreeMap<>();
     instances.keySet().stream().filter(key -> key.endsWith(of)).forEach(key -> counts.put(key, 0L));
-    CLASS_ROW
-        .matcher(classes)
-        .results()
-        .forEach(row -> counts.put(row.group(2) + of, Long.parseLong(row.group(1))));
+    excessInstances(classes).forEach((name, count) -> counts.put(name + of, count));
     counts.forEach((key, count) ->
         instances
             .computeIfAbsent(key, _ -> new ArrayList<>())
             .add(new Sample(History.now(), count)));
+  }
+
+  /// Returns the number of instances of each class in a histogram, beyond the capacity of its
+  /// cache.
+  static Map<String, Long> excessInstances(String histogram) {
+    Map<String, Long> counts = new TreeMap<>();
+    for (MatchResult row : CLASS_ROW.matcher(histogram).results().toList()) {
+      long capacity = CAPACITIES.getOrDefault(row.group(2), 0L);
+      counts.put(row.group(2), Math.max(0, Long.parseLong(row.group(1)) - capacity));
+    }
+    return counts;
   }
 
   /// Runs a command of `jcmd`, and returns its output. The saved files show what has grown.
@@ -335,10 +350,10 @@ final class Growth {
   }
 
   /// A quarter may be shorter than a cycle of faults. Some faults change the cost of a request many
-  /// times over, so that series uses the median.
+  /// times over, and a running job adds a quarter to the heap, so those series use the median.
   private static double average(String name, Stream<Sample> samples) {
     double[] values = samples.mapToDouble(Sample::value).sorted().toArray();
-    return name.equals(CPU) && values.length > 0
+    return (name.equals(CPU) || name.startsWith(HEAP)) && values.length > 0
         ? values[values.length / 2]
         : Arrays.stream(values).average().orElse(Double.NaN);
   }

@@ -34,6 +34,26 @@ class SoakPartsTest {
     assertThat(Growth.keepsGrowing(samples(120, at -> 60 + 80 * (at % 17)), run)).isFalse();
   }
 
+  @Test
+  void theHeapOfAJobIsToldFromALeak() {
+    Period run = new Period(0, 120 * MINUTE);
+    assertThat(Growth.check("Heap", samples(120, at -> at > 110 ? 50 : 30), run).verdict())
+        .isEqualTo(Result.Verdict.PASSED);
+    assertThat(Growth.check("Heap", samples(120, at -> 30 + 0.1 * at), run).verdict())
+        .isEqualTo(Result.Verdict.FAILED);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "engine.storage.EmptyRanges$Known, 433, 0",
+    "engine.storage.EmptyRanges$Known, 4200, 104",
+    "engine.storage.KeyRange, 433, 433"
+  })
+  void aCacheMayGrowUpToItsCapacity(String name, int instances, long excess) {
+    assertThat(Growth.excessInstances(" 7:  " + instances + "  10392  dev.evenkeel." + name))
+        .containsEntry(name, excess);
+  }
+
   private static List<Growth.Sample> samples(int minutes, IntToDoubleFunction value) {
     return IntStream.rangeClosed(0, minutes)
         .mapToObj(at -> new Growth.Sample(at * MINUTE, value.applyAsDouble(at)))
