@@ -11,6 +11,7 @@ import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.RecoveryWindow;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.engine.storage.Cursor;
+import dev.evenkeel.platform.environment.DamagedObjectException;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -43,15 +44,39 @@ public final class LostRegion implements AutoCloseable {
   }
 
   /// Returns the catalogue at the end of its archived log.
+  ///
+  /// @throws IOException if that log has a hole, because an earlier state could revive revoked
+  ///   access
   public SystemTableSnapshot newest() throws IOException {
     if (newest == null) {
       LogEnd end = LogEnd.of(reader, ArchiveContext.SYSTEM).getFirst();
+      if (end.slot() < coverage.lastSlot(end.group())) {
+        throw new DamagedObjectException(describeHole(end.slot()));
+      }
       SortedMap<Long, Long> slots = new TreeMap<>();
-      slots.put(end.group(), Math.max(end.slot(), coverage.lastSlot(end.group())));
+      slots.put(end.group(), end.slot());
       newest =
           system(new PartitionRebuilder(reader, ArchiveContext.SYSTEM, LogCut.at(slots), stores));
     }
     return newest;
+  }
+
+  private String describeHole(long slot) {
+    return "region "
+        + reader.archive().region()
+        + " is missing the log of its catalogue after slot "
+        + slot
+        + damagedJournal().map(each -> ", and " + each).orElse("")
+        + ". Repair the archive from a copy"
+        + (slot == 0
+            ? ""
+            : ", or restore the tables into a new cluster with 'evenkeel restore from'");
+  }
+
+  private Optional<String> damagedJournal() {
+    return reader.unreadableJournals().stream()
+        .findFirst()
+        .map(name -> "archive object " + name + " is damaged");
   }
 
   static SystemTableSnapshot system(PartitionRebuilder rebuilder) throws IOException {
@@ -210,11 +235,7 @@ public final class LostRegion implements AutoCloseable {
       warnings.add(
           "a part of the transaction ledger's log is missing, so the last writes may be left out");
     }
-    reader.unreadableJournals().stream()
-        .findFirst()
-        .ifPresent(name ->
-            warnings.add(
-                "archive object " + name + " is damaged, so the last writes may be left out"));
+    damagedJournal().ifPresent(each -> warnings.add(each + ", so the last writes may be left out"));
     return warnings;
   }
 

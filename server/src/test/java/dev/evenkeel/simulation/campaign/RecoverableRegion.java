@@ -3,7 +3,9 @@ package dev.evenkeel.simulation.campaign;
 import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.platform.encryption.EncryptionKeys;
 import dev.evenkeel.service.archive.ArchiveOptions;
+import dev.evenkeel.service.archive.ForeignArchive;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
@@ -171,10 +173,16 @@ final class RecoverableRegion {
 
   /// Loses all nodes, and starts an empty region on the same archive.
   Calls replace() {
+    return replace(archive);
+  }
+
+  /// Like [#replace()], but with another archive, which is also the restore source `lost`.
+  Calls replace(ObservedObjects source) {
     stopTransactions();
     calls.region.nodes().forEach(ZonedNode::stop);
     Calls next = new Calls(calls.region.namesake());
-    next.region.archiveAll(archive);
+    next.region.archiveAll(source);
+    next.region.restoreSources.put("lost", new ForeignArchive(source, () -> EncryptionKeys.NONE));
     next.startRegion();
     return next;
   }

@@ -1,0 +1,105 @@
+package dev.evenkeel.simulation.campaign;
+
+import static dev.evenkeel.simulation.control.Calls.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.simulation.ClientResponse;
+import dev.evenkeel.simulation.ZonedNode;
+import dev.evenkeel.simulation.control.Calls;
+import dev.evenkeel.simulation.fault.ObservedObjects;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Restores a lost region from a damaged archive. The operator gets every archived write, or a
+/// message about the damage.
+@ExtendWith(Silence.class)
+@Tag("extended")
+class DamagedArchiveRestoreTest {
+  private final RecoverableRegion region = new RecoverableRegion(1);
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void noJournalIsLostSilently(boolean deletes) {
+    List<String> earlier = region.archive.names("/journal/");
+    region.startTransactions();
+    region.calls.sleep(SECOND / 10);
+    region.stopTransactions();
+    region.put(5);
+    region.calls.sleep(4 * SECOND);
+    region.calls.ok("iam:CreateUser", "Action=&UserName=alice");
+    region.calls.sleep(4 * SECOND);
+    region.calls.region.nodes().forEach(ZonedNode::stop);
+    List<String> journals = new ArrayList<>(region.archive.names("/journal/"));
+    journals.removeAll(earlier);
+
+    int losses = 0;
+    int rescues = 0;
+    for (String journal : journals) {
+      ObservedObjects archive = copyOfArchive();
+      if (deletes) {
+        archive.objects.delete(List.of(journal));
+      } else {
+        archive.flip(journal);
+      }
+      Calls next = region.replace(archive);
+      ClientResponse response = next.okOr("ValidationException", "RestoreRegion", "{}");
+      if (response.body().contains("'evenkeel restore from'")) {
+        assertThat(response.body().contains(journal)).isEqualTo(!deletes);
+        String request = "{'Source':'lost','Region':'%s','Tables':{'tab':'tab'}}";
+        response = next.ok("RestoreFromSource", request.formatted(journal.split("/", -1)[1]));
+        rescues += hasEveryWrite(next) ? 1 : 0;
+      }
+      if (!response.isOk() || !hasEveryWrite(next)) {
+        assertThat(response.body()).as(journal).containsAnyOf("is missing", "is damaged");
+        losses++;
+      }
+      next.region.nodes().forEach(ZonedNode::stop);
+    }
+    assertThat(losses).as("restores without some writes").isPositive();
+    assertThat(rescues).as("complete restores despite a hole in the catalogue's log").isPositive();
+  }
+
+  @Test
+  void restoreNamesADamagedSnapshotAndContinuesOnceItIsPutBack() {
+    region.put(10);
+    region.calls.ok("SnapshotArchive", "{}");
+    region.calls.sleep(5 * SECOND);
+    Calls next = region.replace();
+    // The ID of the table's first partition follows the table's.
+    String object =
+        region.archive.names("/pairs/0000000000000003/").stream()
+            .filter(name -> name.endsWith("/000000"))
+            .toList()
+            .getLast();
+    region.archive.flip(object);
+
+    next.ok("RestoreRegion", "{}");
+    next.until("ListJobs", "{}", jobs -> jobs.body().contains(object));
+    assertThat(next.ok("DescribeTable", Calls.named("tab")).body()).contains("CREATING");
+
+    region.archive.flip(object);
+    assertThat(hasEveryWrite(next)).isTrue();
+  }
+
+  private boolean hasEveryWrite(Calls restored) {
+    restored.awaitActive("tab");
+    Set<String> keys = restored.scan("tab");
+    RecoverableRegion.assertWhole(keys);
+    return keys.equals(region.written);
+  }
+
+  private ObservedObjects copyOfArchive() {
+    ObservedObjects copy = new ObservedObjects();
+    for (String name : region.archive.names("")) {
+      copy.objects.put(name, Objects.requireNonNull(region.archive.objects.get(name)));
+    }
+    return copy;
+  }
+}
