@@ -1,7 +1,15 @@
 package dev.evenkeel.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchIOException;
 
+import dev.evenkeel.engine.storage.Batch;
+import dev.evenkeel.engine.storage.ItemStore;
+import dev.evenkeel.engine.storage.RocksItemStore;
+import dev.evenkeel.engine.storage.RocksSettings;
+import dev.evenkeel.engine.storage.StoreMemory;
+import dev.evenkeel.node.directory.ScratchDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -67,6 +75,37 @@ class FullDiskTest {
     }
     disk.dropBallast();
     verifyAfterRestart();
+  }
+
+  /// A node that lags behind its peers can request one checkpoint after another.
+  @Test
+  void storeResumesWhileItsFlushIsRetried() throws Exception {
+    byte[] key = {1};
+    byte[] value = {2};
+    try (StoreMemory memory = StoreMemory.of(256L << 20)) {
+      try (ItemStore store = RocksItemStore.open(RocksSettings.of(data()), memory, _ -> {});
+          Batch batch = store.batch()) {
+        batch.put(key, value);
+        store.write(batch);
+        disk.fillUpTo(0);
+        assertThatThrownBy(store::flush).hasMessageContaining("The disk is full");
+        assertThatThrownBy(store::flush).hasMessageContaining("The disk is full");
+        disk.dropBallast();
+        Await.until(
+            RECOVERY_LIMIT, "a flush succeeds", () -> catchIOException(store::flush) == null);
+      }
+      try (ItemStore store = RocksItemStore.open(RocksSettings.of(data()), memory, _ -> {})) {
+        assertThat(store.get(key)).isEqualTo(value);
+      }
+    }
+  }
+
+  @Test
+  void scratchStoreThatCannotOpenLeavesNoFiles() throws IOException {
+    ScratchDirectory scratch = new ScratchDirectory(data());
+    disk.fillUpTo(0);
+    assertThatThrownBy(scratch::open).hasMessageContaining("No space left");
+    assertThat(data().resolve(ScratchDirectory.NAME)).isEmptyDirectory();
   }
 
   private Path data() {

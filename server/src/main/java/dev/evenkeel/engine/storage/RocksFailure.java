@@ -41,7 +41,7 @@ record RocksFailure(Path directory, Consumer<IOException> onFailure) {
   /// Converts a write or flush error. After any I/O error other than a full disk, including an
   /// earlier one in the background, RocksDB rejects all further writes.
   IOException ofWrite(String operation, RocksDBException cause) {
-    if (is(cause, Status.Code.Incomplete)) {
+    if (isStall(cause)) {
       return new StalledStoreException(message(operation, cause));
     }
     if (!is(cause, Status.Code.IOError) || isFull(cause)) {
@@ -81,6 +81,11 @@ record RocksFailure(Path directory, Consumer<IOException> onFailure) {
   static boolean isFull(RocksDBException cause) {
     @Nullable Status status = cause.getStatus();
     return status != null && status.getSubCode() == Status.SubCode.NoSpace;
+  }
+
+  /// Whether a write was rejected because it would have had to wait.
+  static boolean isStall(RocksDBException cause) {
+    return is(cause, Status.Code.Incomplete);
   }
 
   /// Whether an iterator stopped because one step skipped too many entries.

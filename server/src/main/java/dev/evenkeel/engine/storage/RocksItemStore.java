@@ -19,6 +19,7 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.SizeApproximationFlag;
 import org.rocksdb.Slice;
+import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /// The on-disk ordered store: one RocksDB database with a single column family and RocksDB's own
@@ -270,11 +271,25 @@ public final class RocksItemStore implements ItemStore {
   public void flush() throws IOException {
     begin();
     try {
+      requireWritable();
       database.flush(flushAndWait);
     } catch (RocksDBException e) {
       throw failure.ofWrite("flush", e);
     } finally {
       references.release();
+    }
+  }
+
+  /// Throws the error that has stopped RocksDB, if any. A stopped RocksDB still queues a flush,
+  /// which fails and then occupies a background thread for a second. It resumes after a full disk
+  /// only once those threads are idle, so repeated flushes would keep it stopped forever.
+  private void requireWritable() throws RocksDBException {
+    try (WriteBatch nothing = new WriteBatch()) {
+      database.write(nonBlocking, nothing);
+    } catch (RocksDBException e) {
+      if (!RocksFailure.isStall(e)) {
+        throw e;
+      }
     }
   }
 

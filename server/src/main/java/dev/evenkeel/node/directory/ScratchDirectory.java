@@ -45,9 +45,15 @@ public final class ScratchDirectory implements ScratchStore.Opener {
     Path directory = root.resolve(Integer.toString(opened.incrementAndGet()));
     Files.createDirectories(directory);
     StoreMemory memory = StoreMemory.of(MEMORY_BYTES);
-    RocksItemStore store =
-        RocksItemStore.open(
-            RocksSettings.of(directory).withMemtableBytes(MEMTABLE_BYTES), memory, _ -> {});
+    RocksItemStore store;
+    try {
+      store =
+          RocksItemStore.open(
+              RocksSettings.of(directory).withMemtableBytes(MEMTABLE_BYTES), memory, _ -> {});
+    } catch (IOException e) {
+      release(directory, memory);
+      throw e;
+    }
     store.limitDeletions(DELETED_BYTES_PER_SECOND);
     return new ScratchStore() {
       @Override
@@ -59,15 +65,19 @@ public final class ScratchDirectory implements ScratchStore.Opener {
       public void close() {
         store.retire();
         store.close();
-        memory.close();
-        try {
-          DirectoryTrees.delete(directory, GradualFiles::truncateAndDelete);
-        } catch (IOException e) {
-          LOGGER.log(
-              System.Logger.Level.WARNING,
-              directory + " cannot be deleted and remains until the next start: " + e);
-        }
+        release(directory, memory);
       }
     };
+  }
+
+  private static void release(Path directory, StoreMemory memory) {
+    memory.close();
+    try {
+      DirectoryTrees.delete(directory, GradualFiles::truncateAndDelete);
+    } catch (IOException e) {
+      LOGGER.log(
+          System.Logger.Level.WARNING,
+          directory + " cannot be deleted and remains until the next start: " + e);
+    }
   }
 }
