@@ -33,6 +33,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -210,6 +211,8 @@ public record RestoreFromSource(
                           + wanted
                           + "' of table "
                           + name
+                          + " "
+                          + recency
                           + "; omit the tables to list what it has"));
       source.requireComplete(backup);
       // Several backups can have the same name.
@@ -233,22 +236,25 @@ public record RestoreFromSource(
             atMillis == null ? Long.MAX_VALUE : TimeUnit.MILLISECONDS.toMicros(atMillis),
             1,
             MICROS_MAX);
-    List<Table> known =
-        atMillis == null ? newest.tables() : source.catalogueAt(wanted).orElse(newest).tables();
+    Optional<SystemTableSnapshot> earlier =
+        atMillis == null ? Optional.empty() : source.catalogueAt(wanted);
+    List<Table> known = earlier.orElse(newest).tables();
     List<Table> tables = new ArrayList<>();
     for (String name : names) {
-      Table table =
+      Optional<Table> table =
           known.stream()
               .filter(each -> each.name().equals(name) && each.servesClients())
-              .findFirst()
-              .orElseThrow(() ->
-                  new IOException(
-                      "its catalogue has no table "
-                          + name
-                          + (atMillis == null
-                              ? "; omit the tables to list what it has"
-                              : " at that time")));
-      tables.add(table);
+              .findFirst();
+      if (table.isEmpty()) {
+        throw new IOException(
+            "its catalogue has no table "
+                + name
+                + " "
+                + (earlier.isPresent()
+                    ? "at that time"
+                    : recency(source) + "; omit the tables to list what it has"));
+      }
+      tables.add(table.get());
     }
     Partitioning ledger = LedgerBootstrap.decide(newest, 1);
     ForeignRegion.Reach reach = source.reach(tables, ledger, wanted);

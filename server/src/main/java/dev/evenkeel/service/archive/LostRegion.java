@@ -62,15 +62,18 @@ public final class LostRegion implements AutoCloseable {
   }
 
   private String describeHole(long slot) {
+    String region = reader.archive().region();
     return "region "
-        + reader.archive().region()
+        + region
         + " is missing the log of its catalogue after slot "
         + slot
         + damagedJournal().map(each -> ", and " + each).orElse("")
         + ". Repair the archive from a copy"
         + (slot == 0
             ? ""
-            : ", or restore the tables into a new cluster with 'evenkeel restore from'");
+            : ", or restore the older tables into a new cluster with 'evenkeel restore from SOURCE --region-id "
+                + region
+                + "'");
   }
 
   private Optional<String> damagedJournal() {

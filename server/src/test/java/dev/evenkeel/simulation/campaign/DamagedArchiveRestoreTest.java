@@ -50,10 +50,9 @@ class DamagedArchiveRestoreTest {
       }
       Calls next = region.replace(archive);
       ClientResponse response = next.okOr("ValidationException", "RestoreRegion", "{}");
-      if (response.body().contains("'evenkeel restore from'")) {
+      if (response.body().contains("evenkeel restore from")) {
         assertThat(response.body().contains(journal)).isEqualTo(!deletes);
-        String request = "{'Source':'lost','Region':'%s','Tables':{'tab':'tab'}}";
-        response = next.ok("RestoreFromSource", request.formatted(journal.split("/", -1)[1]));
+        response = followAdvice(next, response.body());
         rescues += hasEveryWrite(next) ? 1 : 0;
       }
       if (!response.isOk() || !hasEveryWrite(next)) {
@@ -86,6 +85,19 @@ class DamagedArchiveRestoreTest {
 
     region.archive.flip(object);
     assertThat(hasEveryWrite(next)).isTrue();
+  }
+
+  private static ClientResponse followAdvice(Calls next, String advice) {
+    String request =
+        "{'Source':'lost','Region':'%s',"
+            .formatted(advice.replaceAll(".*--region-id (\\w+).*", "$1"));
+    for (String option : List.of("", "'Backup':'latest',", "'At':2000000000,")) {
+      String unknown = request + option + "'Tables':{'later':'later'}}";
+      assertThat(next.okOr("ValidationException", "RestoreFromSource", unknown).body())
+          .as("a table may have been created after the hole")
+          .contains("table later", "is missing the log of the catalogue");
+    }
+    return next.ok("RestoreFromSource", request + "'Tables':{'tab':'tab'}}");
   }
 
   private boolean hasEveryWrite(Calls restored) {
