@@ -47,7 +47,7 @@ VARIANTS ?= portable linux-arm64
 SKIPPED := ./scripts/missing-clients | sed 's/^/not installed, so tests that need it are skipped: /'
 
 .DEFAULT_GOAL := help
-.PHONY: help build test test-extended test-long test-reseeded release-check deep-check format check check-scripts check-launchers simulator simulate model mutants fuzz fuzz-parsers chaos soak upgrade-test conformance clients bench figures scale growth package dist dist-test deploy-test clean
+.PHONY: help build test one test-extended test-long test-reseeded release-check deep-check format check check-scripts check-launchers simulator simulate model mutants fuzz fuzz-parsers chaos soak upgrade-test conformance clients bench figures scale growth package dist dist-test deploy-test clean
 
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-15s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -58,6 +58,15 @@ build: ## compile all modules and their tests
 test: ## run the unit, architecture, API and Java SDK tests, and a short run of each simulation
 	$(MAVEN) test -Dtests.included='!extended' -Dtest.jvm.tuning='$(SHORT_RUN)' \
 	  -Djunit.jupiter.execution.timeout.default=5m
+
+# By default, Maven compiles a whole module after any edit. Without that, it misses the classes that depend on the
+# edited file. Deleting its status files therefore makes the next full build compile everything.
+one: ## compile only the edited files, and run TESTS=Class or TESTS='Class#method' whatever its tags; MODULE=name if it is not in server
+	@test -n '$(TESTS)' || { echo 'name a test class, as in: make one TESTS=BinaryItemTest' >&2; exit 2; }
+	@trap 'rm -rf */target/maven-status clients/java/target/maven-status' EXIT; trap 'exit 130' INT TERM; \
+	  $(MAVEN) test -pl $(or $(MODULE),server) $(if $(MODULE),-am -Dsurefire.failIfNoSpecifiedTests=false) -Dtest='$(TESTS)' \
+	    -Dtests.excluded=none $(if $(SEED),-Dseed=$(SEED)) -Dtest.jvm.tuning='$(SHORT_RUN)' \
+	    -Dmaven.compiler.useIncrementalCompilation=false
 
 test-extended: ## run the longer tests: more fixed seeds, cluster scenarios, other SDKs, the console
 	@$(SKIPPED)
