@@ -55,7 +55,7 @@ public enum Feature {
   public static final int OLDEST = 2;
 
   /// The highest version that this release supports. New formats belong to this version.
-  public static final int NEWEST = 5;
+  public static final int NEWEST = 6;
 
   private final int version;
   private final String description;
