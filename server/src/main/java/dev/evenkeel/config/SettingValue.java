@@ -23,6 +23,7 @@ public record SettingValue(String source, String value) {
       Pattern.compile("([0-9]{1,18}) ?([KMGT]?)(?:i?B)?", Pattern.CASE_INSENSITIVE);
 
   private static final Pattern DURATION = Pattern.compile("([0-9]{1,6}) ?([smhd])");
+  private static final Pattern LONG_DURATION = Pattern.compile("([0-9]{1,4}) ?(w|mo|y)");
 
   String nonEmpty() throws CommandException {
     if (value.isEmpty()) {
@@ -76,6 +77,26 @@ public record SettingValue(String source, String value) {
       case "h" -> Duration.ofHours(number);
       default -> Duration.ofDays(number);
     };
+  }
+
+  /// Parses a [#duration], or a number of weeks, months or years. A month has 31 days and a year
+  /// 366, so that a retention never ends before the calendar says.
+  public Duration retention() throws CommandException {
+    String text = value.strip().toLowerCase(Locale.ROOT);
+    Matcher retention = LONG_DURATION.matcher(text);
+    if (!retention.matches()) {
+      if (!text.equals("0") && !DURATION.matcher(text).matches()) {
+        throw invalid("a duration such as 12h, 30d, 4w, 6mo or 1y");
+      }
+      return duration();
+    }
+    return Duration.ofDays(
+        Long.parseLong(retention.group(1))
+            * switch (retention.group(2)) {
+              case "w" -> 7;
+              case "mo" -> 31;
+              default -> 366;
+            });
   }
 
   boolean bool() throws CommandException {

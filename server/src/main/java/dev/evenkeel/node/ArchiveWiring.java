@@ -1,6 +1,7 @@
 package dev.evenkeel.node;
 
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
+import dev.evenkeel.cluster.catalogue.DeletionMarks;
 import dev.evenkeel.cluster.catalogue.IamStore;
 import dev.evenkeel.cluster.catalogue.RegionId;
 import dev.evenkeel.cluster.catalogue.ScrubFinding;
@@ -68,7 +69,6 @@ import dev.evenkeel.service.transfer.TransferWorker;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -87,12 +87,11 @@ final class ArchiveWiring {
   private final ArchiveRecords records;
   private final ArchiveReaders readers;
   private final ScrubStore scrubs;
+  private final DeletionMarks marks;
   private final RecoveryWindowCache windows;
 
   /// Includes this process's own report once its tasks have started.
   private volatile ArchiveStatus status;
-
-  private volatile LongSupplier trustedMicros = () -> 0;
 
   /// Null until the tasks have started.
   private @Nullable ReferenceReplicas references;
@@ -107,7 +106,9 @@ final class ArchiveWiring {
       RetentionLimits retention,
       ClusterVersion version,
       ArchiveRecords records,
-      ScrubStore scrubs) {
+      ScrubStore scrubs,
+      DeletionMarks marks) {
+    this.marks = marks;
     this.scrubs = scrubs;
     this.environment = environment;
     this.region = region;
@@ -135,17 +136,16 @@ final class ArchiveWiring {
     return records;
   }
 
+  DeletionMarks marks() {
+    return marks;
+  }
+
   ArchiveReaders readers() {
     return readers;
   }
 
   @Nullable ReferenceReplicas references() {
     return references;
-  }
-
-  /// Returns the time without recent steps forward, or 0 in a process that does not archive.
-  long trustedMicros() {
-    return trustedMicros.getAsLong();
   }
 
   ArchivedRegions regions() {
@@ -347,6 +347,7 @@ final class ArchiveWiring {
         regions(),
         arns,
         identities,
+        marks,
         triggers::restore,
         schedule -> {
           version.require(Feature.BACKUP_SCHEDULES);
@@ -365,6 +366,7 @@ final class ArchiveWiring {
       Telemetry telemetry,
       Autoadmin autoadmin,
       TransferStore transfers,
+      ScheduleRunner schedules,
       Supplier<String> keyProblem) {
     ArchiveContext context =
         new ArchiveContext(
@@ -390,7 +392,7 @@ final class ArchiveWiring {
             region.catalogue().select(Table::isLoading));
     LogArchiver archiver = lifecycle.add(new LogArchiver(context));
     archiver.start(runner);
-    trustedMicros = archiver::trustedMicros;
+
     references = new ReferenceReplicas(context, archiver);
     HeldSnapshots held = lifecycle.add(new HeldSnapshots());
     runner.start(new BackupPositioner(context, held).task());
@@ -398,7 +400,7 @@ final class ArchiveWiring {
     lifecycle.add(new Preloader(context)).start();
     runner.start(new RestoreCoordinator(context, autoadmin.partitions()::preload).task());
     runner.start(
-        new ArchiveCleaner(context, archiver::trustedMicros, this::referenceMicros).task());
+        new ArchiveCleaner(context, marks, schedules::active, this::referenceMicros).task());
     new TransferWorker(context, options.buckets, new TextFormats()).start(runner);
     ArchiveWatch watch = new ArchiveWatch(context);
     runner.start(watch.task());

@@ -4,6 +4,7 @@ import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.CatalogueRefresher;
 import dev.evenkeel.cluster.catalogue.CatalogueWatch;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
+import dev.evenkeel.cluster.catalogue.DeletionMarks;
 import dev.evenkeel.cluster.catalogue.IamStore;
 import dev.evenkeel.cluster.catalogue.JobPaceStore;
 import dev.evenkeel.cluster.catalogue.ScrubStore;
@@ -17,6 +18,7 @@ import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.control.alarm.OperationalRules;
 import dev.evenkeel.control.autoadmin.Autoadmin;
+import dev.evenkeel.control.backups.ExpiredDataOperations;
 import dev.evenkeel.control.backups.RestoreFromSource;
 import dev.evenkeel.control.backups.ScheduleOperations;
 import dev.evenkeel.control.backups.ScheduleRunner;
@@ -190,7 +192,8 @@ final class Wiring {
                 options.retention(),
                 startupState.version(),
                 startupState.archiveRecords(),
-                scrubs);
+                scrubs,
+                new DeletionMarks(system));
     if (archiving != null) {
       lifecycle.add(archiving.readers());
     }
@@ -275,7 +278,7 @@ final class Wiring {
             admission,
             (table, index) -> readBarrier.barrier(table.partitioning(), index.partitioning()),
             startupState.version());
-    ArchiveStatus archive = startArchive();
+    ArchiveStatus archive = startArchive(schedules);
     lifecycle.add(triggers).start(runner);
     startScrub(propagator, fleet);
 
@@ -392,7 +395,6 @@ final class Wiring {
             triggers.context().identity(),
             new BackupActions(
                 tables, archiving == null ? null : archiving.forBackups(autoadmin, router)),
-            archiving == null ? () -> 0 : archiving::trustedMicros,
             tables.ids()::next);
     runner.start(schedules.task());
     return schedules;
@@ -554,10 +556,13 @@ final class Wiring {
                 new JobOperations(fleet, progress, paces, autoadmin.backups(), replicas, version)
                     .all(),
                 new ScheduleOperations(schedules, catalogue, version, time).all(),
+                new ExpiredDataOperations(archiving == null ? null : archiving.marks(), version)
+                    .all(),
                 List.of(
                     new RestoreFromSource(
                         archiving == null ? null : archiving.regions(),
                         tables,
+                        system,
                         autoadmin.backups(),
                         version,
                         time)),
@@ -608,7 +613,7 @@ final class Wiring {
     return collector::collect;
   }
 
-  private ArchiveStatus startArchive() {
+  private ArchiveStatus startArchive(ScheduleRunner schedules) {
     Optional.ofNullable(options.encryption().archive())
         .ifPresent(
             archive -> archive.beginWhen(() -> startupState.version().allows(Feature.ENCRYPTION)));
@@ -622,6 +627,7 @@ final class Wiring {
                 options.telemetry(),
                 autoadmin,
                 transfers,
+                schedules,
                 options.encryption()::problem);
     Supplier<@Nullable ArchiveReport> sent =
         () -> report != null && isMultiProcess ? report.get() : null;

@@ -51,6 +51,7 @@ final class Blueprint {
     allowOnly("platform.telemetry");
     allowOnly("platform.text");
     allowOnly("platform.task", "platform.environment", "platform.telemetry");
+    allowOnly("platform.deletion", "platform.environment");
     allowOnly("platform.pem", "platform.text");
     allowOnly("platform.file");
     allow("platform.encryption", "platform.text");
@@ -83,7 +84,7 @@ final class Blueprint {
     allow("cluster.memds", "cluster.routing");
     // The router treats local and remote replicas alike, so it needs no storage node.
     allow("cluster.router", "cluster.routing");
-    allow("cluster.catalogue", "cluster.router");
+    allow("cluster.catalogue", "cluster.router", "platform.deletion");
 
     // The state machine knows no clock, log, lease or network.
     allowOnly(

@@ -98,6 +98,7 @@ public final class ZonedRegion implements FaultTarget {
               Duration.ofSeconds(1),
               Duration.ofSeconds(20),
               Duration.ofSeconds(5),
+              Duration.ofSeconds(5),
               Duration.ofSeconds(10)),
           8 << 10,
           1 << 20);

@@ -2,6 +2,7 @@ package dev.evenkeel.control.backups;
 
 import dev.evenkeel.cluster.catalogue.BackupStore;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
+import dev.evenkeel.cluster.catalogue.SystemTable;
 import dev.evenkeel.cluster.catalogue.SystemTableSnapshot;
 import dev.evenkeel.control.autoadmin.table.LedgerBootstrap;
 import dev.evenkeel.data.model.ApiException;
@@ -42,12 +43,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Restores tables from one of the `--restore-sources`, or lists what it has. It checks all tables
-/// before it adds any.
+/// before it adds any. The source can also be the cluster's own archive, which has history that has
+/// left the recovery window until the cleaner deletes it.
 ///
 /// @param archives null if this cluster has no archive
 public record RestoreFromSource(
     @Nullable ArchivedRegions archives,
     TableService tableService,
+    SystemTable system,
     BackupStore backups,
     ClusterVersion version,
     Clock time)
@@ -101,18 +104,26 @@ public record RestoreFromSource(
       throw ApiException.validation("Two tables cannot be restored under the same name");
     }
     tables.values().forEach(this::checkTarget);
+    String own = archives.ownTimelineIn(request.need(SOURCE));
+    if (!own.isEmpty()) {
+      version.require(Feature.DELETION_MARKS);
+    }
     try {
+      String wanted = request.get(REGION, "");
       ArchivedRegions.Found timeline =
-          choose(archives.inSource(request.need(SOURCE)), request.get(REGION, ""));
+          choose(archives.inSource(request.need(SOURCE)), wanted.isEmpty() ? own : wanted);
       try (ForeignRegion source = archives.openForeign(timeline)) {
+        // An archive in the data directory has no catalogue.
+        SystemTableSnapshot newest =
+            plainId(timeline).equals(own) ? new SystemTableSnapshot(system.all()) : source.newest();
         List<String> names = List.copyOf(tables.keySet());
         String message =
             names.isEmpty()
-                ? describe(source.newest()) + "\nlisted " + recency(source)
+                ? describe(newest) + "\nlisted " + recency(source)
                 : begin(
                     request.has(BACKUP)
-                        ? fromBackups(source, timeline.id(), names, request.need(BACKUP))
-                        : fromLogs(source, timeline.id(), names, request.get(AT)),
+                        ? fromBackups(source, newest, timeline.id(), names, request.need(BACKUP))
+                        : fromLogs(source, newest, timeline.id(), names, request.get(AT)),
                     tables,
                     request.get(DRY, false));
         return Response.ok(JsonOut.start().string("message", message));
@@ -155,13 +166,13 @@ public record RestoreFromSource(
     return Instant.ofEpochSecond(millis / 1_000);
   }
 
-  private static String describe(SystemTableSnapshot system) {
+  private static String describe(SystemTableSnapshot catalogue) {
     List<String> lines =
         Stream.concat(
-                system.tables().stream()
+                catalogue.tables().stream()
                     .filter(Table::servesClients)
                     .map(table -> "table " + table.name()),
-                available(system).stream()
+                available(catalogue).stream()
                     .map(backup -> describe(backup) + " of table " + backup.table().name()))
             .toList();
     return lines.isEmpty()
@@ -186,16 +197,21 @@ public record RestoreFromSource(
   }
 
   /// Returns the latest first.
-  private static List<Backup> available(SystemTableSnapshot system) {
-    return new BackupStore(system)
+  private static List<Backup> available(SystemTableSnapshot catalogue) {
+    return new BackupStore(catalogue)
         .inState(Backup.State.AVAILABLE).reversed().stream()
             .filter(backup -> backup.moment() == null)
             .toList();
   }
 
   private List<Restore> fromBackups(
-      ForeignRegion source, String timeline, List<String> names, String wanted) throws IOException {
-    List<Backup> all = available(source.newest());
+      ForeignRegion source,
+      SystemTableSnapshot newest,
+      String timeline,
+      List<String> names,
+      String wanted)
+      throws IOException {
+    List<Backup> all = available(newest);
     String recency = recency(source);
     List<Restore> restores = new ArrayList<>();
     for (String name : names) {
@@ -228,9 +244,12 @@ public record RestoreFromSource(
   }
 
   private List<Restore> fromLogs(
-      ForeignRegion source, String timeline, List<String> names, @Nullable Long atMillis)
+      ForeignRegion source,
+      SystemTableSnapshot newest,
+      String timeline,
+      List<String> names,
+      @Nullable Long atMillis)
       throws IOException {
-    SystemTableSnapshot newest = source.newest();
     long wanted =
         Math.clamp(
             atMillis == null ? Long.MAX_VALUE : TimeUnit.MILLISECONDS.toMicros(atMillis),

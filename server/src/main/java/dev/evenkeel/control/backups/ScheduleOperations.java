@@ -3,7 +3,9 @@ package dev.evenkeel.control.backups;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.BackupSchedule;
+import dev.evenkeel.data.model.Durations;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.model.Table;
@@ -17,6 +19,7 @@ import dev.evenkeel.frontend.api.wire.Structure;
 import dev.evenkeel.platform.environment.Clock;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +29,12 @@ public record ScheduleOperations(
     ScheduleRunner runner, Catalogue catalogue, ClusterVersion version, Clock time) {
   private static final int SCHEDULES_MAX = 100;
   private static final int TABLES_MAX = 100;
+  private static final int RUNS_SHOWN = 3;
+
+  /// Enough to include the weekend of a daily schedule that skips it.
+  private static final int RUNS_COMPARED = 8;
+
+  private static final int EXPIRED_MAX = 100;
   private static final Shape<String> NAME = Shape.name(1, 64);
 
   private static final Structure.Builder PUT = Structure.of("PutBackupScheduleInput");
@@ -66,7 +75,9 @@ public record ScheduleOperations(
         input,
         request -> {
           version.require(Feature.BACKUP_SCHEDULES);
-          return describe(runner.change(() -> change.apply(request)));
+          List<BackupSchedule> changed = runner.change(() -> change.apply(request));
+          JsonOut out = describe(changed);
+          return changed.isEmpty() ? out : effects(changed.getFirst(), out);
         });
   }
 
@@ -156,6 +167,49 @@ public record ScheduleOperations(
 
   private static ApiException notFound(String name) {
     return ApiException.validation("Backup schedule " + name + " not found");
+  }
+
+  /// Adds what a changed schedule will do, so that a mistake shows before it costs a backup.
+  private JsonOut effects(BackupSchedule schedule, JsonOut out) {
+    List<Long> runs = schedule.rule().nextMillis(time.wallMillis(), RUNS_COMPARED);
+    List<Backup> expired = runner.expired(schedule);
+    out.strings(
+            "nextRuns",
+            runs.stream().limit(RUNS_SHOWN).map(at -> Instant.ofEpochMilli(at).toString()).toList())
+        .strings("warnings", warnings(schedule.rule(), runs))
+        .number("expiredCount", expired.size())
+        .array("expired");
+    for (Backup backup : expired.reversed().stream().limit(EXPIRED_MAX).toList()) {
+      out.object()
+          .string("name", backup.name())
+          .string("table", backup.table().name())
+          .string("created", Instant.ofEpochSecond(backup.createdMillis() / 1_000).toString())
+          .end();
+    }
+    return out.endArray();
+  }
+
+  private static List<String> warnings(BackupSchedule.Rule rule, List<Long> runs) {
+    List<String> warnings = new ArrayList<>();
+    if (rule.expression().startsWith("cron(") && !rule.expression().contains("?")) {
+      // Other schedulers also have six fields, but begin with the seconds.
+      warnings.add(
+          "the expression has no '?', so AWS would reject it. Its fields are minute, hour, day of"
+              + " month, month, day of week and year; '0 3 * * ? *' runs daily at 03:00 UTC");
+    }
+    long interval = 0;
+    for (int i = 1; i < runs.size(); i++) {
+      interval = Math.max(interval, (runs.get(i) - runs.get(i - 1)) / 1_000);
+    }
+    if (rule.keepSeconds() < interval) {
+      warnings.add(
+          "the retention of "
+              + Durations.inWords(rule.keepSeconds())
+              + " is shorter than the "
+              + Durations.inWords(interval)
+              + " between two runs, so each new backup makes all earlier ones expire");
+    }
+    return warnings;
   }
 
   private JsonOut describe(List<BackupSchedule> schedules) {

@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 
 /// Carries out the backup schedules on the system leader. Other processes only follow them, to
 /// raise alarms. A step derives everything from the stored schedule and the backups, so a new
-/// leader continues where the last one stopped.
+/// leader continues where the last one stopped. The archive cleaner deletes the expired backups.
 public final class ScheduleRunner {
   private static final String HOSTS = "schedule-hosts";
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
@@ -47,7 +47,7 @@ public final class ScheduleRunner {
   private final Clock time;
   private final ScheduleStore store;
   private final BackupActions backups;
-  private final LongSupplier trustedMicros;
+
   private final LongSupplier tokens;
   private final CopyGuard guard;
   private final BackgroundTask task = BackgroundTask.onDemand("backup-scheduler", this::runOnce);
@@ -65,17 +65,12 @@ public final class ScheduleRunner {
   /// @param retryAt on the monotonic clock
   private record Attempt(int count, long retryAt) {}
 
-  /// @param trustedMicros supplies the time without recent steps forward
-  public ScheduleRunner(
-      CopyGuard.Context context,
-      BackupActions backups,
-      LongSupplier trustedMicros,
-      LongSupplier tokens) {
+  public ScheduleRunner(CopyGuard.Context context, BackupActions backups, LongSupplier tokens) {
+
     this.region = context.region();
     this.time = region.peers().time();
     this.store = new ScheduleStore(context.system());
     this.backups = backups;
-    this.trustedMicros = trustedMicros;
     this.tokens = tokens;
     this.guard = new CopyGuard(context, HOSTS, this::onCopy);
     region
@@ -90,6 +85,19 @@ public final class ScheduleRunner {
 
   ScheduleStore store() {
     return store;
+  }
+
+  /// Returns the schedules whose backups may expire. A copy of a cluster has none, because the
+  /// backups are the original's. Blocks.
+  public List<BackupSchedule> active() {
+    return guard.isInUse() && guard.check()
+        ? store.all().stream().filter(each -> !each.isPaused()).toList()
+        : List.of();
+  }
+
+  /// Returns the backups that have outlived a schedule's retention. Blocks.
+  List<Backup> expired(BackupSchedule schedule) {
+    return schedule.expired(backups.store().all(), time.wallMillis());
   }
 
   /// Changes the schedules. A copy that was noticed later would pause them again. Blocks.
@@ -183,14 +191,13 @@ public final class ScheduleRunner {
       // The clock was set back.
       return replace(schedule, schedule.restarted(schedule.rule(), "", now));
     }
-    List<Backup> own =
-        backups.store().all().stream().filter(each -> schedule.roundOf(each) > 0).toList();
-    schedule.expired(own, trustedMicros.getAsLong() / 1_000).forEach(backups::deleteIfUnused);
-    return !round.isComplete() && continueRound(schedule, own);
+    return !round.isComplete() && continueRound(schedule);
   }
 
   /// Backs up one table at a time, because each backup in progress keeps snapshots.
-  private boolean continueRound(BackupSchedule schedule, List<Backup> own) {
+  private boolean continueRound(BackupSchedule schedule) {
+    List<Backup> own =
+        backups.store().all().stream().filter(each -> schedule.roundOf(each) > 0).toList();
     Map<Long, Long> latest = new HashMap<>();
     own.stream()
         .filter(each -> each.state() == Backup.State.AVAILABLE)

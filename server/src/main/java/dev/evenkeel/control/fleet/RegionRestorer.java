@@ -1,6 +1,7 @@
 package dev.evenkeel.control.fleet;
 
 import dev.evenkeel.cluster.catalogue.Catalogue;
+import dev.evenkeel.cluster.catalogue.DeletionMarks;
 import dev.evenkeel.cluster.catalogue.IamStore;
 import dev.evenkeel.cluster.catalogue.RegionId;
 import dev.evenkeel.cluster.catalogue.ScalingStore;
@@ -52,6 +53,7 @@ public final class RegionRestorer {
   private final ArchivedRegions archive;
   private final Arns arns;
   private final IamStore identities;
+  private final DeletionMarks marks;
   private final BiConsumer<Trigger, String> triggers;
   private final Consumer<BackupSchedule> schedules;
 
@@ -66,11 +68,13 @@ public final class RegionRestorer {
       ArchivedRegions archive,
       Arns arns,
       IamStore identities,
+      DeletionMarks marks,
       BiConsumer<Trigger, String> triggers,
       Consumer<BackupSchedule> schedules,
       Supplier<String> ownId) {
     this.schedules = schedules;
     this.identities = identities;
+    this.marks = marks;
     this.triggers = triggers;
     this.environment = environment;
     this.catalogue = catalogue;
@@ -103,7 +107,8 @@ public final class RegionRestorer {
     SystemTableSnapshot system = state.system();
     requireTables(source, state);
     RestoredResources resources =
-        new RestoredResources(catalogue, identities, autoadmin.backups(), atMillis, isDryRun);
+        new RestoredResources(
+            catalogue, identities, autoadmin.backups(), marks, atMillis, isDryRun);
     List<String> warnings = new ArrayList<>(state.warnings());
     resources.restoreIamAndBackups(
         newest, afterRecoveries(source, newest, warnings), system.tables(), archive);

@@ -2,6 +2,7 @@ package dev.evenkeel.control.fleet;
 
 import dev.evenkeel.cluster.catalogue.BackupStore;
 import dev.evenkeel.cluster.catalogue.Catalogue;
+import dev.evenkeel.cluster.catalogue.DeletionMarks;
 import dev.evenkeel.cluster.catalogue.IamEntity;
 import dev.evenkeel.cluster.catalogue.IamStore;
 import dev.evenkeel.cluster.catalogue.RemovedKeys;
@@ -10,9 +11,11 @@ import dev.evenkeel.cluster.catalogue.ScheduleStore;
 import dev.evenkeel.cluster.catalogue.SystemTableSnapshot;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.BackupSchedule;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.GlobalDefinition;
 import dev.evenkeel.data.model.GlobalTable;
 import dev.evenkeel.data.model.Table;
+import dev.evenkeel.platform.deletion.Mark;
 import dev.evenkeel.service.archive.ArchivedRegions;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -33,6 +36,7 @@ final class RestoredResources {
   private final Catalogue catalogue;
   private final IamStore identities;
   private final BackupStore backups;
+  private final DeletionMarks marks;
   private final RestoreReceipts receipts;
   private final @Nullable Long atMillis;
   private final boolean isDryRun;
@@ -51,11 +55,13 @@ final class RestoredResources {
       Catalogue catalogue,
       IamStore identities,
       BackupStore backups,
+      DeletionMarks marks,
       @Nullable Long atMillis,
       boolean isDryRun) {
     this.catalogue = catalogue;
     this.identities = identities;
     this.backups = backups;
+    this.marks = marks;
     this.receipts = catalogue.receipts();
     this.atMillis = atMillis;
     this.isDryRun = isDryRun;
@@ -107,11 +113,21 @@ final class RestoredResources {
         // Its objects were deleted before the deletion reached the archived log.
         gone.add(backup.name());
       } else if (backups.find(backup.id()) == null
-          && !createOnce(
-              RestoreReceipts.key(backup), null, () -> backups.add(backup.inherited()))) {
+          && !createOnce(RestoreReceipts.key(backup), null, () -> inherit(backup, newest))) {
         deleted.add("backup " + backup.name());
       }
     }
+  }
+
+  /// A backup that the operator has kept in the source must not expire here.
+  private void inherit(Backup backup, SystemTableSnapshot source) {
+    @Nullable Mark mark = new DeletionMarks(source).find(DeletionMarks.id(backup));
+    if (mark != null
+        && mark.isKept()
+        && Feature.DELETION_MARKS.isIn(catalogue.version().current())) {
+      var _ = marks.replace(mark.id(), null, mark);
+    }
+    backups.add(backup.inherited());
   }
 
   void restoreSchedules(SystemTableSnapshot newest, Consumer<BackupSchedule> add) {

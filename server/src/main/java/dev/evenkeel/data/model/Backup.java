@@ -50,6 +50,14 @@ public record Backup(
 
     public static final char SOURCE = '@';
 
+    /// The name under which `restore from` reads the cluster's own archive.
+    public static final String OWN_SOURCE = "self";
+
+    /// Whether the items come from a timeline of the cluster's own archive.
+    public boolean isIn(String timeline) {
+      return region.equals(timeline) || region.equals(timeline + SOURCE + OWN_SOURCE);
+    }
+
     /// Whether the items come from one of the `--restore-sources`.
     public boolean isForeign() {
       return region.indexOf(SOURCE) >= 0;

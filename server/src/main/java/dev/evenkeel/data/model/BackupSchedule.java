@@ -3,6 +3,7 @@ package dev.evenkeel.data.model;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -46,6 +47,19 @@ public record BackupSchedule(
         }
       }
       return Long.MAX_VALUE;
+    }
+
+    /// Returns the next times after the given one, or fewer if they are too far apart.
+    public List<Long> nextMillis(long afterMillis, int count) {
+      List<Long> times = new ArrayList<>();
+      for (long at = afterMillis; times.size() < count; ) {
+        at = nextMillis(at);
+        if (at == Long.MAX_VALUE) {
+          break;
+        }
+        times.add(at);
+      }
+      return times;
     }
   }
 
@@ -112,13 +126,15 @@ public record BackupSchedule(
         : 0;
   }
 
+  /// Whether a backup is complete, and was created by this schedule.
+  public boolean owns(Backup backup) {
+    return backup.state() == Backup.State.AVAILABLE && roundOf(backup) > 0;
+  }
+
   /// Selects this schedule's backups that have expired. Rounds, not times, tell which good backup
   /// of a table is its newest.
   public List<Backup> expired(List<Backup> all, long nowMillis) {
-    List<Backup> own =
-        all.stream()
-            .filter(each -> each.state() == Backup.State.AVAILABLE && roundOf(each) > 0)
-            .toList();
+    List<Backup> own = all.stream().filter(this::owns).toList();
     Map<Long, Long> newestGood = new HashMap<>();
     own.stream()
         .filter(each -> !each.isDamaged())

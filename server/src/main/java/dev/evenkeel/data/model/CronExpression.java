@@ -39,7 +39,7 @@ final class CronExpression {
       return value;
     }
 
-    /// Parses one list element: `*`, `5`, `5-9`, `5/10` or `5-9/2`.
+    /// Parses one list element: `*`, `5`, `5-9`, `20-2`, `5/10` or `5-9/2`.
     IntPredicate part(String text) {
       String[] stepped = text.split("/", 2);
       String[] range = stepped[0].split("-", 2);
@@ -51,7 +51,17 @@ final class CronExpression {
       if (step < 1) {
         throw new IllegalArgumentException("invalid step " + step);
       }
-      return value -> value >= from && value <= to && (value - from) % step == 0;
+      if (from > to && equals(YEARS)) {
+        // Years do not repeat.
+        return _ -> false;
+      }
+      // A range such as SAT-SUN or 20-2 continues at the field's first value.
+      int count = max - min + 1;
+      return value ->
+          value >= min
+              && value <= max
+              && Math.floorMod(value - from, count) <= Math.floorMod(to - from, count)
+              && Math.floorMod(value - from, count) % step == 0;
     }
 
     IntPredicate parts(String text) {
@@ -64,6 +74,7 @@ final class CronExpression {
   }
 
   private static final Values DAY_OF_MONTH = new Values(1, 31, List.of());
+  private static final Values YEARS = new Values(1970, 2199, List.of());
   private static final Values DAY_OF_WEEK = new Values(1, 7, DAYS);
 
   private final List<Predicate<LocalDateTime>> fields;
@@ -84,7 +95,7 @@ final class CronExpression {
     IntPredicate minutes = new Values(0, 59, List.of()).parts(given[0]);
     IntPredicate hours = new Values(0, 23, List.of()).parts(given[1]);
     IntPredicate months = new Values(1, 12, MONTHS).parts(given[3]);
-    IntPredicate years = new Values(1970, 2199, List.of()).parts(given[5]);
+    IntPredicate years = YEARS.parts(given[5]);
     List<Predicate<LocalDateTime>> fields = new ArrayList<>();
     fields.add(time -> minutes.test(time.getMinute()));
     fields.add(time -> hours.test(time.getHour()));

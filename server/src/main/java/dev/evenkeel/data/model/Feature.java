@@ -48,7 +48,9 @@ public enum Feature {
   ENCRYPTION(5, "encryption"),
   BACKUP_SCHEDULES(5, "backup schedules"),
   RESTORE_SOURCES(5, "restores from other archives"),
-  WHOLE_EVENT_IDS(5, "IDs of stream records that depend on the whole change");
+  WHOLE_EVENT_IDS(5, "IDs of stream records that depend on the whole change"),
+
+  DELETION_MARKS(6, "listing, keeping and restoring expired data");
 
   /// The version of a cluster that has never been finalized, and the oldest that this release
   /// supports.

@@ -73,7 +73,8 @@ public record KeyCensus(ObjectStore objects, Tasks tasks) {
       }
     });
     if (isNeeded.get()) {
-      throw new IOException("backups or history still need it; see 'evenkeel encryption status'");
+      throw new IOException(
+          "backups or history still need it; see 'evenkeel encryption status', and 'evenkeel archive prune' for those that have expired");
     }
     objects.put(EncryptedStore.MARKERS + active.id(), new byte[0]);
     for (String name : permanent) {

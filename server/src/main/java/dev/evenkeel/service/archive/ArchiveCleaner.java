@@ -1,62 +1,66 @@
 package dev.evenkeel.service.archive;
 
-import dev.evenkeel.data.model.Backup;
-import dev.evenkeel.data.model.Partitioning;
-import dev.evenkeel.data.model.RecoveryWindow;
-import dev.evenkeel.data.model.Table;
-import dev.evenkeel.data.model.TableSettings;
+import dev.evenkeel.cluster.catalogue.DeletionMarks;
+import dev.evenkeel.data.model.BackupSchedule;
+import dev.evenkeel.data.model.Feature;
+import dev.evenkeel.platform.deletion.DeferredDeletion;
+import dev.evenkeel.platform.deletion.MemoryMarks;
 import dev.evenkeel.platform.task.BackgroundTask;
+import dev.evenkeel.platform.telemetry.Bugs;
 import java.io.IOException;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Deletes log batches and snapshots that no restorable time depends on, and expires system-created
-/// backups. Runs on the system leader.
+/// Sweeps [ExpiredBackups] and [ExpiredHistory] through a [DeferredDeletion], at an interval and on
+/// an operator's request. Runs on the system leader.
 public final class ArchiveCleaner {
-
-  /// Grace period for a point-in-time backup, whose target table is created right after it.
-  private static final Duration TARGET_TABLE_GRACE = Duration.ofMinutes(1);
-
   /// The cleaner lists every group, so it skips one interval for each this many of them.
   private static final int GROUPS_PER_INTERVAL = 100;
 
   private static final int INTERVALS_MAX = 48;
+  private static final int PROBLEM_CHARS_MAX = 500;
 
   private final ArchiveContext context;
+  private final DeletionMarks marks;
+  private final ExpiredBackups backups;
+  private final ExpiredHistory history;
   private final BackgroundTask task;
-  private final LongSupplier trustedMicros;
-  private final LongSupplier referenceMicros;
 
-  /// A table and the earliest time to which it must remain restorable.
-  ///
-  /// @param micros µs since the epoch
-  private record Retention(Partitioning table, long micros) {}
+  /// Null while another process is the system leader.
+  private @Nullable DeferredDeletion deletion;
 
-  /// @param trustedMicros supplies the time at which retention periods end; see [ClockSteps]
+  /// Whether `deletion` stores its marks, which cluster version 5 does not allow.
+  private boolean isDurable;
+
+  /// When the last regular cleanup began, on the monotonic clock.
+  private long cleanedAt;
+
+  /// @param schedules supplies the backup schedules that may delete their backups; may block
   /// @param referenceMicros supplies the time from which scrub needs the history of every partition
   public ArchiveCleaner(
-      ArchiveContext context, LongSupplier trustedMicros, LongSupplier referenceMicros) {
-    this.trustedMicros = trustedMicros;
-    this.referenceMicros = referenceMicros;
+      ArchiveContext context,
+      DeletionMarks marks,
+      Supplier<List<BackupSchedule>> schedules,
+      LongSupplier referenceMicros) {
     this.context = context;
-
+    this.marks = marks;
+    ArchiveOptions.Timing timing = context.options().timing();
     this.task =
         BackgroundTask.every(
-                "archive-cleaner", context.options().timing().cleanupInterval(), this::runOnce)
-            .onSystemLeader();
+                "archive-cleaner",
+                Collections.min(List.of(timing.pollInterval(), timing.cleanupInterval())),
+                this::runOnce)
+            .onSystemLeader(() -> deletion = null);
+    this.backups = new ExpiredBackups(context, schedules);
+    this.history = new ExpiredHistory(context, referenceMicros, task::isStopped);
+    this.cleanedAt = context.time().monotonicNanos();
   }
 
   public BackgroundTask task() {
@@ -64,25 +68,70 @@ public final class ArchiveCleaner {
   }
 
   private void runOnce() {
-
+    DeferredDeletion current = deletion();
+    long now = context.time().monotonicNanos();
+    DeletionMarks.@Nullable Cleanup cleanup = isDurable ? marks.cleanup() : null;
+    long request =
+        cleanup != null && cleanup.requested() > cleanup.completed() ? cleanup.requested() : 0;
+    if (request == 0 && now - cleanedAt < context.options().timing().cleanupInterval().toNanos()) {
+      return;
+    }
+    cleanedAt = now;
+    String problem = "";
     try {
-      context.backups().all().stream()
-          .filter(this::isObsolete)
-          .forEach(backup ->
-              context.backups().change(backup.id(), now -> now.with(Backup.State.DELETED)));
-      RegionArchive archive =
-          new RegionArchive(context.objects(), context.records().timeline().id());
-      if (isDue() && !WriterClaim.hasForeignClaim(archive, context.records())) {
-        clean(archive);
-        compactAbandonedJournals(archive);
-      }
+      clean(current, request > 0 || isHistoryDue());
     } catch (IOException | RuntimeException e) {
       task.reportIfUnexpected("cannot clean up the archive", e);
-      task.failed("cannot clean up the archive", e);
+      task.deferred("cannot clean up the archive", e);
+      problem = Bugs.describe(e);
+    }
+    if (request > 0 && !task.isStopped()) {
+      marks.completeCleanup(
+          request, problem.substring(0, Math.min(problem.length(), PROBLEM_CHARS_MAX)));
     }
   }
 
-  private boolean isDue() {
+  private DeferredDeletion deletion() {
+    boolean mayStore = context.version().allows(Feature.DELETION_MARKS);
+    if (deletion == null || mayStore != isDurable) {
+      ArchiveOptions.Timing timing = context.options().timing();
+      DeferredDeletion next =
+          new DeferredDeletion(
+              mayStore ? marks : new MemoryMarks(),
+              context.time(),
+              timing.deletionWait(),
+              timing.cleanupInterval());
+      next.begin();
+      deletion = next;
+      isDurable = mayStore;
+    }
+    return deletion;
+  }
+
+  private void clean(DeferredDeletion deletion, boolean includesHistory) throws IOException {
+    backups.deleteTemporary();
+    RegionArchive archive = new RegionArchive(context.objects(), context.records().timeline().id());
+    if (WriterClaim.hasForeignClaim(archive, context.records())) {
+      throw new IOException("timeline " + archive.region() + " holds another history");
+    }
+    try {
+      backups.sweep(deletion);
+    } finally {
+      // A damaged backup must not let the history grow.
+      if (includesHistory) {
+        history.sweep(deletion, archive, this::isHistoryKept);
+        compactAbandonedJournals(archive);
+      }
+    }
+  }
+
+  private boolean isHistoryKept() {
+    return isDurable
+        && marks.all().stream()
+            .anyMatch(mark -> mark.isKept() && !DeletionMarks.isBackup(mark.id()));
+  }
+
+  private boolean isHistoryDue() {
     long groups =
         context.archivedTables().stream()
             .mapToLong(table -> table.schema().partitioning().count())
@@ -108,146 +157,6 @@ public final class ArchiveCleaner {
           && !new JournalCompactor(context, archive).compact(objects)) {
         context.records().requestAudit();
       }
-    }
-  }
-
-  /// Whether the backup is a final or failed backup that has expired, or a temporary backup that no
-  /// restore or transfer uses.
-  private boolean isObsolete(Backup backup) {
-    long now = context.time().wallMillis();
-    boolean hasExpired =
-        (backup.moment() == null || backup.hasFailed())
-            ? (backup.isFinal() || backup.hasFailed())
-                && TimeUnit.MICROSECONDS.toMillis(trustedMicros.getAsLong())
-                    > backup.expiresMillis(context.retention())
-            : Math.abs(now - backup.createdMillis()) > TARGET_TABLE_GRACE.toMillis();
-    return hasExpired
-        && context.catalogue().tables().stream()
-            .map(Table::restoreState)
-            .noneMatch(each -> each != null && each.backup().equals(backup.id()))
-        && context.transfers().all().stream()
-            .noneMatch(each -> each.isRunning() && backup.id().startsWith(each.id()));
-  }
-
-  private void clean(RegionArchive archive) throws IOException {
-    // After a small step back of the clock, earlier times are promised again.
-    long now = trustedMicros.getAsLong() - RecoveryWindow.CLOCK_STEP_MAX;
-    long cutoff = now - TimeUnit.MICROSECONDS.convert(context.options().timing().retention());
-    List<Gap> gaps = Gap.all(archive);
-    SortedSet<Long> groups = groups(archive);
-    gaps.stream().filter(gap -> !gap.isRegional()).forEach(gap -> groups.add(gap.group()));
-    Map<Long, Retention> retentions =
-        retentions(archive, now, Math.min(cutoff, referenceMicros.getAsLong()));
-    SortedSet<Long> unmarked = new TreeSet<>(groups);
-    unmarked.removeAll(retentions.keySet());
-    Set<Long> gone = unneeded(archive, unmarked, cutoff);
-    for (long group : groups) {
-      if (task.isStopped()) {
-        return;
-      }
-      @Nullable Retention retention = retentions.get(group);
-      if (retention != null) {
-        trim(archive, group, retention);
-      } else if (gone.contains(group)) {
-        archive.group(group).delete();
-      }
-    }
-    for (Gap gap : gaps) {
-      // The ledger is retained for as long as any table.
-      @Nullable Retention retention =
-          retentions.get(gap.isRegional() ? context.ledger().table() : gap.group());
-      if (retention == null ? gone.contains(gap.group()) : gap.to() < retention.micros) {
-        archive.objects().delete(List.of(gap.name(archive.layout())));
-      }
-    }
-    // Write last, so that a full archive does not prevent the deletions.
-    for (long group : unmarked) {
-      archive
-          .objects()
-          .put(
-              archive.layout().unneeded()
-                  + ArchiveLayout.joined(group, context.time().wallMicros()),
-              new byte[0]);
-    }
-  }
-
-  /// Tracks groups whose table was deleted or is no longer archived. Their retention period starts
-  /// when this is first detected, because their last change may be long ago.
-  ///
-  /// @param unmarked these groups; those that already have a marker are removed
-  /// @return the groups whose retention period has ended
-  private static Set<Long> unneeded(RegionArchive archive, Set<Long> unmarked, long cutoff)
-      throws IOException {
-    String directory = archive.layout().unneeded();
-    Set<Long> expired = new HashSet<>();
-    for (long[] mark : Listing.numbers(archive.objects(), directory, 2)) {
-      if (!unmarked.remove(mark[0])) {
-        archive.objects().delete(List.of(directory + ArchiveLayout.joined(mark)));
-      } else if (mark[1] < cutoff) {
-        expired.add(mark[0]);
-      }
-    }
-    return expired;
-  }
-
-  private Map<Long, Retention> retentions(RegionArchive archive, long now, long cutoff) {
-    List<Retention> tables = new ArrayList<>();
-    context.archivedTables().forEach(table -> tables.add(retention(table, now, cutoff)));
-    for (Backup backup : context.backups().all()) {
-      Backup.@Nullable Moment moment = backup.moment();
-      Retention retention = retention(backup.table(), now, cutoff);
-      if (moment != null && moment.region().equals(archive.region())) {
-        tables.add(new Retention(retention.table, moment.micros() - RecoveryWindow.CLOCK_STEP_MAX));
-      } else if (backup.hasLog()
-          && TimeUnit.MILLISECONDS.toMicros(backup.createdMillis()) > retention.micros) {
-        tables.add(retention);
-      }
-    }
-    if (context.options().archivesAll()) {
-      tables.add(new Retention(ArchiveContext.SYSTEM, cutoff));
-    }
-    tables.stream()
-        .mapToLong(Retention::micros)
-        .min()
-        .ifPresent(earliest -> tables.add(new Retention(context.ledger(), earliest)));
-    Map<Long, Retention> retentions = new HashMap<>();
-    for (Retention retention : tables) {
-      for (long group : retention.table.numbers()) {
-        retentions.merge(
-            group, retention, (one, other) -> one.micros <= other.micros ? one : other);
-      }
-    }
-    return retentions;
-  }
-
-  private Retention retention(Table table, long now, long cutoff) {
-    TableSettings.@Nullable Recovery recovery = table.settings().recovery();
-    long since =
-        recovery == null
-            ? cutoff
-            : now - TimeUnit.MICROSECONDS.convert(context.retention().window(recovery));
-    return new Retention(table.schema().partitioning(), Math.min(cutoff, since));
-  }
-
-  /// Returns all groups that have objects in the archive.
-  private static SortedSet<Long> groups(RegionArchive archive) throws IOException {
-    SortedSet<Long> groups = new TreeSet<>();
-    for (String root : List.of(archive.layout().logs(), archive.layout().pairs())) {
-      groups.addAll(Listing.numberedDirectories(archive.objects(), root));
-    }
-    return groups;
-  }
-
-  /// Keeps the latest snapshot before the earliest restorable time and everything after it. Deletes
-  /// the rest.
-  private static void trim(RegionArchive archive, long group, Retention retention)
-      throws IOException {
-    ArchivedGroup archived = archive.group(group);
-    @Nullable PartitionSnapshot first = archived.snapshot(retention.micros, Long.MAX_VALUE);
-    if (archive.replacedFrom(retention.table, group) <= retention.micros) {
-      archived.delete();
-    } else if (first != null) {
-      archived.deleteBefore(first);
     }
   }
 }

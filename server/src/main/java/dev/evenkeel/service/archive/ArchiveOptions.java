@@ -2,6 +2,7 @@ package dev.evenkeel.service.archive;
 
 import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.data.model.Table;
+import dev.evenkeel.platform.deletion.DeferredDeletion;
 import dev.evenkeel.platform.task.Pace;
 import java.time.Duration;
 import java.util.Collections;
@@ -32,6 +33,7 @@ public record ArchiveOptions(
   /// @param takeoverDelay how long archiving must stall before a follower uploads its own entries
   /// @param retention minimum recovery window of every partition, regardless of its table's
   ///   settings
+  /// @param deletionWait the running time for which expired backups and history are kept
   /// @param cleanupInterval interval between scans for obsolete objects
   /// @param verifyInterval interval between archive verifications; zero disables them
   public record Timing(
@@ -39,6 +41,7 @@ public record ArchiveOptions(
       Duration compactionInterval,
       Duration takeoverDelay,
       Duration retention,
+      Duration deletionWait,
       Duration cleanupInterval,
       Duration verifyInterval) {
     static final Timing DEFAULT =
@@ -47,6 +50,7 @@ public record ArchiveOptions(
             Duration.ofHours(1),
             Duration.ofSeconds(15),
             Duration.ofDays(1),
+            DeferredDeletion.WAIT,
             Duration.ofMinutes(30),
             Duration.ofDays(1));
 
@@ -73,6 +77,7 @@ public record ArchiveOptions(
             timing.compactionInterval,
             Collections.max(List.of(takeoverDelay, timing.takeoverDelay)),
             timing.retention,
+            timing.deletionWait,
             timing.cleanupInterval,
             verifyInterval);
     return new ArchiveOptions(archivesAll, next, snapshotBytes, backupLimit);
@@ -86,6 +91,7 @@ public record ArchiveOptions(
             limits.interval(timing.compactionInterval),
             timing.takeoverDelay,
             limits.period(timing.retention),
+            limits.interval(timing.deletionWait),
             limits.interval(timing.cleanupInterval),
             limits.period(timing.verifyInterval));
     return new ArchiveOptions(archivesAll, next, Math.min(snapshotBytes, 1L << 20), backupLimit);

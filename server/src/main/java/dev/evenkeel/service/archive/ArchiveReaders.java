@@ -1,6 +1,7 @@
 package dev.evenkeel.service.archive;
 
 import dev.evenkeel.data.model.Backup;
+import dev.evenkeel.platform.encryption.EncryptionKeys;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.ObjectStore;
 import java.io.IOException;
@@ -46,8 +47,19 @@ public final class ArchiveReaders implements AutoCloseable {
         : new RegionArchive(source(timeline.substring(at + 1)), timeline.substring(0, at));
   }
 
+  /// Whether a source is the cluster's own archive. A configured source keeps its name.
+  boolean isOwn(String source) {
+    return source.equals(Backup.Moment.OWN_SOURCE) && !sources.containsKey(source);
+  }
+
+  String ownTimeline() {
+    return ownTimeline.get();
+  }
+
   ObjectStore source(String name) throws IOException {
-    @Nullable ObjectStore source = sources.get(name);
+    // The cluster's own store already decrypts the objects.
+    @Nullable ObjectStore source =
+        isOwn(name) ? new ForeignArchive(objects, () -> EncryptionKeys.NONE) : sources.get(name);
     if (source == null) {
       throw new IOException(
           "'"

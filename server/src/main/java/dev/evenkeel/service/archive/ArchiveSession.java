@@ -62,6 +62,9 @@ final class ArchiveSession {
   /// The groups whose watermark only this node may have, and no recorded end replaces.
   private final Set<Long> unended = new ConcurrentSkipListSet<>();
 
+  /// When each of those groups was found to have left this process, on the monotonic clock.
+  private final Map<Long, Long> leftAt = new HashMap<>();
+
   /// When this process last could not write to the archive, on the monotonic clock.
   private volatile long failedAt;
 
@@ -81,7 +84,7 @@ final class ArchiveSession {
     Coverage coverage = new Coverage(archive);
     List<JournalObject> journal =
         coverage.journals().stream().filter(each -> each.node() == context.node()).toList();
-    steps.resume(coverage, journal.isEmpty() ? 0 : journal.getLast().micros());
+    steps.resume(coverage);
     this.inheritedMicros = coverage.watermarks().newestMicros();
     long now = context.time().wallMicros();
     long lag = TimeUnit.MICROSECONDS.convert(context.options().timing().archiveInterval());
@@ -320,13 +323,16 @@ final class ArchiveSession {
   }
 
   /// Keeps the watermarks of deleted tables that can still be restored, because the archive may
-  /// have missed the end of their logs. That includes every table during the region's retention.
+  /// have missed the end of their logs. That includes every table until its history has expired and
+  /// waited for its deletion.
   private void forgetGoneGroups() {
     Set<Long> gone = watermarks.groups().stream().filter(this::isGone).collect(Collectors.toSet());
-    long cutoff =
-        steps.trustedMicros()
-            - TimeUnit.MICROSECONDS.convert(context.options().timing().retention());
-    gone.removeIf(group -> unended.contains(group) && watermarks.of(group).micros() > cutoff);
+    ArchiveOptions.Timing timing = context.options().timing();
+    long keptNanos = timing.retention().plus(timing.deletionWait()).toNanos();
+    long now = context.time().monotonicNanos();
+    leftAt.keySet().retainAll(gone);
+    gone.removeIf(group ->
+        unended.contains(group) && now - leftAt.computeIfAbsent(group, _ -> now) < keptNanos);
     try {
       for (Backup backup : gone.isEmpty() ? List.<Backup>of() : context.backups().all()) {
         if (backup.hasLog()) {

@@ -4,6 +4,7 @@ import dev.evenkeel.platform.environment.ObjectStore;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -31,12 +32,47 @@ record ArchivedGroup(ObjectStore archive, ArchiveLayout layout, long group) {
     return found;
   }
 
+  /// Reads every object of a snapshot.
+  ///
+  /// @throws DamagedObjectException if one is missing or corrupt
+  void readBack(PartitionSnapshot snapshot) throws IOException {
+    int objects = snapshot.manifest(archive, layout, group).objects();
+    ChunkedObject.check(archive, snapshot.pairs(layout, group), objects, _ -> true);
+  }
+
+  /// Returns, for each directory, the first name that a restore from the snapshot needs. Manifests
+  /// come first, so that a snapshot ceases to be complete before it loses an object.
+  private List<Map.Entry<String, String>> starts(PartitionSnapshot first) {
+    return List.of(
+        Map.entry(layout.snapshots(group), first.name(layout, group)),
+        Map.entry(layout.pairs(group), first.pairs(layout, group)),
+        Map.entry(layout.log(group), layout.log(group) + ArchiveLayout.number(first.slot() + 1)));
+  }
+
+  boolean hasObjectsBefore(PartitionSnapshot first) throws IOException {
+    for (Map.Entry<String, String> start : starts(first)) {
+      if (!Listing.below(archive, start.getKey(), start.getValue()).isEmpty()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /// Deletes everything that precedes the given snapshot, including the remains of incomplete
-  /// snapshots. Manifests are deleted first.
+  /// snapshots.
   void deleteBefore(PartitionSnapshot first) throws IOException {
-    Listing.deleteBelow(archive, layout.snapshots(group), first.micros());
-    Listing.deleteBelow(archive, layout.pairs(group), first.micros());
-    Listing.deleteBelow(archive, layout.log(group), first.slot() + 1);
+    for (Map.Entry<String, String> start : starts(first)) {
+      List<String> names;
+      do {
+        names = Listing.below(archive, start.getKey(), start.getValue());
+        archive.delete(names);
+      } while (names.size() == ObjectStore.LISTED_MAX);
+    }
+  }
+
+  boolean isEmpty() throws IOException {
+    return archive.list(layout.log(group), "").isEmpty()
+        && archive.list(layout.pairs(group), "").isEmpty();
   }
 
   void delete() throws IOException {

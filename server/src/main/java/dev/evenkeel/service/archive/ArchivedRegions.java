@@ -53,6 +53,12 @@ public final class ArchivedRegions {
     return new LostRegion(readers.open(region.id), stores, allowsCuts);
   }
 
+  /// Returns the ID of the current timeline if the source is the cluster's own archive, and
+  /// otherwise an empty string.
+  public String ownTimelineIn(String source) {
+    return readers.isOwn(source) ? readers.ownTimeline() : "";
+  }
+
   /// Returns the timelines in one of the other archives, with IDs as in [Backup.Moment].
   public List<Found> inSource(String name) throws IOException {
     List<Found> all = new ArrayList<>();

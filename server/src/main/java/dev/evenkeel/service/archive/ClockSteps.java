@@ -4,7 +4,6 @@ import dev.evenkeel.data.model.RecoveryWindow;
 import dev.evenkeel.platform.environment.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -18,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 /// Commit times never decrease. After the clock has been set back, they therefore do not show when
 /// a write happened, until the clock has caught up. Those times become a [Gap].
 final class ClockSteps {
-  /// How long retention periods ignore a step forward, which may yet be corrected.
-  private static final Duration DISTRUST = Duration.ofDays(1);
+  /// For this long after a step, an opposite step counts as its correction.
+  private static final Duration CORRECTION_WINDOW = Duration.ofDays(1);
 
   /// A shorter deviation is ignored. A node that has just started may briefly follow a peer's wrong
   /// clock, until more peers have reported.
@@ -37,9 +36,6 @@ final class ClockSteps {
 
   /// The reading before the clock left its course, or null if it has not done so recently.
   private @Nullable Reading beforeStep;
-
-  /// The last archived time before this run, as of the run's start.
-  private @Nullable Reading downtime;
 
   private final List<Gap> known = new ArrayList<>();
   private final Set<Gap> skipped = new HashSet<>();
@@ -66,10 +62,8 @@ final class ClockSteps {
     return new Reading(clock.wallMicros(), clock.monotonicNanos());
   }
 
-  /// Continues from what earlier runs have archived. Downtime looks like a step forward.
-  ///
-  /// @param archived when this node last wrote to the archive, or 0
-  void resume(Coverage coverage, long archived) {
+  /// Continues from what earlier runs have archived.
+  void resume(Coverage coverage) {
     lock.lock();
     try {
       skipped.addAll(coverage.gaps(Gap.SKIPPED));
@@ -79,11 +73,6 @@ final class ClockSteps {
           .map(Unrecorded::gap)
           .filter(gap -> gap.group() == Gap.CLOCK)
           .forEach(known::add);
-      Reading now = read();
-
-      if (archived > 0 && now.micros - archived > RecoveryWindow.CLOCK_STEP_MAX) {
-        downtime = new Reading(archived, now.nanos);
-      }
     } finally {
       lock.unlock();
     }
@@ -222,23 +211,7 @@ final class ClockSteps {
     }
   }
 
-  /// Returns the current time without recent steps forward, for decisions that delete history.
-  long trustedMicros() {
-    lock.lock();
-    try {
-      Reading now = read();
-      long micros = now.micros;
-      for (Reading earlier : Arrays.asList(last, beforeStep, downtime)) {
-        micros =
-            earlier != null && isRecent(earlier, now) ? Math.min(micros, earlier.at(now)) : micros;
-      }
-      return micros;
-    } finally {
-      lock.unlock();
-    }
-  }
-
   private static boolean isRecent(@Nullable Reading reading, Reading now) {
-    return reading != null && now.nanos - reading.nanos < DISTRUST.toNanos();
+    return reading != null && now.nanos - reading.nanos < CORRECTION_WINDOW.toNanos();
   }
 }

@@ -67,14 +67,8 @@ final class Listing {
         .toList();
   }
 
-  /// Deletes the objects in a directory whose names start with a number below the given one, lowest
-  /// first.
-  static void deleteBelow(ObjectStore objects, String directory, long number) throws IOException {
-    String end = directory + ArchiveLayout.number(number);
-    List<String> names;
-    do {
-      names = objects.list(directory, "").stream().filter(name -> name.compareTo(end) < 0).toList();
-      objects.delete(names);
-    } while (names.size() == ObjectStore.LISTED_MAX);
+  /// Returns the first page of the names in a directory that sort before the given one.
+  static List<String> below(ObjectStore objects, String directory, String end) throws IOException {
+    return objects.list(directory, "").stream().filter(name -> name.compareTo(end) < 0).toList();
   }
 }

@@ -145,11 +145,6 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage>, AutoCl
     return snapshotsUpTo;
   }
 
-  /// Returns the current time without the clock's recent steps forward, in µs since the epoch.
-  public long trustedMicros() {
-    return steps.trustedMicros();
-  }
-
   private void observeClock() {
     @Nullable ArchiveSession current = session;
     context.localNodes().replicas().stream()

@@ -40,6 +40,9 @@ final class Cluster {
   /// A regional table that is rarely written, and has no point-in-time recovery.
   static final String PLAIN = "plain";
 
+  /// Stands for the day that expired data waits. It is longer than any clock stays wrong.
+  static final Duration DELETION_WAIT = Duration.ofMinutes(1);
+
   final Deployment deployment;
   final ZonedRegion region;
   final Calls calls;
@@ -112,7 +115,13 @@ final class Cluster {
     return new ArchiveOptions(
         true,
         new ArchiveOptions.Timing(
-            interval, upkeep, interval.multipliedBy(3), Duration.ofDays(1), upkeep, upkeep),
+            interval,
+            upkeep,
+            interval.multipliedBy(3),
+            Duration.ofDays(1),
+            DELETION_WAIT,
+            upkeep,
+            upkeep),
         32 << 10,
         1 << 20);
   }

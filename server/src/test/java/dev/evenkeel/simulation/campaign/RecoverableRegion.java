@@ -54,6 +54,7 @@ final class RecoverableRegion {
                 Duration.ofSeconds(20),
                 archiveInterval.multipliedBy(2),
                 Duration.ofHours(1),
+                Duration.ofHours(1),
                 Duration.ofSeconds(5),
                 Duration.ZERO),
             8 << 10,

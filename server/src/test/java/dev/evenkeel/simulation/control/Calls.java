@@ -231,6 +231,6 @@ public final class Calls {
   public void sleep(long nanos) {
     boolean[] isOver = new boolean[1];
     simulator.after(nanos, "sleep", () -> isOver[0] = true);
-    await("a sleep ends", () -> isOver[0]);
+    simulator.runUntil(() -> isOver[0], nanos + TIMEOUT);
   }
 }

@@ -56,7 +56,7 @@ class RestoreSourceTest {
         new ArchiveOptions(
             true,
             new ArchiveOptions.Timing(
-                Duration.ofMillis(500), hour, Duration.ofSeconds(2), hour, hour, hour),
+                Duration.ofMillis(500), hour, Duration.ofSeconds(2), hour, hour, hour, hour),
             1 << 20,
             1 << 20));
     source.region.encryption = _ -> () -> TestKeys.upTo(1);

@@ -1,23 +1,19 @@
 package dev.evenkeel.frontend.api.backup;
 
 import dev.evenkeel.cluster.catalogue.BackupStore;
-import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.frontend.api.table.TableService;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/// Creates and deletes backups for the server itself, by the same rules as the API. Methods block.
+/// Creates backups for the server itself, by the same rules as the API. Methods block.
 public final class BackupActions {
   private final BackupRules rules;
   private final CreateBackup creation;
-  private final DeleteBackup deletion;
 
   public BackupActions(TableService service, BackupOperations.@Nullable Archive archive) {
     this.rules = new BackupRules(archive, service.tables().arns());
     this.creation = new CreateBackup(service.environment(), service.tables(), rules, service.ids());
-    this.deletion = new DeleteBackup(service.tables(), rules);
   }
 
   /// @throws dev.evenkeel.data.model.ApiException if there is no archive
@@ -28,16 +24,5 @@ public final class BackupActions {
   /// @param newId returns the ID for a creation time
   public void create(Table table, String name, LongFunction<String> newId) {
     var _ = creation.create(table, name, newId);
-  }
-
-  /// Does nothing while a table is being restored from the backup.
-  public void deleteIfUnused(Backup backup) {
-    try {
-      store().change(backup.id(), deletion::deleteIfUnused);
-    } catch (ApiException e) {
-      if (e.kind() != ApiException.Kind.BACKUP_IN_USE) {
-        throw e;
-      }
-    }
   }
 }

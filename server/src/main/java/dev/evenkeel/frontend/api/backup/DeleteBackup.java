@@ -62,7 +62,7 @@ final class DeleteBackup implements Operation.Blocking {
 
   /// Runs between the read and the conditional write of the record. A restore creates its table and
   /// then touches the record, so either this check sees the table or the restore sees the deletion.
-  Backup deleteIfUnused(Backup backup) {
+  private Backup deleteIfUnused(Backup backup) {
     tables.catalogue().refresh();
     if ((backup.state() == Backup.State.CREATING && !backup.isStalled())
         || isBeingRestored(backup)) {

@@ -19,10 +19,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/// `evenkeel archive`: checks the archive and refreshes its snapshots.
+/// `evenkeel archive`: checks the archive, refreshes its snapshots and manages expired data.
 @Command(
     name = "archive",
-    description = "Verify the archive, or take new snapshots.",
+    description = "Verify the archive, take new snapshots, or manage expired data.",
     synopsisSubcommandLabel = "COMMAND",
     mixinStandardHelpOptions = true)
 public final class ArchiveCommand {
@@ -34,7 +34,11 @@ public final class ArchiveCommand {
   public static CommandLine line(CommandContext context) {
     return new CommandLine(new ArchiveCommand())
         .addSubcommand(new Verify(context))
-        .addSubcommand(new Snapshot(context));
+        .addSubcommand(new Snapshot(context))
+        .addSubcommand(new ExpiredDataCommands.ListAll(context))
+        .addSubcommand(new ExpiredDataCommands.Keep(context))
+        .addSubcommand(new ExpiredDataCommands.Release(context))
+        .addSubcommand(new ExpiredDataCommands.Prune(context));
   }
 
   /// Sends a request and waits until it is fulfilled. Prints the archive's problems in the

@@ -4,6 +4,7 @@ import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.config.SettingValue;
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.Durations;
 import dev.evenkeel.tools.cli.shell.ClientCommand;
 import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.cli.shell.TextTable;
@@ -47,6 +48,40 @@ public final class BackupCommand {
     response.list("schedules", BackupCommand::row).forEach(table::add);
     table.lines().forEach(command::print);
     return ExitCodes.OK;
+  }
+
+  /// Also prints what the schedule will do, which a server before release 0.6.0 does not report.
+  private static int showChange(Fields response, ClientCommand command) throws ClientException {
+    int status = show(response, command);
+    long keep = response.list("schedules", each -> each.number("keepSeconds")).getFirst();
+    command.print("\nEach backup expires after " + Durations.inWords(keep) + ".");
+    if (!response.has("nextRuns")) {
+      return status;
+    }
+    command.print("Next runs: " + String.join(", ", response.texts("nextRuns")));
+    List<List<String>> expired =
+        response.list(
+            "expired",
+            each -> List.of(each.text("name"), each.text("table"), each.text("created")));
+    if (!expired.isEmpty()) {
+      TextTable table = new TextTable(Integer.MAX_VALUE);
+      table.add(List.of("EXPIRED BACKUP", "TABLE", "CREATED"));
+      expired.forEach(table::add);
+      command.print("");
+      table.lines().forEach(command::print);
+      long more = response.number("expiredCount") - expired.size();
+      command.print(
+          (more > 0 ? "and " + more + " older ones\n" : "")
+              + "These backups are deleted after a day, unless you lengthen --keep or keep them; see 'evenkeel archive expired'.");
+    }
+    response.texts("warnings").forEach(warning -> warn(warning, command));
+    return status;
+  }
+
+  private static void warn(String warning, ClientCommand command) {
+    command.context().out().flush();
+    command.context().err().println("evenkeel: warning: " + warning);
+    command.context().err().flush();
   }
 
   private static List<String> row(Fields schedule) throws ClientException {
@@ -110,7 +145,7 @@ public final class BackupCommand {
         required = true,
         paramLabel = "DURATION",
         description =
-            "Delete the schedule's backups after this time, except each table's newest good one.")
+            "How long to keep each backup: a number with s, m (minutes), h, d, w, mo or y. A table's newest good backup never expires.")
     private String keep = "";
 
     Put(CommandContext context) {
@@ -120,7 +155,7 @@ public final class BackupCommand {
     @Override
     protected int run(DynamoClient client)
         throws ClientException, CommandException, InterruptedException {
-      long seconds = new SettingValue("--keep", keep).duration().toSeconds();
+      long seconds = new SettingValue("--keep", keep).retention().toSeconds();
       if (seconds == 0) {
         throw CommandException.usage("--keep must be more than 0, such as 30d");
       }
@@ -139,7 +174,15 @@ public final class BackupCommand {
       if (prefix != null) {
         request.addAll(List.of("Prefix", prefix));
       }
-      return show(ClusterClient.of(client).read("PutBackupSchedule", request.toArray()), this);
+      int status =
+          showChange(ClusterClient.of(client).read("PutBackupSchedule", request.toArray()), this);
+      // Other backup tools read this unit as months.
+      if (keep.strip().matches("[0-9]+ ?M|([1-9]|1[0-9]|2[0-4]) ?m")) {
+        warn(
+            "--keep " + keep + " means minutes; for months, pass --keep " + seconds / 60 + "mo",
+            this);
+      }
+      return status;
     }
   }
 
@@ -193,7 +236,7 @@ public final class BackupCommand {
 
     @Override
     protected int run(DynamoClient client) throws ClientException, InterruptedException {
-      return show(
+      return showChange(
           ClusterClient.of(client).read("PauseBackupSchedule", "Name", name, "Paused", false),
           this);
     }

@@ -1,0 +1,31 @@
+/// The one way in which Evenkeel deletes backups, archived history and store files automatically.
+///
+/// A deleter's evidence can be wrong for a while: a clock is ahead, or an operator has mistyped a
+/// retention. So a deleter only names its [Candidate]s, and [DeferredDeletion] decides when they
+/// go.
+///
+/// ```
+///              named              still named after the wait           deleted
+///  (no mark) ─────────▶ WAITING ──────────────────────────────▶ DELETING ───────▶ (no mark)
+///      ▲                 │ │  ▲                                    │
+///      ├─────────────────┘ │  └────────────────────────────────────┘
+///      │ no longer named   │ keep             failed
+///      │                   ▼
+///      └───────────────── KEPT
+///            release
+/// ```
+///
+/// Invariants:
+///
+/// - Data is deleted only if every sweep has named it for the whole wait, or if an operator has
+///   confirmed a list that shows it.
+/// - The wait is measured in running time, a counter in the [MarkStore]. It advances only by the
+///   monotonic clock of a process that is sweeping. Downtime and the wall clock add nothing, and a
+///   restart loses only the time since the last sweep.
+/// - Once [DeferredDeletion#keep] has succeeded, no deletion of that data begins.
+///
+/// Not here: why data is no longer needed, and deletions that a client requests.
+@NullMarked
+package dev.evenkeel.platform.deletion;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,323 @@
+package dev.evenkeel.simulation.control;
+
+import static dev.evenkeel.simulation.control.Calls.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.platform.encryption.EncryptionKey;
+import dev.evenkeel.platform.encryption.EncryptionKeys;
+import dev.evenkeel.platform.encryption.TestKeys;
+import dev.evenkeel.service.archive.ArchiveOptions;
+import dev.evenkeel.simulation.ClientResponse;
+import dev.evenkeel.simulation.SimulatedClock;
+import dev.evenkeel.simulation.Simulator;
+import dev.evenkeel.simulation.ZonedRegion;
+import dev.evenkeel.simulation.campaign.Silence;
+import dev.evenkeel.simulation.fault.ObservedObjects;
+import dev.evenkeel.tools.client.Responses;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/// Expired backups and history wait for their deletion, which takes a minute here.
+@Tag("extended")
+@ExtendWith(Silence.class)
+class ExpiredDataTest {
+  private static final long DAY_MICROS = 86_400_000_000L;
+  private static final long WAIT = 60 * SECOND;
+
+  private final Simulator simulator = new Simulator(1);
+  private final ObservedObjects archive = new ObservedObjects();
+  private final Calls calls = cluster();
+  private final ExpiredData expired = new ExpiredData(calls);
+  private EncryptionKeys keys = EncryptionKeys.NONE;
+
+  private Calls cluster() {
+    ZonedRegion region = ZonedRegion.growing(simulator, 1, ZonedRegion.LOG);
+    region.clockError(0);
+    region.archiveAll(archive);
+    region.scrubOptions(ZonedRegion.DAILY_SCRUB);
+    region.encryption = _ -> () -> keys;
+    Duration often = Duration.ofSeconds(5);
+    region.archiveOptions(
+        new ArchiveOptions(
+            true,
+            new ArchiveOptions.Timing(
+                Duration.ofSeconds(1),
+                Duration.ofMinutes(1),
+                Duration.ofSeconds(2),
+                Duration.ofDays(1),
+                Duration.ofNanos(WAIT),
+                often,
+                Duration.ZERO),
+            1 << 20,
+            1 << 20));
+    return new Calls(region);
+  }
+
+  @BeforeEach
+  void start() {
+    calls.startRegion();
+    calls.create("orders", "");
+    put("a");
+  }
+
+  private void put(String key) {
+    calls.ok("PutItem", "{'TableName':'orders','Item':{'p':{'S':'%s'}}}".formatted(key));
+  }
+
+  private void snapshot() {
+    new Administration(calls, simulator.stream("admin"))
+        .request("SnapshotArchive", "snapshotsUpTo");
+  }
+
+  private void setRecovery(boolean isEnabled, int days) {
+    calls.ok(
+        "UpdateContinuousBackups",
+        "{'TableName':'orders','PointInTimeRecoverySpecification':{'PointInTimeRecoveryEnabled':%s%s}}"
+            .formatted(isEnabled, isEnabled ? ",'RecoveryPeriodInDays':" + days : ""));
+  }
+
+  private ClientResponse schedule(String cron, long keepSeconds) {
+    return calls.ok(
+        "PutBackupSchedule",
+        "{'Name':'daily','Tables':['orders'],'Cron':'%s','KeepSeconds':%d}"
+            .formatted(cron, keepSeconds));
+  }
+
+  private static List<String> backups(Calls cluster) {
+    return Calls.members(cluster.ok("ListBackups", "{'BackupType':'ALL'}"), "BackupName");
+  }
+
+  /// Takes a backup on each of three days.
+  private void takeThreeBackups() {
+    schedule("rate(1 day)", Duration.ofDays(30).toSeconds());
+    for (int day = 0; day < 3; day++) {
+      calls.region.clockError(day * DAY_MICROS);
+      String name = "daily-" + (day + 1);
+      calls.until(
+          "ListBackups",
+          "{}",
+          list -> list.body().contains(name) && !list.body().contains("CREATING"));
+    }
+  }
+
+  private void restartAt(long clockErrorMicros) {
+    calls.stopRegion();
+    calls.region.clockError(clockErrorMicros);
+    calls.startRegion();
+  }
+
+  /// Writes two items with a snapshot after each, and returns a time between them, in seconds.
+  private long writeHistory() {
+    snapshot();
+    calls.sleep(5 * SECOND);
+    long between = (SimulatedClock.WALL_MICROS_AT_START + simulator.nowNanos() / 1_000) / 1_000_000;
+    calls.sleep(5 * SECOND);
+    put("b");
+    snapshot();
+    return between;
+  }
+
+  private ClientResponse restoreFromSelf(String target, long seconds) {
+    return calls.okOr(
+        "ValidationException",
+        "RestoreFromSource",
+        "{'Source':'self','Tables':{'orders':'%s'},'At':%d}".formatted(target, seconds));
+  }
+
+  private void requireRestorable(String target, long seconds) {
+    assertThat(restoreFromSelf(target, seconds).body()).contains("restoring orders");
+    calls.awaitActive(target);
+    assertThat(calls.scan(target)).containsExactly("a");
+  }
+
+  @Test
+  void aMistypedRetentionIsShownAndCanBeCorrected() {
+    takeThreeBackups();
+    ClientResponse changed = schedule("rate(1 day)", 60);
+    assertThat(Calls.members(changed, "name")).containsExactly("daily", "daily-2", "daily-1");
+    assertThat(changed.body())
+        .contains("the retention of 1 minute is shorter than the 1 day between two runs");
+    assertThat(ExpiredData.ids(expired.list(), "backup daily")).hasSize(2);
+    calls.sleep(WAIT - 10 * SECOND);
+    assertThat(schedule("rate(1 day)", Duration.ofDays(31).toSeconds()).body())
+        .contains("\"warnings\":[]", "\"expired\":[]");
+    calls.sleep(2 * WAIT);
+    assertThat(backups(calls)).containsExactly("daily-1", "daily-2", "daily-3");
+    assertThat(ExpiredData.ids(expired.list(), "backup daily")).isEmpty();
+  }
+
+  @Test
+  void anExpressionWithoutAQuestionMarkGetsAWarningAndItsNextRuns() {
+    ClientResponse monthly = schedule("0 0 3 * * *", Duration.ofDays(366).toSeconds());
+    assertThat(monthly.body()).contains("the expression has no '?'");
+    assertThat(Responses.elements(monthly.json().get("nextRuns")))
+        .hasSize(3)
+        .allMatch(run -> Responses.text(run).endsWith("-03T00:00:00Z"));
+  }
+
+  @Test
+  void theWaitCountsRunningTimeAcrossRestarts() {
+    takeThreeBackups();
+    schedule("rate(1 day)", 60);
+    calls.sleep(WAIT * 2 / 3);
+    calls.stopRegion();
+    calls.sleep(10 * WAIT);
+    calls.startRegion();
+    calls.sleep(WAIT / 6);
+    assertThat(backups(calls)).hasSize(3);
+    calls.sleep(WAIT * 2 / 3);
+    assertThat(backups(calls)).containsExactly("daily-3");
+  }
+
+  @Test
+  void aStartWithAClockThatIsFarAheadDeletesNothing() {
+    setRecovery(true, 35);
+    long between = writeHistory();
+    calls.create("gone", "");
+    calls.ok(
+        "UpdateContinuousBackups",
+        "{'TableName':'gone','PointInTimeRecoverySpecification':{'PointInTimeRecoveryEnabled':true}}");
+    calls.delete("gone");
+    takeThreeBackups();
+    List<String> before = backups(calls);
+    assertThat(before).hasSize(4);
+
+    restartAt(42 * DAY_MICROS);
+    calls.sleep(WAIT / 2);
+    assertThat(expired.list().body())
+        .contains(
+            "backup daily-3", "the final backup of table gone", "the history of table orders");
+    calls.region.clockError(2 * DAY_MICROS);
+    calls.sleep(2 * WAIT);
+
+    assertThat(backups(calls)).containsAll(before);
+    calls.ok(
+        "RestoreTableToPointInTime",
+        "{'SourceTableName':'orders','TargetTableName':'then','RestoreDateTime':%d}"
+            .formatted(between));
+    calls.awaitActive("then");
+    assertThat(calls.scan("then")).containsExactly("a");
+  }
+
+  @Test
+  void aKeptBackupSurvivesAPruneAndARestoreOfTheRegion() {
+    setRecovery(true, 35);
+    calls.delete("orders");
+    calls.create("other", "");
+    calls.region.clockError(36 * DAY_MICROS);
+    String id = ExpiredData.ids(expired.list(), "the final backup").getFirst();
+    calls.ok("KeepExpiredData", "{'Id':'%s'}".formatted(id));
+    expired.prune(expired.list());
+    calls.sleep(2 * WAIT);
+    calls.stopRegion();
+
+    Calls restored = cluster();
+    restored.region.clockError(36 * DAY_MICROS);
+    restored.startRegion();
+    restored.ok("RestoreRegion", "{}");
+    restored.sleep(2 * WAIT);
+    assertThat(backups(restored)).containsExactly("orders$DeletedTableBackup");
+
+    restored.ok("ReleaseExpiredData", "{'Id':'%s'}".formatted(id));
+    restored.sleep(WAIT - SECOND);
+    assertThat(backups(restored)).hasSize(1);
+    restored.until("ListBackups", "{'BackupType':'ALL'}", list -> !list.body().contains("orders"));
+  }
+
+  @Test
+  void historyCanBeRestoredAndKeptAfterItsPeriodWasShortened() {
+    setRecovery(true, 35);
+    long between = writeHistory();
+    restartAt(3 * DAY_MICROS);
+    assertThat(ExpiredData.ids(expired.list(), "table orders")).isEmpty();
+    setRecovery(false, 0);
+    String id = ExpiredData.ids(expired.list(), "the history of table orders").getFirst();
+    requireRestorable("marked", between);
+
+    calls.ok("KeepExpiredData", "{'Id':'%s'}".formatted(id));
+    calls.sleep(3 * WAIT);
+    requireRestorable("kept", between);
+
+    calls.ok("ReleaseExpiredData", "{'Id':'%s'}".formatted(id));
+    calls.sleep(3 * WAIT);
+    assertThat(restoreFromSelf("deleted", between).body()).contains("it is missing");
+  }
+
+  @Test
+  void aPruneDeletesOnlyTheListThatWasShownAndWorksInAFullArchive() {
+    takeThreeBackups();
+    schedule("rate(1 day)", Duration.ofHours(36).toSeconds());
+    String code = Calls.member(expired.list(), "code");
+    schedule("rate(1 day)", 60);
+    ClientResponse list = expired.list();
+    assertThat(
+            calls
+                .okOr("ValidationException", "DeleteExpiredData", "{'Code':'%s'}".formatted(code))
+                .body())
+        .contains("does not belong to the present list");
+    assertThat(backups(calls)).hasSize(3);
+
+    archive.isFull = true;
+    expired.prune(list);
+    assertThat(backups(calls)).containsExactly("daily-3");
+  }
+
+  @Test
+  void aSnapshotStaysWhileItsSuccessorIsDamaged() {
+    writeHistory();
+    calls.region.clockError(2 * DAY_MICROS);
+    String id = ExpiredData.ids(expired.list(), "the history of table orders").getFirst();
+    String pairs = "/pairs/%016x/".formatted(Long.parseLong(id.substring("history-".length())));
+    List<String> objects =
+        archive.names(pairs).stream().filter(name -> name.endsWith("/000000")).toList();
+    assertThat(objects).hasSize(2);
+    archive.flip(objects.getLast());
+
+    assertThat(Calls.member(expired.prune(expired.list()), "problem"))
+        .contains("older history is kept", objects.getLast());
+    assertThat(archive.names(pairs)).contains(objects.getFirst());
+  }
+
+  @Test
+  void olderBackupsStayWhileTheOnlyOtherIsDamaged() {
+    takeThreeBackups();
+    schedule("rate(1 day)", 60);
+    ClientResponse list = expired.list();
+    archive.flip(archive.names("backups/").getLast());
+    expired.prune(list);
+    calls.sleep(3 * WAIT);
+    assertThat(backups(calls)).containsExactly("daily-2", "daily-3");
+  }
+
+  @Test
+  void anIdleTablesPlainSnapshotExpiresAfterEncryptionWasEnabled() {
+    snapshot();
+    keys = TestKeys.upTo(1);
+    calls.sleep(SECOND);
+    snapshot();
+    assertThat(plainSnapshots()).isNotEmpty();
+    calls.region.clockError(2 * DAY_MICROS);
+    calls.sleep(WAIT + 20 * SECOND);
+    assertThat(plainSnapshots()).isEmpty();
+    calls.checkBackup("orders", "copy", Set.of("a"));
+  }
+
+  private List<String> plainSnapshots() {
+    return archive.names("/pairs/").stream().filter(this::isPlain).toList();
+  }
+
+  private boolean isPlain(String name) {
+    try {
+      return EncryptionKey.idIn(name, Objects.requireNonNull(archive.objects.get(name))) == null;
+    } catch (IOException e) {
+      throw new AssertionError(e);
+    }
+  }
+}
