@@ -77,6 +77,7 @@ import dev.evenkeel.frontend.api.transfer.TransferRequests;
 import dev.evenkeel.frontend.iam.Iam;
 import dev.evenkeel.frontend.iam.PolicyWarnings;
 import dev.evenkeel.node.Database.Options;
+import dev.evenkeel.platform.deletion.DeferredDeletion;
 import dev.evenkeel.platform.environment.Bucket;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Environment;
@@ -652,7 +653,13 @@ final class Wiring {
               scrubs,
               propagator,
               archiving == null ? null : archiving.references());
-      Scrub.start(context, options.repairs(), fleet.verdicts()::fresh, runner, lifecycle);
+      Scrub.start(
+          context,
+          options.repairs(),
+          options.retention().interval(DeferredDeletion.WAIT),
+          fleet.verdicts()::fresh,
+          runner,
+          lifecycle);
     }
   }
 

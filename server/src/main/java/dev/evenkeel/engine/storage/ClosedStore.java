@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +20,8 @@ import org.rocksdb.RocksDBException;
 ///
 /// Opening a store deletes the sorted files that its manifest does not list. They are usually left
 /// from a crash, but they hold the data if the manifest has lost its end. So they get the suffix
-/// `.unlisted` instead, until the log has shown that the store is complete.
+/// `.unlisted` instead. Replaying the log does not prove that they are unneeded, because imported
+/// items were never in the log. The node therefore deletes them only after a wait.
 public record ClosedStore(Path directory) {
   private static final String SORTED = "*.sst";
   private static final String UNLISTED = ".unlisted";
@@ -95,11 +97,7 @@ public record ClosedStore(Path directory) {
       }
     }
     for (Path file : unlisted) {
-      // RocksDB reuses the number of an unlisted file, and only the first can have data that the
-      // log lacks.
-      if (!Files.exists(kept(file))) {
-        DurableFiles.move(file, kept(file));
-      }
+      DurableFiles.move(file, kept(file));
     }
     if (!unlisted.isEmpty()) {
       keepCopy(manifest);
@@ -111,19 +109,22 @@ public record ClosedStore(Path directory) {
     try {
       Files.copy(manifest, kept(manifest));
     } catch (IOException _) {
-      // An earlier start has kept it, or the disk is full. The node must start anyway.
+      // The disk is full. The node must start anyway.
     }
   }
 
+  /// Returns an unused name. RocksDB reuses the number of an unlisted file.
   private static Path kept(Path file) {
-    return file.resolveSibling(file.getFileName() + UNLISTED);
+    Path kept = file.resolveSibling(file.getFileName() + UNLISTED);
+    for (int number = 2; Files.exists(kept, LinkOption.NOFOLLOW_LINKS); number++) {
+      kept = file.resolveSibling(file.getFileName() + "." + number + UNLISTED);
+    }
+    return kept;
   }
 
-  /// Call once the node has replayed its log without finding a gap.
-  public void deleteUnlisted() throws IOException {
-    for (Path file : list("*" + UNLISTED)) {
-      Files.delete(file);
-    }
+  /// Returns the files that were set aside, sorted by name.
+  public List<Path> unlisted() throws IOException {
+    return list("*" + UNLISTED).stream().sorted().toList();
   }
 
   /// Fills an empty directory with a store for rescuing data, whose sorted files are symbolic links
@@ -146,7 +147,7 @@ public record ClosedStore(Path directory) {
         copy.resolve(name),
         omittedRecords == 0 ? content : new Manifest(content).withoutLast(omittedRecords));
     Files.writeString(copy.resolve(RocksItemStore.ROOT), name + "\n");
-    for (Path file : list(SORTED)) {
+    for (Path file : list("*.sst*")) {
       if (!Files.isReadable(file)) {
         throw new AccessDeniedException(file.toString());
       }

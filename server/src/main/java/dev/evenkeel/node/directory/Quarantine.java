@@ -10,6 +10,8 @@ import dev.evenkeel.engine.storage.StoreMemory;
 import dev.evenkeel.engine.wal.CorruptLogException;
 import dev.evenkeel.engine.wal.Log;
 import dev.evenkeel.engine.wal.LogOptions;
+import dev.evenkeel.platform.deletion.DeferredDeletion;
+import dev.evenkeel.platform.deletion.MarkStore;
 import dev.evenkeel.platform.environment.Disk;
 import dev.evenkeel.platform.file.DurableDirectories;
 import dev.evenkeel.platform.file.DurableFiles;
@@ -28,6 +30,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +44,7 @@ import org.jspecify.annotations.Nullable;
 /// <directory>/ damaged      the reason; exists from detection until the repair
 ///              damaged-1/   the quarantined files, unchanged: log/ store/ node
 ///              evidence/    copies of damaged store files
+///              damaged.marks  see MarkFile
 /// ```
 ///
 /// A node without enough peers to heal it is left untouched.
@@ -124,8 +128,10 @@ public final class Quarantine implements NodeRepair {
   }
 
   @Override
-  public void deleteOldEvidence(BooleanSupplier isHealthy) throws IOException {
-    kept.deleteOld(isHealthy);
+  public void deleteKeptFiles(
+      Function<MarkStore, DeferredDeletion> deletions, BooleanSupplier isHealthy)
+      throws IOException {
+    kept.deleteOld(deletions, isHealthy);
   }
 
   public Path path() {
@@ -151,13 +157,22 @@ public final class Quarantine implements NodeRepair {
         });
   }
 
-  /// Cleans up once the node is open, and starts recording damage to its log.
+  /// Starts recording damage to the log of a node that has been opened.
   ///
   /// @param stopped called if the log fails, after which the node stores nothing until it is
   ///   reopened
   public StorageNode watch(StorageNode node, Consumer<StoppedStoreException> stopped)
       throws IOException {
-    new ClosedStore(directory.resolve(StoreDirectory.NAME)).deleteUnlisted();
+    List<Path> unlisted = kept.unlisted();
+    if (!unlisted.isEmpty()) {
+      LOGGER.log(
+          System.Logger.Level.INFO,
+          "keeping "
+              + unlisted.stream().map(file -> String.valueOf(file.getFileName())).toList()
+              + " in "
+              + directory.resolve(StoreDirectory.NAME)
+              + " until the cluster has been healthy for a day. A crash usually leaves such files; if a table is unavailable, 'evenkeel dump' reads them");
+    }
     if (wasQuarantined()) {
       node.disableBootstrap();
     }

@@ -3,6 +3,7 @@ package dev.evenkeel.node.directory;
 import com.sun.management.OperatingSystemMXBean;
 import dev.evenkeel.cluster.catalogue.RegionId;
 import dev.evenkeel.engine.rpc.Affiliation;
+import dev.evenkeel.engine.storage.ClosedStore;
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.engine.storage.RocksItemStore;
 import dev.evenkeel.engine.storage.RocksSettings;
@@ -121,6 +122,12 @@ public final class StoreDirectory {
           null,
           next -> Files.copy(file, next, StandardCopyOption.REPLACE_EXISTING));
     }
+    for (Path file : new ClosedStore(store).unlisted()) {
+      Path kept = salvaged.resolve(file.getFileName());
+      Files.deleteIfExists(kept);
+      Files.createLink(kept, file);
+    }
+    DurableDirectories.sync(salvaged);
     DurableFiles.move(store, replaced);
     DurableFiles.move(salvaged, store);
     delete(replaced);

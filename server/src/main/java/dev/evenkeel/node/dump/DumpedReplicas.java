@@ -14,6 +14,7 @@ import dev.evenkeel.engine.storage.KeyRange;
 import dev.evenkeel.engine.storage.RocksItemStore;
 import dev.evenkeel.engine.storage.RocksSettings;
 import dev.evenkeel.engine.storage.StoreMemory;
+import dev.evenkeel.engine.storage.UnlistedFiles;
 import dev.evenkeel.node.directory.DataDirectory;
 import dev.evenkeel.node.directory.StoreDirectory;
 import dev.evenkeel.platform.runtime.RealEnvironment;
@@ -109,6 +110,33 @@ final class DumpedReplicas {
       tables
           .computeIfAbsent(state.partition().table(), _ -> new ArrayList<>())
           .add(new Replica(store, state, omittedRecords > 0 || !damage.isEmpty()));
+    }
+    List<String> unlisted = new ClosedStore(copy).unlisted().stream().map(Path::toString).toList();
+    if (!unlisted.isEmpty()) {
+      addUnlisted(home, Files.createTempDirectory(copy, ""), omittedRecords, unlisted, states);
+    }
+  }
+
+  /// Adds the partitions whose items are only in files that the manifest does not list. Items that
+  /// were imported or restored were never in the log, so nothing else has them.
+  ///
+  /// @param known the replicas that the listed files and the log provide
+  private void addUnlisted(
+      Path home, Path copy, int omittedRecords, List<String> files, List<ReplicaState> known)
+      throws IOException {
+    new ClosedStore(home.resolve(StoreDirectory.NAME)).linkInto(copy, omittedRecords);
+    ItemStore store = lifecycle.add(RocksItemStore.openLeniently(RocksSettings.of(copy), memory));
+    UnlistedFiles.copyInto(store, files);
+    try (RealEnvironment environment = RealEnvironment.open(home, _ -> {})) {
+      for (ReplicaState state : OfflineReplay.run(environment.disk(), store, _ -> {})) {
+        if (known.stream()
+            .noneMatch(each ->
+                each.hasItems() && PartitionKeys.overlap(each.partition(), state.partition()))) {
+          tables
+              .computeIfAbsent(state.partition().table(), _ -> new ArrayList<>())
+              .add(new Replica(store, state, true));
+        }
+      }
     }
   }
 

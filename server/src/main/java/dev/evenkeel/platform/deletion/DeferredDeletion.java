@@ -39,7 +39,8 @@ public final class DeferredDeletion {
     this.countedMillisMax = 2 * interval.toMillis();
   }
 
-  /// Starts counting running time. Call it when this process becomes the one that sweeps.
+  /// Counts running time from now on. Call it when this process becomes the one that sweeps, or to
+  /// skip the time since the last sweep.
   public void begin() {
     see(store.runningMillis());
   }

@@ -1,7 +1,10 @@
 package dev.evenkeel.service.scrub;
 
+import dev.evenkeel.platform.deletion.DeferredDeletion;
+import dev.evenkeel.platform.deletion.MarkStore;
 import java.io.IOException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// The damage to one local node's files, and the means to repair it. Thread-safe.
@@ -21,8 +24,12 @@ public interface NodeRepair {
   /// Returns a description of a completed repair once, and otherwise null.
   @Nullable String takeRepair();
 
-  /// Deletes all but the latest files that repairs have kept.
+  /// Deletes the files that repairs and starts have set aside, once they are no longer needed. Must
+  /// not be called concurrently.
   ///
-  /// @param isHealthy asked before a quarantined copy is deleted, which a recovery could need
-  void deleteOldEvidence(BooleanSupplier isHealthy) throws IOException;
+  /// @param deletions creates the mechanism for the node's own marks
+  /// @param isHealthy only the time for which the cluster is healthy counts, because a rescue may
+  ///   need the files
+  void deleteKeptFiles(Function<MarkStore, DeferredDeletion> deletions, BooleanSupplier isHealthy)
+      throws IOException;
 }

@@ -3,6 +3,7 @@ package dev.evenkeel.service.scrub;
 import dev.evenkeel.cluster.catalogue.ScrubStore;
 import dev.evenkeel.cluster.message.HealthVerdict;
 import dev.evenkeel.cluster.message.ScrubMessage;
+import dev.evenkeel.platform.deletion.DeferredDeletion;
 import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.JobMeters;
 import dev.evenkeel.platform.task.Lifecycle;
@@ -24,10 +25,12 @@ public final class Scrub {
   private Scrub() {}
 
   /// @param repairs one for each local node, or none if the nodes have no files
+  /// @param wait how long files that were set aside are kept
   /// @param verdicts supplies a fresh health verdict; may block
   public static void start(
       ScrubContext context,
       List<NodeRepair> repairs,
+      Duration wait,
       Supplier<HealthVerdict> verdicts,
       TaskRunner runner,
       Lifecycle lifecycle) {
@@ -49,7 +52,11 @@ public final class Scrub {
               CLEANUP_INTERVAL,
               () -> {
                 for (NodeRepair repair : repairs) {
-                  repair.deleteOldEvidence(isHealthy);
+                  repair.deleteKeptFiles(
+                      marks ->
+                          new DeferredDeletion(
+                              marks, context.environment().clock(), wait, CLEANUP_INTERVAL),
+                      isHealthy);
                 }
               }));
     }

@@ -92,7 +92,7 @@ class ClosedStoreTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 3, 20})
-  void theFileOfALostRecordIsKeptUntilTheNodeHasRecovered(int bytesLeft) throws IOException {
+  void theFileOfALostRecordIsKept(int bytesLeft) throws IOException {
     byte[] last = Files.readAllBytes(files.getLast());
     Files.write(manifest, Arrays.copyOf(intact, lastFlush + bytesLeft));
     open().close();
@@ -100,9 +100,6 @@ class ClosedStoreTest {
     assertThat(files(".sst.unlisted"))
         .singleElement()
         .satisfies(file -> assertThat(file).hasBinaryContent(last));
-
-    new ClosedStore(directory).deleteUnlisted();
-    assertThat(files(".unlisted")).isEmpty();
   }
 
   @Test

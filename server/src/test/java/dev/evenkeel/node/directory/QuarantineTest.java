@@ -3,10 +3,13 @@ package dev.evenkeel.node.directory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import dev.evenkeel.platform.deletion.DeferredDeletion;
+import dev.evenkeel.platform.environment.SteppedClock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -67,17 +70,36 @@ class QuarantineTest {
   }
 
   @Test
-  void keepsOnlyTheLatestCopyOnceTheClusterIsHealthy() throws IOException {
+  void keepsOnlyTheLatestCopyOnceTheClusterHasBeenHealthyForADay() throws IOException {
     for (int damages = 1; damages <= 11; damages++) {
       Files.writeString(home.resolve("node"), "copy " + damages);
       quarantine().markDamaged(damage);
       quarantine().quarantineIfMarked();
-      quarantine().deleteOldEvidence(() -> false);
-      assertThat(home.resolve("damaged-" + Math.max(1, damages - 1))).exists();
-      quarantine().deleteOldEvidence(() -> true);
     }
-    assertThat(home.toFile().list()).containsExactlyInAnyOrder("lock", "damaged-11");
+    Path unlisted =
+        Files.createFile(Files.createDirectory(home.resolve("store")).resolve("7.sst.unlisted"));
+    runFor(13, true);
+    runFor(48, false);
+    runFor(12, true);
+    assertThat(home.resolve("damaged-1")).exists();
+    assertThat(unlisted).exists();
+    runFor(2, true);
+    assertThat(unlisted).doesNotExist();
+    assertThat(home.toFile().list()).containsExactlyInAnyOrder("lock", "store", "damaged-11");
     assertThat(home.resolve("damaged-11/node")).hasContent("copy 11");
+  }
+
+  /// Starts the node, and sweeps its files once per hour. The first hour of a run does not count.
+  private void runFor(int hours, boolean isHealthy) throws IOException {
+    Quarantine quarantine = quarantine();
+    SteppedClock clock = new SteppedClock();
+    Duration hour = Duration.ofHours(1);
+    for (int i = 0; i < hours; i++) {
+      clock.advance(hour);
+      quarantine.deleteKeptFiles(
+          marks -> new DeferredDeletion(marks, clock, DeferredDeletion.WAIT, hour),
+          () -> isHealthy);
+    }
   }
 
   @Test
@@ -88,7 +110,7 @@ class QuarantineTest {
           Files.createFile(evidence.resolve(age + ".sst")),
           FileTime.fromMillis((100 - age) * 1_000L));
     }
-    quarantine().deleteOldEvidence(() -> false);
+    runFor(1, false);
     assertThat(evidence.toFile().list()).hasSize(16).contains("0.sst", "15.sst");
   }
 

@@ -3,7 +3,7 @@ package dev.evenkeel.platform.deletion;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.environment.SteppedClock;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,22 +16,10 @@ class DeferredDeletionTest {
 
   private final MarkStore store = new MemoryMarks();
   private final List<Long> deleted = new ArrayList<>();
-  private long nanos;
+  private final SteppedClock clock = new SteppedClock();
   private DeferredDeletion deletion = start();
 
   private DeferredDeletion start() {
-    Clock clock =
-        new Clock() {
-          @Override
-          public long monotonicNanos() {
-            return nanos;
-          }
-
-          @Override
-          public long wallMicros() {
-            throw new AssertionError("the wall clock must not matter");
-          }
-        };
     DeferredDeletion started = new DeferredDeletion(store, clock, DeferredDeletion.WAIT, INTERVAL);
     started.begin();
     return started;
@@ -43,14 +31,16 @@ class DeferredDeletionTest {
 
   private void sweep(int times, List<Candidate> candidates) throws IOException {
     for (int i = 0; i < times; i++) {
-      nanos += INTERVAL.toNanos();
+      clock.advance(INTERVAL);
       deletion.sweep(_ -> true, candidates, _ -> true);
     }
   }
 
   @Test
   void deletesADayAfterItHasMarked() throws IOException {
-    sweep(SWEEPS_PER_DAY, candidate(7));
+    sweep(1, candidate(7));
+    clock.jump(Duration.ofDays(40));
+    sweep(SWEEPS_PER_DAY - 1, candidate(7));
     assertThat(deleted).isEmpty();
     sweep(1, candidate(7));
     assertThat(deleted).containsExactly(7L);
@@ -60,7 +50,7 @@ class DeferredDeletionTest {
   @Test
   void theWaitContinuesAfterARestartWithoutTheDowntime() throws IOException {
     sweep(SWEEPS_PER_DAY / 2, candidate(7));
-    nanos += Duration.ofDays(40).toNanos();
+    clock.advance(Duration.ofDays(40));
     deletion = start();
     sweep(SWEEPS_PER_DAY / 2, candidate(7));
     assertThat(deleted).isEmpty();
@@ -71,7 +61,7 @@ class DeferredDeletionTest {
   @Test
   void aSuspendedMachineIsNotRunning() throws IOException {
     sweep(1, candidate(7));
-    nanos += Duration.ofDays(40).toNanos();
+    clock.advance(Duration.ofDays(40));
     sweep(SWEEPS_PER_DAY - 2, candidate(7));
     assertThat(deleted).isEmpty();
   }

@@ -2,6 +2,7 @@ package dev.evenkeel.service.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.platform.environment.SteppedClock;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -3,6 +3,7 @@ package dev.evenkeel.service.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.cluster.message.TransactionId;
+import dev.evenkeel.platform.environment.SteppedClock;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,21 +1,20 @@
-package dev.evenkeel.service.transaction;
+package dev.evenkeel.platform.environment;
 
-import dev.evenkeel.platform.environment.Clock;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /// A clock that tests advance manually.
-final class SteppedClock implements Clock {
+public final class SteppedClock implements Clock {
   private long nanos = 7_000_000_000L;
   private long wallMicros = 1_700_000_000_000_000L;
 
-  void advance(Duration time) {
+  public void advance(Duration time) {
     nanos += time.toNanos();
     jump(time);
   }
 
   /// Moves only the wall clock.
-  void jump(Duration by) {
+  public void jump(Duration by) {
     wallMicros += TimeUnit.NANOSECONDS.toMicros(by.toNanos());
   }
 
