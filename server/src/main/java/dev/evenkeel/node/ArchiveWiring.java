@@ -47,11 +47,13 @@ import dev.evenkeel.replication.storagenode.StorageOptions;
 import dev.evenkeel.service.archive.ArchiveAuditor;
 import dev.evenkeel.service.archive.ArchiveCleaner;
 import dev.evenkeel.service.archive.ArchiveContext;
+import dev.evenkeel.service.archive.ArchiveGuard;
 import dev.evenkeel.service.archive.ArchiveOptions;
 import dev.evenkeel.service.archive.ArchiveReaders;
 import dev.evenkeel.service.archive.ArchiveRecords;
 import dev.evenkeel.service.archive.ArchiveWatch;
 import dev.evenkeel.service.archive.ArchivedRegions;
+import dev.evenkeel.service.archive.GuardedArchive;
 import dev.evenkeel.service.archive.LatestStates;
 import dev.evenkeel.service.archive.LogArchiver;
 import dev.evenkeel.service.archive.RecoveryWindowCache;
@@ -83,7 +85,9 @@ final class ArchiveWiring {
   private final Options options;
   private final RetentionLimits retention;
   private final ClusterVersion version;
-  private final SpaceMonitor objects;
+  private final SpaceMonitor space;
+  private final ArchiveGuard guard;
+  private final ObjectStore objects;
   private final ArchiveRecords records;
   private final ArchiveReaders readers;
   private final ScrubStore scrubs;
@@ -98,24 +102,22 @@ final class ArchiveWiring {
   private @Nullable ReferenceReplicas references;
 
   /// Creates the wiring for one region.
-  ///
-  /// @param records the archive's state in the system table
   ArchiveWiring(
-      Environment environment,
+      ArchiveGuard.Setup setup,
       RegionView region,
       Options options,
       RetentionLimits retention,
-      ClusterVersion version,
-      ArchiveRecords records,
       ScrubStore scrubs) {
     this.scrubs = scrubs;
-    this.environment = environment;
+    this.environment = setup.environment();
     this.region = region;
     this.options = options;
     this.retention = retention;
-    this.version = version;
-    this.records = records;
-    this.objects = new SpaceMonitor(options.objects, environment.clock());
+    this.version = setup.version();
+    this.records = setup.records();
+    this.space = new SpaceMonitor(options.objects, environment.clock());
+    this.guard = new ArchiveGuard(setup, space);
+    this.objects = new GuardedArchive(space, guard);
     this.readers =
         new ArchiveReaders(
             environment, objects, options.stores, records::cachedTimelineId, options.sources);
@@ -128,11 +130,17 @@ final class ArchiveWiring {
             options.log,
             retention,
             region.catalogue()::ledger);
-    this.status = new ArchiveStatus(region.localNodes(), null);
+    this.status = new ArchiveStatus(region.localNodes(), () -> null);
   }
 
-  ArchiveRecords records() {
-    return records;
+  ArchiveGuard guard() {
+    return guard;
+  }
+
+  /// Returns the report of a process that stores no replicas, or null if it has no problem.
+  @Nullable ArchiveReport routerReport() {
+    String problem = guard.problem();
+    return problem.isEmpty() ? null : new ArchiveReport(0, 0, 0, problem, false, Long.MAX_VALUE);
   }
 
   ArchiveReaders readers() {
@@ -358,7 +366,7 @@ final class ArchiveWiring {
   /// Starts the archive tasks. Called only in processes that store replicas.
   ///
   /// @return the source of the archive's status; thread-safe and non-blocking
-  Supplier<ArchiveReport> start(
+  Supplier<@Nullable ArchiveReport> start(
       TaskRunner runner,
       BackgroundScheduler scheduler,
       Lifecycle lifecycle,
@@ -388,7 +396,7 @@ final class ArchiveWiring {
             this::isFull,
             region.catalogue().select(options.log::covers),
             region.catalogue().select(Table::isLoading));
-    LogArchiver archiver = lifecycle.add(new LogArchiver(context));
+    LogArchiver archiver = lifecycle.add(new LogArchiver(context, guard));
     archiver.start(runner);
     trustedMicros = archiver::trustedMicros;
     references = new ReferenceReplicas(context, archiver);
@@ -404,7 +412,7 @@ final class ArchiveWiring {
     runner.start(watch.task());
     ArchiveAuditor auditor = new ArchiveAuditor(context, archiver);
     runner.start(auditor.task());
-    Supplier<ArchiveReport> report =
+    Supplier<@Nullable ArchiveReport> report =
         () -> report(archiver, keyProblem.get(), watch.problem(), auditor.problem());
     status = new ArchiveStatus(region.localNodes(), report);
     return report;
@@ -429,9 +437,10 @@ final class ArchiveWiring {
   /// The numbers of compared partitions are added up, so only the system leader reports them.
   private ArchiveReport report(LogArchiver archiver, String keys, String alarm, String audit) {
     ScrubStore.Verified last = scrubs.verified().cached();
-    String full = objects.fullReason();
+    String full = space.fullReason();
     String problem =
         Stream.of(
+                guard.problem(),
                 full.isEmpty() ? "" : "the archive is full: " + full,
                 keys,
                 audit,

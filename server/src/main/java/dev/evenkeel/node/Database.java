@@ -32,6 +32,7 @@ import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.replication.storagenode.StorageOptions;
 import dev.evenkeel.replication.vector.VectorMemory;
+import dev.evenkeel.service.archive.ArchiveGuard;
 import dev.evenkeel.service.expiry.TableSweep;
 import dev.evenkeel.service.globaltable.GlobalTables;
 import dev.evenkeel.service.index.Propagator;
@@ -52,6 +53,7 @@ public final class Database implements AutoCloseable {
   private final Propagator propagator;
   private final RegionFleet fleet;
   private final ArchiveStatus archive;
+  private final @Nullable ArchiveGuard archiveGuard;
   private final ScrubStatus scrub;
   private final Readiness readiness;
   private final Upgrades upgrades;
@@ -112,6 +114,7 @@ public final class Database implements AutoCloseable {
       Propagator propagator,
       RegionFleet fleet,
       ArchiveStatus archive,
+      @Nullable ArchiveGuard archiveGuard,
       ScrubStatus scrub,
       Readiness readiness,
       Upgrades upgrades,
@@ -132,6 +135,7 @@ public final class Database implements AutoCloseable {
     this.catalogue = catalogue;
     this.readiness = readiness;
     this.archive = archive;
+    this.archiveGuard = archiveGuard;
     this.scrub = scrub;
     this.fleet = fleet;
     this.lifecycle = lifecycle;
@@ -208,6 +212,13 @@ public final class Database implements AutoCloseable {
   /// Whether no table has ever been created. Blocks.
   boolean isUnused() {
     return catalogue.isUnused();
+  }
+
+  /// Fails if this process's archive is not the cluster's. Blocks.
+  void requireOwnArchive() throws IOException {
+    if (archiveGuard != null) {
+      archiveGuard.requireAdmission();
+    }
   }
 
   ArchiveStatus archive() {

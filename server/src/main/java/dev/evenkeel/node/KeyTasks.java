@@ -81,12 +81,14 @@ record KeyTasks(Settings settings, AccessKeys accessKeys, Topology topology, Dat
           BackgroundTask.every(
               "access-key-archiver",
               KEY_RELOAD_INTERVAL,
-              () ->
-                  archived.save(
-                      Optional.ofNullable(store)
-                          .map(EncryptedStore::writingKey)
-                          .map(EncryptionKey::id)
-                          .orElse(""))));
+              () -> {
+                database.requireOwnArchive();
+                archived.save(
+                    Optional.ofNullable(store)
+                        .map(EncryptedStore::writingKey)
+                        .map(EncryptionKey::id)
+                        .orElse(""));
+              }));
     }
   }
 

@@ -91,6 +91,7 @@ import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.replication.storagenode.StreamRetention;
 import dev.evenkeel.replication.vector.VectorMemory;
+import dev.evenkeel.service.archive.ArchiveGuard;
 import dev.evenkeel.service.backup.RestoreJobs;
 import dev.evenkeel.service.expiry.ExpiryBackfiller;
 import dev.evenkeel.service.expiry.ExpirySweeper;
@@ -180,17 +181,7 @@ final class Wiring {
     this.identities = new IamStore(system, catalogue.iam(), refresher, startupState.version());
     this.iam = newIam();
     this.transfers = new TransferStore(system, options.retention().tokens());
-    this.archiving =
-        options.archive() == null
-            ? null
-            : new ArchiveWiring(
-                environment,
-                region,
-                options.archive(),
-                options.retention(),
-                startupState.version(),
-                startupState.archiveRecords(),
-                scrubs);
+    this.archiving = options.archive() == null ? null : newArchiving(options.archive());
     if (archiving != null) {
       lifecycle.add(archiving.readers());
     }
@@ -208,6 +199,21 @@ final class Wiring {
                 archiving == null ? null : archiving::awaitEnd,
                 testing::holdsCreation));
     this.triggers = newTriggers();
+  }
+
+  private ArchiveWiring newArchiving(ArchiveWiring.Options archive) {
+    ArchiveGuard.Setup setup =
+        new ArchiveGuard.Setup(
+            environment,
+            nodes,
+            zones,
+            system,
+            catalogue,
+            startupState.version(),
+            startupState.archiveRecords(),
+            archive.log(),
+            options.triggers().fingerprint());
+    return new ArchiveWiring(setup, region, archive, options.retention(), scrubs);
   }
 
   private BackgroundScheduler startScheduler() {
@@ -301,6 +307,7 @@ final class Wiring {
         propagator,
         fleet,
         archive,
+        archiving == null ? null : archiving.guard(),
         scrub,
         new Readiness(environment, catalogue, router),
         upgrades,
@@ -548,7 +555,11 @@ final class Wiring {
         autoadmin.splits()::plan,
         fleet,
         upgrades,
-        new ArchiveAdmin(archiving == null ? null : archiving.records(), version, archive),
+        new ArchiveAdmin(
+            archiving == null ? null : archiving.guard(),
+            startupState.archiveRecords(),
+            version,
+            archive),
         new ScrubOperations(scrubs, catalogue, version, zones, time),
         Stream.of(
                 new JobOperations(fleet, progress, paces, autoadmin.backups(), replicas, version)
@@ -612,19 +623,23 @@ final class Wiring {
     Optional.ofNullable(options.encryption().archive())
         .ifPresent(
             archive -> archive.beginWhen(() -> startupState.version().allows(Feature.ENCRYPTION)));
-    @Nullable Supplier<ArchiveReport> report =
-        archiving == null || !storesReplicas()
-            ? null
-            : archiving.start(
-                runner,
-                scheduler,
-                lifecycle,
-                options.telemetry(),
-                autoadmin,
-                transfers,
-                options.encryption()::problem);
-    Supplier<@Nullable ArchiveReport> sent =
-        () -> report != null && isMultiProcess ? report.get() : null;
+    Supplier<@Nullable ArchiveReport> report =
+        archiving == null
+            ? () -> null
+            : !storesReplicas()
+                ? archiving::routerReport
+                : archiving.start(
+                    runner,
+                    scheduler,
+                    lifecycle,
+                    options.telemetry(),
+                    autoadmin,
+                    transfers,
+                    options.encryption()::problem);
+    if (archiving != null) {
+      runner.start(archiving.guard().task());
+    }
+    Supplier<@Nullable ArchiveReport> sent = () -> isMultiProcess ? report.get() : null;
     nodes.forEach(node -> node.peers().setArchiveReportSource(sent));
     return new ArchiveStatus(nodes, report);
   }

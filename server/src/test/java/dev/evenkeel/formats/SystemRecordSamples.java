@@ -41,6 +41,7 @@ final class SystemRecordSamples {
           Map.entry("replica-fences", "service.globaltable.peer.Fences#CODEC"),
           Map.entry("archive-alarm", "service.archive.ArchiveRecords#ALARM"),
           Map.entry("archive-audit", "service.archive.ArchiveRecords#AUDIT"),
+          Map.entry("archive-identity", "service.archive.ArchiveIdentity#CODEC"),
           Map.entry("archive-snapshots", "service.archive.ArchiveRecords#SNAPSHOTS"),
           Map.entry("scrub-cycle", "cluster.catalogue.ScrubRun#CODEC"),
           Map.entry("scrub-request", "cluster.catalogue.ScrubRun#CODEC"),

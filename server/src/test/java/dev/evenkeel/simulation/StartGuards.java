@@ -33,6 +33,11 @@ public final class StartGuards {
   /// Null unless the process also looks for copied directories.
   private @Nullable Place place;
 
+  /// The process's `--archive`, and what is there. Null stands for the region's archive.
+  private String archiveSetting = "";
+
+  private @Nullable ObjectStore ownArchive;
+
   private @Nullable RecoveryFence fence;
   private String stopReason = "";
 
@@ -50,6 +55,18 @@ public final class StartGuards {
             new Roster.Location(node.zone(), host, 9000),
             archive,
             Set.of(node.number()));
+  }
+
+  /// Changes the process's `--archive` from the next start on. The original setting is empty.
+  ///
+  /// @param objects null for the region's archive
+  public void useArchive(String setting, @Nullable ObjectStore objects) {
+    archiveSetting = setting;
+    ownArchive = objects;
+  }
+
+  public String archiveSetting() {
+    return archiveSetting;
   }
 
   /// Returns why a check has stopped the latest incarnation, or an empty string.
@@ -87,8 +104,8 @@ public final class StartGuards {
             node.zone().isEmpty() || !checksFence ? null : environment.disk(),
             work -> environment.tasks().fork("fence-check", work),
             this::stop);
-    ObjectStore archive =
-        checksFence ? fence.guard(region.archive(), environment.clock()) : region.archive();
+    ObjectStore objects = Objects.requireNonNullElse(ownArchive, region.archive());
+    ObjectStore archive = checksFence ? fence.guard(objects, environment.clock()) : objects;
     var _ = fence.watch(affiliation);
     return archive;
   }

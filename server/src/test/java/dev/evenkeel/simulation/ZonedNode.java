@@ -293,7 +293,10 @@ public final class ZonedNode {
                   .withMonitoring(region.monitoring())
                   .withAffiliation(affiliation)
                   .withTriggers(
-                      region.functions().options(number, environment.tasks(), fingerprint))
+                      region
+                          .functions()
+                          .options(
+                              number, environment.tasks(), fingerprint + guards.archiveSetting()))
                   .withGlobal(region.global(environment))
                   .withProtection(
                       region.encryption.apply(number), environment.clock(), region.restoreSources)

@@ -20,4 +20,28 @@ public sealed interface ArchiveMessage extends NodeMessage {
   /// Asks a member whether it can still archive an entry. The response is a
   /// [PlacementMessage.Result]. Since cluster version 4.
   record HoldsEntry(long group, long slot) implements ArchiveMessage {}
+
+  /// Asks a node to look for an object in its archive. The response is a [ProbeResult]. Since
+  /// cluster version 6.
+  ///
+  /// @param archive the ID of the cluster's archive, or empty if it has none yet
+  /// @param probe the ID in the object's name
+  record FindProbe(String archive, String probe) implements ArchiveMessage {}
+
+  /// The response to [FindProbe].
+  record ProbeResult(Standing standing, boolean isFound) implements ArchiveMessage {}
+
+  /// How a node's archive relates to the cluster's. The order is part of the message format.
+  enum Standing {
+    /// The node has not checked yet, or cannot reach its archive.
+    UNKNOWN,
+    /// The node uses the cluster's archive.
+    ADMITTED,
+    /// The node does not use its archive, and would not start a new one.
+    WAITING,
+    /// The node has a new setting or directory, and would start a new archive.
+    RELOCATED,
+    /// The node has found that the cluster uses another archive.
+    REJECTED
+  }
 }

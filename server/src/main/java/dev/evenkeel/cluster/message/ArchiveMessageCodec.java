@@ -17,8 +17,12 @@ final class ArchiveMessageCodec {
   static final int POSITIONS = 50;
   static final int REPAIR = 51;
   static final int HOLDS_ENTRY = 72;
+  static final int FIND_PROBE = 110;
+  static final int PROBE_RESULT = 111;
 
   private static final int BYTES_TYPICAL = 256;
+  private static final List<ArchiveMessage.Standing> STANDINGS =
+      List.of(ArchiveMessage.Standing.values());
 
   private ArchiveMessageCodec() {}
 
@@ -43,6 +47,14 @@ final class ArchiveMessageCodec {
           case ArchiveMessage.HoldsEntry(long group, long slot) -> {
             body.int64(group).int64(slot);
             yield HOLDS_ENTRY;
+          }
+          case ArchiveMessage.FindProbe(var archive, var probe) -> {
+            body.text(archive).text(probe);
+            yield FIND_PROBE;
+          }
+          case ArchiveMessage.ProbeResult(var standing, boolean isFound) -> {
+            body.oneOf(STANDINGS, standing).bool(isFound);
+            yield PROBE_RESULT;
           }
         };
     MessageFields.kind(kind, body.finish(), out);
@@ -77,6 +89,8 @@ final class ArchiveMessageCodec {
       }
       case REPAIR -> new ArchiveMessage.Repair(in.text(), in.int64(), in.int64(), in.int64());
       case HOLDS_ENTRY -> new ArchiveMessage.HoldsEntry(in.int64(), in.int64());
+      case FIND_PROBE -> new ArchiveMessage.FindProbe(in.text(), in.text());
+      case PROBE_RESULT -> new ArchiveMessage.ProbeResult(in.oneOf(STANDINGS), in.bool());
       default -> throw MessageFields.unknownKind(kind);
     };
   }

@@ -99,7 +99,9 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
       case ArchiveMessageCodec.GET_POSITIONS,
           ArchiveMessageCodec.POSITIONS,
           ArchiveMessageCodec.REPAIR,
-          ArchiveMessageCodec.HOLDS_ENTRY ->
+          ArchiveMessageCodec.HOLDS_ENTRY,
+          ArchiveMessageCodec.FIND_PROBE,
+          ArchiveMessageCodec.PROBE_RESULT ->
           ArchiveMessageCodec.decode(kind, in);
       case ScrubMessageCodec.POLL,
           ScrubMessageCodec.PENDING,

@@ -5,22 +5,40 @@ import dev.evenkeel.cluster.message.ArchiveReport;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.frontend.api.admin.Archives;
+import dev.evenkeel.service.archive.ArchiveGuard;
 import dev.evenkeel.service.archive.ArchiveRecords;
+import java.io.IOException;
 import org.jspecify.annotations.Nullable;
-import org.rocksdb.Status;
 
 /// Passes an operator's requests to the archive's background tasks, through the system table.
 ///
-/// @param records null if this process has no archive
+/// @param guard null if this process has no archive
 public record ArchiveAdmin(
-    @Nullable ArchiveRecords records, ClusterVersion version, ArchiveStatus reports)
+    @Nullable ArchiveGuard guard,
+    ArchiveRecords records,
+    ClusterVersion version,
+    ArchiveStatus reports)
     implements Archives {
-  private ArchiveRecords require() {
-    if (records == null) {
+  private ArchiveGuard requireArchive() {
+    if (guard == null) {
       throw ApiException.validation("This process has no archive: start it with --archive");
     }
+    return guard;
+  }
+
+  private ArchiveRecords require() {
+    requireArchive();
     version.require(Feature.ARCHIVE_JOURNAL);
     return records;
+  }
+
+  @Override
+  public void adopt() {
+    try {
+      requireArchive().adopt();
+    } catch (IOException e) {
+      throw ApiException.validation("The archive cannot be used: " + e.getMessage());
+    }
   }
 
   @Override

@@ -16,13 +16,14 @@ import org.jspecify.annotations.Nullable;
 /// Summarizes the archive's status from this process's own state and its peers' reports.
 ///
 /// @param nodes the storage nodes in this process
-/// @param own this process's report; null if it does not archive
-public record ArchiveStatus(LocalNodes nodes, @Nullable Supplier<ArchiveReport> own) {
+/// @param own returns this process's report, or null if it has none
+public record ArchiveStatus(LocalNodes nodes, Supplier<@Nullable ArchiveReport> own) {
   /// Returns the report of each node that archives, by ID.
   SortedMap<Long, ArchiveReport> all() {
     SortedMap<Long, ArchiveReport> all = nodes.peers().archiveReports();
-    if (own != null) {
-      all.put(nodes.self(), own.get());
+    @Nullable ArchiveReport report = own.get();
+    if (report != null) {
+      all.put(nodes.self(), report);
     }
     return all;
   }

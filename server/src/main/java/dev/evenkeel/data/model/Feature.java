@@ -48,7 +48,8 @@ public enum Feature {
   ENCRYPTION(5, "encryption"),
   BACKUP_SCHEDULES(5, "backup schedules"),
   RESTORE_SOURCES(5, "restores from other archives"),
-  WHOLE_EVENT_IDS(5, "IDs of stream records that depend on the whole change");
+  WHOLE_EVENT_IDS(5, "IDs of stream records that depend on the whole change"),
+  ARCHIVE_IDENTITY(6, "adopting an archive");
 
   /// The version of a cluster that has never been finalized, and the oldest that this release
   /// supports.

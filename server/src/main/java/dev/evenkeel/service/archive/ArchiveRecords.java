@@ -2,6 +2,7 @@ package dev.evenkeel.service.archive;
 
 import dev.evenkeel.cluster.catalogue.ItemFields;
 import dev.evenkeel.cluster.catalogue.RegionHistory;
+import dev.evenkeel.cluster.catalogue.RegionId;
 import dev.evenkeel.cluster.catalogue.SystemRecord;
 import dev.evenkeel.cluster.catalogue.SystemRecord.Codec;
 import dev.evenkeel.cluster.catalogue.SystemTable;
@@ -11,6 +12,8 @@ import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.platform.environment.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
 
 /// The archive's state in the system table: the [Timeline] and the items `archive-alarm`,
 /// `archive-audit` and `archive-snapshots`. They exist from cluster version 3 on. Thread-safe. All
@@ -108,6 +111,13 @@ public final class ArchiveRecords {
 
   public Timeline timeline() {
     return history.timeline();
+  }
+
+  /// Starts and returns a new timeline, unless another process has already replaced the given one.
+  Optional<Timeline> startTimeline(String previous, RandomGenerator random) {
+    Timeline next = new Timeline(RegionId.random(random), time.wallMicros(), List.of());
+    return Optional.of(history.changeTimeline(it -> it.id().equals(previous) ? next : it))
+        .filter(next::equals);
   }
 
   /// Returns the message of the cached alarm, or an empty string if there is none or it has

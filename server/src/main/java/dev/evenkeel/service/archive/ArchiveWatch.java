@@ -11,7 +11,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Keeps this process's [ArchiveRecords] current, and checks that it shares the archive with the
-/// other nodes, by looking for one node's [WriterClaim] at a time.
+/// other nodes, by looking for one node's [WriterClaim] at a time. Before cluster version 6, there
+/// is no [ArchiveGuard], and this check is the only one.
 public final class ArchiveWatch {
   private final ArchiveContext context;
   private final BackgroundTask task;
@@ -52,6 +53,10 @@ public final class ArchiveWatch {
                 : others.get(Math.floorMod(checks++, others.size()));
     long now = context.time().monotonicNanos();
     if (claim == null || claim.exists()) {
+      if (!problem.isEmpty()) {
+        // The other replicas have dropped the log that the node archived elsewhere.
+        context.records().requestAudit();
+      }
       missing = null;
       problem = "";
     } else if (!claim.equals(missing)) {

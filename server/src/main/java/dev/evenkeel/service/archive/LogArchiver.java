@@ -59,6 +59,7 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage>, AutoCl
   private static final Duration RECENT = Duration.ofMinutes(10);
 
   private final ArchiveContext context;
+  private final ArchiveGuard guard;
   private final Clock clock;
   private final RandomGenerator random;
   private final ArchiveFaults faults;
@@ -104,8 +105,9 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage>, AutoCl
   private long followedAt;
   private long archivedAt;
 
-  public LogArchiver(ArchiveContext context) {
+  public LogArchiver(ArchiveContext context, ArchiveGuard guard) {
     this.context = context;
+    this.guard = guard;
     this.clock = context.time();
     this.faults = new ArchiveFaults(context);
     this.tables = new ArchivedTables(context);
@@ -439,6 +441,10 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage>, AutoCl
                       LogHolders.local(context, group, slot) == null
                           ? new PlacementMessage.Declined("no such entry")
                           : PlacementMessage.Result.CONFIRMED));
+      return;
+    }
+    if (request instanceof ArchiveMessage.FindProbe probe) {
+      context.environment().tasks().fork("archive-probe", () -> respond.accept(guard.find(probe)));
       return;
     }
     if (!(request instanceof ArchiveMessage.GetPositions(var timeline, var asked))) {

@@ -1,7 +1,6 @@
 package dev.evenkeel.service.archive;
 
 import dev.evenkeel.cluster.catalogue.RegionHistory;
-import dev.evenkeel.cluster.catalogue.RegionId;
 import dev.evenkeel.cluster.catalogue.Timeline;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -94,21 +93,18 @@ record WriterClaim(RegionArchive archive, String name) {
   /// Starts a new timeline, unless another process has already replaced the given one.
   static void startTimeline(
       ArchiveContext context, ArchiveFaults faults, String previous, RandomGenerator random) {
-    Timeline next = new Timeline(RegionId.random(random), context.time().wallMicros(), List.of());
-    if (context
+    context
         .records()
-        .history()
-        .changeTimeline(it -> it.id().equals(previous) ? next : it)
-        .equals(next)) {
-      faults.alarm(
-          ArchiveFaults.Kind.TIMELINE,
-          "timeline "
-              + previous
-              + " of the archive has history that this cluster did not write, because a data directory was copied; timeline "
-              + next.id()
-              + " starts with new snapshots, and earlier times can be restored only with --region-id "
-              + previous);
-    }
+        .startTimeline(previous, random)
+        .ifPresent(next ->
+            faults.alarm(
+                ArchiveFaults.Kind.TIMELINE,
+                "timeline "
+                    + previous
+                    + " of the archive has history that this cluster did not write, because a data directory was copied; timeline "
+                    + next.id()
+                    + " starts with new snapshots, and earlier times can be restored only with --region-id "
+                    + previous));
   }
 
   boolean exists() throws IOException {

@@ -9,6 +9,7 @@
 /// ```
 ///
 /// ```
+/// archives/<id>                                             see ArchiveGuard; empty
 /// backups/<id>/<group>-<nonce>/000000 …                     items of one partition
 /// keys/…                                                    see ArchivedKeys
 /// recoveries/<region>                                       see FencedArchive
@@ -43,6 +44,10 @@
 /// snapshot. Another snapshot is taken when the log since the last one outgrows the partition.
 /// Chosen entries never change, so batches may overlap: if a leader fails to archive, another
 /// replica takes over without coordination ([GroupArchiver]).
+///
+/// **Identity.** A process whose archive is not the cluster's must neither write to it nor draw
+/// conclusions from it. Every task therefore uses the [GuardedArchive], which then fails as in an
+/// outage.
 ///
 /// **Timelines.** A copy of a cluster chooses other entries for the same slots. A process therefore
 /// claims its timeline before it writes, and compares the archived log with its own when it

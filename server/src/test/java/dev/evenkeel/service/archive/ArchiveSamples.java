@@ -54,6 +54,8 @@ public final class ArchiveSamples {
 
   private Decoded decode(String pattern) throws IOException {
     return switch (pattern) {
+      case "archives/#" ->
+          new Decoded(path[1]).writesText(name, () -> ArchiveIdentity.marker(path[1]));
       case "backups/#-#/#-#/#" -> chunk(records().stream().map(BinaryItem::wrap).toList());
       case "recoveries/#" -> {
         ClusterId cluster = ClusterId.parse(new String(content, UTF_8));

@@ -33,7 +33,9 @@ public enum Procedure {
   CHANGE_PACE(cluster -> new Copies(cluster).atAnotherPace()),
   ROTATE_KEY(KeyRotation::run),
   SCHEDULE_BACKUPS(cluster -> new Copies(cluster).schedule()),
-  RESTORE_ELSEWHERE(cluster -> new Copies(cluster).restoreElsewhere());
+  RESTORE_ELSEWHERE(cluster -> new Copies(cluster).restoreElsewhere()),
+  MISTYPE_ARCHIVE(cluster -> new ArchiveChanges(cluster).mistype()),
+  MOVE_ARCHIVE(cluster -> new ArchiveChanges(cluster).move());
 
   @SuppressWarnings("ImmutableEnumChecker") // The lambdas have no state.
   private final Consumer<Cluster> action;

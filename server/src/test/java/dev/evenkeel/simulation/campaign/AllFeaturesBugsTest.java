@@ -63,6 +63,15 @@ class AllFeaturesBugsTest extends MutantSuite {
                 "tail.forEach(this::add);",
                 "tail.forEach(this::add); run.clear();")
             .caughtBy(plan(Procedure.CLONE).seed(1), broken(Guarantee.HONEST)),
+        mutant("a node uses an archive that is not its cluster's")
+            .patch(
+                "service/archive/ArchiveGuard.java",
+                "setup.version.allows(Feature.ARCHIVE_IDENTITY)",
+                "false")
+            .caughtBy(inLargeRegion(Procedure.MISTYPE_ARCHIVE).seed(1), broken(Guarantee.HONEST)),
+        mutant("a node uses a copy of the archive")
+            .patch("service/archive/ArchiveGuard.java", "!isRouter() && !isShared(id)", "false")
+            .caughtBy(inLargeRegion(Procedure.MOVE_ARCHIVE).seed(1), broken(Guarantee.HONEST)),
         mutant("a region that was put back reuses event IDs")
             .patch("service/stream/StreamReader.java", "global += details(version, record);", "")
             .caughtBy(plan(Procedure.PUT_BACK).seed(1), broken(Guarantee.TRIGGERED)),
@@ -100,6 +109,14 @@ class AllFeaturesBugsTest extends MutantSuite {
             new Plan.Step(0, Procedure.CHANGE_ACCESS, List.of(Trouble.POWER_FAILURE)));
     return simulation(
         "all features on narrow links",
+        seed -> AllFeaturesScenario.run(new Plan(seed, 2, false, steps)));
+  }
+
+  /// Returns a plan of one step without trouble, in the region that has three nodes.
+  private static Check.Seedable inLargeRegion(Procedure procedure) {
+    List<Plan.Step> steps = List.of(new Plan.Step(0, procedure, List.of()));
+    return simulation(
+        "all features with " + procedure + " on three nodes",
         seed -> AllFeaturesScenario.run(new Plan(seed, 2, false, steps)));
   }
 

@@ -3,11 +3,8 @@ package dev.evenkeel.simulation.campaign;
 import static dev.evenkeel.simulation.campaign.RegionCalls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.platform.runtime.MemoryObjectStore;
-import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.fault.ObservedObjects;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -65,7 +62,8 @@ class ArchiveAuditTest {
 
     archive.objects.deleteAll("");
 
-    region.awaitStatus("the catalogue cannot be restored");
+    region.awaitStatus("evenkeel archive adopt");
+    calls.call("AdoptArchive", "{}");
     calls.until("DescribeBackup", "{" + backup + "}", body -> body.contains("DAMAGED"));
     calls.sleep(5 * SECOND);
     assertThat(restoreError(before)).isEqualTo("InvalidRestoreTimeException");
@@ -205,20 +203,5 @@ class ArchiveAuditTest {
     archive.names("/snapshots/").forEach(archive::flip);
 
     region.assertRestoresLatest("restored");
-  }
-
-  @Test
-  void nodeWithAnArchiveOfItsOwnIsReported() {
-    ZonedNode node = calls.region().nodes().iterator().next();
-    calls.region().archiveAll(new MemoryObjectStore());
-    node.machine().kill();
-
-    calls.await(() ->
-        calls.region().serves()
-            && problems(node).contains("give all nodes the same bucket or shared directory"));
-  }
-
-  private static String problems(ZonedNode node) {
-    return Objects.requireNonNull(node.storage()).peers().archiveReports().toString();
   }
 }

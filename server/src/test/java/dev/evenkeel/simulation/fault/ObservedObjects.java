@@ -64,6 +64,11 @@ public final class ObservedObjects implements ObjectStore {
     return all.stream().filter(name -> name.contains(text)).toList();
   }
 
+  /// Copies all objects to another store, like `rclone copy`.
+  public void copyTo(MemoryObjectStore target) {
+    names("").forEach(name -> target.put(name, Objects.requireNonNull(objects.get(name))));
+  }
+
   /// Flips a bit in an object. Flipping it again repairs the object.
   public void flip(String name) {
     byte[] content = Objects.requireNonNull(objects.get(name)).clone();

@@ -42,6 +42,7 @@ public final class AdminOperations {
           Map.entry("/admin/v1/archive", SERVICE + ".DescribeArchive"),
           Map.entry("/admin/v1/archive-verify", SERVICE + ".VerifyArchive"),
           Map.entry("/admin/v1/archive-snapshot", SERVICE + ".SnapshotArchive"),
+          Map.entry("/admin/v1/archive-adopt", SERVICE + ".AdoptArchive"),
           Map.entry("/admin/v1/scrub", SERVICE + ".DescribeScrub"),
           Map.entry("/admin/v1/scrub-start", SERVICE + ".StartScrub"),
           Map.entry("/admin/v1/scrub-repair", SERVICE + ".RepairPartition"),

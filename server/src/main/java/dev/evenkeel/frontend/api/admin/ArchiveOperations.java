@@ -23,6 +23,13 @@ final class ArchiveOperations {
             "SnapshotArchive",
             SHAPE,
             _ -> JsonOut.start().number("request", archives.requestSnapshots())),
+        new JsonOperation(
+            "AdoptArchive",
+            SHAPE,
+            _ -> {
+              archives.adopt();
+              return JsonOut.start().string("timeline", archives.status().timeline());
+            }),
         new JsonOperation("DescribeArchive", SHAPE, _ -> json(archives.status())));
   }
 

@@ -18,6 +18,9 @@ public interface Archives {
   /// @return the request's number
   long requestSnapshots();
 
+  /// Makes the archive that all running nodes share the cluster's, unless it already is.
+  void adopt();
+
   Status status();
 
   /// @param auditsUpTo the latest audit request that has been fulfilled

@@ -19,10 +19,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/// `evenkeel archive`: checks the archive and refreshes its snapshots.
+/// `evenkeel archive`: checks the archive, refreshes its snapshots, or adopts another one.
 @Command(
     name = "archive",
-    description = "Verify the archive, or take new snapshots.",
+    description = "Verify the archive, take new snapshots, or adopt another archive.",
     synopsisSubcommandLabel = "COMMAND",
     mixinStandardHelpOptions = true)
 public final class ArchiveCommand {
@@ -34,7 +34,8 @@ public final class ArchiveCommand {
   public static CommandLine line(CommandContext context) {
     return new CommandLine(new ArchiveCommand())
         .addSubcommand(new Verify(context))
-        .addSubcommand(new Snapshot(context));
+        .addSubcommand(new Snapshot(context))
+        .addSubcommand(new Adopt(context));
   }
 
   /// Sends a request and waits until it is fulfilled. Prints the archive's problems in the
@@ -111,6 +112,36 @@ public final class ArchiveCommand {
     protected int run(DynamoClient client) throws ClientException, InterruptedException {
       await(client, context(), "SnapshotArchive", "snapshotsUpTo");
       print("every archived partition has a new snapshot");
+      return ExitCodes.OK;
+    }
+  }
+
+  @Command(
+      name = "adopt",
+      description = "Move the cluster to the archive that all nodes now have as --archive.",
+      mixinStandardHelpOptions = true,
+      sortOptions = false,
+      footer = {
+        "",
+        "A copy of the previous archive keeps the backups and the recovery period. Any other archive starts a new timeline without them."
+      })
+  private static final class Adopt extends ClientCommand {
+    Adopt(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int run(DynamoClient client) throws ClientException, InterruptedException {
+      ClusterClient cluster = ClusterClient.of(client);
+      String before = Responses.text(cluster.admin("DescribeArchive").get("timeline"));
+      String timeline = Responses.text(cluster.admin("AdoptArchive").get("timeline"));
+      print(
+          (timeline.equals(before)
+                  ? "the cluster continues timeline " + timeline + " in this archive"
+                  : "the archive has no history of this cluster, so timeline "
+                      + timeline
+                      + " begins")
+              + "; run 'evenkeel archive verify'");
       return ExitCodes.OK;
     }
   }
