@@ -19,10 +19,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/// `evenkeel archive`: checks the archive, refreshes its snapshots and manages expired data.
+/// `evenkeel archive`: checks, snapshots and adopts the archive, and manages its expired data.
 @Command(
     name = "archive",
-    description = "Verify the archive, take new snapshots, or manage expired data.",
+    description = "Verify, snapshot or adopt an archive, and manage its expired data.",
     synopsisSubcommandLabel = "COMMAND",
     mixinStandardHelpOptions = true)
 public final class ArchiveCommand {
@@ -35,6 +35,7 @@ public final class ArchiveCommand {
     return new CommandLine(new ArchiveCommand())
         .addSubcommand(new Verify(context))
         .addSubcommand(new Snapshot(context))
+        .addSubcommand(new Adopt(context))
         .addSubcommand(new ExpiredDataCommands.ListAll(context))
         .addSubcommand(new ExpiredDataCommands.Keep(context))
         .addSubcommand(new ExpiredDataCommands.Release(context))
@@ -115,6 +116,36 @@ public final class ArchiveCommand {
     protected int run(DynamoClient client) throws ClientException, InterruptedException {
       await(client, context(), "SnapshotArchive", "snapshotsUpTo");
       print("every archived partition has a new snapshot");
+      return ExitCodes.OK;
+    }
+  }
+
+  @Command(
+      name = "adopt",
+      description = "Move the cluster to the archive that all nodes now have as --archive.",
+      mixinStandardHelpOptions = true,
+      sortOptions = false,
+      footer = {
+        "",
+        "A copy of the previous archive keeps the backups and the recovery period. Any other archive starts a new timeline without them."
+      })
+  private static final class Adopt extends ClientCommand {
+    Adopt(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int run(DynamoClient client) throws ClientException, InterruptedException {
+      ClusterClient cluster = ClusterClient.of(client);
+      String before = Responses.text(cluster.admin("DescribeArchive").get("timeline"));
+      String timeline = Responses.text(cluster.admin("AdoptArchive").get("timeline"));
+      print(
+          (timeline.equals(before)
+                  ? "the cluster continues timeline " + timeline + " in this archive"
+                  : "the archive has no history of this cluster, so timeline "
+                      + timeline
+                      + " begins")
+              + "; run 'evenkeel archive verify'");
       return ExitCodes.OK;
     }
   }
