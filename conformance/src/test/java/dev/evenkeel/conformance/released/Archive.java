@@ -40,7 +40,7 @@ record Archive(Path file) {
 
   /// Whether the directory holds [WrittenData].
   boolean hasWrittenData() {
-    return form() != Form.KEYS && form() != Form.REGIONS && form() != Form.DERIVED;
+    return List.of(Form.REGION, Form.KILLED, Form.SINGLE, Form.NODES).contains(form());
   }
 
   /// Whether the release supported splits, backups and auto scaling, which the first one did not.

@@ -15,6 +15,8 @@ enum Form {
   REGIONS,
   /// One process, with a vector index and a trigger instead of the usual tables.
   DERIVED,
+  /// One process with an encrypted archive, backups and a schedule instead of the usual tables.
+  ENCRYPTED,
   /// Never started; contains only access keys.
   KEYS
 }

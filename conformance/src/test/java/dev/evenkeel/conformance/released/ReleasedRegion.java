@@ -34,6 +34,13 @@ record ReleasedRegion(List<Launcher.Running> processes) implements AutoCloseable
           case SINGLE -> List.of(start(settings(directory, false, 1)));
           case KEYS -> List.of(start(settings(directory, true, 1)));
           case NODES -> startNodes(directory);
+          case ENCRYPTED ->
+              List.of(
+                  start(
+                      SettingsFixture.of(
+                          directory.resolve("data"),
+                          "archive=file:" + directory.resolve(ARCHIVE),
+                          "encryption-keys=" + directory.resolve("archive.keys"))));
           case REGIONS ->
               List.of(start(SettingsFixture.of(directory, "regions=us-east-1,eu-west-1")));
         });
