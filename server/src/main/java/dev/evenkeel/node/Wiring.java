@@ -424,6 +424,9 @@ final class Wiring {
   /// Starts tracking catalogue changes made by other processes and the region's node list.
   private NodeRegistry followRegion() {
     nodes.routeService().setCataloguePositionSource(refresher::latestPosition);
+    // A request may have chosen its partition from a view that predates a split. If the parent has
+    // been dropped since, no replica redirects the request, so its retries follow the catalogue.
+    catalogue.onSplit(replicas::onSplit);
     if (isMultiProcess) {
       runner.start(
           new CatalogueWatch(listener -> applied(nodes.first(), listener), catalogue, refresher)

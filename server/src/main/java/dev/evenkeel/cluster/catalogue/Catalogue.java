@@ -6,6 +6,7 @@ import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.InternalTable;
+import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Table;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -69,6 +71,8 @@ public final class Catalogue {
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
   private final List<ItemListener> itemListeners = new CopyOnWriteArrayList<>();
   private final List<TableSelection> selections = new CopyOnWriteArrayList<>();
+
+  private volatile BiConsumer<Long, List<Partition>> splitListener = (_, _) -> {};
 
   private final ConcurrentSkipListMap<String, Table> byName = new ConcurrentSkipListMap<>();
 
@@ -165,7 +169,9 @@ public final class Catalogue {
         cache(records.decode(item, changed));
         isChanged = true;
       } else if (key.equals(LedgerRecord.KEY)) {
-        ledger = LedgerRecord.CODEC.decode(item).value();
+        Partitioning next = LedgerRecord.CODEC.decode(item).value();
+        next.splitsSince(ledger).forEach(splitListener);
+        ledger = next;
       } else if (key.equals(ClusterVersion.KEY)) {
         version = ClusterVersion.CODEC.decode(item).value();
       }
@@ -340,6 +346,12 @@ public final class Catalogue {
     listeners.add(listener);
   }
 
+  /// Sets the listener that receives the parent's group and the children of each split that
+  /// completes in this view. It must not block.
+  public void onSplit(BiConsumer<Long, List<Partition>> listener) {
+    splitListener = listener;
+  }
+
   /// Whether no table has ever been created. Blocks.
   public boolean isUnused() {
     return items.get(IDS) == null;
@@ -455,7 +467,11 @@ public final class Catalogue {
       before.value().partitionings().forEach(each -> gone.add(each.table()));
     }
     for (Partitioning each : table.partitionings()) {
-      partitionings.put(each.table(), new OwnedPartitioning(each, table));
+      @Nullable OwnedPartitioning old =
+          partitionings.put(each.table(), new OwnedPartitioning(each, table));
+      if (old != null) {
+        each.splitsSince(old.partitioning).forEach(splitListener);
+      }
       numbers.add(each.table());
       gone.remove(each.table());
     }

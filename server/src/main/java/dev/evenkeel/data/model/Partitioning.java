@@ -282,6 +282,24 @@ public final class Partitioning {
     return splits.isEmpty() ? null : lookup().ends.get(group);
   }
 
+  /// Returns the children of each partition that has been split since `before`, by parent group.
+  public Map<Long, List<Partition>> splitsSince(Partitioning before) {
+    if (count == before.count) {
+      return Map.of();
+    }
+    Map<Long, Partition> parents = new HashMap<>(before.lookup().active);
+    Map<Long, List<Partition>> result = new HashMap<>();
+    for (Split split : splits) {
+      @Nullable Partition parent = parents.get(split.parent());
+      if (parent != null && split.state() != Split.State.PLANNED) {
+        List<Partition> children = parent.split(split.at(), split.first());
+        children.forEach(child -> parents.put(child.group(), child));
+        result.put(parent.group(), children);
+      }
+    }
+    return result;
+  }
+
   /// Returns the group IDs of the active partitions, the retained split parents and the children of
   /// planned splits.
   public List<Long> allGroups() {

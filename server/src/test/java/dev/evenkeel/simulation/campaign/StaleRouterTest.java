@@ -2,12 +2,15 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.cluster.message.MultiReadOutcome;
+import dev.evenkeel.cluster.message.ReadFailed;
 import dev.evenkeel.cluster.message.ReplicaMessage;
 import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -192,6 +195,36 @@ class StaleRouterTest {
         .containsOnlyOnce("InternalServerError");
     assertThat(once(router, "Scan " + TABLE + ",'ConsistentRead':true").body())
         .contains("\"Count\":1");
+  }
+
+  /// No replica is left to redirect the request, and the child has been split and dropped too.
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "PutItem " + TABLE + ",'Item':{'g':{'N':'1'}}",
+        "GetItem " + TABLE + ",'Key':{'g':{'N':'1'}}",
+        "Scan " + TABLE,
+        "TransactWriteItems 'ClientRequestToken':'t','TransactItems':[{'Put':{"
+            + TABLE
+            + ",'Item':{'g':{'N':'1'}}}}]"
+      })
+  void followsSplitsWhoseParentsAreGone(String request) {
+    create("g", "N");
+    refreshRouter();
+    router.whenReceived(message ->
+        message instanceof ReplicaMessage.ReplicaResponse(MultiReadOutcome.Updates _, _)
+            ? new ReplicaMessage.ReplicaResponse(new ReadFailed("the view must stay stale"))
+            : message);
+    for (String at : List.of("01", "02")) {
+      send(node, "SplitPartition " + TABLE + ",'At':'" + at + "'");
+    }
+    calls.await(() ->
+        calls.region().nodes().stream()
+            .flatMap(each -> Objects.requireNonNull(each.storage()).replicas().stream())
+            .noneMatch(replica -> replica.state().isSplit()));
+    router.whenReceived(message -> message);
+
+    send(router, request);
   }
 
   /// A request for a missing table refreshes the view.
