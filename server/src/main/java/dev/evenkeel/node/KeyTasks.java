@@ -1,6 +1,8 @@
 package dev.evenkeel.node;
 
+import dev.evenkeel.cluster.catalogue.RemovedKeys;
 import dev.evenkeel.cluster.catalogue.SystemPartition;
+import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.frontend.auth.AccessKeys;
@@ -46,19 +48,13 @@ record KeyTasks(Settings settings, AccessKeys accessKeys, Topology topology, Dat
   }
 
   /// Call this before serving, because restored or recovered keys may have missed a removal.
-  void applyRecordedRemovals() {
+  void applyRecordedRemovals() throws CommandException {
     if (accessKeys.isEmpty() && settings.member() == null) {
+      requireKeyFileIfEverUsed();
       return;
     }
     try {
-      if (accessKeys.shareRemovals(_ -> database.iam().store().addRemovedKeys(Map.of()))) {
-        if (accessKeys.isEmpty() && settings.member() == null) {
-          // Without any key, a single process accepts everyone. Nobody knows this one's secret.
-          LOGGER.log(
-              System.Logger.Level.WARNING,
-              "all restored access keys had been removed; run 'evenkeel keys add', and then remove the placeholder "
-                  + accessKeys.add().id());
-        }
+      if (accessKeys.shareRemovals(_ -> record(Map.of()))) {
         topology.keysChanged();
       }
     } catch (IOException | ApiException e) {
@@ -66,6 +62,40 @@ record KeyTasks(Settings settings, AccessKeys accessKeys, Topology topology, Dat
           System.Logger.Level.WARNING,
           "cannot apply the recorded removals of access keys, will retry: " + e.getMessage());
     }
+  }
+
+  /// A single process without keys accepts everyone. That is intended if its key file shows that
+  /// the operator removed the last key. If only the catalogue knows of keys, the file has been
+  /// lost. Nothing may be written to the file then, or the next start would take the loss for a
+  /// removal.
+  private void requireKeyFileIfEverUsed() throws CommandException {
+    try {
+      if (!settings.usesDisk()
+          || accessKeys.haveExisted()
+          || !database.iam().store().addRemovedKeys(Map.of()).containsKey(RemovedKeys.ANY_KEY)) {
+        return;
+      }
+    } catch (ApiException e) {
+      throw CommandException.failure(
+          "cannot check whether the data directory has had access keys: " + e.getMessage());
+    }
+    throw CommandException.failure(
+        "the data directory has had access keys, but they are missing from keys/; put it back, or run 'evenkeel keys add'; to accept any credentials again, then remove the new key");
+  }
+
+  /// Records removals in the catalogue, and returns all that it has.
+  ///
+  /// Keys from an old copy may all have been removed since, and applying that would open a single
+  /// process to everyone. It therefore first gets a placeholder key, whose secret nobody knows.
+  private Map<String, Long> record(Map<String, Long> removals) throws IOException {
+    Map<String, Long> all = database.iam().store().addRemovedKeys(removals);
+    if (settings.member() == null && !accessKeys.isEmpty() && accessKeys.listAfter(all).isEmpty()) {
+      LOGGER.log(
+          System.Logger.Level.WARNING,
+          "all restored access keys had been removed; run 'evenkeel keys add', and then remove the placeholder "
+              + accessKeys.add().id());
+    }
+    return all;
   }
 
   void start(TaskRunner runner, @Nullable ArchivedKeys archived, @Nullable EncryptedStore store) {
@@ -103,7 +133,7 @@ record KeyTasks(Settings settings, AccessKeys accessKeys, Topology topology, Dat
   }
 
   private void shareRemovals() throws IOException {
-    if (leadsCatalogue() && accessKeys.shareRemovals(database.iam().store()::addRemovedKeys)) {
+    if (leadsCatalogue() && accessKeys.shareRemovals(this::record)) {
       topology.keysChanged();
     }
   }

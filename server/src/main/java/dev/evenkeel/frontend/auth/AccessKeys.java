@@ -275,17 +275,21 @@ public final class AccessKeys {
     }
   }
 
+  /// Keeps the times of removals, by ID.
+  public interface RemovalStore {
+    /// Adds removals, and returns all that the store has.
+    Map<String, Long> add(Map<String, Long> removals) throws IOException;
+  }
+
   /// Exchanges removals with a store, and returns whether that has changed the keys.
-  ///
-  /// @param store adds the times of removals by ID, and returns all that it has
-  public boolean shareRemovals(UnaryOperator<Map<String, Long>> store) throws IOException {
+  public boolean shareRemovals(RemovalStore store) throws IOException {
     KeyRing before = ring;
     Map<String, Long> removals = before.removals();
     if (haveExisted) {
       // The store keeps only the latest entries.
       removals.put(RemovedKeys.ANY_KEY, Long.MAX_VALUE);
     }
-    removals = new TreeMap<>(store.apply(removals));
+    removals = new TreeMap<>(store.add(removals));
     if (removals.remove(RemovedKeys.ANY_KEY) != null && !haveExisted) {
       removals.put(RemovedKeys.ANY_KEY, EARLIEST_MILLIS);
     } else if (before.equals(KeyRing.NONE)) {
@@ -319,8 +323,10 @@ public final class AccessKeys {
       if (Objects.equals(current, version)) {
         return false;
       }
-      isFileLost |= current == null && !isEmpty();
-      load(files.read().merge(unsaved));
+      KeyRing next = files.read().merge(unsaved);
+      // A removal leaves an entry. Without one, the file was deleted or replaced by an older copy.
+      isFileLost |= listed.stream().anyMatch(key -> !next.changes().containsKey(key.id()));
+      load(next);
       isFileLost &= isEmpty();
       version = current;
       return true;

@@ -95,6 +95,19 @@ class AccessKeysTest {
   }
 
   @Test
+  void keysStayRequiredWhenTheirFileIsReplacedByACopyWithoutKeys() throws IOException {
+    AccessKeys keys = AccessKeys.open(directory, CLOCK);
+    keys.remove(keys.add().id());
+    byte[] copy = Files.readAllBytes(directory.resolve("access-keys.json"));
+    keys.add();
+    Files.write(directory.resolve("access-keys.json"), copy);
+    keys.refresh();
+
+    assertThat(keys.isEmpty()).isTrue();
+    assertThat(keys.areConfigured()).isTrue();
+  }
+
+  @Test
   void missingDirectoryHasNoKeysAndIsNotCreated() throws IOException {
     AccessKeys keys = AccessKeys.open(directory, CLOCK);
     assertThat(keys.isEmpty()).isTrue();
