@@ -9,6 +9,7 @@ import dev.evenkeel.frontend.auth.ArchivedKeys;
 import dev.evenkeel.node.directory.DataDirectory;
 import dev.evenkeel.node.directory.PendingRestore;
 import dev.evenkeel.node.dump.Dump;
+import dev.evenkeel.platform.encryption.AesGcm;
 import dev.evenkeel.platform.encryption.KeyCensus;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.runtime.RealEnvironment;
@@ -42,6 +43,7 @@ public final class NodeLauncher implements Launcher {
     // library.
     InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
     RecentLogs.install();
+    AesGcm.warnIfAffected();
     InetAddress address = resolve(settings.bind());
     return settings.testing().hasControls()
         ? ResettableServer.open(

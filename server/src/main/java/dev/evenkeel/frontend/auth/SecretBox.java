@@ -1,6 +1,8 @@
 package dev.evenkeel.frontend.auth;
 
+import dev.evenkeel.platform.encryption.AesGcm;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
@@ -36,7 +38,8 @@ final class SecretBox {
     random.nextBytes(nonce);
     try {
       Cipher cipher = cipher(Cipher.ENCRYPT_MODE, nonce, owner);
-      return new Sealed(nonce, cipher.doFinal(secret.getBytes(StandardCharsets.UTF_8)));
+      return new Sealed(
+          nonce, AesGcm.doFinal(cipher, ByteBuffer.wrap(secret.getBytes(StandardCharsets.UTF_8))));
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("AES-GCM is not available", e);
     }
@@ -47,7 +50,8 @@ final class SecretBox {
   String open(Sealed sealed, String owner) throws IOException {
     try {
       Cipher cipher = cipher(Cipher.DECRYPT_MODE, sealed.nonce(), owner);
-      return new String(cipher.doFinal(sealed.text()), StandardCharsets.UTF_8);
+      return new String(
+          AesGcm.doFinal(cipher, ByteBuffer.wrap(sealed.text())), StandardCharsets.UTF_8);
     } catch (GeneralSecurityException e) {
       throw new IOException("cannot decrypt the secret of " + owner + " with the master key", e);
     }

@@ -61,19 +61,36 @@ public final class EncryptionKey {
     return id + " " + Base64.getEncoder().encodeToString(secret);
   }
 
+  /// A faulty JDK or CPU can write an object that nobody can decrypt, which would go unnoticed
+  /// until a restore. The result is therefore decrypted once before it is returned.
+  ///
   /// @param name binds the result to its place
-  public byte[] encrypt(String name, byte[] content) {
+  /// @throws IOException if the result does not decrypt to the content
+  public byte[] encrypt(String name, byte[] content) throws IOException {
+    byte[] object = encryptUnverified(name, content);
+    try {
+      if (Arrays.equals(decrypt(name, object), content)) {
+        return object;
+      }
+    } catch (DamagedObjectException _) {
+      // Callers would take this exception for damage to a stored object.
+    }
+    throw new IOException(
+        "cannot encrypt " + name + ": the result does not decrypt; check the JDK and the hardware");
+  }
+
+  private byte[] encryptUnverified(String name, byte[] content) {
     byte[] object = new byte[HEADER_BYTES + content.length + TAG_BYTES];
-    ByteBuffer header =
+    ByteBuffer output =
         ByteBuffer.wrap(object)
             .put(MAGIC)
             .put(VERSION)
             .put(HexFormat.of().parseHex(id))
             .put(randomBytes());
-    header.putInt(checksum(object));
+    output.putInt(checksum(object));
     try {
-      cipher(Cipher.ENCRYPT_MODE, name, object)
-          .doFinal(content, 0, content.length, object, HEADER_BYTES);
+      // See AesGcm for why these must be buffers.
+      cipher(Cipher.ENCRYPT_MODE, name, object).doFinal(ByteBuffer.wrap(content), output);
       return object;
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("every JDK supports AES-GCM", e);
@@ -85,8 +102,9 @@ public final class EncryptionKey {
       throw new DamagedObjectException(name + " is damaged: it is truncated");
     }
     try {
-      return cipher(Cipher.DECRYPT_MODE, name, object)
-          .doFinal(object, HEADER_BYTES, object.length - HEADER_BYTES);
+      return AesGcm.doFinal(
+          cipher(Cipher.DECRYPT_MODE, name, object),
+          ByteBuffer.wrap(object).position(HEADER_BYTES));
     } catch (AEADBadTagException e) {
       throw new DamagedObjectException(
           name + " is damaged: it was changed or renamed after its encryption", e);

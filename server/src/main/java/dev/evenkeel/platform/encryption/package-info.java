@@ -7,7 +7,7 @@
 ///
 /// HKDF-SHA256 derives the ID from the key, and the key of each object from the key and its salt.
 /// That key is used once, so the nonce is zero. The header and the object's name within the archive
-/// are authenticated.
+/// are authenticated. Each object is decrypted once before it is stored.
 ///
 /// A missing key is never damage, because repairs delete what is damaged. Only an intact header can
 /// name a missing key. A wrong checksum or tag is damage.

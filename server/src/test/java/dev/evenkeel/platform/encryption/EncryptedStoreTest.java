@@ -80,6 +80,21 @@ class EncryptedStoreTest {
   }
 
   @Test
+  void anObjectThatDoesNotDecryptIsNotStored() throws IOException {
+    EncryptedStore store = process(upTo(1));
+    store.put(NAME, SECRET);
+    FaultyKeyDerivation.install();
+    try {
+      assertThatThrownBy(() -> store.put(NAME, new byte[1]))
+          .isExactlyInstanceOf(IOException.class)
+          .hasMessageContaining("does not decrypt");
+    } finally {
+      FaultyKeyDerivation.remove();
+    }
+    assertThat(store.get(NAME)).isEqualTo(SECRET);
+  }
+
+  @Test
   void aProcessWithoutTheKeyChangesNothing() throws IOException {
     process(upTo(2)).put(NAME, SECRET);
     List<String> before = stored.list("", "");

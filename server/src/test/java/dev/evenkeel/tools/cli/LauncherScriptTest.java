@@ -183,6 +183,18 @@ class LauncherScriptTest {
   }
 
   @Test
+  void prefersTheLatestJdkUnlessJavaHomeNamesOne() throws Exception {
+    for (String version : List.of("25", "25.0.100", "25.0.99", "26.0.200")) {
+      program(".jdks/" + version + "/bin/java", "#!/bin/sh\necho JDK " + version + "\n");
+      program(".jdks/" + version + "/bin/javac", "#!/bin/sh\n");
+      program(".jdks/" + version + "/release", "JAVA_VERSION=\"" + version + "\"\n");
+    }
+    assertThat(run("start").out()).endsWith("evenkeel.jar start\n");
+    variables.remove("JAVA_HOME");
+    assertThat(run("status").out()).isEqualTo("JDK 25.0.100\n");
+  }
+
+  @Test
   void reportsMissingToolInOneLine() throws Exception {
     Files.delete(directory.resolve("bin/mvn"));
     variables.put("PATH", directory.resolve("bin") + ":" + bareTools());
