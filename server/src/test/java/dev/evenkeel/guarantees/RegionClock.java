@@ -1,5 +1,6 @@
 package dev.evenkeel.guarantees;
 
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -91,6 +92,22 @@ public final class RegionClock {
                 && shown < shownAt(step));
   }
 
+  /// A condition on a time of the clients, and the most that a clock of the region then showed.
+  public interface Condition {
+    boolean holds(long time, long shown);
+  }
+
+  /// Returns an upper bound of the time between the first and the last moment until now at which a
+  /// condition held, or 0 if it never did.
+  public long spanOf(Condition condition, long now) {
+    LongSummaryStatistics times =
+        LongStream.iterate(now, time -> time >= 0, time -> time - TOLERANCE)
+            .filter(time ->
+                condition.holds(time, highest(new Period(Math.max(0, time - TOLERANCE), time))))
+            .summaryStatistics();
+    return times.getCount() == 0 ? 0 : times.getMax() - times.getMin() + 2 * TOLERANCE;
+  }
+
   /// Whether the clocks have ever been set back over a time.
   public boolean isAmbiguous(long shown) {
     return steps()
@@ -98,6 +115,11 @@ public final class RegionClock {
             shownAt(step) < shownAt(step - 1)
                 && shownAt(step) - TOLERANCE <= shown
                 && shown <= shownAt(step - 1) + TOLERANCE);
+  }
+
+  /// Whether a step came so soon after a time that the region cannot tell which was first.
+  public boolean isNearStep(long shown) {
+    return steps().anyMatch(step -> Math.abs(shownAt(step - 1) - shown) <= 10 * TOLERANCE);
   }
 
   private LongStream steps() {

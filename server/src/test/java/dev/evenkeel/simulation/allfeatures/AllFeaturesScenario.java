@@ -95,7 +95,8 @@ public final class AllFeaturesScenario {
                   2 * SECOND + all.random.nextLong(20 * MILLI),
                   2 * SECOND + all.random.nextLong(SECOND),
                   2 * SECOND + all.random.nextLong(6 * SECOND)));
-      long seconds = all.any(List.of(1, 2, 4, 8, 20));
+      // A wrong start must last until the cleanup has run.
+      long seconds = trouble == Trouble.START_FAR_AHEAD ? 35 : all.any(List.of(1, 2, 4, 8, 20));
       all.schedule(trouble, step.region(), delay, seconds * SECOND + all.random.nextLong(SECOND));
     }
     all.sleep(2 * SECOND);
@@ -113,6 +114,7 @@ public final class AllFeaturesScenario {
     all.others(cluster).forEach(other -> ReplicaChanges.noteReceived(cluster, other));
     cluster.tables.values().forEach(CheckedTable::checkItems);
     cluster.resources.check();
+    cluster.housekeeping.check();
     cluster.finishJobs();
   }
 
@@ -123,6 +125,7 @@ public final class AllFeaturesScenario {
       check(cluster);
       cluster.global().awaitTransaction();
       new Copies(cluster).checkRestorable();
+      cluster.housekeeping.checkHistory();
     }
     all.checkConvergence();
     all.clusters.forEach(cluster -> cluster.tables.values().forEach(CheckedTable::pause));

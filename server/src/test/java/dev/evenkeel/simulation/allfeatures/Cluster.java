@@ -53,6 +53,7 @@ final class Cluster {
   final SortedMap<String, CheckedTable> tables = new TreeMap<>();
   final Resources resources;
   final CheckedTriggers triggers;
+  final Housekeeping housekeeping;
 
   /// All tables that the cluster has had in its current history.
   final List<CheckedTable> everUsed = new ArrayList<>();
@@ -97,6 +98,7 @@ final class Cluster {
     this.clock = new RegionClock(SimulatedClock.WALL_MICROS_AT_START + deployment.advancedMicros());
     this.resources = new Resources(this);
     this.triggers = new CheckedTriggers(this);
+    this.housekeeping = new Housekeeping(this);
     region.clockError(deployment.advancedMicros());
     region.retention(deployment.retention);
     region.archiveAll(bucket.link);

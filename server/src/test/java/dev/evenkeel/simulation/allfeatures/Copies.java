@@ -14,6 +14,7 @@ import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.Responses;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,6 +69,7 @@ final class Copies {
             "TableAlreadyExistsException",
             "RestoreTableFromBackup",
             "{%s,'TargetTableName':'%s'}".formatted(arn, copy));
+        cluster.housekeeping.noteDeletion(Calls.member(created, "BackupArn"));
         cluster.site.once("DeleteBackup", "{" + arn + "}");
         Guarantee.HONEST.require(cluster.awaitCreated(copy), "cannot restore", arn);
         table.view.checkCopy(take(copy), request);
@@ -94,10 +96,7 @@ final class Copies {
     CheckedTable table = all.any(cluster.tables.values());
     List<String> earlier = Calls.members(calls.ok("ListBackups", "{}"), "BackupArn");
     long sent = all.now();
-    calls.ok(
-        "PutBackupSchedule",
-        "{'Name':'often','Prefix':'%s','Cron':'rate(1 minute)','KeepSeconds':1}"
-            .formatted(table.name));
+    cluster.housekeeping.putSchedule("often", table.name, "rate(1 minute)", Duration.ofSeconds(1));
     String copy = all.unique("restored");
     all.eventually(() -> {
       // A new timeline pauses the schedule.
@@ -183,6 +182,30 @@ final class Copies {
           check(table, take(copy), time(response, "RestoreDateTime"), seconds, request);
         }
       });
+    }
+  }
+
+  /// Restores a time whose history must still exist. Only a wrong clock can have made it ambiguous.
+  void restoreKept(CheckedTable table, long seconds) {
+    String copy = all.unique("restored");
+    long sent = all.now();
+    ClientResponse response =
+        cluster.definite(
+            "RestoreTableToPointInTime",
+            "{'SourceTableName':'%s','TargetTableName':'%s','RestoreDateTime':%d}"
+                .formatted(table.name, copy, seconds));
+    if (response.isOk() && cluster.awaitCreated(copy)) {
+      check(table, take(copy), time(response, "RestoreDateTime"), seconds, all.since(sent));
+    } else {
+      Guarantee.KEPT.require(
+          isAmbiguous(seconds) || cluster.clock.isNearStep(seconds * 1_000_000),
+          "cannot restore",
+          table.view,
+          "to",
+          seconds,
+          "any more:",
+          response,
+          cluster.site.once("ListJobs", "{}"));
     }
   }
 
@@ -359,7 +382,7 @@ final class Copies {
   }
 
   /// Returns a time in the table's recovery window, or null if it has none yet.
-  private @Nullable Long pastTime(CheckedTable table) {
+  @Nullable Long pastTime(CheckedTable table) {
     ClientResponse window = calls.ok("DescribeContinuousBackups", Calls.named(table.name));
     List<Long> times = new ArrayList<>();
     if (window.body().contains("EarliestRestorableDateTime")) {

@@ -134,7 +134,9 @@ final class Deployment {
   /// Schedules trouble for whichever cluster serves the region by then.
   void schedule(Trouble trouble, int region, long delayNanos, long durationNanos) {
     troubles++;
-    hasUnreliableClocks |= trouble == Trouble.CLOCKS_AHEAD || trouble == Trouble.CLOCKS_BEHIND;
+    hasUnreliableClocks |=
+        List.of(Trouble.CLOCKS_AHEAD, Trouble.CLOCKS_BEHIND, Trouble.START_FAR_AHEAD)
+            .contains(trouble);
     if (hasLargeItems) {
       simulator.after(
           Math.max(0, delayNanos - random.nextLong(SECOND)),
@@ -193,6 +195,13 @@ final class Deployment {
       }
       cluster.setClock(advancedMicros);
     };
+  }
+
+  /// Streams then drop their records, as if a day had passed.
+  Runnable startFarAhead(Cluster cluster, long errorMicros) {
+    dayBegan = now();
+    Trouble.POWER_FAILURE.begin(cluster).run();
+    return missetClock(cluster, errorMicros);
   }
 
   void advanceClocks(long micros) {

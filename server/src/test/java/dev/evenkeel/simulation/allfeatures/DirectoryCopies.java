@@ -70,6 +70,7 @@ final class DirectoryCopies {
     cluster.global().view.lose();
     all.note("putting back " + copied);
     cluster.triggers.expectCopy();
+    cluster.housekeeping.forget();
     copy.startIn(cluster.region);
 
     if (all.hasUnreliableClocks) {

@@ -34,6 +34,9 @@ public enum Procedure {
   ROTATE_KEY(KeyRotation::run),
   SCHEDULE_BACKUPS(cluster -> new Copies(cluster).schedule()),
   RESTORE_ELSEWHERE(cluster -> new Copies(cluster).restoreElsewhere()),
+  KEEP_BACKUPS(cluster -> cluster.housekeeping.protect()),
+  MISTYPE_RETENTION(cluster -> cluster.housekeeping.mistypeRetention()),
+  RETIRE_KEY(cluster -> new KeyRetirement(cluster).run()),
   MISTYPE_ARCHIVE(cluster -> new ArchiveChanges(cluster).mistype()),
   MOVE_ARCHIVE(cluster -> new ArchiveChanges(cluster).move());
 

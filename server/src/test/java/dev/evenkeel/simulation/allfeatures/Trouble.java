@@ -17,6 +17,9 @@ import java.util.stream.Stream;
 public enum Trouble {
   CLOCKS_AHEAD,
   CLOCKS_BEHIND,
+
+  /// All nodes restart with clocks that are so far ahead that every retention seems to have ended.
+  START_FAR_AHEAD,
   /// All regions' clocks advance for good, so streams drop their records and the archive is
   /// cleaned.
   A_DAY_PASSES,
@@ -68,6 +71,7 @@ public enum Trouble {
     return switch (this) {
       case CLOCKS_AHEAD -> all.missetClock(cluster, clockError);
       case CLOCKS_BEHIND -> all.missetClock(cluster, -clockError);
+      case START_FAR_AHEAD -> all.startFarAhead(cluster, 40 * 24 * HOUR_MICROS);
       case A_DAY_PASSES -> once(() -> all.advanceClocks(25 * HOUR_MICROS));
       case SLOW_BUCKET -> toggle(on -> cluster.bucket.link().delayNanos = on ? 600 * MILLI : 0);
       case FAILING_BUCKET -> toggle(on -> cluster.bucket.link().isReliable = !on);

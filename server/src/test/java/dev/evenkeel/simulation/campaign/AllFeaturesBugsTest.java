@@ -63,6 +63,22 @@ class AllFeaturesBugsTest extends MutantSuite {
                 "tail.forEach(this::add);",
                 "tail.forEach(this::add); run.clear();")
             .caughtBy(plan(Procedure.CLONE).seed(1), broken(Guarantee.HONEST)),
+        mutant("deletes expired data without a wait")
+            .patch(
+                "platform/deletion/DeferredDeletion.java",
+                "long due = running + waitMillis;",
+                "long due = running;")
+            .caughtBy(startFarAhead().seed(1), broken(Guarantee.KEPT)),
+        mutant("deletes expired history without a wait")
+            .patch(
+                "platform/deletion/DeferredDeletion.java",
+                "long due = running + waitMillis;",
+                "long due = candidate.boundary() == Candidate.WHOLE ? running + waitMillis : running;")
+            .caughtBy(startFarAhead().seed(1), broken(Guarantee.KEPT)),
+        mutant("keeps every snapshot of an idle table")
+            .patch("service/archive/Trim.java", "? snapshot.takenMicros()", "? Long.MAX_VALUE")
+            .caughtBy(
+                plan(Procedure.RETIRE_KEY).seed(1), "expired history keeps a key from retiring"),
         mutant("a node uses an archive that is not its cluster's")
             .patch(
                 "service/archive/ArchiveGuard.java",
@@ -99,6 +115,18 @@ class AllFeaturesBugsTest extends MutantSuite {
     List<Plan.Step> steps = Collections.nCopies(6, new Plan.Step(0, procedure, List.of(trouble)));
     return simulation(
         "all features with " + trouble,
+        seed -> AllFeaturesScenario.run(new Plan(seed, 2, false, steps)));
+  }
+
+  private static Check.Seedable startFarAhead() {
+    List<Plan.Step> steps =
+        List.of(
+            new Plan.Step(1, Procedure.CHANGE_ACCESS, List.of()),
+            new Plan.Step(1, Procedure.KEEP_BACKUPS, List.of()),
+            new Plan.Step(1, Procedure.ROLLING_RESTART, List.of()),
+            new Plan.Step(1, Procedure.CHANGE_ACCESS, List.of(Trouble.START_FAR_AHEAD)));
+    return simulation(
+        "all features with a start far ahead",
         seed -> AllFeaturesScenario.run(new Plan(seed, 2, false, steps)));
   }
 
