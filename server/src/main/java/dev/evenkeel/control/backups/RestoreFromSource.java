@@ -12,6 +12,7 @@ import dev.evenkeel.data.model.InternalTable;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.RestoreState;
 import dev.evenkeel.data.model.Table;
+import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.admin.AdminOperation;
 import dev.evenkeel.frontend.api.backup.RestoredTables;
@@ -87,6 +88,15 @@ public record RestoreFromSource(
   @Override
   public Structure input() {
     return SHAPE;
+  }
+
+  /// The cluster's own archive has every table, whatever the caller's policies say about them.
+  @Override
+  public void needs(Members request, Needs needs) {
+    needs.unscoped();
+    if (archives != null && !archives.ownTimelineIn(request.need(SOURCE)).isEmpty()) {
+      needs.withAction("evenkeel:RestoreRegion").unscoped();
+    }
   }
 
   @Override

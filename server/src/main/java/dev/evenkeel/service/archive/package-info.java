@@ -78,8 +78,8 @@
 /// - A table being restored stays CREATING until a quorum of each group has stored its items
 ///   durably and its indexes are backfilled.
 /// - Every step can be retried. Partial output left by a crashed node is never read.
-/// - Log batches and snapshots are deleted only when no restorable time depends on them
-///   ([ArchiveCleaner]).
+/// - Log batches and snapshots are deleted only when no restorable time has depended on them for a
+///   day of running time, and their successor has been read back ([ArchiveCleaner]).
 ///
 /// Threading: each task is a loop of blocking code on a virtual thread, so a slow or unreachable
 /// object store delays only these tasks. Client requests, object store implementations and

@@ -59,6 +59,7 @@ final class KeyRetirement {
   }
 
   private void deleteBackups() {
+    cluster.resources.deleteBackups();
     for (String arn : Calls.members(calls.ok("ListBackups", "{}"), "BackupArn")) {
       cluster.housekeeping.noteDeletion(arn);
       cluster.site.once("DeleteBackup", "{'BackupArn':'%s'}".formatted(arn));

@@ -52,6 +52,10 @@ final class Resources {
     createBackup();
   }
 
+  void deleteBackups() {
+    backups().keySet().forEach(name -> delete(name, name));
+  }
+
   private void createUser(String name) {
     long start = all.now();
     String user = form("", "UserName", name);
@@ -94,10 +98,9 @@ final class Resources {
       }
       calls.okOr("NoSuchEntity", "iam:DeleteUser", form("", "UserName", name));
     } else {
-      calls.okOr(
-          "BackupNotFoundException",
-          "DeleteBackup",
-          backup(Objects.requireNonNull(backups().get(name))));
+      String arn = Objects.requireNonNull(backups().get(name));
+      cluster.housekeeping.noteDeletion(arn);
+      calls.okOr("BackupNotFoundException", "DeleteBackup", backup(arn));
     }
     write.acknowledge(all.now());
   }

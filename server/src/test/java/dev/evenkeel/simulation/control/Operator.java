@@ -68,6 +68,7 @@ final class Operator {
     witness.checkBackup();
     admin.tryOnce("VerifyArchive", "{}");
     admin.tryOnce("SnapshotArchive", "{}");
+    admin.tryOnce("DescribeExpiredData", "{'Refresh':true}");
     admin.tryOnce("StartScrub", "{}");
     admin.tryOnce("DescribeSlowRequests", "{}");
     admin.tryOnce("InvitePeer", "{'Url':'https://local'}");
@@ -80,15 +81,27 @@ final class Operator {
     admin.awaitHealthy();
   }
 
-  /// Takes new snapshots and audits the archive. Nothing has damaged or copied it, so neither this
-  /// audit nor an earlier one may have a finding.
+  /// Prunes the archive, takes new snapshots and audits it. Nothing has damaged or copied it, so
+  /// neither this audit nor an earlier one may have a finding.
   void checkArchive() {
+    if (calls.okOr("ValidationException", "DescribeExpiredData", "{}").isOk()) {
+      pruneArchive();
+    }
     admin.request("SnapshotArchive", "snapshotsUpTo");
     admin.request("VerifyArchive", "auditsUpTo");
     assertThat(calls.ok("DescribeArchive", "{}").body()).contains("\"findings\":[]");
     assertThat(region.telemetry().probes().counts())
         .doesNotContainKeys(
             "archive.fault-audit", "archive.fault-timeline", "archive.fault-mismatch");
+  }
+
+  private void pruneArchive() {
+    ExpiredData expired = new ExpiredData(calls);
+    for (String id : ExpiredData.ids(expired.list(), "the history of")) {
+      admin.tryOnce("KeepExpiredData", "{'Id':'%s'}".formatted(id));
+      calls.okOr("ValidationException", "ReleaseExpiredData", "{'Id':'%s'}".formatted(id));
+    }
+    expired.prune(expired.list());
   }
 
   /// Reports a failed call through any process, and checks that every process shows it once.
