@@ -39,6 +39,26 @@ class CheckerTest {
   }
 
   @Test
+  void aBackupMayGoOnlyAfterItsRetentionAndTheWait() {
+    long minute = 60 * Period.SECOND;
+    KeptBackups.Listed old = new KeptBackups.Listed("1", "nightly-1", "t", 0, false);
+    KeptBackups.Listed newest = new KeptBackups.Listed("2", "nightly-2", "t", minute, false);
+    RegionClock wrongForAMoment = new RegionClock(0);
+    wrongForAMoment.set(minute, 100 * minute);
+    wrongForAMoment.set(minute + Period.SECOND, 0);
+    KeptBackups backups = new KeptBackups(wrongForAMoment, 20 * minute);
+    backups.retain("nightly", 10 * minute, new Period(0, 1));
+
+    backups.check(List.of(old, newest), 0);
+    assertThatThrownBy(() -> backups.check(List.of(newest), 15 * minute))
+        .hasMessageContaining("before it had expired for long enough");
+    backups.check(List.of(old, newest), 0);
+    backups.check(List.of(newest), 31 * minute);
+    assertThatThrownBy(() -> backups.check(List.of(), 60 * minute))
+        .hasMessageContaining("the last backup of a schedule");
+  }
+
+  @Test
   void knowsThePageAndNothingOfTheServer() throws IOException {
     assertThat(Files.readAllLines(Path.of("../docs/reference/guarantees.md")))
         .filteredOn(line -> line.matches("## \\d.*"))

@@ -103,6 +103,23 @@ public final class ZonedRegion implements FaultTarget {
           8 << 10,
           1 << 20);
 
+  /// Returns [#ARCHIVED] for all tables, with another wait for expired data.
+  public static ArchiveOptions archivingAll(Duration deletionWait) {
+    ArchiveOptions.Timing usual = ARCHIVED.timing();
+    return new ArchiveOptions(
+        true,
+        new ArchiveOptions.Timing(
+            usual.archiveInterval(),
+            usual.compactionInterval(),
+            usual.takeoverDelay(),
+            usual.retention(),
+            deletionWait,
+            usual.cleanupInterval(),
+            usual.verifyInterval()),
+        ARCHIVED.snapshotBytes(),
+        ARCHIVED.backupLimit());
+  }
+
   /// Scrub options with a cycle that is short enough to complete within a run.
   public static final ScrubOptions SCRUB =
       new ScrubOptions(Duration.ofSeconds(3), 64L << 20, Duration.ofMillis(100));

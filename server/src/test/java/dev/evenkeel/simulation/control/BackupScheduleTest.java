@@ -8,6 +8,7 @@ import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.simulation.campaign.Silence;
 import dev.evenkeel.simulation.fault.ObservedObjects;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,6 +37,8 @@ class BackupScheduleTest {
   private static Calls cluster(ZonedRegion region, ObservedObjects objects) {
     region.clockError(0);
     region.archiveAll(objects);
+    // Expired backups wait for longer than the clock stays wrong in these tests.
+    region.archiveOptions(ZonedRegion.archivingAll(Duration.ofSeconds(20)));
     region.scrubOptions(ZonedRegion.DAILY_SCRUB);
     return new Calls(region);
   }
@@ -57,13 +60,13 @@ class BackupScheduleTest {
   @Test
   void itDeletesOnlyItsOwnBackupsAndKeepsTheLastOfADeletedTable() {
     calls.ok("CreateBackup", "{'TableName':'orders','BackupName':'often-1'}");
-    calls.sleep(20 * SECOND);
+    calls.sleep(40 * SECOND);
     awaitBackups(calls, "often-1", "often-2");
     calls.delete("orders");
     calls.create("orders", "");
-    calls.sleep(20 * SECOND);
+    calls.sleep(40 * SECOND);
     awaitBackups(calls, "often-1", "often-2", "often-3");
-    calls.sleep(20 * SECOND);
+    calls.sleep(40 * SECOND);
     awaitBackups(calls, "often-1", "often-2", "often-4");
   }
 
@@ -104,7 +107,7 @@ class BackupScheduleTest {
     awaitAlarm(restored, "restored from an archive");
     restored.ok("PauseBackupSchedule", "{'Name':'often','Paused':false}");
     awaitBackups(restored, "often-1", "often-2");
-    restored.sleep(20 * SECOND);
+    restored.sleep(40 * SECOND);
     awaitBackups(restored, "often-1", "often-3");
   }
 
@@ -116,7 +119,7 @@ class BackupScheduleTest {
     copy.startIn(clone.region);
     calls.startRegion();
     awaitAlarm(clone, "copied data directories");
-    calls.sleep(20 * SECOND);
+    calls.sleep(40 * SECOND);
     awaitBackups(calls, "often-2");
     awaitBackups(clone, "often-1");
   }

@@ -157,7 +157,7 @@ public final class RestoreCommand {
     @Parameters(
         index = "0",
         paramLabel = "SOURCE",
-        description = "A name from the server's --restore-sources.")
+        description = "A name from the server's --restore-sources, or 'self' for its own archive.")
     private String name = "";
 
     @Parameters(
