@@ -204,7 +204,7 @@ public final class ArchiveGuard {
         throw failure.repeated();
       }
       try {
-        awaitDecision();
+        awaitDecision(failure == null || !failure.id.equals(id) ? START_WAIT : Duration.ZERO);
       } catch (IOException e) {
         failure = new Failure(id, e, now());
         throw e;
@@ -214,8 +214,8 @@ public final class ArchiveGuard {
     }
   }
 
-  private void awaitDecision() throws IOException {
-    long deadline = now() + (failure == null ? START_WAIT.toNanos() : 0);
+  private void awaitDecision(Duration patience) throws IOException {
+    long deadline = now() + patience.toNanos();
     try {
       for (int retries = 0; !check(); retries++) {
         if (now() - deadline >= 0) {
@@ -406,7 +406,7 @@ public final class ArchiveGuard {
     boolean isAdmitted = known.standing == Standing.ADMITTED;
     try {
       boolean isFound = exists(request.probe());
-      boolean isUnmounted = isAdmitted && !isFound && !exists(known.id);
+      boolean isUnmounted = isAdmitted && !exists(known.id);
       return new ProbeResult(isUnmounted ? Standing.WAITING : known.standing, isFound);
     } catch (IOException _) {
       return new ProbeResult(Standing.UNKNOWN, false);

@@ -69,6 +69,7 @@ final class Operator {
     admin.tryOnce("VerifyArchive", "{}");
     admin.tryOnce("SnapshotArchive", "{}");
     admin.tryOnce("DescribeExpiredData", "{'Refresh':true}");
+    admin.tryOnce("AdoptArchive", "{}");
     admin.tryOnce("StartScrub", "{}");
     admin.tryOnce("DescribeSlowRequests", "{}");
     admin.tryOnce("InvitePeer", "{'Url':'https://local'}");
@@ -87,6 +88,7 @@ final class Operator {
     if (calls.okOr("ValidationException", "DescribeExpiredData", "{}").isOk()) {
       pruneArchive();
     }
+    admin.tryOnce("AdoptArchive", "{}");
     admin.request("SnapshotArchive", "snapshotsUpTo");
     admin.request("VerifyArchive", "auditsUpTo");
     assertThat(calls.ok("DescribeArchive", "{}").body()).contains("\"findings\":[]");
