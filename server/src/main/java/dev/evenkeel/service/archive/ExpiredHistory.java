@@ -131,10 +131,9 @@ final class ExpiredHistory {
       long boundary = -1;
       for (long group : groups) {
         requireRunning();
-        HistoryNeeds.Need need = Objects.requireNonNull(needs.of(group));
-        @Nullable Trim trim = Trim.find(archive, need.table(), group, need.micros());
+        @Nullable Trim trim = find(needs, group, Long.MAX_VALUE);
         boundary = Math.max(boundary, trim == null ? -1 : trim.micros());
-        for (Gap gap : gapsBefore(group, need.micros())) {
+        for (Gap gap : gapsBefore(group, cutoff(needs, group, Long.MAX_VALUE))) {
           boundary = Math.max(boundary, gap.to() + 1);
         }
       }
@@ -172,50 +171,60 @@ final class ExpiredHistory {
                   }));
     }
 
-    /// Deletes what a table's groups need only for times before the given one.
+    /// Deletes what a table's groups need only for times before the given one. A damaged snapshot
+    /// holds up only its own group.
     private void trim(List<Long> groups, long micros) throws IOException {
       HistoryNeeds before = needs(archive);
-      SortedMap<Long, Trim> trims = new TreeMap<>();
+      SortedMap<Long, Optional<Trim>> verified = new TreeMap<>();
+      @Nullable String damage = null;
       for (long group : groups) {
         requireRunning();
-        HistoryNeeds.@Nullable Need need = before.of(group);
-        @Nullable Trim trim =
-            need == null
-                ? null
-                : Trim.find(archive, need.table(), group, Math.min(micros, need.micros()));
-        if (trim != null) {
-          readBack(trim);
-          trims.put(group, trim);
+        @Nullable Trim trim = find(before, group, micros);
+        try {
+          if (trim != null) {
+            trim.readBack();
+          }
+          verified.put(group, Optional.ofNullable(trim));
+        } catch (DamagedObjectException e) {
+          damage = e.getMessage();
         }
       }
       // Reading the snapshots can take hours, during which a restore may have begun.
       HistoryNeeds after = needs(archive);
-      for (long group : groups) {
-        HistoryNeeds.@Nullable Need need = after.of(group);
-        HistoryNeeds.@Nullable Need earlier = before.of(group);
-        if (need == null || earlier == null) {
-          continue;
-        }
-        long cutoff = Math.min(micros, Math.min(need.micros(), earlier.micros()));
-        @Nullable Trim trim = trims.get(group);
+      for (Map.Entry<Long, Optional<Trim>> each : verified.entrySet()) {
+        long group = each.getKey();
+        long cutoff = cutoff(after, group, cutoff(before, group, micros));
+        @Nullable Trim trim = each.getValue().orElse(null);
         if (trim != null && trim.micros() <= cutoff) {
           trim.delete();
         }
         deleteGaps(gapsBefore(group, cutoff));
       }
+      if (damage != null) {
+        onDamage(damage);
+      }
     }
 
-    private void readBack(Trim trim) throws IOException {
-      try {
-        trim.readBack();
-      } catch (DamagedObjectException e) {
-        // The audit raises the alarm and has a new snapshot taken, which will be the successor.
-        if (!reported.equals(e.getMessage())) {
-          context.records().requestAudit();
-          reported = String.valueOf(e.getMessage());
-        }
-        throw new DamagedObjectException("older history is kept, because " + e.getMessage());
+    private @Nullable Trim find(HistoryNeeds needs, long group, long microsMax) throws IOException {
+      HistoryNeeds.@Nullable Need need = needs.of(group);
+      return need == null
+          ? null
+          : Trim.find(archive, need.table(), group, cutoff(needs, group, microsMax));
+    }
+
+    /// A group that is no longer archived keeps everything until it expires as a whole.
+    private static long cutoff(HistoryNeeds needs, long group, long microsMax) {
+      HistoryNeeds.@Nullable Need need = needs.of(group);
+      return need == null ? Long.MIN_VALUE : Math.min(microsMax, need.micros());
+    }
+
+    /// The audit raises the alarm and has a new snapshot taken, which will be the successor.
+    private void onDamage(String damage) throws IOException {
+      if (!reported.equals(damage)) {
+        context.records().requestAudit();
+        reported = damage;
       }
+      throw new DamagedObjectException("older history is kept, because " + damage);
     }
 
     private List<Gap> gapsBefore(long group, long micros) {
