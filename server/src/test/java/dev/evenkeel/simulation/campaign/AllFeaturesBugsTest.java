@@ -85,9 +85,6 @@ class AllFeaturesBugsTest extends MutantSuite {
                 "setup.version.allows(Feature.ARCHIVE_IDENTITY)",
                 "false")
             .caughtBy(inLargeRegion(Procedure.MISTYPE_ARCHIVE).seed(1), broken(Guarantee.DURABLE)),
-        mutant("a node uses a copy of the archive")
-            .patch("service/archive/ArchiveGuard.java", "!isRouter() && !isShared(id)", "false")
-            .caughtBy(inLargeRegion(Procedure.MISTYPE_ARCHIVE).seed(3), broken(Guarantee.JOBS_END)),
         mutant("a region that was put back reuses event IDs")
             .patch("service/stream/StreamReader.java", "global += details(version, record);", "")
             .caughtBy(plan(Procedure.PUT_BACK).seed(1), broken(Guarantee.TRIGGERED)),

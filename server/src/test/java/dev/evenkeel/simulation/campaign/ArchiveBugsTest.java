@@ -97,6 +97,11 @@ class ArchiveBugsTest extends MutantSuite {
                 "!timeline.writers().containsAll(listed)",
                 "listed.size() > 1_000")
             .caughtBy("TimelineTest.cloneLeaksNothingIntoTheOriginal", "scrub has a finding"),
+        mutant("uses a copy of the cluster's archive")
+            .patch("service/archive/ArchiveGuard.java", "!isRouter() && !isShared(id)", "false")
+            .caughtBy(
+                "WrongArchiveTest.leaderWithAWrongArchiveLeavesNoHole",
+                "InvalidRestoreTimeException"),
         mutant("continues a log that differs from its own")
             .patch(
                 "service/archive/GroupArchiver.java",
