@@ -22,6 +22,9 @@ class ReleaseCheckTest {
       reports = target/reports
       [good]
       command = echo good
+      [last]
+      command = echo last
+      final = yes
       [flaky]
       command = echo {seed} >>target/seeds && test -e target/repaired
       [editing]
@@ -92,8 +95,49 @@ class ReleaseCheckTest {
 
     assertThat(shell("other/scripts/release-check good")).doesNotContain("running");
     shell("touch src/new");
-    assertThat(check("--keep-outdated good").orFail()).contains("outdated");
+    assertThat(check("--status good").output()).contains("outdated");
     assertThat(check("good").orFail()).contains("running");
+  }
+
+  @Test
+  void recordsTheCommitOnlyOnceItHasTheTestedInputs() throws Exception {
+    check("good").orFail();
+    assertThat(column("commit")).isEqualTo("unknown");
+    assertThat(column("cpu")).isNotBlank().isNotEqualTo("unknown");
+
+    String commit = commit("first");
+    assertThat(check("good").orFail()).contains("running");
+    assertThat(column("commit")).isEqualTo(commit);
+
+    shell("touch src/second");
+    check("good").orFail();
+    assertThat(column("commit")).isEqualTo("unknown");
+    commit = commit("second");
+    assertThat(check("good").orFail()).doesNotContain("running");
+    assertThat(column("commit")).isEqualTo(commit);
+  }
+
+  @Test
+  void acceptsOnlyResultsSinceTheGivenCommit() throws Exception {
+    String earlier = commit("earlier");
+    commit("tested");
+    check("good last").orFail();
+    String sameInputs = commit("../README");
+    String fix = commit("fix");
+
+    assertThat(check("--status --since " + earlier + " good").orFail()).contains("accepted");
+    assertThat(check("--since " + sameInputs + " good last").orFail())
+        .contains("running 'echo last'")
+        .doesNotContain("running 'echo good'");
+    assertThat(check("--since " + fix + " good").orFail()).contains("running");
+    assertThat(check("--since nosuch good").output()).contains("'nosuch' is not a commit");
+  }
+
+  @Test
+  void acceptsNoOutdatedResultOfUncommittedCode() throws Exception {
+    String commit = commit("first");
+    shell("touch src/experiment && scripts/release-check good && rm src/experiment");
+    assertThat(check("--since " + commit + " good").orFail()).contains("running");
   }
 
   @Test
@@ -132,7 +176,7 @@ class ReleaseCheckTest {
     assertThat(check("classes").status()).isEqualTo(130);
 
     assertThat(check("--status classes").output())
-        .containsPattern("passed +7 s +classes/ATest\nnot run +classes/BTest");
+        .containsPattern("passed +unknown +7 s +classes/ATest\nnot run +classes/BTest");
   }
 
   @Test
@@ -174,6 +218,19 @@ class ReleaseCheckTest {
     shell("mkdir -p ci/step && touch ci/step/result && cp report.xml ci/step/TEST-a.xml");
     assertThat(shell("scripts/test-report ci"))
         .contains("12 s  Some", "Tests run: 4, Failures: 0, Errors: 0, Skipped: 3");
+  }
+
+  /// Adds a source file, commits everything and returns the commit.
+  private String commit(String file) throws Exception {
+    shell(
+        "touch src/" + file + " && git add . && git -c user.name=a -c user.email=a@b commit -m a");
+    return shell("git rev-parse --short=12 HEAD").strip();
+  }
+
+  /// Returns a column of the only result.
+  private String column(String name) throws Exception {
+    List<String> lines = Files.readAllLines(directory.resolve("checks/results.tsv"));
+    return lines.get(1).split("\t", -1)[List.of(lines.get(0).split("\t", -1)).indexOf(name)];
   }
 
   private ExternalCommand check(String arguments) throws Exception {
