@@ -16,6 +16,8 @@ JOBS  ?=
 CAUGHT := server/target/surefire-reports/*BugsTest-output.txt
 # The output of the upgrade test, including the logs of all its processes.
 UPGRADED := chaos/target/surefire-reports/*.UpgradeTest-output.txt
+# The samples, reports and logs of the soak test.
+SOAKED := chaos/target/soak
 # With its defaults, the optimizing JIT compiler takes over a third of the CPU time of a run of a few minutes. These
 # options make it compile fewer methods and inline less. Only Linux has transparent huge pages.
 SHORT_RUN := -XX:Tier4InvocationThreshold=30000 -XX:Tier4CompileThreshold=60000 -XX:FreqInlineSize=50 \
@@ -47,7 +49,7 @@ VARIANTS ?= portable linux-arm64
 SKIPPED := ./scripts/missing-clients | sed 's/^/not installed, so tests that need it are skipped: /'
 
 .DEFAULT_GOAL := help
-.PHONY: help build test one test-extended test-long test-reseeded release-check deep-check format check check-scripts check-launchers simulator simulate model mutants fuzz fuzz-parsers chaos soak upgrade-test conformance clients bench figures scale growth package dist dist-test deploy-test clean
+.PHONY: help build test one test-extended test-long test-reseeded release-check deep-check format check check-scripts check-launchers simulator simulate model mutants fuzz fuzz-parsers chaos soak soak-guarantees soak-growth upgrade-test conformance clients bench figures scale growth package dist dist-test deploy-test clean
 
 help: ## list the targets
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-15s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -149,8 +151,17 @@ chaos: package ## test real processes under load with kills, network partitions,
 	  $(CHAOS) -Dtests.included='chaos & timed' || status=1; \
 	  cd chaos/target/surefire-reports && grep '^chaos:' *-output.txt; exit $$status
 
-soak: package ## run two secure regions with every feature and fault for MINUTES=60, and check the guarantees and that nothing grows; needs gcc
-	$(CHAOS) -Dtest=SoakTest -Dsoak.minutes=$(or $(MINUTES),60) $(if $(SEED),-Dsoak.seed=$(SEED))
+soak: ## run soak-guarantees, and then soak-growth whatever its result
+	@$(MAKE) --no-print-directory --jobs=1 --keep-going soak-guarantees soak-growth
+
+soak-guarantees: package ## run two secure regions with every feature and fault for MINUTES=60, check the guarantees and save samples; needs gcc
+	@rm -rf $(SOAKED)
+	@$(CHAOS) -Dtest=SoakTest -Dsoak.minutes=$(or $(MINUTES),60) $(if $(SEED),-Dsoak.seed=$(SEED)); \
+	  status=$$?; cat $(SOAKED)/guarantees.txt; exit $$status
+
+soak-growth: ## check that nothing grows in the samples of the last soak, without a new run
+	@rm -f $(SOAKED)/growth.txt
+	@$(CHAOS) -Dtest=SoakGrowthTest; status=$$?; cat $(SOAKED)/growth.txt; exit $$status
 
 upgrade-test: package ## upgrade a cluster from the previous release under load, roll it back, upgrade it again and finalize; LONG=1 adds load and kills
 	@rm -f $(UPGRADED)

@@ -36,9 +36,17 @@ class ReleaseCheckTest {
       classes = tagged
       [built]
       command = mkdir -p built
+      builds = built
       [installing]
       command = test -d built
       needs = built
+      [soak/run]
+      command = mkdir -p target/samples && test ! -e target/broken
+      inputs = src :!src/limit
+      builds = target/samples
+      [soak/evaluate]
+      command = test -e src/limit
+      needs = soak/run
       """;
 
   /// Writes a report for each class, unless its source contains `crashes` or `interrupts`.
@@ -187,6 +195,18 @@ class ReleaseCheckTest {
 
     shell("rm -r built && touch built");
     assertThat(check("--again installing").status()).as("the build fails").isOne();
+  }
+
+  @Test
+  void evaluatesARunAgainUntilItsOwnInputsChange() throws Exception {
+    assertThat(check("soak").output()).contains("soak/run passed", "soak/evaluate FAILED");
+    shell("touch src/limit");
+    assertThat(check("soak").orFail()).doesNotContain("mkdir");
+
+    shell("touch src/fix target/broken");
+    assertThat(check("soak").output())
+        .containsOnlyOnce("mkdir")
+        .contains("soak/evaluate cannot run without soak/run");
   }
 
   @Test

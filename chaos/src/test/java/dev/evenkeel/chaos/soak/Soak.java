@@ -67,10 +67,10 @@ final class Soak implements AutoCloseable {
   private final Region east;
   private final Region west;
   private final Faults faults;
-  private final Growth growth;
+  private final Sampler sampler;
   private final Activities clients = new Activities();
   private final Activities jobs = new Activities();
-  private final Activities sampler = new Activities();
+  private final Activities sampling = new Activities();
   private final List<CheckedTable> tables = new ArrayList<>();
 
   /// The tables with indexes, a stream and a trigger.
@@ -78,8 +78,6 @@ final class Soak implements AutoCloseable {
 
   /// How often each step and job has ended, by its name and outcome.
   private final Map<String, Integer> counts = new ConcurrentSkipListMap<>();
-
-  private Period run = History.since(0);
 
   /// What the parts of a run share.
   ///
@@ -127,10 +125,11 @@ final class Soak implements AutoCloseable {
     this.east = new Region(setup, "east", PreloadLibrary.build(directory), List.of());
     this.west = new Region(setup, "west", null, Faults.LONG_RUNNING);
     this.faults = new Faults(setup, east, west);
-    this.growth = new Growth(directory, east, west);
+    this.sampler = new Sampler(directory, east, west);
     SSLContext.setDefault(Trust.withPublic(Map.of(), east.authority(), west.authority()).context());
   }
 
+  /// Returns the verdict on the guarantees. [Growth] evaluates the samples.
   Result run(Duration length, long seed) {
     Instant started = Instant.now();
     List<Result.Check> checks = new ArrayList<>();
@@ -156,7 +155,6 @@ final class Soak implements AutoCloseable {
                         "\n",
                         "%,d requests\n".formatted(east.requests.sum() + west.requests.sum()),
                         ""))));
-    checks.addAll(growth.checks(run));
     List<Fault.Kind> kinds =
         faults.results.stream().flatMap(each -> each.scenario().faults().stream()).toList();
     return new Result(
@@ -171,7 +169,7 @@ final class Soak implements AutoCloseable {
 
   private void start() throws Exception {
     awaitHealthy();
-    growth.fillResponsePools();
+    sampler.fillResponsePools();
     faults.pair();
     setup.log("the regions are paired");
     History shared = new History();
@@ -264,20 +262,23 @@ final class Soak implements AutoCloseable {
     SequencedMap<String, Calls.Check> cycle = faults.cycle();
     cycle.put("a check of everything", this::checkEverything);
     Deque<Map.Entry<String, Calls.Check>> steps = new ArrayDeque<>(cycle.entrySet());
+    sampler.markPeriod();
     long start = History.now();
-    sampler.repeat("samples", Duration.ofSeconds(10), growth::sampleUsage);
+    long elapsed;
+    sampling.repeat("samples", Duration.ofSeconds(10), sampler::sampleUsage);
     for (Region region : List.of(east, west)) {
-      sampler.repeat("catalogue", Duration.ofSeconds(20), () -> growth.sampleCatalogue(region));
+      sampling.repeat("catalogue", Duration.ofSeconds(20), () -> sampler.sampleCatalogue(region));
     }
     do {
       steps.add(steps.removeFirst());
 
       step(steps.getLast().getKey(), steps.getLast().getValue());
-      growth.sampleHeaps();
-      sampler.check();
-      run = History.since(start);
-    } while (run.to() - start < TimeUnit.MICROSECONDS.convert(length));
-    sampler.close();
+      sampler.sampleHeaps();
+      sampling.check();
+      elapsed = History.now() - start;
+      sampler.markPeriod();
+    } while (elapsed < TimeUnit.MICROSECONDS.convert(length));
+    sampling.close();
   }
 
   private void step(String name, Calls.Check step) throws Exception {
@@ -383,7 +384,7 @@ final class Soak implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    sampler.close();
+    sampling.close();
     clients.close();
     jobs.close();
     east.close();

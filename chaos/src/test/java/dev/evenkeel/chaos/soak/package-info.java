@@ -4,7 +4,7 @@
 /// Soak ─▶ Faults ─▶ game days, restarts and damage, one after the other
 ///      ─▶ Jobs ───▶ copies, temporary tables and users, during the faults
 ///      ─▶ CheckedTable ─▶ the checker of the guarantees, all the time
-///      ─▶ Growth ─▶ samples between two faults
+///      ─▶ Sampler ─▶ Samples, in a file ─▶ Growth, after the run
 /// ```
 @NullMarked
 package dev.evenkeel.chaos.soak;
