@@ -71,8 +71,28 @@ record BadBuild(String name, String file, String original, String replacement) {
           "channel.force(false);",
           "channel.size();");
 
+  /// A sync on a test's disk is so short that a power cut would seldom fall between it and the
+  /// response. The delay stands for a slow disk, and loses nothing if it precedes the
+  /// acknowledgement.
+  static final BadBuild ACKNOWLEDGES_BEFORE_SYNC =
+      new BadBuild(
+          "acknowledges-before-sync",
+          "engine/wal/GroupCommit.java",
+          "segment.file().sync(failed -> synced(segment, failed));",
+          """
+          synced(segment, null);
+          java.util.concurrent.locks.LockSupport.parkNanos(100_000_000);
+          segment.file().sync(_ -> {});
+          """);
+
   static List<BadBuild> all() {
-    return List.of(FAILS_WRITES, TEN_TIMES_SLOWER, REJECTS_IAM_KEYS, FAST_CLOCK, SKIPS_FSYNC);
+    return List.of(
+        FAILS_WRITES,
+        TEN_TIMES_SLOWER,
+        REJECTS_IAM_KEYS,
+        FAST_CLOCK,
+        SKIPS_FSYNC,
+        ACKNOWLEDGES_BEFORE_SYNC);
   }
 
   /// Compiles the changed file into a directory.

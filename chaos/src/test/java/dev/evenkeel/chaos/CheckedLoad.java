@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Runs one of the workloads that `evenkeel gameday` uses against the processes of a test.
@@ -24,12 +25,12 @@ final class CheckedLoad implements RegionLoad {
       Boolean.getBoolean("chaos.long") ? Duration.ZERO : Duration.ofMillis(30);
 
   private final long seed;
-  private final Duration pause;
+  private final Supplier<Duration> pause;
   private final Function<Traffic, Workload> factory;
   private final RegionCounts counts = new RegionCounts();
   private @Nullable Workload workload;
 
-  private CheckedLoad(long seed, Duration pause, Function<Traffic, Workload> factory) {
+  private CheckedLoad(long seed, Supplier<Duration> pause, Function<Traffic, Workload> factory) {
     this.seed = seed;
     this.pause = pause;
     this.factory = factory;
@@ -41,14 +42,18 @@ final class CheckedLoad implements RegionLoad {
 
   /// @param pause how long a client waits before each operation
   static CheckedLoad registers(long seed, Duration pause) {
+    return registers(seed, () -> pause);
+  }
+
+  static CheckedLoad registers(long seed, Supplier<Duration> pause) {
     return new CheckedLoad(seed, pause, traffic -> new RegisterWorkload(traffic, Table.NAME));
   }
 
-  static CheckedLoad bank(long seed, Duration pause) {
+  static CheckedLoad bank(long seed, Supplier<Duration> pause) {
     return new CheckedLoad(seed, pause, traffic -> new BankWorkload(traffic, BANK_TABLES));
   }
 
-  static CheckedLoad stream(long seed, Duration pause) {
+  static CheckedLoad stream(long seed, Supplier<Duration> pause) {
     return new CheckedLoad(seed, pause, traffic -> new StreamWorkload(traffic, Table.NAME));
   }
 

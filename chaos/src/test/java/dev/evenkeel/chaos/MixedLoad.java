@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import dev.evenkeel.tools.workload.StreamWorkload;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 
 /// Runs the stream, linearizability, bank and application workloads together. The first two share
 /// the table that the stream workload creates.
@@ -21,13 +22,13 @@ final class MixedLoad implements RegionLoad {
   private final List<RegionLoad> all;
 
   /// @param pause how long a client waits before each operation
-  MixedLoad(long seed, Duration pause, ApplicationLoad application) {
+  MixedLoad(long seed, Supplier<Duration> pause, ApplicationLoad application) {
     this.registers = CheckedLoad.registers(seed, pause);
     this.all =
         List.of(
             CheckedLoad.stream(seed, pause),
             registers,
-            CheckedLoad.bank(seed, pause.multipliedBy(2)),
+            CheckedLoad.bank(seed, () -> pause.get().multipliedBy(2)),
             application);
   }
 

@@ -26,6 +26,12 @@ final class RegionCounts implements Outcome.Listener {
   /// Requests whose connection broke before the response arrived.
   final AtomicLong broken = new AtomicLong();
 
+  /// Requests that were in flight when a process was killed, and whose outcome is unknown. A later
+  /// request on a dead connection also has an unknown outcome, but no server has seen it.
+  final AtomicLong interrupted = new AtomicLong();
+
+  private volatile long crashNanos = System.nanoTime();
+
   private final AtomicLong lateErrorNanos = new AtomicLong();
 
   final AtomicLong errorNanosMax = new AtomicLong();
@@ -58,6 +64,9 @@ final class RegionCounts implements Outcome.Listener {
   @Override
   public void record(Outcome outcome, String owner, Duration latency) {
     operations.incrementAndGet();
+    if (outcome.isUnknown() && latency.toNanos() > System.nanoTime() - crashNanos) {
+      interrupted.incrementAndGet();
+    }
     switch (outcome) {
       case WRITTEN -> recordWrite(owner);
       case REJECTED -> conditionsFailed.incrementAndGet();
@@ -69,6 +78,11 @@ final class RegionCounts implements Outcome.Listener {
     if (!outcome.isFailure() && outcome != Outcome.THROTTLED) {
       recordLatency(latency.toNanos());
     }
+  }
+
+  /// Records that processes are about to be killed.
+  void recordCrash() {
+    crashNanos = System.nanoTime();
   }
 
   private synchronized void recordWrite(String owner) {
@@ -125,7 +139,7 @@ final class RegionCounts implements Outcome.Listener {
     return String.format(
         Locale.ROOT,
         "%d operations, %d acknowledged (%d writes, %d failed conditions, %d consistent and %d"
-            + " eventual reads), %d broken, %d errors, the latest after %d ms",
+            + " eventual reads), %d broken, %d interrupted by a crash, %d errors, the latest after %d ms",
         operations.get(),
         acknowledged(),
         writes.get(),
@@ -133,6 +147,7 @@ final class RegionCounts implements Outcome.Listener {
         reads.get(),
         eventualReads.get(),
         broken.get(),
+        interrupted.get(),
         errors.get(),
         errorNanosMax.get() / 1_000_000);
   }

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /// Injects faults into a cluster under load. Each fault prints its impact on clients.
 final class RegionFaults {
@@ -61,6 +63,10 @@ final class RegionFaults {
   /// The highest latency of an error while a node was killed or paused.
   private long errorMillisMax;
 
+  /// The number of times that one or more processes were killed together.
+  private int crashes;
+
+  private @Nullable Pace pace;
   private int cuts;
   private VolatileDisk.Cut undone = VolatileDisk.Cut.NOTHING;
 
@@ -122,6 +128,34 @@ final class RegionFaults {
     return killed;
   }
 
+  int crashes() {
+    return crashes;
+  }
+
+  /// Raises the load before each later kill and power cut.
+  void rushBeforeCrashes(Pace ofClients) {
+    pace = ofClients;
+  }
+
+  private void rush() {
+    if (pace != null) {
+      pace.rush();
+    }
+  }
+
+  /// Kills the nodes simultaneously, and ends a [#rush].
+  private void crash(List<Integer> nodes) throws IOException {
+    counts.recordCrash();
+    nodes.forEach(node -> region.node(node).killAsync());
+    if (pace != null) {
+      pace.relax();
+    }
+    for (int node : nodes) {
+      region.kill(node);
+    }
+    crashes++;
+  }
+
   /// Injects the faults one after another, in a random order.
   void shuffled(RegionRun.Scenario... faults) throws Exception {
     List<RegionRun.Scenario> order = new ArrayList<>(List.of(faults));
@@ -134,12 +168,14 @@ final class RegionFaults {
   /// Kills and restarts each node in turn, as soon as the previous one accepts requests again.
   void killEach() throws Exception {
     for (int i = 0; i < region.count(); i++) {
+      rush();
       kill(i, region.leads(i));
     }
   }
 
   void killLeader() throws Exception {
     awaitFullyReplicated();
+    rush();
     kill(region.leader(), true);
   }
 
@@ -147,6 +183,7 @@ final class RegionFaults {
   void killDuringSplit(String request) throws Exception {
     awaitFullyReplicated();
     int node = random.nextInt(region.count());
+    rush();
     boolean leads = region.leads(node);
     try (Connection connection = region.connect(random.nextInt(region.count()))) {
       connection.send("SplitPartition", request);
@@ -158,7 +195,7 @@ final class RegionFaults {
   private void kill(int node, boolean wasLeader) throws Exception {
     counts.gapMillis();
     counts.slowestErrorMillis();
-    killNow(node);
+    killNow(List.of(node));
     awaitWrites();
     Await.sleep(Duration.ofMillis(random.nextInt(4_000)));
     long gap = counts.gapMillis();
@@ -173,16 +210,18 @@ final class RegionFaults {
     errorMillisMax = Math.max(errorMillisMax, slowest);
   }
 
-  private void killNow(int node) throws IOException {
-    region.kill(node);
-    killed++;
+  private void killNow(List<Integer> nodes) throws IOException {
+    crash(nodes);
+    killed += nodes.size();
   }
 
   /// Cuts the power of the given nodes simultaneously, then restarts them.
   void cutPower(List<Integer> nodes) throws Exception {
     awaitFullyReplicated();
     Await.sleep(Duration.ofMillis(random.nextInt(LOAD_MILLIS_MAX)));
-    VolatileDisk.Cut cut = region.cutPower(nodes, random);
+    rush();
+    crash(nodes);
+    VolatileDisk.Cut cut = region.discardUnsynced(nodes, random);
     cuts++;
     undone = undone.and(cut);
     if (nodes.size() == 1) {
@@ -303,7 +342,8 @@ final class RegionFaults {
   void loseDirectory() throws Exception {
     awaitFullyReplicated();
     int node = random.nextInt(region.count());
-    killNow(node);
+    rush();
+    killNow(List.of(node));
     region.wipe(node);
     long from = System.nanoTime();
     region.restart(node);
@@ -317,7 +357,8 @@ final class RegionFaults {
   void damageLog() throws Exception {
     awaitFullyReplicated();
     int node = random.nextInt(region.count());
-    killNow(node);
+    rush();
+    killNow(List.of(node));
     region.damageLog(node);
     long from = System.nanoTime();
     region.restart(node);
@@ -333,11 +374,9 @@ final class RegionFaults {
   void loseTwo() throws Exception {
     awaitFullyReplicated();
     int left = random.nextInt(region.count());
-    for (int i = 0; i < region.count(); i++) {
-      if (i != left) {
-        killNow(i);
-      }
-    }
+    List<Integer> lost = IntStream.range(0, region.count()).filter(i -> i != left).boxed().toList();
+    rush();
+    killNow(lost);
     Await.sleep(LEASE.multipliedBy(2));
     try (Connection connection = region.node(left).connect()) {
       long writeMillis =
@@ -351,10 +390,8 @@ final class RegionFaults {
           "two nodes away: a write is refused after %d ms, a consistent read after %d ms, eventual reads go on"
               .formatted(writeMillis, readMillis));
     }
-    for (int i = 0; i < region.count(); i++) {
-      if (i != left) {
-        region.launch(i);
-      }
+    for (int node : lost) {
+      region.launch(node);
     }
     for (int i = 0; i < region.count(); i++) {
       region.node(i).awaitReady();

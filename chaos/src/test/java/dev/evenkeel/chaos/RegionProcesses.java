@@ -263,13 +263,10 @@ final class RegionProcesses implements AutoCloseable {
     node(node).close();
   }
 
-  /// Kills the given nodes simultaneously and discards their unsynced data. Requires volatile
-  /// disks.
-  VolatileDisk.Cut cutPower(List<Integer> victims, Random random) throws IOException {
-    victims.forEach(node -> node(node).killAsync());
+  /// Discards the unsynced data of nodes that have been killed. Requires volatile disks.
+  VolatileDisk.Cut discardUnsynced(List<Integer> victims, Random random) throws IOException {
     VolatileDisk.Cut all = VolatileDisk.Cut.NOTHING;
     for (int node : victims) {
-      kill(node);
       all = all.and(disks.get(node).cut(random));
     }
     return all;

@@ -18,29 +18,19 @@ class RegionTest {
   private static final int ROUNDS = LONG ? 10 : 1;
   private static final Duration CLIENT_PAUSE = Duration.ofMillis(LONG ? 10 : 300);
   private static final Duration SPLIT_PAUSE = Duration.ofSeconds(20);
-  private static final List<Integer> ALL = List.of(0, 1, 2);
+  static final List<Integer> ALL = List.of(0, 1, 2);
+
+  /// Each node serves six of the counted clients. If they paused, a crash would interrupt about
+  /// one.
+  private static final int INTERRUPTED_PER_CRASH_MIN = 3;
+
+  final ApplicationLoad application = new ApplicationLoad(CLIENT_PAUSE.multipliedBy(4));
 
   @Test
   void acknowledgedOperationsSurviveEveryFault(@TempDir Path directory) throws Exception {
-    String archive = "--archive=file:" + Files.createDirectory(directory.resolve("archive"));
-    RegionSetup setup =
-        RegionSetup.plain()
-            .withTables(3)
-            .withEach(List.of(archive, "--scrub-interval=2m"))
-            .onVolatileDisks();
-    RegionProcesses region = new RegionProcesses(directory, setup);
-    region.installEverywhere(Executable.SHIPPED);
-    ApplicationLoad application = new ApplicationLoad(CLIENT_PAUSE.multipliedBy(4));
-    RegionRun.of(
-        RegionTest.class,
-        region,
-        seed ->
-            new SplittingLoad(
-                seed,
-                new MixedLoad(seed, CLIENT_PAUSE, application),
-                MixedLoad.SPLITS,
-                SPLIT_PAUSE,
-                LONG ? 100 : 20),
+    run(
+        directory,
+        Executable.SHIPPED,
         faults -> {
           for (int round = 0; round < ROUNDS; round++) {
             keepQuorum(faults);
@@ -53,7 +43,36 @@ class RegionTest {
           assertThat(faults.undone().writes()).as("writes to files at risk").isPositive();
           // Damage is tolerated from here on, so no power cut may follow.
           faults.damageLog();
+          assertThat(faults.counts().interrupted.get())
+              .as("requests with unknown outcomes in %d crashes", faults.crashes())
+              .isGreaterThanOrEqualTo((long) INTERRUPTED_PER_CRASH_MIN * faults.crashes());
           NodeReplacement.run(faults);
+        });
+  }
+
+  void run(Path directory, Executable build, RegionRun.Scenario scenario) throws Exception {
+    String archive = "--archive=file:" + Files.createDirectory(directory.resolve("archive"));
+    RegionSetup setup =
+        RegionSetup.plain()
+            .withTables(3)
+            .withEach(List.of(archive, "--scrub-interval=2m"))
+            .onVolatileDisks();
+    RegionProcesses region = new RegionProcesses(directory, setup);
+    region.installEverywhere(build);
+    Pace pace = new Pace(CLIENT_PAUSE);
+    RegionRun.of(
+        RegionTest.class,
+        region,
+        seed ->
+            new SplittingLoad(
+                seed,
+                new MixedLoad(seed, pace, application),
+                MixedLoad.SPLITS,
+                SPLIT_PAUSE,
+                LONG ? 100 : 20),
+        faults -> {
+          faults.rushBeforeCrashes(pace);
+          scenario.run(faults);
         });
   }
 

@@ -73,8 +73,8 @@ final class SplittingLoad implements RegionLoad {
 
   @Override
   public void verify(RegionProcesses region) throws Exception {
+    load.verify(region);
     counts().report("%d splits", counts().splits.get());
     assertThat(counts().splits.get()).as("splits").isGreaterThanOrEqualTo(SPLITS_MIN);
-    load.verify(region);
   }
 }

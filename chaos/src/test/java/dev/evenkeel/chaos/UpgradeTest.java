@@ -49,7 +49,7 @@ class UpgradeTest {
         seed ->
             new SplittingLoad(
                 seed,
-                new MixedLoad(seed, CLIENT_PAUSE, new ApplicationLoad(CLIENT_PAUSE)),
+                new MixedLoad(seed, () -> CLIENT_PAUSE, new ApplicationLoad(CLIENT_PAUSE)),
                 MixedLoad.SPLITS,
                 SPLIT_PAUSE,
                 LONG ? 100 : 10),

@@ -6,13 +6,14 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Runs clients, each on its own thread, until they are stopped.
 public final class ClientThreads {
   private final List<Thread> threads = new ArrayList<>();
   private final Queue<RuntimeException> failures = new ConcurrentLinkedQueue<>();
-  private final Duration pause;
+  private final Supplier<Duration> pause;
   private volatile boolean stopped;
 
   /// One step of a client.
@@ -23,6 +24,10 @@ public final class ClientThreads {
 
   /// @param pause how long a client waits before each step
   public ClientThreads(Duration pause) {
+    this(() -> pause);
+  }
+
+  ClientThreads(Supplier<Duration> pause) {
     this.pause = pause;
   }
 
@@ -36,7 +41,7 @@ public final class ClientThreads {
       while (!stopped) {
         // Without jitter, the clients would send their requests in bursts.
         Thread.sleep(
-            Duration.ofNanos(ThreadLocalRandom.current().nextLong(2 * pause.toNanos() + 1)));
+            Duration.ofNanos(ThreadLocalRandom.current().nextLong(2 * pause.get().toNanos() + 1)));
         step.run();
       }
     } catch (InterruptedException _) {
