@@ -64,6 +64,8 @@ final class ArchiveChanges {
   void move() {
     if (!hasPeers()) {
       new NodeChanges(cluster).replace();
+      // New nodes show that the cluster is no copy only after they have run for ten seconds.
+      all.sleep(15 * SECOND);
     }
     awaitArchiving();
     new Copies(cluster).backUp();
