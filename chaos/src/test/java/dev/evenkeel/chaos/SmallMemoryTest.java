@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.evenkeel.chaos.LargeJobs.Shape;
 import dev.evenkeel.chaos.LargeRequests.Kind;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -11,6 +12,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -26,14 +28,13 @@ import java.util.concurrent.Future;
 import java.util.regex.Pattern;
 import java.util.stream.Gatherers;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/// Sends each of the [LargeRequests] to three nodes with little memory: 64 at once, alone, and
-/// mixed with the others. Each gets an answer or a refusal, no process exits, and another table is
-/// still served.
+/// Checks that no request and no job ends a process with little memory.
 @Tag("chaos")
 @Tag("deep")
 @Tag("timed")
@@ -52,16 +53,21 @@ class SmallMemoryTest {
 
   private static final int TIMEOUT_PERCENT_MAX = 2;
 
+  /// The shipped collector matters here, and the optimizing compiler would only compete for the
+  /// CPU.
+  private static final Executable SERVER =
+      Executable.SHIPPED.with(List.of("-XX:TieredStopAtLevel=1"));
+
   private final long seed = Seed.choose();
   private final Random random = new Random(seed);
   private final ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor();
   private final List<String> unexpected = new ArrayList<>();
   private int timeouts;
+
   private HttpServer function;
   private RegionProcesses region;
 
-  @BeforeEach
-  void start(@TempDir Path directory) throws Exception {
+  private void startForRequests(Path directory) throws Exception {
     function = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     function.createContext(
         "/",
@@ -72,30 +78,98 @@ class SmallMemoryTest {
           }
         });
     function.start();
-    region =
-        new RegionProcesses(
-            directory,
-            RegionSetup.plain()
-                .withEach(
-                    List.of(
-                        "--memory=400MB",
-                        "--archive=file:" + directory.resolve("archive"),
-                        "--functions=audit=http://127.0.0.1:" + function.getAddress().getPort())));
-    // The shipped collector matters here, and the optimizing compiler would only compete for the
-    // CPU.
-    region.installEverywhere(Executable.SHIPPED.with(List.of("-XX:TieredStopAtLevel=1")));
+
+    startCluster(
+        directory,
+        List.of(
+            "--memory=400MB",
+            "--functions=audit=http://127.0.0.1:" + function.getAddress().getPort()));
+  }
+
+  private void startCluster(Path directory, List<String> arguments) throws Exception {
+    List<String> all = new ArrayList<>(arguments);
+    all.add("--archive=file:" + directory.resolve("archive"));
+    region = new RegionProcesses(directory, RegionSetup.plain().withEach(all));
+    region.installEverywhere(SERVER);
     region.start();
   }
 
   @AfterEach
   void stop() {
     clients.shutdownNow();
-    function.stop(0);
-    region.close();
+    if (function != null) {
+      function.stop(0);
+    }
+    if (region != null) {
+      region.close();
+    }
   }
 
+  /// The three zones of one process share its heap, so each job needs its memory up to three times.
+  @ParameterizedTest
+  @EnumSource
+  void everyJobEnds(Shape shape, @TempDir Path directory) throws Exception {
+    try (ServerProcess server = startServer(shape, directory)) {
+      LargeJobs jobs = new LargeJobs(shape, directory.resolve("bucket"), List.of(server));
+      jobs.importTable();
+      Instant beforeChanges = jobs.change();
+      jobs.restoreToPointInTime();
+      jobs.backUpAndRestore();
+      jobs.export(beforeChanges);
+      jobs.backfillIndex();
+      jobs.verify();
+      jobs.expire();
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void anotherRegionIsFilled(Shape shape, @TempDir Path directory) throws Exception {
+    try (ServerProcess server =
+        startServer(shape, directory, "--zones=1", "--regions=us-east-1,eu-west-1")) {
+      LargeJobs jobs = new LargeJobs(shape, directory.resolve("bucket"), List.of(server));
+      jobs.importTable();
+      jobs.change();
+      jobs.fillReplica("eu-west-1");
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void anEmptyNodeCopiesItsReplicas(Shape shape, @TempDir Path directory) throws Exception {
+    Path bucket = directory.resolve("bucket");
+    startCluster(directory, LargeJobs.arguments(shape, bucket));
+    LargeJobs jobs = new LargeJobs(shape, bucket, List.of(region.node(0), region.node(1)));
+    jobs.importTable();
+    jobs.change();
+    region.kill(2);
+    region.wipe(2);
+    region.restart(2);
+    jobs.await(
+        "replica copy",
+        () -> {
+          requireRunning();
+          return region.state(2).equals("sound");
+        });
+  }
+
+  private static ServerProcess startServer(Shape shape, Path directory, String... more)
+      throws Exception {
+    List<String> arguments =
+        new ArrayList<>(LargeJobs.arguments(shape, directory.resolve("bucket")));
+    arguments.addAll(List.of(more));
+    // A second region listens on the next port.
+    int port = ServerProcess.freePort();
+    return ServerProcess.launch(
+            SERVER, ProcessNetwork.LOCAL, directory.resolve("data"), port, arguments, Map.of())
+        .started();
+  }
+
+  /// Sends each of the [LargeRequests] to three nodes: 64 at once, alone, and mixed with the
+  /// others. Another table must still be served.
   @Test
-  void everyRequestIsAnsweredOrRefused() throws Exception {
+  void everyRequestIsAnsweredOrRefused(@TempDir Path directory) throws Exception {
+    startForRequests(directory);
     System.out.println("chaos: " + Seed.repeat(getClass(), seed));
     List<Kind> kinds = load();
     kinds.removeIf(each -> !each.name().matches(System.getProperty("chaos.only", ".*")));

@@ -38,6 +38,12 @@ public record Memory(
         new MemoryPool(share / 2, 0));
   }
 
+  /// Returns what one kind of background job may buffer. Jobs size their buffers and their
+  /// concurrency by it, because they hold memory for too long to wait for a pool.
+  public long jobBytes() {
+    return 2 * Math.min(replicas.capacity(), Integer.MAX_VALUE);
+  }
+
   /// Passes on each pool with its name.
   public void forEach(BiConsumer<String, MemoryPool> action) {
     action.accept("requests", requests);

@@ -37,6 +37,9 @@ public final class ItemExpiry {
 
   private static final byte[] EMPTY = new byte[0];
 
+  /// The item that exceeds this size is the last of its page.
+  private static final int PAGE_BYTES = 1 << 20;
+
   private ItemExpiry() {}
 
   /// Returns the item's expiry time in epoch seconds, or [#NEVER] if it does not expire.
@@ -126,13 +129,18 @@ public final class ItemExpiry {
     byte[] next = EMPTY;
     byte[] start = from.length == 0 ? range.from() : from;
     try (Cursor cursor = store.scan(start, range.to(), false)) {
-      for (int seen = 0; seen < entriesMax && cursor.next(); seen++) {
+      long bytes = 0;
+      for (int seen = 0; next.length == 0 && cursor.next(); seen++) {
         byte[] item = store.get(StoredKeys.expiringItem(partition.table(), cursor.key()));
         if (item != null) {
           items.add(BinaryItem.wrap(item));
+          bytes += item.length;
         }
         oldest = seen == 0 ? StoredKeys.expirySecond(cursor.key()) : oldest;
-        next = seen + 1 == entriesMax ? StoredKeys.successor(cursor.key()) : EMPTY;
+        next =
+            seen + 1 == entriesMax || bytes >= PAGE_BYTES
+                ? StoredKeys.successor(cursor.key())
+                : EMPTY;
       }
     }
     return new Page(items, oldest, next);

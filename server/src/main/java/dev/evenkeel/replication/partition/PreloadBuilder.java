@@ -11,8 +11,15 @@ import org.jspecify.annotations.Nullable;
 /// as putting them one by one, but they arrive in key order, so no lookups are needed. Not
 /// thread-safe.
 public final class PreloadBuilder {
+  /// Limits one write to the store, because client writes queue behind it.
+  private static final int COMMAND_BYTES = 256 << 10;
+
+  /// What an item needs in a command besides its key and attributes. It dominates for tiny items.
+  private static final int ITEM_OVERHEAD = 128;
+
   private final long group;
   private CommandBuilder builder;
+  private long bytes;
 
   /// The item collection of the previous item, and its size so far.
   private @Nullable AttributeValue collection;
@@ -38,11 +45,18 @@ public final class PreloadBuilder {
     }
     collection = put.partition();
     collectionBytes = after;
+    bytes += (long) ITEM_OVERHEAD + key.length + put.bytes();
+  }
+
+  /// Whether the caller must [#take] the items before it adds more.
+  public boolean isFull() {
+    return bytes >= COMMAND_BYTES;
   }
 
   /// Returns a command with the items added since the last call.
   public Command take() {
     Verdict.Entry entry = builder.entry(0);
+    bytes = 0;
     builder = CommandBuilder.ofDecided(group);
     return new Command(0, 0, entry.statsDelta(), entry.mutations());
   }

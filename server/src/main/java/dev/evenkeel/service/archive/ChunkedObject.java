@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class ChunkedObject implements Closeable {
   /// Target size of an object before compression. The records that exceed it are the last in the
   /// object.
-  static final int OBJECT_BYTES = 4 << 20;
+  public static final int OBJECT_BYTES = 4 << 20;
 
   private final ObjectSink archive;
   private final String directory;
@@ -87,13 +87,24 @@ public final class ChunkedObject implements Closeable {
   /// @throws IOException if the object is missing or corrupt
   public static List<byte[]> read(ObjectStore archive, String directory, int object)
       throws IOException {
-    return read(archive, directory, object, _ -> {});
+    return Records.read(archive, name(directory, object));
   }
 
+  /// Like [#read], for an object whose records may be very many.
+  ///
   /// @param onRecord receives the size of each record as it is decompressed
-  public static List<byte[]> read(
+  public static PackedRecords readPacked(
       ObjectStore archive, String directory, int object, LongConsumer onRecord) throws IOException {
-    return Records.read(archive, name(directory, object), onRecord);
+    String name = name(directory, object);
+    PackedRecords records = new PackedRecords();
+    Records.forEach(
+        name,
+        Records.fetch(archive, name),
+        record -> {
+          records.add(record);
+          onRecord.accept(record.length);
+        });
+    return records;
   }
 
   /// Checks that all numbered objects exist, and that the selected ones are intact.
@@ -106,7 +117,7 @@ public final class ChunkedObject implements Closeable {
     for (int object = 0; object < objects; object++) {
       String name = name(directory, object);
       if (isSelected.test(name)) {
-        Records.read(archive, name);
+        Records.forEach(name, Records.fetch(archive, name), _ -> {});
         continue;
       }
       if (listed == null) {

@@ -259,7 +259,8 @@ final class GroupArchiver {
   }
 
   /// Writes a snapshot of the leader's data to the archive. Log archiving continues concurrently.
-  void snapshot(StorageReplica leader, ArchiveRequirement requirement) throws IOException {
+  void snapshot(StorageReplica leader, ArchiveRequirement requirement, Progress progress)
+      throws IOException {
     long micros = Math.max(context.time().wallMicros(), snapshotsRequested());
     // Release 0.2.0 reads only 32 bits.
     long id = session.writer().isChained() ? micros : Integer.toUnsignedLong((int) micros);
@@ -276,7 +277,7 @@ final class GroupArchiver {
               session.archive().sink(),
               id,
               begun.chain,
-              context.backupPace()::charge);
+              progress);
     }
     lock.lock();
     try {

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
@@ -65,6 +66,7 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage>, AutoCl
   private final ArchiveFaults faults;
   private final ArchivedTables tables;
   private final ClockSteps steps;
+  private final Semaphore snapshotBuffers;
 
   /// Guards `claim` and the replacement of the session.
   private final ReentrantLock lock = new ReentrantLock();
@@ -112,6 +114,13 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage>, AutoCl
     this.faults = new ArchiveFaults(context);
     this.tables = new ArchivedTables(context);
     this.steps = new ClockSteps(clock);
+    this.snapshotBuffers =
+        new Semaphore(
+            Math.clamp(
+                context.environment().memory().jobBytes() / SnapshotProgress.BUFFER_BYTES,
+                1,
+                SNAPSHOT_CONCURRENCY),
+            true);
     this.random = context.environment().entropy().stream("archive");
     this.caughtUpAt = clock.monotonicNanos();
     this.followedAt = caughtUpAt;
@@ -387,7 +396,10 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage>, AutoCl
           && replica.serves()
           && size.test(replica.state().items().bytes())) {
         jobs.add(() -> {
-          group.snapshot(replica, table);
+          try (SnapshotProgress progress =
+              new SnapshotProgress(context.backupPace(), snapshotBuffers)) {
+            group.snapshot(replica, table, progress);
+          }
           if (!group.needsSnapshot()) {
             archiveNow();
           }

@@ -7,6 +7,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /// Reads and writes a sequence of byte strings as one compressed, checksummed archive object. See
@@ -32,12 +33,7 @@ public final class Records {
   ///
   /// @throws DamagedObjectException if the object is missing or corrupt
   static List<byte[]> read(ObjectStore archive, String name) throws IOException {
-    return read(archive, name, _ -> {});
-  }
-
-  static List<byte[]> read(ObjectStore archive, String name, LongConsumer onRecord)
-      throws IOException {
-    return parse(name, fetch(archive, name), onRecord);
+    return parse(name, fetch(archive, name));
   }
 
   /// Returns an object's content, still compressed.
@@ -61,6 +57,20 @@ public final class Records {
   /// @param onRecord receives the size of each record
   static List<byte[]> parse(String name, byte[] content, LongConsumer onRecord) throws IOException {
     List<byte[]> records = new ArrayList<>();
+    forEach(
+        name,
+        content,
+        record -> {
+          records.add(record);
+          onRecord.accept(record.length);
+        });
+    return records;
+  }
+
+  /// Passes on each record. The checksum comes last, so no record is valid before this returns.
+  ///
+  /// @throws DamagedObjectException if the object is corrupt
+  static void forEach(String name, byte[] content, Consumer<byte[]> receiver) throws IOException {
     try (DataInputStream in = new DataInputStream(ObjectCodec.open(name, content))) {
       for (int first = in.read(); first >= 0; first = in.read()) {
         int length = first << 24 | in.readUnsignedByte() << 16 | in.readUnsignedShort();
@@ -68,13 +78,11 @@ public final class Records {
         if (record.length != length) {
           throw new EOFException("truncated record");
         }
-        records.add(record);
-        onRecord.accept(length);
+        receiver.accept(record);
       }
     } catch (IOException e) {
       throw new DamagedObjectException(
           "archive object " + name + " is damaged: " + e.getMessage(), e);
     }
-    return records;
   }
 }

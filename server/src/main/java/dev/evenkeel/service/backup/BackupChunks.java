@@ -11,6 +11,7 @@ import dev.evenkeel.engine.storage.Cursor;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.service.archive.ChunkedObject;
 import dev.evenkeel.service.archive.ObjectSink;
+import dev.evenkeel.service.archive.PackedRecords;
 import dev.evenkeel.service.archive.Progress;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -42,16 +43,9 @@ final class BackupChunks {
 
   /// One object of a backup. Contains at least one item, in key order.
   record Chunk(String directory, int number) {
-    /// Returns the chunk's items as writes to a table.
-    ///
     /// @throws IOException if the chunk is missing or corrupt
-    List<ItemWrite> read(ObjectStore archive, TableSchema table, LongConsumer onItem)
-        throws IOException {
-      List<ItemWrite> puts = new ArrayList<>();
-      for (byte[] item : ChunkedObject.read(archive, directory, number, onItem)) {
-        puts.add(put(table, BinaryItem.wrap(item)));
-      }
-      return puts;
+    PackedRecords read(ObjectStore archive, LongConsumer onItem) throws IOException {
+      return ChunkedObject.readPacked(archive, directory, number, onItem);
     }
   }
 

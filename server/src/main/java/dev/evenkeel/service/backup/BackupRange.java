@@ -1,25 +1,33 @@
 package dev.evenkeel.service.backup;
 
 import dev.evenkeel.cluster.message.ItemWrite;
+import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.platform.environment.ObjectStore;
-import dev.evenkeel.replication.partition.Command;
 import dev.evenkeel.replication.partition.PreloadBuilder;
-import dev.evenkeel.service.archive.PartitionRebuilder;
+import dev.evenkeel.service.archive.PackedRecords;
+import dev.evenkeel.tools.client.Target;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /// Reads the items of a backup that belong to one partition of a new table, regardless of how the
 /// source was partitioned.
 final class BackupRange implements PreloadSource {
+
+  /// A load that reads less than this needs no reservation of memory.
+  private static final long SMALL_BYTES = 1 << 20;
+
+  /// What a chunk holds for each item besides its names and values.
+  private static final int ITEM_OVERHEAD = 16;
 
   private final ObjectStore archive;
   private final TableSchema table;
@@ -33,6 +41,9 @@ final class BackupRange implements PreloadSource {
 
   /// Index of the next chunk, or negative if the first chunk has not been located yet.
   private int next;
+
+  /// The stored key from which no item has been added yet.
+  private byte[] nextKey;
 
   BackupRange(
       ObjectStore archive,
@@ -51,49 +62,59 @@ final class BackupRange implements PreloadSource {
             .sorted(Comparator.comparing(part -> part.partition().from()))
             .toList();
     this.chunks = BackupChunks.of(parts);
-    this.bytes = parts.stream().mapToLong(Backup.Part::bytes).sum();
+    this.bytes =
+        parts.stream().mapToLong(part -> part.bytes() + ITEM_OVERHEAD * part.items()).sum();
+    this.nextKey = range.from();
     this.next =
         chunks.isEmpty() || parts.getFirst().partition().from().equals(partition.from()) ? 0 : -1;
   }
 
   @Override
   public void load(Target target) throws IOException {
-    if (bytes >= PartitionRebuilder.SMALL_BYTES) {
+    if (bytes >= SMALL_BYTES) {
       target.reserveMemory();
     }
     while (next < chunks.size()) {
       // Lets the target wait for disk space before a chunk is read.
       target.accept(List.of());
-      target.accept(next());
+      next = next < 0 ? first() : next;
+      next = loadChunk(target) ? next + 1 : chunks.size();
     }
   }
 
-  /// Returns the commands that store this partition's items from the next chunk.
-  private List<Command> next() throws IOException {
-    if (next < 0) {
-      next = first();
-    }
-    List<Command> commands = new ArrayList<>();
-    int following = next + 1;
-    long added = 0;
-    for (ItemWrite put : chunks.get(next).read(archive, table, onItem)) {
+  /// Passes on this partition's items from the next chunk, and returns whether more may follow.
+  private boolean loadChunk(Target target) throws IOException {
+    PackedRecords chunk = chunks.get(next).read(archive, onItem);
+    byte @Nullable [] item = chunk.poll();
+    for (; item != null; item = chunk.poll()) {
+      ItemWrite put = put(item);
       byte[] key = put.storedKey();
       if (Arrays.compareUnsigned(key, range.to()) >= 0) {
-        following = chunks.size();
         break;
       }
       if (!isBefore(key)) {
         items.add(put, key);
-        added += put.bytes();
+        nextKey = StoredKeys.successor(key);
       }
-      if (added >= COMMAND_BYTES) {
-        commands.add(items.take());
-        added = 0;
+      if (items.isFull()) {
+        target.accept(List.of(items.take()));
       }
     }
-    commands.add(items.take());
-    next = following;
-    return commands;
+    target.accept(List.of(items.take()));
+    return item == null;
+  }
+
+  private ItemWrite put(byte[] item) {
+    return BackupChunks.put(table, BinaryItem.wrap(item));
+  }
+
+  private byte[] lastKey(BackupChunks.Chunk chunk) throws IOException {
+    PackedRecords records = chunk.read(archive, onItem);
+    byte[] last = Objects.requireNonNull(records.poll(), "a chunk has an item");
+    for (byte @Nullable [] item = last; item != null; item = records.poll()) {
+      last = item;
+    }
+    return put(last).storedKey();
   }
 
   /// Finds, by binary search, the first chunk that does not end before the partition. Falls back to
@@ -103,7 +124,7 @@ final class BackupRange implements PreloadSource {
     int high = chunks.size() - 1;
     while (low < high) {
       int middle = (low + high) >>> 1;
-      if (isBefore(chunks.get(middle).read(archive, table, onItem).getLast().storedKey())) {
+      if (isBefore(lastKey(chunks.get(middle)))) {
         low = middle + 1;
       } else {
         high = middle;
@@ -113,6 +134,6 @@ final class BackupRange implements PreloadSource {
   }
 
   private boolean isBefore(byte[] key) {
-    return Arrays.compareUnsigned(key, range.from()) < 0;
+    return Arrays.compareUnsigned(key, nextKey) < 0;
   }
 }

@@ -14,6 +14,7 @@ import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.platform.environment.Bucket;
 import dev.evenkeel.service.archive.ChunkedObject;
+import dev.evenkeel.service.archive.PackedRecords;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -29,22 +30,30 @@ import org.jspecify.annotations.Nullable;
 final class ImportStages {
 
   /// The memory for the items of one sort, including an estimate of each one's overhead.
-  private static final int SORTED_BYTES = 32 << 20;
+  private static final int SORTED_BYTES_MAX = 32 << 20;
 
   private static final int ITEM_OVERHEAD = 130;
   private static final int SLAB_BYTES = 2_000_000;
-  private static final int MERGED_MAX = 16;
+  private static final int FAN_IN_MAX = 16;
 
   /// The objects of a share add up to at least this, so that small objects do not make small runs.
   private static final long SHARE_BYTES_MIN = 4 << 20;
 
   private final Share share;
   private final Transfer.Import spec;
+  private final long sortedBytes;
+
+  /// The number of runs in one merge, which holds a chunk of each.
+  private final int fanIn;
+
   private int runsWritten;
 
   ImportStages(Share share, Transfer.Import spec) {
     this.share = share;
     this.spec = spec;
+    long memory = share.archive().environment().memory().jobBytes();
+    this.sortedBytes = Math.min(memory, SORTED_BYTES_MAX);
+    this.fanIn = Math.clamp(memory / ChunkedObject.OBJECT_BYTES, 2, FAN_IN_MAX);
   }
 
   /// Divides the objects into shares.
@@ -82,18 +91,27 @@ final class ImportStages {
     return new Share.Result(Counts.NONE, Stage.READ, number + 1);
   }
 
-  /// Returns the objects of each share. There is at least one share.
-  private SortedMap<Integer, List<Bucket.Entry>> objects() throws IOException {
-    SortedMap<Integer, List<Bucket.Entry>> objects = new TreeMap<>();
-    objects.put(0, new ArrayList<>());
-    for (byte[] entry :
-        ChunkedObject.read(share.archive().objects(), share.temporary("objects"), 0)) {
+  /// @param own the objects with this share's number
+  /// @param shares the number of shares, at least one
+  /// @param bytes the size of all objects
+  private record Listing(List<Bucket.Entry> own, int shares, long bytes) {}
+
+  private Listing listing() throws IOException {
+    PackedRecords entries =
+        ChunkedObject.readPacked(share.archive().objects(), share.temporary("objects"), 0, _ -> {});
+    List<Bucket.Entry> own = new ArrayList<>();
+    int number = 0;
+    long bytes = 0;
+    for (byte @Nullable [] entry = entries.poll(); entry != null; entry = entries.poll()) {
       WireReader in = new WireReader(entry);
-      objects
-          .computeIfAbsent(in.varint(), _ -> new ArrayList<>())
-          .add(new Bucket.Entry(in.text(), in.int64()));
+      number = in.varint();
+      Bucket.Entry object = new Bucket.Entry(in.text(), in.int64());
+      bytes += object.bytes();
+      if (number == share.number()) {
+        own.add(object);
+      }
     }
-    return objects;
+    return new Listing(own, number + 1, bytes);
   }
 
   /// The key ranges that are sorted separately. They are the table's partitions, unless those are
@@ -107,15 +125,9 @@ final class ImportStages {
   /// Parses objects, and writes their items as sorted runs.
   Share.Result read() throws IOException {
 
-    SortedMap<Integer, List<Bucket.Entry>> objects = objects();
-    share
-        .meter()
-        .setTotal(
-            objects.values().stream().flatMap(List::stream).mapToLong(Bucket.Entry::bytes).sum());
-    return read(
-        objects.getOrDefault(share.number(), List.of()),
-        Map.of(),
-        spec.compression() != Transfer.Compression.NONE);
+    Listing listing = listing();
+    share.meter().setTotal(listing.bytes);
+    return read(listing.own, Map.of(), spec.compression() != Transfer.Compression.NONE);
   }
 
   /// Damaged data can decompress to valid items with wrong values, and the checksum comes last. So
@@ -161,7 +173,7 @@ final class ImportStages {
       Run.Keyed keyed = Run.Keyed.of(share.backup().table().schema(), item);
       items.put(keyed.key(), slabs.pack(item.bytes()));
       bytes += (long) item.bytes().length + keyed.key().length + ITEM_OVERHEAD;
-      if (bytes >= SORTED_BYTES) {
+      if (bytes >= sortedBytes) {
         flush();
       }
     }
@@ -194,7 +206,7 @@ final class ImportStages {
     Partition range = ranges().partition(share.number());
     if (!share.backup().covered().test(range)) {
       List<Run> runs = runs();
-      int passes = (int) Math.ceil(Math.log(Math.max(2, runs.size())) / Math.log(MERGED_MAX));
+      int passes = (int) Math.ceil(Math.log(Math.max(2, runs.size())) / Math.log(fanIn));
       while (runs.size() != 1) {
         runs = mergeOnce(runs, passes);
       }
@@ -208,7 +220,7 @@ final class ImportStages {
 
   private List<Run> runs() throws IOException {
     List<Run> runs = new ArrayList<>();
-    for (int number : objects().keySet()) {
+    for (int number = 0, shares = listing().shares; number < shares; number++) {
       for (byte[] encoded : share.saved(number)) {
         Run run = Run.decode(encoded);
         if (run.range() == share.number()) {
@@ -222,8 +234,8 @@ final class ImportStages {
   /// Merges adjacent runs, so that the last of several items with one key wins.
   private List<Run> mergeOnce(List<Run> runs, int passes) throws IOException {
     List<Run> merged = new ArrayList<>();
-    for (int from = 0; from == 0 || from < runs.size(); from += MERGED_MAX) {
-      List<Run> group = runs.subList(from, Math.min(runs.size(), from + MERGED_MAX));
+    for (int from = 0; from == 0 || from < runs.size(); from += fanIn) {
+      List<Run> group = runs.subList(from, Math.min(runs.size(), from + fanIn));
       merged.add(
           group.size() == 1
               ? group.getFirst()

@@ -4,9 +4,8 @@ import dev.evenkeel.data.codec.BinaryItem;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/// Packs items that wait for a sort or a merge into large arrays, which the garbage collector does
-/// not move. It would pause all requests while it copied megabytes of separate items. Not
-/// thread-safe.
+/// Packs items that wait for a sort into large arrays, which the garbage collector does not move.
+/// It would pause all requests while it copied megabytes of separate items. Not thread-safe.
 final class ItemSlabs {
   private final int slabBytes;
   private ByteBuffer slab = ByteBuffer.allocate(0);

@@ -6,14 +6,11 @@ import dev.evenkeel.data.codec.WireReader;
 import dev.evenkeel.data.codec.WireWriter;
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.service.archive.ChunkedObject;
+import dev.evenkeel.service.archive.PackedRecords;
 import java.io.IOException;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Deque;
-import java.util.Iterator;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Items of one key range in key order, stored in the archive.
@@ -92,19 +89,23 @@ record Run(int range, String directory, int chunks, long items, long bytes) {
   }
 
   private Source open(Share share) {
-    Deque<ItemSlabs.Packed> chunk = new ArrayDeque<>();
-    Iterator<Integer> unread = IntStream.range(0, chunks).iterator();
-    return () -> {
-      if (chunk.isEmpty() && unread.hasNext()) {
-        List<byte[]> read =
-            ChunkedObject.read(
-                share.archive().objects(), directory, unread.next(), share.pace()::yieldAfter);
-        ItemSlabs slab = new ItemSlabs(read.stream().mapToInt(each -> each.length).sum());
-        read.forEach(each -> chunk.add(slab.pack(each)));
+    return new Source() {
+      private @Nullable PackedRecords chunk;
+      private int unread;
+
+      @Override
+      public @Nullable Keyed next() throws IOException {
+        byte @Nullable [] item = chunk == null ? null : chunk.poll();
+        if (item == null && unread < chunks) {
+          chunk =
+              ChunkedObject.readPacked(
+                  share.archive().objects(), directory, unread++, share.pace()::yieldAfter);
+          item = chunk.poll();
+        }
+        return item == null
+            ? null
+            : Keyed.of(share.backup().table().schema(), BinaryItem.wrap(item));
       }
-      return chunk.isEmpty()
-          ? null
-          : Keyed.of(share.backup().table().schema(), chunk.removeFirst().unpack());
     };
   }
 

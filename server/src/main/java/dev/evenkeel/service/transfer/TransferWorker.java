@@ -19,8 +19,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Claims shares of the running transfers for this process, and keeps the claims while they run.
 public final class TransferWorker {
-  /// The shares that one process runs at a time. Each needs less than 100 MB.
+  /// The most shares that one process runs at a time, and the most memory that each needs.
   private static final int SHARES_MAX = 2;
+
+  private static final long SHARE_BYTES = 80L << 20;
 
   private static final Duration CLAIM = Duration.ofSeconds(20);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
@@ -29,6 +31,7 @@ public final class TransferWorker {
 
   private final ArchiveContext archive;
   private final ShareRunner runner;
+  private final int sharesMax;
 
   /// Accessed only by the task.
   private final RandomGenerator random;
@@ -47,6 +50,8 @@ public final class TransferWorker {
 
   public TransferWorker(ArchiveContext archive, Bucket.Resolver buckets, ItemFormats formats) {
     this.archive = archive;
+    this.sharesMax =
+        Math.clamp(archive.environment().memory().jobBytes() / SHARE_BYTES, 1, SHARES_MAX);
     this.runner = new ShareRunner(archive, buckets, formats);
     this.random = archive.environment().entropy().stream("transfers");
     this.cleaner =
@@ -74,7 +79,7 @@ public final class TransferWorker {
           archive.transfers().all().stream().filter(Transfer::isRunning).toList();
       attempts.forEach(attempt -> keep(attempt, running));
       for (Transfer transfer : running) {
-        if (attempts.size() < SHARES_MAX && !task.isStopped() && runner.isReady(transfer)) {
+        if (attempts.size() < sharesMax && !task.isStopped() && runner.isReady(transfer)) {
           claimShares(transfer);
         }
       }
@@ -103,9 +108,7 @@ public final class TransferWorker {
   }
 
   private void claimShares(Transfer transfer) {
-    for (int share = 0;
-        share < transfer.state().shares() && attempts.size() < SHARES_MAX;
-        share++) {
+    for (int share = 0; share < transfer.state().shares() && attempts.size() < sharesMax; share++) {
       int number = share;
       boolean isRunningHere =
           attempts.stream().anyMatch(each -> each.isOf(transfer) && each.share == number);
