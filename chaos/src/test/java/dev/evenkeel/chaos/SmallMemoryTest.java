@@ -8,8 +8,10 @@ import dev.evenkeel.chaos.LargeJobs.Shape;
 import dev.evenkeel.chaos.LargeRequests.Kind;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -158,11 +160,22 @@ class SmallMemoryTest {
     List<String> arguments =
         new ArrayList<>(LargeJobs.arguments(shape, directory.resolve("bucket")));
     arguments.addAll(List.of(more));
-    // A second region listens on the next port.
-    int port = ServerProcess.freePort();
+    int port = freePortPair();
     return ServerProcess.launch(
             SERVER, ProcessNetwork.LOCAL, directory.resolve("data"), port, arguments, Map.of())
         .started();
+  }
+
+  /// A second region listens on the port after the first one.
+  private static int freePortPair() throws IOException {
+    while (true) {
+      int second = ServerProcess.freePort();
+      try (ServerSocket first = new ServerSocket(second - 1, 1, InetAddress.getLoopbackAddress())) {
+        return first.getLocalPort();
+      } catch (BindException _) {
+        // Try another pair.
+      }
+    }
   }
 
   /// Sends each of the [LargeRequests] to three nodes: 64 at once, alone, and mixed with the

@@ -26,6 +26,8 @@ import dev.evenkeel.frontend.api.admin.Upgrades;
 import dev.evenkeel.frontend.api.table.TableOperations;
 import dev.evenkeel.frontend.iam.Iam;
 import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.task.Backoff;
+import dev.evenkeel.platform.task.CrashGuard;
 import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.LocalNodes;
@@ -62,6 +64,7 @@ public final class Database implements AutoCloseable {
   private final EncryptionStatus encryption;
   private final ClusterVersion version;
   private final Monitoring monitoring;
+  private final CrashGuard crashes;
   private final Iam iam;
   private final GlobalTables globalTables;
 
@@ -78,6 +81,7 @@ public final class Database implements AutoCloseable {
   /// @param affiliation the cluster that this process belongs to; shared with its messenger
   /// @param tablesMax the table quota
   /// @param repairs one for each local node, or none if the nodes have no files
+  /// @param crashPauses the lengths of the pauses of the [CrashGuard]
   /// @param hasTestControls whether clients may request faults and resets
   public record Options(
       String region,
@@ -100,6 +104,7 @@ public final class Database implements AutoCloseable {
       GlobalWiring.Options global,
       TriggerOptions triggers,
       VectorMemory.Limits vectors,
+      Backoff crashPauses,
       boolean hasTestControls) {
     RetentionLimits retention() {
       return storage.retention();
@@ -124,7 +129,9 @@ public final class Database implements AutoCloseable {
       Iam iam,
       GlobalTables globalTables,
       EncryptionStatus encryption,
-      ClusterVersion version) {
+      ClusterVersion version,
+      CrashGuard crashes) {
+    this.crashes = crashes;
     this.encryption = encryption;
     this.version = version;
     this.globalTables = globalTables;
@@ -265,9 +272,10 @@ public final class Database implements AutoCloseable {
     return propagator.progress();
   }
 
-  /// Transfers leadership to other processes before a planned stop, while continuing to serve
-  /// requests. Does nothing in a single-process region. Blocks.
+  /// Prepares a planned stop while continuing to serve requests: records that it is not a crash,
+  /// and transfers leadership to any other processes. Blocks.
   public void drainLeadership() throws InterruptedException {
+    crashes.onPlannedStop();
     if (nodes.size() == 1) {
       nodes.first().drainLeadership();
     }

@@ -40,6 +40,7 @@ import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.runtime.S3ObjectStore;
 import dev.evenkeel.platform.runtime.YieldingThreads;
 import dev.evenkeel.platform.task.BackgroundTask;
+import dev.evenkeel.platform.task.CrashGuard;
 import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.platform.telemetry.Logs;
@@ -521,6 +522,7 @@ final class Node implements Launcher.Running {
         globalOptions(agreedTime(opened)),
         triggers,
         VectorMemory.Limits.of(Runtime.getRuntime().maxMemory()),
+        CrashGuard.PAUSES,
         resettable != null);
   }
 

@@ -23,6 +23,7 @@ import dev.evenkeel.control.backups.RestoreFromSource;
 import dev.evenkeel.control.backups.ScheduleOperations;
 import dev.evenkeel.control.backups.ScheduleRunner;
 import dev.evenkeel.control.fleet.RegionFleet;
+import dev.evenkeel.control.jobs.CrashPauses;
 import dev.evenkeel.control.jobs.JobConditions;
 import dev.evenkeel.control.jobs.JobOperations;
 import dev.evenkeel.control.jobs.NodeProgress;
@@ -84,6 +85,7 @@ import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.memory.MemoryPool;
 import dev.evenkeel.platform.task.BackgroundScheduler;
+import dev.evenkeel.platform.task.CrashGuard;
 import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.platform.telemetry.Telemetry;
@@ -173,8 +175,9 @@ final class Wiring {
     this.lifecycle = lifecycle;
     this.runner =
         lifecycle.add(new TaskRunner(environment, options.telemetry(), region::isSystemLeader));
-    this.paces = new JobPaceStore(system, catalogue, nodes.peers().time());
-    this.scheduler = startScheduler();
+    CrashGuard crashes = CrashGuard.open(environment, options.crashPauses());
+    this.paces = new JobPaceStore(system, catalogue, nodes.peers().time(), crashes::resume);
+    this.scheduler = startScheduler(crashes);
     VectorMemory vectors =
         new VectorMemory(environment, options.telemetry(), scheduler, options.vectors());
     nodes.forEach(node -> node.shareWith(scheduler, vectors));
@@ -220,12 +223,13 @@ final class Wiring {
         setup, region, archive, options.retention(), scrubs, new DeletionMarks(system));
   }
 
-  private BackgroundScheduler startScheduler() {
+  private BackgroundScheduler startScheduler(CrashGuard crashes) {
+    runner.start(crashes.task());
     runner.start(paces.task());
     ClientTraffic traffic = new ClientTraffic(environment.clock(), nodes, catalogue);
     return lifecycle.add(
         new BackgroundScheduler(
-            environment, options.telemetry(), new JobConditions(traffic, nodes, paces)));
+            environment, options.telemetry(), new JobConditions(traffic, nodes, paces), crashes));
   }
 
   private Iam newIam() {
@@ -322,7 +326,8 @@ final class Wiring {
         global.tables(),
         new EncryptionStatus(
             options.encryption(), catalogue, options.endpoint().requiresAccessKey()),
-        startupState.version());
+        startupState.version(),
+        scheduler.crashes());
   }
 
   private TransactionService startTransactions() {
@@ -550,8 +555,7 @@ final class Wiring {
       ScheduleRunner schedules) {
     ClusterVersion version = startupState.version();
     Clock time = nodes.peers().time();
-    NodeProgress progress =
-        new NodeProgress(region, scheduler.meters(), propagator, environment.tasks());
+    NodeProgress progress = new NodeProgress(region, scheduler, propagator, environment.tasks());
     nodes.first().dispatcher().register(JobMessage.class, progress);
     return AdminOperations.of(
         environment,
@@ -699,6 +703,7 @@ final class Wiring {
                 admission.meters(),
                 admission.activity(),
                 isMultiProcess));
+    monitoring.addCheck(process -> CrashPauses.symptoms(scheduler.crashes(), process));
     monitoring.start(runner, () -> rules.evaluate(fleet.verdicts().recent()));
     return lifecycle.add(monitoring);
   }

@@ -10,6 +10,7 @@ import dev.evenkeel.frontend.auth.KeySamples;
 import dev.evenkeel.node.directory.DataDirectory;
 import dev.evenkeel.platform.environment.Disk;
 import dev.evenkeel.platform.runtime.RealEnvironment;
+import dev.evenkeel.platform.task.CrashGuard;
 import dev.evenkeel.replication.storagenode.NodeFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -31,6 +32,7 @@ final class FileSamples {
             yield new Decoded(roster).writesText(text, roster::toString);
           }
           case "evenkeel.format", "cluster" -> identity(name, bytes);
+          case CrashGuard.FILE -> new Decoded(text).writesText(text, () -> text);
           case "master.key" -> KeySamples.masterKey(bytes);
           case "access-keys.json" -> KeySamples.file(bytes);
           default -> SegmentSamples.file(name, bytes);

@@ -26,6 +26,7 @@ import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.runtime.MemoryBucket;
 import dev.evenkeel.platform.runtime.RealEnvironment;
+import dev.evenkeel.platform.task.Backoff;
 import dev.evenkeel.platform.telemetry.LogThreshold;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.NodeFile;
@@ -50,6 +51,11 @@ import org.jspecify.annotations.Nullable;
 /// Opens a [Database] with test defaults: one partition of unlimited size per table, throughput
 /// that is counted but not enforced, and no archive.
 public final class DatabaseBuilder {
+  /// Short, so that jobs make progress between the many crashes of a simulation.
+  public static final Backoff CRASH_PAUSES = Backoff.ofMillis(100, 2_000);
+
+  private Backoff crashPauses = CRASH_PAUSES;
+
   private final String region;
   private final TableOperations.Endpoint endpoint;
   private final Telemetry telemetry;
@@ -208,6 +214,11 @@ public final class DatabaseBuilder {
     return this;
   }
 
+  public DatabaseBuilder withCrashPauses(Backoff pauses) {
+    crashPauses = pauses;
+    return this;
+  }
+
   public Database.Options options() {
     return new Database.Options(
         region,
@@ -230,6 +241,7 @@ public final class DatabaseBuilder {
         global,
         triggers,
         vectors,
+        crashPauses,
         false);
   }
 

@@ -288,6 +288,7 @@ public final class ZonedNode {
                       region.partitionBytesMax())
                   .withCapacity(region.capacity())
                   .withScrub(region.scrub())
+                  .withCrashPauses(region.crashPauses)
                   .withVectors(region.vectorLimits())
                   .withKeys(region.keys())
                   .withMonitoring(region.monitoring())

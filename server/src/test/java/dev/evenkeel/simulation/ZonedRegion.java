@@ -17,6 +17,7 @@ import dev.evenkeel.platform.encryption.EncryptedStore;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.runtime.MemoryObjectStore;
+import dev.evenkeel.platform.task.Backoff;
 import dev.evenkeel.platform.telemetry.Probes;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.replica.StorageReplica;
@@ -130,6 +131,9 @@ public final class ZonedRegion implements FaultTarget {
 
   /// Returns the encryption keys of a process by its number, or null to use the archive directly.
   public IntFunction<EncryptedStore.@Nullable Keys> encryption = _ -> null;
+
+  /// Takes effect when a node next starts.
+  public Backoff crashPauses = DatabaseBuilder.CRASH_PAUSES;
 
   public final Map<String, ObjectStore> restoreSources = new TreeMap<>();
 

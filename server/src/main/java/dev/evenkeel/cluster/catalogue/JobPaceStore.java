@@ -26,6 +26,7 @@ public final class JobPaceStore {
 
   private final SystemRecord<Setting> record;
   private final Clock time;
+  private final Runnable onResume;
   private final BackgroundTask task = BackgroundTask.onDemand("job-pace-watch", this::refresh);
 
   /// Written only by the task. Null until its first read.
@@ -36,7 +37,9 @@ public final class JobPaceStore {
     static final Setting NORMAL = new Setting(JobPace.NORMAL, 0, 0);
   }
 
-  public JobPaceStore(SystemTable items, Catalogue catalogue, Clock time) {
+  /// @param onResume called whenever an operator sets a pace other than paused
+  public JobPaceStore(SystemTable items, Catalogue catalogue, Clock time, Runnable onResume) {
+    this.onResume = onResume;
     this.record = new SystemRecord<>(items, KEY, CODEC);
     this.time = time;
     catalogue.onItemChange(KEY::equals, task::wake);
@@ -48,7 +51,11 @@ public final class JobPaceStore {
   }
 
   private void refresh() {
-    cached = record.getOrElse(Setting.NORMAL);
+    Setting next = record.getOrElse(Setting.NORMAL);
+    if (cached != null && !next.equals(cached) && next.pace != JobPace.PAUSED) {
+      onResume.run();
+    }
+    cached = next;
   }
 
   /// Does not block, and may lag by a second. Jobs wait after a restart until the pace is known.
@@ -68,10 +75,7 @@ public final class JobPaceStore {
     Setting next =
         record.update(
             Setting.NORMAL,
-            _ ->
-                pace == JobPace.NORMAL
-                    ? Setting.NORMAL
-                    : new Setting(pace, now, now + duration.toMillis()));
+            _ -> new Setting(pace, now, pace == JobPace.NORMAL ? now : now + duration.toMillis()));
     task.wake();
     return next;
   }

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// @param done progress towards `total`, in a unit that depends on the kind
 /// @param sinceMillis wall-clock time at which the operation was requested
 /// @param reason what the operation does, or why it is not progressing
+/// @param retryMillis wall-clock time of the next attempt if the catalogue records it, or 0
 public record JobStatus(
     long number,
     String kind,
@@ -19,7 +20,8 @@ public record JobStatus(
     long total,
     long sinceMillis,
     String reason,
-    @Nullable Amount amount) {
+    @Nullable Amount amount,
+    long retryMillis) {
   /// How to measure an operation in bytes.
   ///
   /// @param meter the name under which the nodes count the parts in progress
@@ -42,11 +44,12 @@ public record JobStatus(
       long total,
       long sinceMillis,
       String reason) {
-    this(number, kind, subject, state, done, total, sinceMillis, reason, null);
+    this(number, kind, subject, state, done, total, sinceMillis, reason, null, 0);
   }
 
   public JobStatus with(Amount next) {
-    return new JobStatus(number, kind, subject, state, done, total, sinceMillis, reason, next);
+    return new JobStatus(
+        number, kind, subject, state, done, total, sinceMillis, reason, next, retryMillis);
   }
 
   /// Describes a running operation with no measurable progress.
@@ -56,14 +59,28 @@ public record JobStatus(
   }
 
   public JobStatus withProgress(long done, long total) {
-    return new JobStatus(number, kind, subject, state, done, total, sinceMillis, reason, amount);
+    return new JobStatus(
+        number, kind, subject, state, done, total, sinceMillis, reason, amount, retryMillis);
   }
 
   /// Marks the operation as waiting, unless `problem` is empty.
   public JobStatus withProblem(String problem) {
+    return withProblem(problem, 0);
+  }
+
+  public JobStatus withProblem(String problem, long nextAttemptMillis) {
     return problem.isEmpty()
         ? this
         : new JobStatus(
-            number, kind, subject, State.WAITING, done, total, sinceMillis, problem, amount);
+            number,
+            kind,
+            subject,
+            State.WAITING,
+            done,
+            total,
+            sinceMillis,
+            problem,
+            amount,
+            nextAttemptMillis);
   }
 }

@@ -4,6 +4,7 @@ import dev.evenkeel.cluster.catalogue.SystemRecord.Stored;
 import dev.evenkeel.data.model.Backup;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -144,6 +145,12 @@ public final class TransferStore implements JobSource {
           case MERGE -> "sorting the items";
           case LOAD -> "loading the table";
         };
+    // The state keeps the problem during a retry, which may succeed after many minutes.
+    OptionalLong retry =
+        state.claims().stream()
+            .filter(claim -> claim.node() == 0)
+            .mapToLong(TransferState.Claim::untilMillis)
+            .min();
     return JobStatus.running(
             transfer.table(),
             transfer.kind(),
@@ -157,7 +164,9 @@ public final class TransferStore implements JobSource {
                 state.stage() == TransferState.Stage.MERGE ? state.counts().bytes() : 0,
                 state.stage() == TransferState.Stage.WRITE ? transfer.table() : 0))
         .withProgress(state.done().size(), state.shares())
-        .withProblem(state.problem() == null ? "" : state.problem().reason());
+        .withProblem(
+            state.problem() == null || retry.isEmpty() ? "" : state.problem().reason(),
+            retry.orElse(0));
   }
 
   /// Returns the meter of a transfer's current stage.

@@ -19,6 +19,7 @@ import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
 import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.task.JobMeters;
 import dev.evenkeel.platform.task.JobMeters.Reading;
 import dev.evenkeel.platform.task.JobPace;
 import java.time.Duration;
@@ -26,6 +27,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -36,9 +38,6 @@ public final class JobOperations {
   private static final int SECONDS_MAX = 86_400;
 
   private static final int SECONDS_DEFAULT = 3_600;
-  private static final List<String> PAUSABLE =
-      List.of("backup", "restore", "export", "import", "backfill", "scrub");
-
   private static final Structure.Builder BUILDER = Structure.of("SetJobPaceInput");
   private static final Member<String> PACE =
       BUILDER.required(
@@ -110,13 +109,37 @@ public final class JobOperations {
                 .collect(Collectors.toMap(Reading::job, Reading::doneBytes, Math::max)),
             time.monotonicNanos());
     JobPaceStore.Setting pace = paces.read();
+    CrashPauses crashes = new CrashPauses(readings, nodes.region().zones().zones().keySet());
     JsonOut out = describe(pace).array("Jobs");
     for (int i = 0; i < jobs.size(); i++) {
       JobStatus job = jobs.get(i);
       Reading bytes = progress.get(i);
+      Optional<CrashPauses.Pause> crash = crashes.of(job);
       boolean isPaused =
-          pace.pace() == JobPace.PAUSED && job.state().isOpen() && PAUSABLE.contains(job.kind());
-      write(job, Math.max(job.sinceMillis(), bytes.sinceMillis()), out).bool("paused", isPaused);
+          crash.isPresent()
+              || (pace.pace() == JobPace.PAUSED
+                  && job.state().isOpen()
+                  && !CrashPauses.workOf(job.kind()).isEmpty());
+      write(
+              job,
+              Math.max(job.sinceMillis(), bytes.sinceMillis()),
+              crash.map(CrashPauses.Pause::reason).orElse(job.reason()),
+              out)
+          .bool("paused", isPaused);
+      if (crash.isPresent() || job.state() == Job.State.WAITING) {
+        long next =
+            crash.map(CrashPauses.Pause::untilMillis).orElseGet(() -> retryMillis(job, readings));
+        // A retry that is due waits for the next poll, or for the end of an operator's pause.
+        writeNextAttempt(
+            next == 0
+                ? 0
+                : Math.max(
+                    next,
+                    isPaused && pace.pace() == JobPace.PAUSED
+                        ? pace.untilMillis()
+                        : time.wallMillis()),
+            out);
+      }
       if (bytes.totalBytes() > 0) {
         out.number("doneBytes", bytes.doneBytes()).number("totalBytes", bytes.totalBytes());
       }
@@ -127,7 +150,30 @@ public final class JobOperations {
       }
       out.end();
     }
+    for (CrashPauses.Pause pause : crashes.without(jobs)) {
+      JobStatus job =
+          JobStatus.running(0, "pause", new Job.Subject("", 0, 0, pause.node()), 0, "")
+              .withProblem(pause.reason());
+      writeNextAttempt(
+          pause.untilMillis(),
+          write(job, time.wallMillis(), job.reason(), out).bool("paused", true));
+      out.end();
+    }
     return out.endArray();
+  }
+
+  /// Returns the time of a failed job's next attempt, or 0 if it is unknown.
+  private static long retryMillis(JobStatus job, Map<String, Reading> readings) {
+    JobStatus.@Nullable Amount amount = job.amount();
+    @Nullable Reading retry =
+        amount == null ? null : readings.get(JobMeters.retryMeter(amount.meter()));
+    return retry == null ? job.retryMillis() : retry.sinceMillis();
+  }
+
+  private static void writeNextAttempt(long millis, JsonOut out) {
+    if (millis > 0) {
+      out.string("nextAttempt", Instant.ofEpochMilli(millis).toString());
+    }
   }
 
   private List<JobStatus> rebuilds(Map<String, Reading> readings) {
@@ -205,7 +251,7 @@ public final class JobOperations {
         : Long.valueOf(Math.round(seconds * (job.total() - job.done()) / job.done()));
   }
 
-  private static JsonOut write(JobStatus job, long sinceMillis, JsonOut out) {
+  private static JsonOut write(JobStatus job, long sinceMillis, String reason, JsonOut out) {
     long partition = job.subject().partition();
     return out.object()
         .number("job", job.number())
@@ -218,6 +264,6 @@ public final class JobOperations {
         .number("done", job.done())
         .number("total", job.total())
         .string("since", Instant.ofEpochMilli(sinceMillis).toString())
-        .string("reason", job.reason());
+        .string("reason", reason);
   }
 }

@@ -10,7 +10,7 @@ import dev.evenkeel.data.model.Table;
 import dev.evenkeel.engine.rpc.CallOutcome;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.platform.environment.Tasks;
-import dev.evenkeel.platform.task.JobMeters;
+import dev.evenkeel.platform.task.BackgroundScheduler;
 import dev.evenkeel.platform.task.JobMeters.Reading;
 import dev.evenkeel.replication.replica.Preload;
 import dev.evenkeel.replication.replica.Rebuild;
@@ -31,7 +31,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Reads this process's progress in all jobs, and collects that of the other nodes.
-public record NodeProgress(RegionView region, JobMeters meters, Propagator propagator, Tasks tasks)
+public record NodeProgress(
+    RegionView region, BackgroundScheduler scheduler, Propagator propagator, Tasks tasks)
     implements MessageHandler<JobMessage> {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
@@ -81,7 +82,12 @@ public record NodeProgress(RegionView region, JobMeters meters, Propagator propa
 
   private List<Reading> local() {
     List<Reading> all =
-        new ArrayList<>(Stream.concat(meters.read(), propagator.backfilled()).toList());
+        new ArrayList<>(Stream.concat(scheduler.meters().read(), propagator.backfilled()).toList());
+    CrashPauses.readings(
+            scheduler.crashes(),
+            NodeIdentity.node(region.localNodes().self()),
+            region.peers().time().wallMillis())
+        .forEach(all::add);
     for (StorageNode node : region.localNodes()) {
       List<Rebuild> rebuilds = new ArrayList<>();
       for (StorageReplica replica : node.replicas()) {

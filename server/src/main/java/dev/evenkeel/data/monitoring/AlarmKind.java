@@ -23,6 +23,7 @@ public enum AlarmKind {
   CLOCK_SKEW("ClockSkew", false, 300),
   CERTIFICATE_EXPIRING("CertificateExpiring", false, 0),
   TASK_FAILING("TaskFailing", false, 600),
+  JOB_PAUSED("JobPaused", false, 5),
   REPLICATION_STALLED("ReplicationStalled", true, 120),
   REPLICA_DAMAGE("ReplicaDamage", true, 0),
   REPLICA_UNVERIFIED("ReplicaUnverified", false, 0),

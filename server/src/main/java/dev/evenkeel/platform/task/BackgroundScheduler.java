@@ -54,6 +54,7 @@ public final class BackgroundScheduler implements AutoCloseable {
 
   private final Environment environment;
   private final Conditions conditions;
+  private final CrashGuard crashes;
   private final JobMeters meters = new JobMeters();
   private final Map<Work, Pace> unlimited = new EnumMap<>(Work.class);
   private final Map<Work, Counter> slicesDone = new EnumMap<>(Work.class);
@@ -80,6 +81,9 @@ public final class BackgroundScheduler implements AutoCloseable {
   private volatile boolean isUsingSpareCapacity;
   private volatile boolean isClosed;
 
+  /// When a job last waited for an operator's pause to end, on the monotonic clock.
+  private volatile long waitedAt;
+
   /// What the jobs must adapt to. Called by their threads.
   public interface Conditions {
     /// Whether the process serves clients. Called for every slice.
@@ -97,6 +101,13 @@ public final class BackgroundScheduler implements AutoCloseable {
   }
 
   public BackgroundScheduler(Environment environment, Telemetry telemetry, Conditions conditions) {
+    this(environment, telemetry, conditions, CrashGuard.disabled(environment));
+  }
+
+  public BackgroundScheduler(
+      Environment environment, Telemetry telemetry, Conditions conditions, CrashGuard crashes) {
+    this.crashes = crashes;
+    this.waitedAt = environment.clock().monotonicNanos();
     this.environment = environment;
     this.conditions = conditions;
     this.spare = new SpareCapacity(environment.clock().monotonicNanos());
@@ -142,7 +153,31 @@ public final class BackgroundScheduler implements AutoCloseable {
   public void awaitResume(BooleanSupplier mustContinue) throws InterruptedIOException {
     while (isPaused() && !mustContinue.getAsBoolean()) {
       pause(RESUME_POLL_INTERVAL);
+      waitedAt = environment.clock().monotonicNanos();
     }
+  }
+
+  public CrashGuard crashes() {
+    return crashes;
+  }
+
+  /// Waits while the work is paused after crashes, and then records that it runs.
+  void admit(Work work, BooleanSupplier mustContinue) throws InterruptedIOException {
+    while (crashes.isPaused(work) && !mustContinue.getAsBoolean()) {
+      if (isClosed) {
+        throw new InterruptedIOException("the node is shutting down");
+      }
+      pause(RESUME_POLL_INTERVAL);
+    }
+    crashes.onUse(work);
+  }
+
+  /// Returns for how long work has run since a time on the monotonic clock, or since its last pause
+  /// if that ended later.
+  public Duration runningTime(Work work, long startedAt) {
+    long now = environment.clock().monotonicNanos();
+    long sincePause = Math.min(now - waitedAt, now - crashes.resumesAt(work));
+    return Duration.ofNanos(Math.max(0, Math.min(now - startedAt, sincePause)));
   }
 
   /// Spare capacity belongs to a job only while no other thread wants it. A job within its budget
@@ -166,6 +201,7 @@ public final class BackgroundScheduler implements AutoCloseable {
   /// Charges slices that a job has done, and returns the time until its next one.
   Duration delayAfter(Pace job, double slices) {
     Objects.requireNonNull(slicesDone.get(job.work())).add(Math.round(slices));
+    crashes.onUse(job.work());
     boolean isBusy = conditions.isBusy();
     boolean hasBudget = isBusy && conditions.pace() != JobPace.FULL;
     if (hasBudget && job.work().usesSpareCapacity()) {

@@ -33,10 +33,12 @@ public final class JobMeters {
   public final class Meter implements AutoCloseable {
     private final String job;
     private final AtomicLong doneBytes = new AtomicLong();
+    private final long sinceMillis;
     private volatile long totalBytes;
 
-    private Meter(String job) {
+    private Meter(String job, long sinceMillis) {
       this.job = job;
+      this.sinceMillis = sinceMillis;
     }
 
     public void add(long bytes) {
@@ -60,13 +62,28 @@ public final class JobMeters {
   }
 
   public Meter open(String job) {
-    Meter meter = new Meter(job);
+    return open(job, 0);
+  }
+
+  /// Announces the next attempt of a failed job until the meter is closed.
+  public Meter openRetry(String job, long atMillis) {
+    return open(retryMeter(job), atMillis);
+  }
+
+  /// Names the reading whose `sinceMillis` is the time of a job's next attempt.
+  public static String retryMeter(String job) {
+    return "retry " + job;
+  }
+
+  private Meter open(String job, long sinceMillis) {
+    Meter meter = new Meter(job, sinceMillis);
     open.add(meter);
     return meter;
   }
 
   public Stream<Reading> read() {
     return open.stream()
-        .map(each -> new Reading(each.job, each.doneBytes.get(), each.totalBytes, 0));
+        .map(
+            each -> new Reading(each.job, each.doneBytes.get(), each.totalBytes, each.sinceMillis));
   }
 }

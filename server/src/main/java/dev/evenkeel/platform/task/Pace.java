@@ -3,6 +3,7 @@ package dev.evenkeel.platform.task;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 
 /// One job's account with the [BackgroundScheduler]. The job reports its work, and then waits for
 /// its next slice. Tasks that use the same instance share one rate. Thread-safe.
@@ -57,6 +58,7 @@ public final class Pace {
   /// Reports work, and parks the calling virtual thread once it adds up to a slice. It is cheap
   /// enough to call for every item.
   public void charge(long amount) throws InterruptedIOException {
+    admit();
     yieldAfter(amount);
     if (uncharged.addAndGet(amount) < work.slice()) {
       return;
@@ -79,9 +81,21 @@ public final class Pace {
     }
   }
 
-  /// See [BackgroundScheduler#awaitResume].
+  /// Parks the calling virtual thread while the [CrashGuard] pauses this work. A job calls it
+  /// before it needs much memory, unless it has already charged something.
+  public void admit() throws InterruptedIOException {
+    scheduler.admit(work, () -> false);
+  }
+
+  /// Combines [BackgroundScheduler#awaitResume] and [#admit].
+  public void awaitResume(BooleanSupplier mustContinue) throws InterruptedIOException {
+    scheduler.awaitResume(mustContinue);
+    scheduler.admit(work, mustContinue);
+  }
+
+  /// Whether [#awaitResume] would wait.
   public boolean isPaused() {
-    return scheduler.isPaused();
+    return scheduler.isPaused() || scheduler.crashes().isPaused(work);
   }
 
   /// Reports work without blocking, and returns how long the caller must wait before it continues.

@@ -53,7 +53,13 @@ public enum Work {
     return this != TTL;
   }
 
-  String label() {
+  /// Whether the [CrashGuard] covers this work. Copies and splits protect the data, and searches
+  /// wait for a vector index. Each of them has its own limit on memory.
+  boolean pausesAfterCrashes() {
+    return this != REPAIR && this != SPLIT && this != VECTOR_INDEX;
+  }
+
+  public String label() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 }

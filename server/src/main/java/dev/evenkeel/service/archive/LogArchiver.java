@@ -396,6 +396,7 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage>, AutoCl
           && replica.serves()
           && size.test(replica.state().items().bytes())) {
         jobs.add(() -> {
+          context.backupPace().admit();
           try (SnapshotProgress progress =
               new SnapshotProgress(context.backupPace(), snapshotBuffers)) {
             group.snapshot(replica, table, progress);
@@ -413,6 +414,11 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage>, AutoCl
     try {
       Tasks tasks = context.environment().tasks();
       Bugs bugs = context.telemetry().bugs();
+      int smallConcurrency =
+          Math.clamp(
+              context.environment().memory().jobBytes() / (2 * SMALL_SNAPSHOT_BYTES),
+              1,
+              SMALL_SNAPSHOT_CONCURRENCY);
       List<Parallel.Job> small = dueSnapshots(bytes -> bytes <= SMALL_SNAPSHOT_BYTES);
       List<Parallel.Job> large = dueSnapshots(bytes -> bytes > SMALL_SNAPSHOT_BYTES);
       Parallel.run(
@@ -421,7 +427,7 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage>, AutoCl
           "snapshots",
           2,
           List.<Parallel.Job>of(
-              () -> Parallel.run(tasks, bugs, "small-snapshot", SMALL_SNAPSHOT_CONCURRENCY, small),
+              () -> Parallel.run(tasks, bugs, "small-snapshot", smallConcurrency, small),
               () -> Parallel.run(tasks, bugs, "snapshot", SNAPSHOT_CONCURRENCY, large)));
     } catch (IOException e) {
       snapshots.failed("cannot archive a snapshot", e);

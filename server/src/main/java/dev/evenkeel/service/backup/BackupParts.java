@@ -67,7 +67,7 @@ final class BackupParts {
     try (JobMeters.Meter meter = context.scheduler().meters().open(backup.id())) {
       Progress paced =
           bytes -> {
-            context.scheduler().awaitResume(mustContinue);
+            context.backupPace().awaitResume(mustContinue);
             meter.add(bytes);
             onRead(bytes);
           };

@@ -23,6 +23,8 @@ import dev.evenkeel.replication.replica.ArchivedLog;
 import dev.evenkeel.replication.replica.ReplicaState;
 import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.service.archive.ArchiveContext;
+import dev.evenkeel.service.archive.ChunkedObject;
+import dev.evenkeel.service.archive.Progress;
 import dev.evenkeel.service.archive.ReferenceReplicas;
 import java.io.IOException;
 import java.time.Duration;
@@ -33,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +49,13 @@ public final class BackupWriter {
   /// How long a backup waits for unreachable nodes that may hold the only snapshot of a partition.
   private static final Duration HOLDER_TIMEOUT = Duration.ofSeconds(30);
 
+  /// An error may name a new object in each attempt, so a backup's problem is replaced at most this
+  /// often.
+  private static final Duration REPORT_INTERVAL = Duration.ofSeconds(5);
+
+  /// An attempt that has read this much has stored an object.
+  private static final long RECOVERED_BYTES = ChunkedObject.OBJECT_BYTES + (1L << 20);
+
   private static final System.Logger LOGGER = System.getLogger(BackupWriter.class.getName());
 
   private final ArchiveContext context;
@@ -56,7 +66,11 @@ public final class BackupWriter {
   private final BackgroundTask task;
 
   /// Retry cooldowns by backup ID. Accessed only by the background task.
-  private final RetryCooldown<String> cooldown;
+  private final RetryCooldown cooldown;
+
+  /// When this process last recorded why each backup is stalled, on the monotonic clock. Accessed
+  /// only by the background task.
+  private final Map<String, Long> reportedAt = new HashMap<>();
 
   /// Since when each backup has waited for unreachable holders, on the monotonic clock. Accessed
   /// only by the background task.
@@ -74,7 +88,7 @@ public final class BackupWriter {
     this.backups = context.backups();
     this.held = held;
     this.references = references;
-    this.cooldown = new RetryCooldown<>(context.time());
+    this.cooldown = new RetryCooldown(context.scheduler(), Work.BACKUP, context.time());
     this.random = environment.entropy().stream("backups");
     this.task = BackgroundTask.onDemand("backup-writer", this::runOnce);
     backups.onChange(
@@ -104,6 +118,7 @@ public final class BackupWriter {
 
     if (isDone) {
       waitingSince.clear();
+      reportedAt.clear();
     } else {
       task.wakeAfter(RETRY_DELAY);
     }
@@ -136,16 +151,15 @@ public final class BackupWriter {
       @Nullable Backup latest = cooldown.isOver(backup.id()) ? backups.find(backup.id()) : null;
       if (latest != null && latest.state() == Backup.State.CREATING) {
         save(latest);
+        if (reportedAt.containsKey(backup.id())) {
+          withdrawProblem(backup);
+        }
       }
     } catch (ApiException e) {
       cooldown.failed(backup.id(), startedAt, e);
     } catch (IOException e) {
       cooldown.failed(backup.id(), startedAt, e);
-      String reason = Bugs.describe(e);
-      if (!backup.isStalled() && !task.isStopped()) {
-
-        backups.change(backup.id(), now -> now.stalled(reason));
-      }
+      report(backup, Bugs.describe(e));
     }
     cooldown
         .failure(backup.id())
@@ -153,9 +167,38 @@ public final class BackupWriter {
             e -> task.deferred("backup of table " + backup.table().name() + " is stalled", e));
   }
 
+  private void report(Backup backup, String problem) {
+    long now = context.time().monotonicNanos();
+    @Nullable Long last = reportedAt.get(backup.id());
+    boolean isDue =
+        last == null
+            || !backup.isStalled()
+            || (!problem.equals(backup.problem()) && now - last >= REPORT_INTERVAL.toNanos());
+    if (isDue && !task.isStopped()) {
+      backups.change(backup.id(), stored -> stored.stalled(problem));
+      reportedAt.put(backup.id(), now);
+    }
+  }
+
+  private void withdrawProblem(Backup backup) {
+    backups.change(backup.id(), stored -> stored.stalled(""));
+    reportedAt.remove(backup.id());
+  }
+
   private void save(Backup backup) throws IOException {
+    AtomicLong read = new AtomicLong();
+    Progress progress =
+        bytes -> {
+          long before = read.getAndAdd(bytes);
+          // A partition can take many minutes, during which the last error must not stay on
+          // display.
+          if (backup.isStalled() && before < RECOVERED_BYTES && before + bytes >= RECOVERED_BYTES) {
+            withdrawProblem(backup);
+          }
+          pace(bytes);
+        };
     BackupParts parts =
-        new BackupParts(context, backup, random.nextInt(), task::isStopped, this::pace);
+        new BackupParts(context, backup, random.nextInt(), task::isStopped, progress);
     try {
       if (backup.isFinal()) {
         saveCurrent(backup, parts);

@@ -1,5 +1,6 @@
 package dev.evenkeel.service.backup;
 
+import dev.evenkeel.cluster.catalogue.JobStatus;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.Partition;
@@ -8,6 +9,7 @@ import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.platform.environment.DamagedObjectException;
 import dev.evenkeel.platform.environment.Tasks;
+import dev.evenkeel.platform.task.JobMeters;
 import dev.evenkeel.platform.task.Pace;
 import dev.evenkeel.platform.task.Work;
 import dev.evenkeel.platform.telemetry.Bugs;
@@ -154,7 +156,7 @@ public final class Preloader implements AutoCloseable {
   private void load(StorageReplica replica, PreloadSource source) throws InterruptedException {
     @Nullable Preload preload = Preload.begin(replica, thread());
     if (preload != null) {
-      new Load(source, preload).run();
+      new Load(source, preload).run(JobStatus.Amount.loadMeter(replica.partition().table()));
     }
   }
 
@@ -199,14 +201,21 @@ public final class Preloader implements AutoCloseable {
     }
 
     /// Retries until done. A failed load releases its permit while it waits.
-    void run() throws InterruptedException {
+    void run(String meter) throws InterruptedException {
       try (preload) {
         long startedAt = context.time().monotonicNanos();
         while (!attempt()) {
           // A rebuild that keeps failing near its end must not monopolize the archive.
-          long took = context.time().monotonicNanos() - startedAt;
-          tasks.pause(
-              Duration.ofNanos(Math.clamp(took, RETRY_DELAY.toNanos(), RETRY_DELAY_MAX.toNanos())));
+          long took = context.scheduler().runningTime(Work.RESTORE, startedAt).toNanos();
+          Duration delay =
+              Duration.ofNanos(Math.clamp(took, RETRY_DELAY.toNanos(), RETRY_DELAY_MAX.toNanos()));
+          try (JobMeters.Meter _ =
+              context
+                  .scheduler()
+                  .meters()
+                  .openRetry(meter, context.time().wallMillis() + delay.toMillis())) {
+            tasks.pause(delay);
+          }
           startedAt = context.time().monotonicNanos();
         }
       }
@@ -253,13 +262,13 @@ public final class Preloader implements AutoCloseable {
     @Override
     public void accept(List<Command> commands) throws IOException {
       pending.addAll(commands);
-      context.scheduler().awaitResume(this::isOver);
+      pace().awaitResume(this::isOver);
       try {
         while (!pending.isEmpty() && !isOver()) {
           preload.add(pending.getFirst());
           long bytes = pending.removeFirst().statsDelta().pair(0).bytes();
           pace().charge(bytes);
-          context.scheduler().awaitResume(this::isOver);
+          pace().awaitResume(this::isOver);
         }
         if (isOver()) {
           throw new IOException("the preload has ended");

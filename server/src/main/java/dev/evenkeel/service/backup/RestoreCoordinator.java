@@ -1,5 +1,6 @@
 package dev.evenkeel.service.backup;
 
+import dev.evenkeel.cluster.catalogue.JobStatus;
 import dev.evenkeel.cluster.message.PlacementMessage;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Backup;
@@ -64,8 +65,8 @@ public final class RestoreCoordinator {
   private final RandomGenerator random;
   private final BackgroundTask task;
 
-  /// Retry cooldowns by table ID. Accessed only by the background task.
-  private final RetryCooldown<Long> cooldown;
+  /// Accessed only by the background task.
+  private final RetryCooldown cooldown;
 
   /// Tables being preloaded, by table ID. Accessed only by the background task.
   private final Map<Long, Preloading> preloading = new HashMap<>();
@@ -105,7 +106,7 @@ public final class RestoreCoordinator {
   public RestoreCoordinator(ArchiveContext context, Groups groups) {
     this.context = context;
     this.groups = groups;
-    this.cooldown = new RetryCooldown<>(context.time());
+    this.cooldown = new RetryCooldown(context.scheduler(), Work.RESTORE, context.time());
     this.random = context.environment().entropy().stream("restores");
     this.task = BackgroundTask.onDemand("restore-coordinator", this::runOnce);
     context.loading().onChange(task::wake);
@@ -188,15 +189,16 @@ public final class RestoreCoordinator {
 
   private boolean tryLoad(Table table) {
     long startedAt = context.time().monotonicNanos();
+    String job = JobStatus.Amount.loadMeter(table.id());
     try {
-      if (cooldown.isOver(table.id())) {
+      if (cooldown.isOver(job)) {
         return load(table);
       }
     } catch (IOException | RuntimeException e) {
       task.reportIfUnexpected("cannot restore table " + table.name(), e);
-      cooldown.failed(table.id(), startedAt, e);
+      cooldown.failed(job, startedAt, e);
     }
-    cooldown.failure(table.id()).ifPresent(cause -> reportStall(table, cause));
+    cooldown.failure(job).ifPresent(cause -> reportStall(table, cause));
     return false;
   }
 
@@ -242,6 +244,9 @@ public final class RestoreCoordinator {
       Backup.@Nullable Moment moment = backup.moment();
       if (moment == null || restore.isImport() || isAwaited(backup, moment)) {
         awaitsArchive |= moment != null && !restore.isImport();
+        if (restore.isStalled()) {
+          context.catalogue().replace(table, table.withRestoreState(restore.stalled("")));
+        }
         return false;
       }
       if (!context.version().allowsNow(Feature.ARCHIVE_JOURNAL)) {

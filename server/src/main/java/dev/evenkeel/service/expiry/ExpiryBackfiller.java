@@ -153,6 +153,7 @@ public final class ExpiryBackfiller {
         if (step == null) {
           return true;
         }
+        pace.admit();
         CompletableFuture<WriteOutcome> outcome = new CompletableFuture<>();
         long deadline = environment.clock().monotonicNanos() + Request.DEADLINE.toNanos();
         replica.change(step, deadline, outcome::complete);

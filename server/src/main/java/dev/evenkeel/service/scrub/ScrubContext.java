@@ -12,6 +12,7 @@ import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.task.BackgroundScheduler;
+import dev.evenkeel.platform.task.Work;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.service.archive.ReferenceReplicas;
@@ -43,7 +44,7 @@ public record ScrubContext(
 
   /// Waits while the jobs are paused, unless there is something to repair.
   void awaitResume(BooleanSupplier isAbandoned) throws IOException {
-    scheduler.awaitResume(() -> isAbandoned.getAsBoolean() || store.isRepairing());
+    scheduler.pace(Work.SCRUB).awaitResume(() -> isAbandoned.getAsBoolean() || store.isRepairing());
   }
 
   /// Returns the time on the region clock.

@@ -94,10 +94,11 @@ final class ScrubJob {
 
   /// Accounts for a read, and pauses if the rate requires it.
   void charge(long bytes) throws IOException {
-    progress.onRead(uncharged + bytes);
-    uncharged = 0;
+    // This wait comes first, because only it ends when the job is abandoned.
     context.awaitResume(this::isAbandoned);
     requireWanted();
+    progress.onRead(uncharged + bytes);
+    uncharged = 0;
   }
 
   /// Reads the latest applied value of a key.

@@ -36,7 +36,7 @@ record Share(
   ///
   /// @throws IOException if the share has been cancelled
   void charge(long bytes) throws IOException {
-    archive.scheduler().awaitResume(isCancelled);
+    pace().awaitResume(isCancelled);
     if (isCancelled.getAsBoolean()) {
       throw new IOException("the work was cancelled");
     }

@@ -10,6 +10,7 @@ import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.platform.environment.Bucket;
 import dev.evenkeel.platform.task.JobMeters;
+import dev.evenkeel.platform.task.Work;
 import dev.evenkeel.platform.telemetry.Bugs;
 import dev.evenkeel.service.archive.ArchiveContext;
 import dev.evenkeel.service.archive.Coverage;
@@ -128,6 +129,7 @@ record ShareRunner(ArchiveContext archive, Bucket.Resolver buckets, ItemFormats 
   private void runStage(Share share) throws IOException {
     Transfer transfer = share.transfer();
     Stage stage = transfer.state().stage();
+    share.charge(0);
     switch (transfer.spec()) {
       case Transfer.Export spec when stage == Stage.MANIFEST -> {
         long endMillis = now();
@@ -181,7 +183,10 @@ record ShareRunner(ArchiveContext archive, Bucket.Resolver buckets, ItemFormats 
             .change(
                 transfer.id(),
                 state -> {
-                  long since = state.problem() == null ? now : state.problem().sinceMillis();
+                  long since =
+                      state.problem() == null
+                          ? now
+                          : now - failingMillis(transfer, now - state.problem().sinceMillis());
                   return !state.isOpen(transfer.state().stage(), number)
                       ? state
                       : state
@@ -199,6 +204,16 @@ record ShareRunner(ArchiveContext archive, Bucket.Resolver buckets, ItemFormats 
         && now - next.problem().sinceMillis() > FAILING_MAX.toMillis()) {
       fail(transfer, "InternalServerError", shown);
     }
+  }
+
+  /// A pause restarts the period of failures, so that it neither delays a retry nor fails the
+  /// transfer.
+  private long failingMillis(Transfer transfer, long elapsedMillis) {
+    long startedAt = archive.time().monotonicNanos() - TimeUnit.MILLISECONDS.toNanos(elapsedMillis);
+    return archive
+        .scheduler()
+        .runningTime(transfer.isExport() ? Work.EXPORT : Work.IMPORT, startedAt)
+        .toMillis();
   }
 
   /// Deletes the table of an import first, so that a crash cannot leave it CREATING forever.

@@ -55,6 +55,13 @@ public record JobStatus(
     return value == null ? -1 : Responses.number(value);
   }
 
+  /// Returns when a failed or automatically paused job runs again, or an empty string.
+  public String nextAttempt() {
+    return Responses.members(json).get("nextAttempt") instanceof AttributeValue.S(var time)
+        ? time
+        : "";
+  }
+
   public boolean isPaused() {
     return Responses.isTrue(Responses.members(json).get("paused"));
   }

@@ -21,6 +21,6 @@ class JobPaceStoreTest {
   }
 
   private JobPaceStore open(ManualEnvironment environment) {
-    return new JobPaceStore(items, Catalogue.open(items), environment.clock());
+    return new JobPaceStore(items, Catalogue.open(items), environment.clock(), () -> {});
   }
 }

@@ -24,9 +24,14 @@ final class JobLines {
               rate(job),
               timeLeft(job.measure("secondsLeft")),
               job.since().replaceFirst("\\.\\d+", ""),
-              job.reason()));
+              reason(job)));
     }
     return table;
+  }
+
+  private static String reason(JobStatus job) {
+    String next = job.nextAttempt().replaceFirst("\\.\\d+", "");
+    return job.reason() + (next.isEmpty() ? "" : " (next attempt at " + next + ")");
   }
 
   /// Describes a job, for example `move partition 17 of places, node 1 to 4`.
@@ -46,6 +51,7 @@ final class JobLines {
                   ? "all tables"
                   : job.partition().isEmpty() ? job.table() : partition);
       case "backfill", "restore", "export", "import" -> kind + " " + job.table();
+      case "pause" -> "pause work on node " + job.to();
       case "backup" -> "back up " + job.table();
       default -> kind + " " + partition;
     };

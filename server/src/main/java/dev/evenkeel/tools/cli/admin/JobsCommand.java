@@ -34,7 +34,7 @@ public final class JobsCommand extends ClientCommand {
       names = "--pace",
       paramLabel = "PACE",
       description =
-          "Set the pace of all jobs: paused, normal or full. Repairs and log archiving never pause.")
+          "Set the pace of all jobs: paused, normal or full. Normal also resumes jobs that paused after crashes. Repairs and log archiving never pause.")
   private @Nullable String pace;
 
   @Option(

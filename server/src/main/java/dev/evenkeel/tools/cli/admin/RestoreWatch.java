@@ -43,7 +43,10 @@ public final class RestoreWatch {
   private Optional<String> poll() throws ClientException, CommandException, InterruptedException {
     for (JobStatus job : ClusterClient.of(client).listJobs()) {
       if (job.kind().equals("restore") && job.table().equals(table) && job.isActive()) {
-        String now = job.isPaused() ? "jobs are paused" : job.isWaiting() ? job.reason() : "";
+        String now =
+            job.isPaused() && job.nextAttempt().isEmpty()
+                ? "jobs are paused"
+                : job.isPaused() || job.isWaiting() ? job.reason() : "";
         if (!now.isEmpty() && !now.equals(problem)) {
           context.err().println("evenkeel: " + table + " is waiting: " + now);
         }

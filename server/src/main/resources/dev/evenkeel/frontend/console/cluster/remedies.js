@@ -18,6 +18,7 @@ export const REMEDIES = {
   ClockSkew: 'Repair the time synchronization.',
   CertificateExpiring: 'Replace the certificate files. The process reloads them.',
   TaskFailing: "Resolve the task's last error, which the process has also logged.",
+  JobPaused: "Find the cause of the crashes in the node's log. Then run 'evenkeel jobs --pace normal'.",
   TestPage: 'An operator has tested the delivery of alarms. No action is needed.',
   ReplicationStalled: "Run 'evenkeel peers' in both regions. If the other region will not return, remove it.",
   ReplicaDamage: "Run 'evenkeel replicas repair' with the correct region, and scrub each region.",
