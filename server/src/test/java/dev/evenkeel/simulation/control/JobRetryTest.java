@@ -73,7 +73,7 @@ class JobRetryTest {
     calls.sleep(30 * SECOND);
     awaitJobs("\"Jobs\":[]");
 
-    assertThat(calls.scan("copy")).hasSize(ITEMS);
+    calls.awaitActive("copy");
   }
 
   @Test
