@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A run may succeed only because it had nothing to do. One success therefore does not end the
 /// series, and the last line claims no more than the absence of failures.
-final class FailureLog {
+public final class FailureLog {
   private static final System.Logger LOGGER = System.getLogger(TaskRunner.class.getName());
 
   /// The limit on distinct failures between two summaries. One cause may affect every table.
@@ -87,7 +87,7 @@ final class FailureLog {
     boolean isAdmitted =
         linesLeft > 0
             && loggedKinds.size() < KINDS_MAX
-            && loggedKinds.add(failure.what() + VARIABLE.matcher(failure.message()).replaceAll(""));
+            && loggedKinds.add(failure.what() + kind(failure.message()));
     linesLeft -= isAdmitted ? 1 : 0;
     return isAdmitted;
   }
@@ -137,5 +137,10 @@ final class FailureLog {
     } finally {
       lock.unlock();
     }
+  }
+
+  /// Returns a message without the parts that differ between attempts, such as object names.
+  public static String kind(String message) {
+    return VARIABLE.matcher(message).replaceAll("");
   }
 }

@@ -15,6 +15,7 @@ import dev.evenkeel.data.model.PartitionSet;
 import dev.evenkeel.engine.storage.Cursor;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.task.BackgroundTask;
+import dev.evenkeel.platform.task.FailureLog;
 import dev.evenkeel.platform.task.Pace;
 import dev.evenkeel.platform.task.RetryCooldown;
 import dev.evenkeel.platform.task.Work;
@@ -49,8 +50,7 @@ public final class BackupWriter {
   /// How long a backup waits for unreachable nodes that may hold the only snapshot of a partition.
   private static final Duration HOLDER_TIMEOUT = Duration.ofSeconds(30);
 
-  /// An error may name a new object in each attempt, so a backup's problem is replaced at most this
-  /// often.
+  /// Nodes may fail for different reasons, so each replaces a backup's problem at most this often.
   private static final Duration REPORT_INTERVAL = Duration.ofSeconds(5);
 
   /// An attempt that has read this much has stored an object.
@@ -170,10 +170,9 @@ public final class BackupWriter {
   private void report(Backup backup, String problem) {
     long now = context.time().monotonicNanos();
     @Nullable Long last = reportedAt.get(backup.id());
+    boolean isNew = !FailureLog.kind(problem).equals(FailureLog.kind(backup.problem()));
     boolean isDue =
-        last == null
-            || !backup.isStalled()
-            || (!problem.equals(backup.problem()) && now - last >= REPORT_INTERVAL.toNanos());
+        !backup.isStalled() || (isNew && (last == null || now - last >= REPORT_INTERVAL.toNanos()));
     if (isDue && !task.isStopped()) {
       backups.change(backup.id(), stored -> stored.stalled(problem));
       reportedAt.put(backup.id(), now);

@@ -89,8 +89,10 @@ class ReadableLogsTest {
     observed.sleep(20 * SECOND);
     archive.isDown = true;
     observed.calls.call("CreateBackup", "{\"TableName\":\"orders\",\"BackupName\":\"nightly\"}");
+    // The simulated clocks drift apart during such a long run.
     assertThat(during(observed, 6 * MINUTE))
-        .hasSizeLessThan(45)
+        .filteredOn(line -> !line.contains("the clock of node"))
+        .hasSizeLessThan(40)
         .anyMatch(
             line -> line.matches("task log-archiver has failed \\d+ times in .*Input/output error"))
         .noneMatch(line -> line.matches(".*(has not failed|no known problem).*"));
