@@ -8,6 +8,7 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -23,7 +24,15 @@ class EncryptionFuzzer {
   /// The first part of an encrypted file is an object with this name.
   private static final String NAME = "part 1 of file";
 
-  private static final byte[] OBJECT = KEY.encrypt(NAME, CONTENT);
+  private static final byte[] OBJECT = encrypted();
+
+  private static byte[] encrypted() {
+    try {
+      return KEY.encrypt(NAME, CONTENT);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
 
   static Stream<byte[]> seeds() {
     return Stream.of(KEYS.toFile(), KEY.line().getBytes(UTF_16), new byte[OBJECT.length]);
