@@ -121,7 +121,12 @@ final class ArchiveWiring {
     this.objects = new GuardedArchive(space, guard);
     this.readers =
         new ArchiveReaders(
-            environment, objects, options.stores, records::cachedTimelineId, options.sources);
+            environment,
+            objects,
+            options.stores,
+            records::cachedTimelineId,
+            options.sources,
+            records::raiseAlarm);
     this.windows =
         new RecoveryWindowCache(
             environment.tasks(),

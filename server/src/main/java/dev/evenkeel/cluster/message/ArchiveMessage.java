@@ -14,7 +14,8 @@ public sealed interface ArchiveMessage extends NodeMessage {
   /// Asks a group's leader to record a gap and to end it with a new snapshot.
   ///
   /// @param slot the last slot before the damage
-  /// @param micros the last restorable time before the damage
+  /// @param micros the last restorable time before the damage, or `Long.MAX_VALUE` if no time is
+  ///   lost and only the snapshot is needed
   record Repair(String timeline, long group, long slot, long micros) implements ArchiveMessage {}
 
   /// Asks a member whether it can still archive an entry. The response is a

@@ -82,11 +82,14 @@ public record ExpiredDataOperations(@Nullable DeletionMarks marks, ClusterVersio
   }
 
   private static String description(Mark mark) {
-    return mark.boundary() == Candidate.WHOLE
-        ? mark.description()
-        : mark.description()
-            + " before "
-            + Instant.ofEpochSecond(Math.ceilDiv(mark.boundary(), 1_000_000));
+    if (mark.boundary() == Candidate.WHOLE) {
+      return mark.description();
+    }
+    // A partition that has never been written has the commit time 0.
+    long seconds = Math.ceilDiv(mark.boundary(), 1_000_000);
+    return mark.description()
+        + " before "
+        + (seconds > 1 ? Instant.ofEpochSecond(seconds) : "its first write");
   }
 
   /// Identifies the data that is not kept, so that a confirmation cannot delete more than its list
@@ -128,7 +131,8 @@ public record ExpiredDataOperations(@Nullable DeletionMarks marks, ClusterVersio
     if (mark.isKept() && !require().replace(id, mark, null)) {
       return release(id);
     }
-    return JsonOut.start().string("description", mark.description());
+    return JsonOut.start()
+        .string("description", mark.description() + (mark.isKept() ? "" : ", which was not kept"));
   }
 
   private JsonOut delete(String code) {

@@ -23,6 +23,7 @@ import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
 import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.environment.DamagedObjectException;
 import dev.evenkeel.platform.telemetry.Bugs;
 import dev.evenkeel.service.archive.ArchivedRegions;
 import dev.evenkeel.service.archive.ForeignRegion;
@@ -40,7 +41,6 @@ import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Restores tables from one of the `--restore-sources`, or lists what it has. It checks all tables
@@ -129,14 +129,18 @@ public record RestoreFromSource(
         List<String> names = List.copyOf(tables.keySet());
         String message =
             names.isEmpty()
-                ? describe(newest) + "\nlisted " + recency(source)
+                ? describe(source, newest) + "\nlisted " + recency(source)
                 : begin(
                     request.has(BACKUP)
                         ? fromBackups(source, newest, timeline.id(), names, request.need(BACKUP))
                         : fromLogs(source, newest, timeline.id(), names, request.get(AT)),
                     tables,
                     request.get(DRY, false));
-        return Response.ok(JsonOut.start().string("message", message));
+        String warnings =
+            source.skippedSnapshots().stream()
+                .map(each -> "\n" + each)
+                .collect(Collectors.joining());
+        return Response.ok(JsonOut.start().string("message", message + warnings));
       }
     } catch (IOException e) {
       throw ApiException.validation(
@@ -176,19 +180,44 @@ public record RestoreFromSource(
     return Instant.ofEpochSecond(millis / 1_000);
   }
 
-  private static String describe(SystemTableSnapshot catalogue) {
+  private static String describe(ForeignRegion source, SystemTableSnapshot catalogue)
+      throws IOException {
+    List<Table> tables = catalogue.tables().stream().filter(Table::servesClients).toList();
+    List<Backup> backups = available(catalogue);
+    Partitioning ledger = LedgerBootstrap.decide(catalogue, 1);
     List<String> lines =
-        Stream.concat(
-                catalogue.tables().stream()
-                    .filter(Table::servesClients)
-                    .map(table -> "table " + table.name()),
-                available(catalogue).stream()
-                    .map(backup -> describe(backup) + " of table " + backup.table().name()))
-            .toList();
+        new ArrayList<>(
+            source.describeEach(
+                tables.stream().limit(LISTED_MAX).toList(),
+                table -> "table " + table.name() + restorability(source, table, ledger)));
+    lines.addAll(
+        source.describeEach(
+            backups.stream().limit((long) LISTED_MAX - lines.size()).toList(),
+            backup ->
+                describe(backup) + " of table " + backup.table().name() + damage(source, backup)));
+    int omitted = tables.size() + backups.size() - lines.size();
     return lines.isEmpty()
         ? "the source has no tables or backups"
-        : lines.stream().limit(LISTED_MAX).collect(Collectors.joining("\n"))
-            + (lines.size() > LISTED_MAX ? "\nand " + (lines.size() - LISTED_MAX) + " more" : "");
+        : String.join("\n", lines) + (omitted > 0 ? "\nand " + omitted + " more" : "");
+  }
+
+  private static String restorability(ForeignRegion source, Table table, Partitioning ledger)
+      throws IOException {
+    ForeignRegion.Reach reach = source.reach(List.of(table), ledger, MICROS_MAX);
+    return reach.micros() / 1_000 < table.identity().createdMillis()
+        ? ": NOT RESTORABLE, because the source is missing " + reach.missing()
+        : ": restorable " + reach.describe();
+  }
+
+  /// Reading every backup would take as long as restoring it, so a corrupt object shows only if the
+  /// source's own audit has found it.
+  private static String damage(ForeignRegion source, Backup backup) throws IOException {
+    try {
+      source.requireComplete(backup);
+      return backup.isDamaged() ? ": DAMAGED in its cluster's last audit" : "";
+    } catch (DamagedObjectException e) {
+      return ": DAMAGED, because " + e.getMessage();
+    }
   }
 
   private static String describe(Backup backup) {
@@ -291,7 +320,9 @@ public record RestoreFromSource(
       throw new IOException(
           "it is missing "
               + reach.missing()
-              + (reach.micros() == 0 ? "" : "; the nearest earlier time is " + reach.time()));
+              + (reach.micros() > 0
+                  ? "; the nearest earlier time is " + reach.time()
+                  : atMillis != null ? "; the history of that time may have expired" : ""));
     }
     List<Restore> restores = new ArrayList<>();
     for (Table table : tables) {

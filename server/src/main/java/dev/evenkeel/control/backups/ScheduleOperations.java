@@ -2,6 +2,7 @@ package dev.evenkeel.control.backups;
 
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
+import dev.evenkeel.cluster.catalogue.DeletionMarks;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.BackupSchedule;
@@ -134,7 +135,7 @@ public record ScheduleOperations(
       throw ApiException.validation(
           "Invalid cron expression '"
               + cron
-              + "': use the six fields of AWS, such as '0 3 * * ? *' for 03:00 UTC, or 'rate(6 hours)'");
+              + "': use the six fields of AWS (minute, hour, day of month, month, day of week, year), such as '0 3 * * ? *' for 03:00 UTC, or 'rate(6 hours)'");
     }
     return rule;
   }
@@ -181,6 +182,7 @@ public record ScheduleOperations(
         .array("expired");
     for (Backup backup : expired.reversed().stream().limit(EXPIRED_MAX).toList()) {
       out.object()
+          .string("id", DeletionMarks.id(backup))
           .string("name", backup.name())
           .string("table", backup.table().name())
           .string("created", Instant.ofEpochSecond(backup.createdMillis() / 1_000).toString())

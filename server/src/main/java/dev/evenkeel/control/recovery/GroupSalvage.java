@@ -8,6 +8,7 @@ import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Split;
 import dev.evenkeel.engine.paxos.Ballot;
 import dev.evenkeel.engine.paxos.Value;
+import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.platform.environment.DamagedObjectException;
 import dev.evenkeel.replication.partition.OrphanedLocks;
 import dev.evenkeel.replication.partition.SplitEntry;
@@ -15,7 +16,6 @@ import dev.evenkeel.replication.replica.OfflinePartition;
 import dev.evenkeel.replication.replica.Replay;
 import dev.evenkeel.replication.replica.ReplicaState;
 import dev.evenkeel.service.archive.ArchivedCopies;
-import dev.evenkeel.service.archive.ScratchStore;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -74,9 +74,9 @@ final class GroupSalvage {
     Survivors.Copy used = equal.getOrDefault(survivors.self, best);
     Pairs.clear(work.store(), PartitionKeys.everything(partition));
     used.source().copy(used.state(), work.isMember(members), work.store());
-    replay = Replay.ofSnapshot(work.store(), group, used.state().encode());
+    replay = Replay.of(work.store(), used.state());
     applyChosen(slot);
-    replay = Replay.ofSnapshot(work.store(), group, best.state().encode());
+    replay = Replay.of(work.store(), best.state());
   }
 
   /// Starts from the state that the parent's split has just created.
@@ -130,9 +130,8 @@ final class GroupSalvage {
   private void applyArchive(ArchivedCopies archive) throws IOException {
     long before = isDetached ? 0 : replay.appliedSlot();
     try {
-      if (archive.snapshotSlot(group) > (before == 0 ? 0 : archive.reach(group, before))) {
-        loadSnapshot(archive);
-      }
+      archive.load(
+          group, before == 0 ? 0 : archive.reach(group, before), work.scratch(), this::adopt);
       if (!isDetached) {
         archive.extend(replay);
       }
@@ -150,16 +149,13 @@ final class GroupSalvage {
     }
   }
 
-  /// Keeps the present state until the snapshot has proved to be intact.
-  private void loadSnapshot(ArchivedCopies archive) throws IOException {
-    try (ScratchStore scratch = work.scratch().open()) {
-      ReplicaState state = archive.load(group, scratch.store()).state();
-      Pairs.clear(work.store(), PartitionKeys.everything(partition));
-      for (StoredKeys.Range range : PartitionKeys.everything(partition)) {
-        Pairs.copy(scratch.store(), range, work.store(), key -> key);
-      }
-      replay = Replay.ofSnapshot(work.store(), group, state.encode());
+  /// Replaces the present state with that of an intact snapshot.
+  private void adopt(ItemStore snapshot, ReplicaState state) throws IOException {
+    Pairs.clear(work.store(), PartitionKeys.everything(partition));
+    for (StoredKeys.Range range : PartitionKeys.everything(partition)) {
+      Pairs.copy(snapshot, range, work.store(), key -> key);
     }
+    replay = Replay.of(work.store(), state);
     origin = ARCHIVE;
     isDetached = false;
     observeCommits();

@@ -108,7 +108,7 @@ public record Recovery(
   private @Nullable ArchivedCopies openTimeline(
       ObjectStore objects, Survivors survivors, List<String> clusters) throws IOException {
     ArchiveReaders readers =
-        new ArchiveReaders(environment, objects, scratch, () -> "", new TreeMap<>());
+        new ArchiveReaders(environment, objects, scratch, () -> "", new TreeMap<>(), _ -> {});
     @Nullable String named = timeline(catalogue(survivors, null));
     if (named != null) {
       return new ArchivedCopies(readers.open(named));
@@ -234,6 +234,9 @@ public record Recovery(
               + ". A new timeline starts, and the old one stays.");
     } else if (archive == null) {
       notes.add("No archive is used.");
+    }
+    if (copies != null) {
+      copies.reader().skippedSnapshots().forEach(each -> notes.add("The recovery " + each + "."));
     }
     if (!isCatalogueComplete) {
       notes.add(

@@ -194,6 +194,6 @@ final class SalvagedPartitions {
 
   private boolean hasSnapshot(long group) throws IOException {
     @Nullable ArchivedCopies archive = work.archive();
-    return archive != null && archive.snapshotSlot(group) > 0;
+    return archive != null && archive.hasSnapshot(group);
   }
 }

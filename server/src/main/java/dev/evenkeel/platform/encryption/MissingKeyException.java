@@ -6,7 +6,19 @@ import java.io.IOException;
 public final class MissingKeyException extends IOException {
   private static final long serialVersionUID = 1;
 
+  private final String keyId;
+
   public MissingKeyException(String subject, String id) {
-    super(subject + " is encrypted with key " + id + ", which is missing from --encryption-keys");
+    this(subject, id, "--encryption-keys");
+  }
+
+  /// @param setting the flag that names the key file
+  public MissingKeyException(String subject, String id, String setting) {
+    super(subject + " is encrypted with key " + id + ", which is missing from " + setting);
+    this.keyId = id;
+  }
+
+  public String keyId() {
+    return keyId;
   }
 }

@@ -44,12 +44,9 @@ public final class Replay {
     return new Replay(store, ReplicaState.first(partition, PLACEHOLDER_MEMBERS));
   }
 
-  /// Starts a replay from a snapshot.
-  ///
-  /// @param store must contain all key-value pairs of the snapshot
-  /// @param state the encoded replica state as of the snapshot's slot
-  public static Replay ofSnapshot(ItemStore store, long group, byte[] state) {
-    return new Replay(store, ReplicaState.decode(group, state));
+  /// Continues from a state whose data is in the store.
+  public static Replay of(ItemStore store, ReplicaState state) {
+    return new Replay(store, state);
   }
 
   /// Continues with a child that a replayed split created in this store.

@@ -10,12 +10,9 @@ import dev.evenkeel.platform.telemetry.Bugs;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Sweeps [ExpiredBackups] and [ExpiredHistory] through a [DeferredDeletion], at an interval and on
@@ -147,10 +144,8 @@ public final class ArchiveCleaner {
     long cutoff =
         context.time().wallMicros()
             - 2 * TimeUnit.MICROSECONDS.convert(context.options().timing().compactionInterval());
-    SortedMap<Integer, List<JournalObject>> journals =
-        JournalObject.list(archive, archive.layout().journals()).stream()
-            .collect(Collectors.groupingBy(JournalObject::node, TreeMap::new, Collectors.toList()));
-    for (List<JournalObject> journal : journals.values()) {
+    for (List<JournalObject> journal :
+        JournalObject.byNode(JournalObject.list(archive, archive.layout().journals()))) {
       List<JournalObject> objects = JournalCompactor.withoutLatest(journal);
       if (journal.getLast().micros() < cutoff
           && !objects.isEmpty()

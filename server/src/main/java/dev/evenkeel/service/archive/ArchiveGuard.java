@@ -64,7 +64,7 @@ public final class ArchiveGuard {
       "this node's archive is only a copy of the cluster's, so the node does not use it: correct its --archive"
           + REMEDY;
   private static final String UNSHARED =
-      "archiving waits until most running nodes share an archive: give all nodes the same bucket or shared directory";
+      "archiving waits until most running nodes share an archive: unless some are still starting, give all nodes the same bucket or shared directory";
 
   /// For this long, callers get the result of a failed check instead of repeating it.
   private static final Duration RETRY_DELAY = Duration.ofMillis(500);

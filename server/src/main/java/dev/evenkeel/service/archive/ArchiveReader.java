@@ -3,21 +3,35 @@ package dev.evenkeel.service.archive;
 import dev.evenkeel.cluster.catalogue.LedgerRecord;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.Partitioning;
+import dev.evenkeel.platform.environment.DamagedObjectException;
 import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.task.Prefetch;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// A view of one timeline. It includes everything that was archived before its [Coverage] was read.
 /// Obtain one from [ArchiveReaders]. Thread-safe.
 public final class ArchiveReader implements AutoCloseable {
+  private static final int CAUSES_MAX = 3;
+
   private final Tasks tasks;
   private final Coverage coverage;
   private final JournalTail tail;
+  private final Consumer<String> alarm;
   private final Runnable release;
 
-  ArchiveReader(Tasks tasks, Coverage coverage, JournalTail tail, Runnable release) {
+  /// The damage of the snapshots that this view has skipped.
+  private final Set<String> skipped = new ConcurrentSkipListSet<>();
+
+  ArchiveReader(
+      Tasks tasks, Coverage coverage, JournalTail tail, Consumer<String> alarm, Runnable release) {
+    this.alarm = alarm;
     this.tasks = tasks;
     this.coverage = coverage;
     this.tail = tail;
@@ -70,7 +84,31 @@ public final class ArchiveReader implements AutoCloseable {
     return values;
   }
 
-  /// Returns the names of the journal objects that were listed, but could not be read.
+  /// Remembers the damage of a snapshot that an earlier one must replace.
+  void noteSkipped(String damage) {
+    skipped.add(damage);
+  }
+
+  /// Like [#noteSkipped], and raises the archive alarm. Blocks.
+  void reportSkipped(String damage) {
+    noteSkipped(damage);
+    alarm.accept(damage);
+  }
+
+  /// Returns a warning for each skipped snapshot.
+  public List<String> skippedSnapshots() {
+    return skipped.stream().map(damage -> "skipped a snapshot, because " + damage).toList();
+  }
+
+  /// Returns a failure that also names the unusable objects, which may have caused it.
+  DamagedObjectException damage(String problem) {
+    return new DamagedObjectException(
+        Stream.of(List.of(problem), skippedSnapshots(), tail.missingKeys())
+            .flatMap(each -> each.stream().limit(CAUSES_MAX))
+            .collect(Collectors.joining("; ")));
+  }
+
+  /// Returns the names of the journal objects that were listed, but are damaged or missing.
   List<String> unreadableJournals() {
     return coverage.journals().stream()
         .filter(tail::lacks)

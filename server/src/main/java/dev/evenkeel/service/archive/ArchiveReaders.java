@@ -1,5 +1,6 @@
 package dev.evenkeel.service.archive;
 
+import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.platform.encryption.EncryptionKeys;
 import dev.evenkeel.platform.environment.Environment;
@@ -11,12 +12,15 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Opens [ArchiveReader]s. Readers of a timeline share one copy of its journals, which is discarded
 /// after a while. Thread-safe.
 public final class ArchiveReaders implements AutoCloseable {
+  private static final System.Logger LOGGER = System.getLogger(ArchiveReaders.class.getName());
+
   private static final Duration LIFETIME = Duration.ofMinutes(5);
 
   private final Environment environment;
@@ -24,14 +28,18 @@ public final class ArchiveReaders implements AutoCloseable {
   private final ScratchStore.Opener stores;
   private final Supplier<String> ownTimeline;
   private final Map<String, ObjectStore> sources;
+  private final Consumer<String> alarm;
   private final Map<String, Shared> shared = new ConcurrentHashMap<>();
 
+  /// @param alarm shows a damaged snapshot to the operator; may block
   public ArchiveReaders(
       Environment environment,
       ObjectStore objects,
       ScratchStore.Opener stores,
       Supplier<String> ownTimeline,
-      Map<String, ObjectStore> sources) {
+      Map<String, ObjectStore> sources,
+      Consumer<String> alarm) {
+    this.alarm = alarm;
     this.sources = sources;
     this.environment = environment;
     this.objects = objects;
@@ -101,13 +109,27 @@ public final class ArchiveReaders implements AutoCloseable {
     try {
       ArchiveReader reader =
           new ArchiveReader(
-              environment.tasks(), view.coverage(asOfNanos), view.tail, view::release);
+              environment.tasks(),
+              view.coverage(asOfNanos),
+              view.tail,
+              damage -> report(view.timeline, damage),
+              view::release);
       isOpen = true;
       return reader;
     } finally {
       if (!isOpen) {
         view.release();
       }
+    }
+  }
+
+  private void report(String timeline, String damage) {
+    String message = "a rebuild from timeline " + timeline + " skipped a snapshot: " + damage;
+    LOGGER.log(System.Logger.Level.WARNING, message);
+    try {
+      alarm.accept(message);
+    } catch (ApiException _) {
+      // The catalogue is unavailable, which must not stop the rebuild.
     }
   }
 
@@ -174,7 +196,11 @@ public final class ArchiveReaders implements AutoCloseable {
         if (coverage == null || readAt - asOfNanos < 0) {
           long now = environment.clock().monotonicNanos();
           Coverage next = ArchiveReaders.this.coverage(timeline);
-          tail.load(next.journals());
+          if (timeline.equals(ownTimeline.get())) {
+            tail.load(next.journals());
+          } else {
+            tail.loadFromCopy(next.journals());
+          }
           coverage = next;
           readAt = now;
         }

@@ -3,6 +3,7 @@ package dev.evenkeel.service.archive;
 import dev.evenkeel.platform.environment.DamagedObjectException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
@@ -122,6 +123,27 @@ final class ArchiveWatermarks {
         nodes.add(object.node());
       }
     }
+  }
+
+  /// Searches one node's journal for a group's latest watermark that names no later slot.
+  static Watermark lastUpTo(
+      RegionArchive archive, List<JournalObject> journal, long group, long slot)
+      throws IOException {
+    List<JournalObject> remaining =
+        new ArrayList<>(journal.stream().filter(JournalObject::hasWatermarks).toList());
+    Watermark found = Watermark.NONE;
+    while (!remaining.isEmpty()) {
+      int middle = remaining.size() / 2;
+      JournalObject.@Nullable Content content = remaining.remove(middle).readIfKeyIsKnown(archive);
+      if (content != null) {
+        ArchiveWatermarks marks = new ArchiveWatermarks();
+        marks.merge(content.watermarks());
+        boolean isEarly = marks.of(group).slot() <= slot;
+        found = isEarly && marks.of(group).slot() >= found.slot ? marks.of(group) : found;
+        remaining.subList(isEarly ? 0 : middle, isEarly ? middle : remaining.size()).clear();
+      }
+    }
+    return found;
   }
 
   /// Adds the watermarks of an object, and returns false if it is corrupt.

@@ -45,10 +45,13 @@ public record ArchivedCopies(ArchiveReader reader) implements AutoCloseable {
         reader.coverage().quietUntil(state.partition().group(), state.appliedSlot()));
   }
 
-  /// Returns the slot of the group's latest snapshot, or 0 if it has none.
-  public long snapshotSlot(long group) throws IOException {
-    List<PartitionSnapshot> snapshots = reader.archive().group(group).snapshots();
-    return snapshots.isEmpty() ? 0 : snapshots.getLast().slot();
+  /// Whether the group has a snapshot with any entry.
+  public boolean hasSnapshot(long group) throws IOException {
+    return snapshotsAfter(group, 0).latest() != null;
+  }
+
+  private SnapshotChoice snapshotsAfter(long group, long slot) throws IOException {
+    return SnapshotChoice.ofAll(reader, group).only(each -> each.slot() > slot);
   }
 
   /// Returns the end of the continuous log after a slot.
@@ -57,11 +60,19 @@ public record ArchivedCopies(ArchiveReader reader) implements AutoCloseable {
     return plan.isEmpty() ? slot : plan.getLast().last();
   }
 
-  /// Loads the latest snapshot, which must exist, into a store that has no data of the partition.
-  public Replay load(long group, ItemStore store) throws IOException {
-    ArchivedHistory history = reader.history(group);
-    PartitionSnapshot snapshot = reader.archive().group(group).snapshots().getLast();
-    return history.load(snapshot, history.manifest(snapshot), store, Progress.IGNORED);
+  /// Receives a snapshot. The store is deleted after the call returns.
+  public interface Receiver {
+    void accept(ItemStore store, ReplicaState state) throws IOException;
+  }
+
+  /// Passes on the latest intact snapshot after a slot, if there is one.
+  public void load(long group, long slot, ScratchStore.Opener stores, Receiver receiver)
+      throws IOException {
+    try (GroupRebuild rebuild = new GroupRebuild(reader, stores, Progress.IGNORED)) {
+      if (rebuild.load(snapshotsAfter(group, slot))) {
+        receiver.accept(rebuild.store(), rebuild.state());
+      }
+    }
   }
 
   /// Applies the continuous log after a replay's last slot.

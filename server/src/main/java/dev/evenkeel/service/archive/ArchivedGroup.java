@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
 
 /// The objects of one group. [ArchivedHistory] also includes its batches in the journals. All
 /// methods block.
@@ -22,22 +22,12 @@ record ArchivedGroup(ObjectStore archive, ArchiveLayout layout, long group) {
     return snapshots;
   }
 
-  /// Returns the latest snapshot that contains no commit after the given time or slot, or null if
-  /// there is none.
-  @Nullable PartitionSnapshot snapshot(long micros, long slot) throws IOException {
-    @Nullable PartitionSnapshot found = null;
-    for (PartitionSnapshot snapshot : snapshots()) {
-      found = snapshot.micros() <= micros && snapshot.slot() <= slot ? snapshot : found;
-    }
-    return found;
-  }
-
-  /// Reads every object of a snapshot.
+  /// Checks that all objects of a snapshot exist, and that the selected ones are intact.
   ///
   /// @throws DamagedObjectException if one is missing or corrupt
-  void readBack(PartitionSnapshot snapshot) throws IOException {
+  void check(PartitionSnapshot snapshot, Predicate<String> isSelected) throws IOException {
     int objects = snapshot.manifest(archive, layout, group).objects();
-    ChunkedObject.check(archive, snapshot.pairs(layout, group), objects, _ -> true);
+    ChunkedObject.check(archive, snapshot.pairs(layout, group), objects, isSelected);
   }
 
   /// Returns, for each directory, the first name that a restore from the snapshot needs. Manifests

@@ -1,13 +1,12 @@
 package dev.evenkeel.service.archive;
 
 import dev.evenkeel.engine.paxos.Entry;
-import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.platform.environment.DamagedObjectException;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.task.Prefetch;
 import dev.evenkeel.platform.task.Work;
-import dev.evenkeel.replication.replica.Replay;
+import dev.evenkeel.replication.replica.ReplicaState;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -138,7 +137,7 @@ record ArchivedHistory(Tasks tasks, RegionArchive archive, JournalTail tail, lon
         EncodedBatch batch = batches.next().parse(progress);
         chain.advance(batch);
         if (!inSlices(
-            batch.records(), 1, progress, (from, to) -> reader.accept(batch.entries(from, to)))) {
+            batch.records(), progress, (from, to) -> reader.accept(batch.entries(from, to)))) {
           return true;
         }
       }
@@ -148,15 +147,14 @@ record ArchivedHistory(Tasks tasks, RegionArchive archive, JournalTail tail, lon
 
   /// Processes records a few at a time, so that the task can pause in between.
   ///
-  /// @param step the number of records that must stay together
   /// @return false if the reader stopped early
-  private static boolean inSlices(
-      List<byte[]> records, int step, Progress progress, SliceReader reader) throws IOException {
+  private static boolean inSlices(List<byte[]> records, Progress progress, SliceReader reader)
+      throws IOException {
     int from = 0;
     long bytes = 0;
     for (int to = 1; to <= records.size(); to++) {
       bytes += records.get(to - 1).length;
-      if (to == records.size() || (bytes >= Work.REPLAY.slice() && to % step == 0)) {
+      if (to == records.size() || bytes >= Work.REPLAY.slice()) {
         progress.onRead(bytes);
         if (!reader.accept(from, to)) {
           return false;
@@ -168,44 +166,37 @@ record ArchivedHistory(Tasks tasks, RegionArchive archive, JournalTail tail, lon
     return true;
   }
 
-  PartitionSnapshot.Manifest manifest(PartitionSnapshot snapshot) throws IOException {
-    return snapshot.manifest(archive.objects(), archive.layout(), group);
+  /// Checks that all objects of a snapshot exist, and that the selected ones are intact.
+  void check(PartitionSnapshot snapshot, Predicate<String> isSelected) throws IOException {
+    archive.group(group).check(snapshot, isSelected);
   }
 
-  /// Loads a snapshot into a store.
+  /// Loads a snapshot into an empty store.
   ///
-  /// @return the partition as of the snapshot's slot
-  Replay load(
-      PartitionSnapshot snapshot,
-      PartitionSnapshot.Manifest manifest,
-      ItemStore store,
-      Progress progress)
+  /// @return the partition's state at the snapshot's slot
+  ReplicaState load(PartitionSnapshot snapshot, SpillingStore store, Progress progress)
       throws IOException {
+    PartitionSnapshot.Manifest manifest =
+        snapshot.manifest(archive.objects(), archive.layout(), group);
     String directory = snapshot.pairs(archive.layout(), group);
-    List<Integer> numbers = IntStream.range(0, manifest.objects()).boxed().toList();
-    try (SnapshotLoader loader = new SnapshotLoader(store);
-        Prefetch<Integer, byte[]> contents =
+    List<String> names =
+        IntStream.range(0, manifest.objects())
+            .mapToObj(i -> ChunkedObject.name(directory, i))
+            .toList();
+    // Every object but the last is full.
+    store.withRoomFor(Math.max(0, names.size() - 1L) * ChunkedObject.OBJECT_BYTES);
+    try (SnapshotLoader loader = new SnapshotLoader(store, progress);
+        Prefetch<String, byte[]> contents =
             new Prefetch<>(
                 tasks,
-                numbers,
+                names,
                 _ -> ChunkedObject.OBJECT_BYTES,
-                number ->
-                    Records.fetch(archive.objects(), ChunkedObject.name(directory, number)))) {
-      for (int i = 0; i < manifest.objects(); i++) {
-        List<byte[]> pairs =
-            Records.parse(
-                ChunkedObject.name(directory, i), contents.next(), progress::onDecompressed);
-        inSlices(
-            pairs,
-            2,
-            progress,
-            (from, to) -> {
-              loader.add(pairs.subList(from, to));
-              return true;
-            });
+                name -> Records.fetch(archive.objects(), name))) {
+      for (String name : names) {
+        loader.load(name, contents.next());
       }
       loader.commit();
     }
-    return Replay.ofSnapshot(store, group, manifest.state());
+    return ReplicaState.decode(group, manifest.state());
   }
 }

@@ -215,12 +215,14 @@ final class AuditRound {
     }
     found = stillPromised(promise, found);
     for (TableAudit.Damage damage : passes == 0 ? List.<TableAudit.Damage>of() : found) {
-      repair(reader.archive(), promise, damage.gap());
+      repair(reader.archive(), promise, damage);
     }
     if (passes == 0) {
       listKnownGaps(reader.coverage(), promise);
     }
-    if (!found.isEmpty()) {
+    // A replaced snapshot stays damaged until it expires, but a later one repairs its partition.
+    if (found.stream()
+        .anyMatch(each -> passes == 0 || !each.isReplaced() || each.gap().to() == Gap.OPEN)) {
       suspectTables.add(promise.table.table());
     }
     if (!found.isEmpty() && passes == 1) {
@@ -268,7 +270,15 @@ final class AuditRound {
     }
   }
 
-  private static String describe(Promise promise, List<TableAudit.Damage> found) {
+  private static String describe(Promise promise, List<TableAudit.Damage> all) {
+    List<TableAudit.Damage> found = all.stream().filter(each -> !each.isReplaced()).toList();
+    if (found.isEmpty()) {
+      return promise.name
+          + " can still be restored, but from an earlier snapshot; partition "
+          + all.getFirst().gap().group()
+          + ": "
+          + all.getFirst().cause();
+    }
     TableAudit.Damage first = found.getFirst();
     long from =
         Math.max(
@@ -289,14 +299,20 @@ final class AuditRound {
     return Instant.ofEpochSecond(TimeUnit.MICROSECONDS.toSeconds(micros));
   }
 
-  /// Records the gap, or has the group's leader record it and end it with a snapshot.
-  private void repair(RegionArchive archive, Promise promise, Gap gap) throws IOException {
+  /// Records the gap, or has the group's leader record it and end it with a snapshot. A snapshot
+  /// that an earlier one replaces leaves no gap.
+  private void repair(RegionArchive archive, Promise promise, TableAudit.Damage damage)
+      throws IOException {
+    Gap gap = damage.gap();
     if (gap.to() != Gap.OPEN || !promise.isLive() || !promise.table.has(gap.group())) {
-      gap.write(archive);
+      if (!damage.isReplaced()) {
+        gap.write(archive);
+      }
       return;
     }
     ArchiveMessage request =
-        new ArchiveMessage.Repair(archive.region(), gap.group(), gap.slot(), gap.from());
+        new ArchiveMessage.Repair(
+            archive.region(), gap.group(), gap.slot(), damage.isReplaced() ? Gap.OPEN : gap.from());
     @Nullable Route route = context.localNodes().routes().find(gap.group());
     if (context.localNodes().leader(gap.group()) != null) {
       archiver.onMessage(context.localNodes().self(), request);

@@ -49,7 +49,7 @@ record ClockJump(long before, long after, boolean isFromClock) {
   private static ClockJump find(ArchiveReader reader, StorageReplica replica, long micros)
       throws IOException {
     @Nullable PartitionSnapshot base =
-        reader.archive().group(replica.group()).snapshot(micros, Long.MAX_VALUE);
+        SnapshotChoice.of(reader, replica.group(), micros, Long.MAX_VALUE).latest();
     ArchivedHistory history = reader.history(replica.group());
     long before = base == null ? 0 : base.micros();
     long future = micros + Coverage.LEDGER_LOOKAHEAD + RecoveryWindow.CLOCK_STEP_MAX;

@@ -10,10 +10,8 @@ import dev.evenkeel.data.model.Split;
 import dev.evenkeel.replication.replica.ClockOffsets;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -38,17 +36,21 @@ public final class Coverage {
   /// Blocks. Reads the watermarks first, because a gap is always written before any watermark past
   /// it.
   public Coverage(RegionArchive archive) throws IOException {
+    this(archive, JournalObject.list(archive, archive.layout().journals()));
+  }
+
+  private Coverage(RegionArchive archive, List<JournalObject> journals) throws IOException {
     this.archive = archive;
-    journals = JournalObject.list(archive, archive.layout().journals());
+    this.journals = journals;
     watermarks.read(archive, journals);
     hasDamagedWatermarks = !watermarks.read(archive) && journals.isEmpty();
     gaps = Gap.all(archive).stream().collect(Collectors.groupingBy(Gap::group));
   }
 
-  /// Reads the coverage of a timeline that nobody writes any more. Cluster version 2 has only one
-  /// copy of a node's watermarks, so they are estimated if it is damaged.
+  /// Reads the coverage of a timeline that this cluster does not write. Cluster version 2 has only
+  /// one copy of a node's watermarks, so they are estimated if it is damaged.
   static Coverage ofLostRegion(RegionArchive archive) throws IOException {
-    Coverage coverage = new Coverage(archive);
+    Coverage coverage = new Coverage(archive, UncompactedJournals.list(archive));
     if (coverage.hasDamagedWatermarks) {
       coverage.watermarks.addAll(EstimatedWatermarks.of(archive));
     }
@@ -97,24 +99,16 @@ public final class Coverage {
     return until;
   }
 
-  /// Like [#quietUntil], but a copy of an archive may have later watermarks than entries, so its
-  /// earlier watermarks count too. Blocks.
+  /// Like [#quietUntil], but also consults the earlier watermarks. In a damaged archive or an
+  /// unfinished copy, the latest one may name entries that are missing. Blocks.
   long provenQuietUntil(long group, long slot) throws IOException {
     long until = quietUntil(group, slot);
-    if (!(archive.objects() instanceof ForeignArchive) || watermarks.of(group).slot() <= slot) {
-      return until;
-    }
-    Set<Integer> nodes = new HashSet<>();
-    for (JournalObject object : journals.reversed()) {
-      JournalObject.@Nullable Content content =
-          object.hasWatermarks() && !nodes.contains(object.node()) ? object.read(archive) : null;
-      if (content != null) {
-        ArchiveWatermarks earlier = new ArchiveWatermarks();
-        earlier.merge(content.watermarks());
-        if (earlier.of(group).slot() <= slot) {
-          nodes.add(object.node());
-          until = Math.max(until, earlier.of(group).micros());
-        }
+    ArchiveWatermarks.Watermark latest = watermarks.of(group);
+    if (latest.slot() > slot) {
+      for (List<JournalObject> journal : JournalObject.byNode(journals)) {
+        long micros = ArchiveWatermarks.lastUpTo(archive, journal, group, slot).micros();
+        // An earlier watermark with a later time comes from a clock that was ahead.
+        until = micros <= latest.micros() ? Math.max(until, micros) : until;
       }
     }
     return until;

@@ -67,9 +67,8 @@ final class ExpiredHistory {
     for (List<Long> ofTable : byTable.values()) {
       sweep.ofTable(needs, ofTable).ifPresent(candidates::add);
     }
-    for (long group : ended(archive, unneeded, needs.retainedFrom())) {
-      sweep.ofGroup(group).ifPresent(candidates::add);
-    }
+    ended(archive, unneeded, needs.retainedFrom())
+        .forEach((group, since) -> sweep.ofGroup(group, since).ifPresent(candidates::add));
     try {
       deletion.sweep(id -> !DeletionMarks.isBackup(id), candidates, _ -> true);
     } finally {
@@ -89,16 +88,16 @@ final class ExpiredHistory {
   /// when this is first detected, because their last change may be long ago.
   ///
   /// @param unneeded these groups; those whose start the archive has recorded are removed
-  /// @return the groups whose retention period has ended
-  private static SortedSet<Long> ended(RegionArchive archive, Set<Long> unneeded, long cutoff)
+  /// @return the groups whose retention period has ended, each with the start of that period
+  private static SortedMap<Long, Long> ended(RegionArchive archive, Set<Long> unneeded, long cutoff)
       throws IOException {
     String directory = archive.layout().unneeded();
-    SortedSet<Long> ended = new TreeSet<>();
+    SortedMap<Long, Long> ended = new TreeMap<>();
     for (long[] start : Listing.numbers(archive.objects(), directory, 2)) {
       if (!unneeded.remove(start[0])) {
         archive.objects().delete(List.of(directory + ArchiveLayout.joined(start)));
       } else if (start[1] < cutoff) {
-        ended.add(start[0]);
+        ended.put(start[0], start[1]);
       }
     }
     return ended;
@@ -151,7 +150,7 @@ final class ExpiredHistory {
                   }));
     }
 
-    Optional<Candidate> ofGroup(long group) {
+    Optional<Candidate> ofGroup(long group, long sinceMicros) {
       @Nullable Table owner = context.catalogue().owner(group);
       return wasAnyKept
           ? Optional.empty()
@@ -160,8 +159,10 @@ final class ExpiredHistory {
                   "partition-" + group,
                   "all history of a partition of "
                       + (owner == null
-                          ? "a table that is deleted or no longer archived"
-                          : "table " + owner.name() + ", which is no longer archived"),
+                          ? "a table that was deleted"
+                          : "table " + owner.name() + ", whose archiving ended")
+                      + " by "
+                      + LostRegion.time(sinceMicros),
                   Candidate.WHOLE,
                   _ -> {
                     if (needs(archive).of(group) == null && !isAnyKept.getAsBoolean()) {

@@ -2,14 +2,13 @@ package dev.evenkeel.service.archive;
 
 import dev.evenkeel.cluster.catalogue.SystemTableSnapshot;
 import dev.evenkeel.data.model.Backup;
-import dev.evenkeel.data.model.LogCut;
 import dev.evenkeel.data.model.Partitioning;
+import dev.evenkeel.data.model.RecoveryWindow;
 import dev.evenkeel.data.model.Table;
+import dev.evenkeel.platform.task.Prefetch;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /// Selects what to restore from a timeline in a [ForeignArchive]. Its cluster may still be writing,
 /// and any object may not have arrived yet, so only an unbroken log counts. Times are in µs since
@@ -18,7 +17,7 @@ public final class ForeignRegion implements AutoCloseable {
   private static final long SECOND = 1_000_000;
 
   private final ArchiveReader reader;
-  private final ScratchStore.Opener stores;
+  private final ArchivedCatalogue catalogue;
 
   /// A time to which tables can be restored.
   ///
@@ -37,19 +36,16 @@ public final class ForeignRegion implements AutoCloseable {
 
   ForeignRegion(ArchiveReader reader, ScratchStore.Opener stores) {
     this.reader = reader;
-    this.stores = stores;
+    this.catalogue = new ArchivedCatalogue(reader, stores);
   }
 
   /// Returns the catalogue at the end of its unbroken log.
   public SystemTableSnapshot newest() throws IOException {
-    LogEnd end = LogEnd.of(reader, ArchiveContext.SYSTEM).getFirst();
+    LogEnd end = LogEnd.ofCatalogue(reader);
     if (end.slot() == 0) {
-      throw new IOException("it is missing " + missing("the catalogue", end));
+      throw reader.damage("it is missing " + end.missing("the catalogue"));
     }
-    SortedMap<Long, Long> slots = new TreeMap<>();
-    slots.put(end.group(), end.slot());
-    return LostRegion.system(
-        new PartitionRebuilder(reader, ArchiveContext.SYSTEM, LogCut.at(slots), stores));
+    return catalogue.at(end);
   }
 
   /// Returns nothing if the catalogue's history, which is kept for only a day, does not include the
@@ -57,9 +53,7 @@ public final class ForeignRegion implements AutoCloseable {
   public Optional<SystemTableSnapshot> catalogueAt(long micros) throws IOException {
     return catalogueReach(micros).micros < micros
         ? Optional.empty()
-        : Optional.of(
-            LostRegion.system(
-                new PartitionRebuilder(reader, ArchiveContext.SYSTEM, micros, stores)));
+        : Optional.of(catalogue.at(micros));
   }
 
   /// Returns the latest time, up to the given one, at which the catalogue is known.
@@ -82,6 +76,12 @@ public final class ForeignRegion implements AutoCloseable {
         reach =
             earlier(
                 reach,
+                new RecoveryWindow(0, reader.coverage().ambiguousTimes()).upTo(reach.micros),
+                "the real times of later writes, since its clock was set back ('evenkeel restore region' and backups do not need them)",
+                true);
+        reach =
+            earlier(
+                reach,
                 reader.coverage().window(partitions, ledger).upTo(reach.micros),
                 "a part of the history of table "
                     + table.name()
@@ -95,33 +95,14 @@ public final class ForeignRegion implements AutoCloseable {
   /// @param lookahead how much further this log must reach
   private Reach limit(Reach wanted, String subject, Partitioning table, long lookahead)
       throws IOException {
-    Reach reach = wanted;
-    for (LogEnd end : LogEnd.leaves(LogEnd.of(reader, table, wanted.micros + lookahead))) {
-      // Only a later commit or a watermark proves that a time is complete.
-      long until =
-          end.slot() == 0
-              ? 0
-              : Math.max(
-                  end.commitMicros() - 1,
-                  reader.coverage().provenQuietUntil(end.group(), end.slot()));
-      reach =
-          earlier(
-              reach, until - lookahead, missing(subject, end), end.isCutShort(reader.coverage()));
-    }
-    return reach;
+    LogEnd end = LogEnd.earliest(LogEnd.of(reader, table, wanted.micros + lookahead));
+    return earlier(wanted, end.completeUntil() - lookahead, end.missing(subject), end.isCutShort());
   }
 
   private static Reach earlier(Reach reach, long micros, String missing, boolean isBehind) {
     return micros >= reach.micros || reach.micros == 0
         ? reach
         : new Reach(Math.max(0, micros) / SECOND * SECOND, missing, isBehind);
-  }
-
-  private static String missing(String subject, LogEnd end) {
-    String partition = subject + " (partition " + end.group() + ")";
-    return end.slot() == 0
-        ? "a complete snapshot or the start of the log of " + partition
-        : "the log of " + partition + " after slot " + end.slot();
   }
 
   /// Whether the table's archived log has commits after the time.
@@ -138,7 +119,18 @@ public final class ForeignRegion implements AutoCloseable {
     }
   }
 
-  /// @throws IOException naming an object that is missing
+  /// Returns a warning for each snapshot that has been found incomplete or damaged so far.
+  public List<String> skippedSnapshots() {
+    return reader.skippedSnapshots();
+  }
+
+  /// Describes something for each of several tables or backups, a few at a time.
+  public <K> List<String> describeEach(List<K> keys, Prefetch.Fetcher<K, String> description)
+      throws IOException {
+    return reader.each(keys, description);
+  }
+
+  /// @throws DamagedObjectException naming an object that is missing
   public void requireComplete(Backup backup) throws IOException {
     for (Backup.Part part : backup.parts()) {
       ChunkedObject.check(reader.archive().objects(), part.prefix(), part.chunks(), _ -> false);

@@ -86,7 +86,7 @@ final class FrozenCommits {
   /// if the group did not exist yet.
   private boolean begin(long group) throws IOException {
     @Nullable PartitionSnapshot base =
-        reader.archive().group(group).snapshot(micros, Long.MAX_VALUE);
+        SnapshotChoice.of(reader, group, micros, Long.MAX_VALUE).latest();
     @Nullable Split origin = table.origin(group);
     if (base != null) {
       slot = base.slot();

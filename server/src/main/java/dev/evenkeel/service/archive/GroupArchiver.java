@@ -313,7 +313,7 @@ final class GroupArchiver {
       }
       session.writer().flush();
       ArchiveMessage.@Nullable Repair damage = repair;
-      if (damage != null) {
+      if (damage != null && damage.micros() != Gap.OPEN) {
         write(new Gap(group, damage.slot(), damage.micros(), state.newestCommit()));
       }
       unused = null;

@@ -2,12 +2,16 @@ package dev.evenkeel.service.archive;
 
 import dev.evenkeel.data.codec.WireReader;
 import dev.evenkeel.data.codec.WireWriter;
+import dev.evenkeel.platform.encryption.MissingKeyException;
 import dev.evenkeel.platform.environment.DamagedObjectException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// One object of a node's [Journal]: log batches of many groups, and optionally the node's
@@ -62,16 +66,28 @@ record JournalObject(int node, long micros, long bytes, boolean hasWatermarks) {
 
   /// Lists the journals under a directory, by node and oldest first.
   static List<JournalObject> list(RegionArchive archive, String directory) throws IOException {
-    String root = archive.layout().journals();
+    return parse(archive.layout(), Listing.names(archive.objects(), directory));
+  }
+
+  /// Returns the journal objects among some names, which may include foreign files.
+  static List<JournalObject> parse(ArchiveLayout layout, List<String> names) {
     List<JournalObject> all = new ArrayList<>();
-    for (String name : Listing.names(archive.objects(), directory)) {
+    for (String name : names) {
       long[] numbers =
-          ArchiveLayout.numbers("", name.substring(root.length()).replaceFirst("/", "-"));
+          ArchiveLayout.numbers(
+              "", name.substring(layout.journals().length()).replaceFirst("/", "-"));
       if (numbers.length == 1 + FIELDS) {
         all.add(new JournalObject((int) numbers[0], numbers[1], numbers[2], numbers[3] != 0));
       }
     }
     return all;
+  }
+
+  /// Divides a listing into the journals of the nodes.
+  static Collection<List<JournalObject>> byNode(List<JournalObject> objects) {
+    return objects.stream()
+        .collect(Collectors.groupingBy(JournalObject::node, TreeMap::new, Collectors.toList()))
+        .values();
   }
 
   String name(ArchiveLayout layout) {
@@ -94,6 +110,15 @@ record JournalObject(int node, long micros, long bytes, boolean hasWatermarks) {
       List<byte[]> records = Records.read(archive.objects(), name(archive.layout()));
       return new Content(records.getFirst(), records.subList(1, records.size()));
     } catch (DamagedObjectException _) {
+      return null;
+    }
+  }
+
+  /// Like [#read], but also returns null if the object's key is missing, as a retired one is.
+  @Nullable Content readIfKeyIsKnown(RegionArchive archive) throws IOException {
+    try {
+      return read(archive);
+    } catch (MissingKeyException _) {
       return null;
     }
   }

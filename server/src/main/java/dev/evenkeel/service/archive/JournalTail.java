@@ -1,15 +1,18 @@
 package dev.evenkeel.service.archive;
 
 import dev.evenkeel.engine.storage.Cursor;
+import dev.evenkeel.platform.encryption.MissingKeyException;
 import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.task.Prefetch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import org.jspecify.annotations.Nullable;
 
 /// The batches in a timeline's journals, sorted by group in a scratch store. Thread-safe, but
@@ -21,6 +24,9 @@ final class JournalTail implements AutoCloseable {
   private final RegionArchive archive;
   private final ScratchStore.Opener stores;
   private final Set<JournalObject> loaded = ConcurrentHashMap.newKeySet();
+
+  /// The keys that older objects need, but that this process does not have.
+  private final Set<String> missingKeys = new ConcurrentSkipListSet<>();
 
   /// Null while there are no batches.
   private volatile @Nullable ScratchStore scratch;
@@ -39,14 +45,39 @@ final class JournalTail implements AutoCloseable {
   ///
   /// @return whether all of them were intact
   boolean load(List<JournalObject> objects) throws IOException {
+    return load(objects, each -> Optional.ofNullable(each.read(archive)));
+  }
+
+  /// Like [#load], for an archive that may be a copy without deletions. Such a copy still has the
+  /// compacted objects of a retired key, which are skipped. If one was needed after all, the
+  /// watermarks in the latest objects show the hole.
+  void loadFromCopy(List<JournalObject> objects) throws IOException {
+    Set<JournalObject> older = new HashSet<>();
+    JournalObject.byNode(objects)
+        .forEach(each -> older.addAll(JournalCompactor.withoutLatest(each)));
+    load(
+        objects,
+        each -> {
+          try {
+            return Optional.ofNullable(each.read(archive));
+          } catch (MissingKeyException e) {
+            if (!older.contains(each)) {
+              throw e;
+            }
+            missingKeys.add(e.keyId());
+            return Optional.of(new JournalObject.Content(new byte[0], List.of()));
+          }
+        });
+  }
+
+  private boolean load(
+      List<JournalObject> objects,
+      Prefetch.Fetcher<JournalObject, Optional<JournalObject.Content>> reader)
+      throws IOException {
     List<JournalObject> missing = objects.stream().filter(this::lacks).toList();
     boolean isIntact = true;
     try (Prefetch<JournalObject, Optional<JournalObject.Content>> contents =
-        new Prefetch<>(
-            tasks,
-            missing,
-            JournalObject::bytes,
-            each -> Optional.ofNullable(each.read(archive)))) {
+        new Prefetch<>(tasks, missing, JournalObject::bytes, reader)) {
       for (JournalObject object : missing) {
         Optional<JournalObject.Content> content = contents.next();
         if (content.isPresent()) {
@@ -57,6 +88,13 @@ final class JournalTail implements AutoCloseable {
       }
     }
     return isIntact;
+  }
+
+  /// Returns a note for each key whose objects were skipped.
+  List<String> missingKeys() {
+    return missingKeys.stream()
+        .map(id -> "older journal objects need key " + id + ", which is not in the key file")
+        .toList();
   }
 
   /// Whether the object has batches that are not loaded.

@@ -5,24 +5,37 @@ import dev.evenkeel.data.model.Split;
 import dev.evenkeel.engine.paxos.Value;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The end of one group's archived log in a timeline that nobody writes any more.
+/// How far one group's archived log reaches, and whether more of it has existed. `restore region`
+/// and `restore from` both decide by this value. Times are in µs since the epoch.
 ///
 /// @param parent the end of the group that was split into this one, or null
-/// @param snapshots the group's snapshots, oldest first
+/// @param snapshots the group's snapshots up to its latest complete one, oldest first
 /// @param slot the last slot that can be rebuilt, or 0 if there is none
 /// @param commitMicros the highest commit time up to the slot
+/// @param completeUntil the time up to which the log has every commit, if the clocks were right
+/// @param isCutShort whether the archive shows that the log had more entries than it holds
 record LogEnd(
     long group,
     @Nullable LogEnd parent,
     List<PartitionSnapshot> snapshots,
     long slot,
-    long commitMicros) {
+    long commitMicros,
+    long completeUntil,
+    boolean isCutShort) {
+
+  /// Returns the end of the catalogue's log, which is never split. Blocks.
+  static LogEnd ofCatalogue(ArchiveReader reader) throws IOException {
+    return of(reader, ArchiveContext.SYSTEM).getFirst();
+  }
+
   /// Returns the ends of a table's groups, parents before their children. Omits the children of a
   /// split that the archive does not reach. Blocks.
   static List<LogEnd> of(ArchiveReader reader, Partitioning table) throws IOException {
@@ -49,9 +62,7 @@ record LogEnd(
       long baseMicros)
       throws IOException {
     List<PartitionSnapshot> snapshots =
-        reader.archive().group(group).snapshots().stream()
-            .filter(each -> each.micros() <= baseMicros)
-            .toList();
+        SnapshotChoice.of(reader, group, baseMicros, Long.MAX_VALUE).complete().snapshots();
     boolean inherits = parent != null && snapshots.isEmpty() && parent.isSplit(reader);
     long slot =
         !snapshots.isEmpty()
@@ -65,7 +76,18 @@ record LogEnd(
       slot = batch.last();
       micros = Math.max(micros, batch.micros());
     }
-    LogEnd end = new LogEnd(group, parent, snapshots, slot, micros);
+    Coverage coverage = reader.coverage();
+    // Only a later commit or a watermark proves that a time is complete.
+    long until = slot == 0 ? 0 : Math.max(micros - 1, coverage.provenQuietUntil(group, slot));
+    LogEnd end =
+        new LogEnd(
+            group,
+            parent,
+            snapshots,
+            slot,
+            micros,
+            until,
+            isCutShort(coverage, group, slot, micros));
     List<LogEnd> all = new ArrayList<>(List.of(end));
     @Nullable Split split = table.end(group);
     for (long child : split == null ? List.<Long>of() : split.children()) {
@@ -91,16 +113,25 @@ record LogEnd(
         && history.read(last.getFirst()).entries().getLast().value() instanceof Value.Split;
   }
 
-  /// Returns the time up to which the log has every commit, if the clocks were right.
-  long completeUntil(Coverage coverage) {
-    return Math.max(commitMicros, coverage.quietUntil(group, slot));
-  }
-
-  /// Whether the archive shows that the log had more entries than it holds.
-  boolean isCutShort(Coverage coverage) {
+  private static boolean isCutShort(Coverage coverage, long group, long slot, long commitMicros) {
     return slot == 0
         || slot < coverage.lastSlot(group)
         || coverage.gaps(group).stream()
             .anyMatch(gap -> gap.to() != Gap.OPEN && gap.slot() == slot && gap.to() > commitMicros);
+  }
+
+  /// Returns the end that is complete for the shortest time, of those without children.
+  static LogEnd earliest(List<LogEnd> ends) {
+    return Collections.min(leaves(ends), Comparator.comparingLong(LogEnd::completeUntil));
+  }
+
+  /// Names what the archive would need in order to reach further.
+  ///
+  /// @param subject what the group belongs to, such as `table orders`
+  String missing(String subject) {
+    String partition = subject + " (partition " + group + ")";
+    return slot == 0
+        ? "a complete snapshot or the start of the log of " + partition
+        : "the log of " + partition + " after slot " + slot;
   }
 }

@@ -1,17 +1,11 @@
 package dev.evenkeel.service.archive;
 
 import dev.evenkeel.cluster.catalogue.SystemTableSnapshot;
-import dev.evenkeel.data.codec.BinaryItem;
-import dev.evenkeel.data.codec.PartitionKeys;
-import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Backup;
-import dev.evenkeel.data.model.LogCut;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.RecoveryWindow;
 import dev.evenkeel.data.model.Table;
-import dev.evenkeel.engine.storage.Cursor;
-import dev.evenkeel.platform.environment.DamagedObjectException;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -32,14 +25,14 @@ import org.jspecify.annotations.Nullable;
 public final class LostRegion implements AutoCloseable {
   private final ArchiveReader reader;
   private final Coverage coverage;
-  private final ScratchStore.Opener stores;
+  private final ArchivedCatalogue catalogue;
   private final boolean allowsCuts;
   private @Nullable SystemTableSnapshot newest;
 
   LostRegion(ArchiveReader reader, ScratchStore.Opener stores, boolean allowsCuts) {
     this.reader = reader;
     this.coverage = reader.coverage();
-    this.stores = stores;
+    this.catalogue = new ArchivedCatalogue(reader, stores);
     this.allowsCuts = allowsCuts;
   }
 
@@ -49,14 +42,11 @@ public final class LostRegion implements AutoCloseable {
   ///   access
   public SystemTableSnapshot newest() throws IOException {
     if (newest == null) {
-      LogEnd end = LogEnd.of(reader, ArchiveContext.SYSTEM).getFirst();
+      LogEnd end = LogEnd.ofCatalogue(reader);
       if (end.slot() < coverage.lastSlot(end.group())) {
-        throw new DamagedObjectException(describeHole(end.slot()));
+        throw reader.damage(describeHole(end.slot()));
       }
-      SortedMap<Long, Long> slots = new TreeMap<>();
-      slots.put(end.group(), end.slot());
-      newest =
-          system(new PartitionRebuilder(reader, ArchiveContext.SYSTEM, LogCut.at(slots), stores));
+      newest = catalogue.at(end);
     }
     return newest;
   }
@@ -82,19 +72,6 @@ public final class LostRegion implements AutoCloseable {
         .map(name -> "archive object " + name + " is damaged");
   }
 
-  static SystemTableSnapshot system(PartitionRebuilder rebuilder) throws IOException {
-    List<BinaryItem> items = new ArrayList<>();
-    rebuilder.rebuildAll((store, partition) -> {
-      StoredKeys.Range range = PartitionKeys.items(partition);
-      try (Cursor cursor = store.scanOnce(range.from(), range.to())) {
-        while (cursor.next()) {
-          items.add(BinaryItem.parse(cursor.value()));
-        }
-      }
-    });
-    return new SystemTableSnapshot(items);
-  }
-
   /// Selects the state at a time.
   ///
   /// @param ledger with all its splits, because it is replayed beyond the time
@@ -118,8 +95,7 @@ public final class LostRegion implements AutoCloseable {
     if (!clockError.isEmpty()) {
       throw ApiException.validation("Cannot restore to " + time(micros) + ": " + clockError);
     }
-    SystemTableSnapshot system =
-        system(new PartitionRebuilder(reader, ArchiveContext.SYSTEM, micros, stores));
+    SystemTableSnapshot system = catalogue.at(micros);
     Map<Long, Backup.Moment> moments = new TreeMap<>();
     Map<Long, String> losses = new TreeMap<>();
     Map<Long, Partitioning> later = new HashMap<>();
@@ -133,8 +109,9 @@ public final class LostRegion implements AutoCloseable {
         losses.put(table.id(), loss);
       }
     }
-    return new RegionState(
-        system, moments, losses, time(micros), clockWarnings(window, micros, now));
+    List<String> warnings = new ArrayList<>(clockWarnings(window, micros, now));
+    warnings.addAll(reader.skippedSnapshots());
+    return new RegionState(system, moments, losses, time(micros), warnings);
   }
 
   /// Explains why a table cannot be restored to a time, or returns an empty string.
@@ -143,7 +120,9 @@ public final class LostRegion implements AutoCloseable {
       return "the archive is missing its log at that time";
     }
     long until =
-        coverage.latest(table) >= micros ? micros : completeUntil(LogEnd.of(reader, table));
+        coverage.latest(table) >= micros
+            ? micros
+            : LogEnd.earliest(LogEnd.of(reader, table)).completeUntil();
     return until < micros
         ? "the archive has its log only up to " + time(until)
         : FrozenCommits.find(reader, table, micros);
@@ -178,8 +157,7 @@ public final class LostRegion implements AutoCloseable {
     for (int i = 0; i < tables.size(); i++) {
       Table table = tables.get(i);
       List<LogEnd> ends = found.get(i);
-      Optional<LogEnd> broken =
-          LogEnd.leaves(ends).stream().filter(end -> end.isCutShort(coverage)).findFirst();
+      Optional<LogEnd> broken = LogEnd.leaves(ends).stream().filter(LogEnd::isCutShort).findFirst();
       if (broken.isPresent()) {
         losses.put(
             table.id(),
@@ -195,7 +173,9 @@ public final class LostRegion implements AutoCloseable {
       }
     }
     long complete =
-        Math.min(now, Math.min(coverage.latest(ArchiveContext.SYSTEM), completeUntil(all)));
+        Math.min(
+            now,
+            Math.min(coverage.latest(ArchiveContext.SYSTEM), LogEnd.earliest(all).completeUntil()));
     long settled =
         new RecoveryWindow(complete, coverage.ambiguousTimes())
             .upTo(complete - Coverage.LEDGER_LOOKAHEAD);
@@ -239,18 +219,12 @@ public final class LostRegion implements AutoCloseable {
           "a part of the transaction ledger's log is missing, so the last writes may be left out");
     }
     damagedJournal().ifPresent(each -> warnings.add(each + ", so the last writes may be left out"));
+    warnings.addAll(reader.skippedSnapshots());
     return warnings;
   }
 
   private static List<Table> served(SystemTableSnapshot system) {
     return system.tables().stream().filter(Table::servesClients).toList();
-  }
-
-  private long completeUntil(List<LogEnd> ends) {
-    return LogEnd.leaves(ends).stream()
-        .mapToLong(end -> end.completeUntil(coverage))
-        .min()
-        .orElse(0);
   }
 
   static String time(long micros) {

@@ -4,26 +4,18 @@ import dev.evenkeel.data.model.LogCut;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Split;
-import dev.evenkeel.engine.paxos.Entry;
 import dev.evenkeel.engine.storage.ItemStore;
-import dev.evenkeel.platform.environment.DamagedObjectException;
 import dev.evenkeel.replication.partition.SplitRecord;
 import dev.evenkeel.replication.replica.Replay;
-import dev.evenkeel.replication.replica.ReplicaState;
 import java.io.IOException;
-import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Rebuilds a table's partitions as of a point in time, from the latest earlier snapshot and the
-/// log after it. A split child may be rebuilt from its parent's archive.
+/// Rebuilds a table's partitions as of a point in time, each with a [GroupRebuild]. This class
+/// follows the splits: a child may be rebuilt from its parent's archive.
 public final class PartitionRebuilder {
-  /// A partition with less archived data than this is rebuilt in memory.
-  public static final long SMALL_BYTES = 1 << 20;
-
   private final ArchiveReader reader;
-  private final RegionArchive archive;
+
   private final Partitioning table;
   private final long micros;
   private final @Nullable LogCut cut;
@@ -64,7 +56,7 @@ public final class PartitionRebuilder {
       ScratchStore.Opener stores) {
     this.cut = cut;
     this.reader = reader;
-    this.archive = reader.archive();
+
     this.table = table;
     this.micros = micros;
     this.baseMicros = micros;
@@ -85,14 +77,10 @@ public final class PartitionRebuilder {
     return this;
   }
 
-  /// Rebuilds all partitions that existed at the target time, in key order.
+  /// Rebuilds the partitions that existed at the target time, in key order. Skips those that are
+  /// not wanted, and their descendants.
   ///
   /// @throws IOException if the archive does not cover that time yet, or no longer does
-  public void rebuildAll(Visitor visitor) throws IOException {
-    rebuild(_ -> true, visitor);
-  }
-
-  /// Like [#rebuildAll], but skips the partitions that are not wanted, and their descendants.
   public void rebuild(Predicate<Partition> wanted, Visitor visitor) throws IOException {
     for (Partition partition : new Partitioning(table.table(), table.initialCount()).all()) {
       take(partition, wanted, visitor);
@@ -111,8 +99,7 @@ public final class PartitionRebuilder {
       return;
     }
     if (split == null) {
-      throw new DamagedObjectException(
-          "the archive has no data at that time for partition " + group);
+      throw reader.damage("the archive has no data at that time for partition " + group);
     }
     for (Partition child : partition.split(split.at(), split.first())) {
       take(child, wanted, visitor);
@@ -127,11 +114,9 @@ public final class PartitionRebuilder {
     return cut == null ? reader.coverage().lastSlotAt(group, micros) : cut.lastSlot(group);
   }
 
-  /// Returns the latest snapshot from which the group's rebuild can start, or null.
-  private @Nullable PartitionSnapshot base(long group) throws IOException {
-    return archive
-        .group(group)
-        .snapshot(baseMicros, cut == null ? Long.MAX_VALUE : cut.lastSlot(group));
+  private SnapshotChoice snapshots(long group) throws IOException {
+    return SnapshotChoice.of(
+        reader, group, baseMicros, cut == null ? Long.MAX_VALUE : cut.lastSlot(group));
   }
 
   /// Whether all children of the group can be rebuilt without it.
@@ -144,94 +129,87 @@ public final class PartitionRebuilder {
   }
 
   private boolean isIndependent(long child) throws IOException {
-    return base(child) != null || isReplaced(child);
+    return snapshots(child).latest() != null || isReplaced(child);
   }
 
   /// Returns false if the archive has neither an earlier snapshot nor the group's first entry.
   private boolean rebuildFromBase(Partition partition, Predicate<Partition> wanted, Visitor visitor)
       throws IOException {
     long group = partition.group();
-    ArchivedHistory history = reader.history(group);
-    @Nullable PartitionSnapshot snapshot = base(group);
-    ChainCheck chain =
-        snapshot == null
-            ? new ChainCheck(group, 0, null)
-            : new ChainCheck(group, snapshot.slot(), snapshot.chain());
-    List<LogBatch> plan = plan(history, chain);
-    if (snapshot == null && plan.isEmpty() && lastSlot(group) > 0) {
+    SnapshotChoice snapshots = snapshots(group);
+    if (snapshots.latest() == null && !hasFirstEntry(group) && lastSlot(group) > 0) {
       return false;
     }
-    PartitionSnapshot.@Nullable Manifest manifest =
-        snapshot == null ? null : history.manifest(snapshot);
-    long bytes =
-        plan.stream().mapToLong(LogBatch::bytes).sum()
-            + (manifest == null ? 0 : ReplicaState.decode(group, manifest.state()).items().bytes());
-    // A parent's store also receives the logs of its children.
-    boolean isSmall = bytes < SMALL_BYTES && table.end(group) == null;
-    try (ScratchStore scratch = isSmall ? ScratchStore.inMemory() : stores.open()) {
-      ItemStore store = scratch.store();
-      Replay replay =
-          snapshot == null || manifest == null
-              ? Replay.ofNew(store, partition)
-              : history.load(snapshot, manifest, store, progress);
-      replayLog(replay, chain, plan);
-      take(replay, store, wanted, visitor);
+    try (GroupRebuild rebuild = new GroupRebuild(reader, stores, progress)) {
+      rebuild.observe(observer);
+      start(rebuild, partition, snapshots);
+      replayLog(rebuild);
+      take(rebuild, wanted, visitor);
     }
     return true;
   }
 
-  private List<LogBatch> plan(ArchivedHistory history, ChainCheck chain) throws IOException {
-    long last = lastSlot(history.group());
-    return history.plan(chain.slot(), batch -> batch.micros() > micros || batch.last() >= last);
+  private boolean hasFirstEntry(long group) throws IOException {
+    return !reader.history(group).plan(0, _ -> true).isEmpty();
+  }
+
+  /// Starts from a snapshot, or else from the beginning of the group's log. If all snapshots of a
+  /// split child are damaged, that is the end of its parent's log.
+  private void start(GroupRebuild rebuild, Partition partition, SnapshotChoice snapshots)
+      throws IOException {
+    if (rebuild.load(snapshots)) {
+      return;
+    }
+    long group = partition.group();
+    @Nullable Split origin = table.origin(group);
+    if (origin != null) {
+      start(rebuild, partitionOf(origin.parent()), snapshots(origin.parent()));
+      rebuild.replayTo(Long.MAX_VALUE);
+      rebuild.startChild(group);
+      return;
+    }
+    rebuild.startEmpty(partition);
+    @Nullable PartitionSnapshot damaged = snapshots.latest();
+    // The first items of a restored or imported table are in no log.
+    if (damaged != null && damaged.slot() > 0 && !hasFirstEntry(group)) {
+      throw rebuild.missingLog();
+    }
+  }
+
+  /// Returns the key range of a group, which may have been split since.
+  private Partition partitionOf(long group) {
+    @Nullable Split origin = table.origin(group);
+    return (origin == null
+            ? new Partitioning(table.table(), table.initialCount()).all()
+            : partitionOf(origin.parent()).split(origin.at(), origin.first()))
+        .stream().filter(each -> each.group() == group).findFirst().orElseThrow();
   }
 
   /// Replays all commits up to the target time. Reaching the end of the archived log does not prove
   /// completeness, because its tail may be lost. A watermark counts only where the log ends, and
   /// never for a cut, because it relies on a clock.
-  private void replayLog(Replay replay, ChainCheck chain, List<LogBatch> firstPlan)
-      throws IOException {
-    replay.observe(observer);
-    long group = replay.partition().group();
-    ArchivedHistory history = reader.history(group);
-    BooleanSupplier isComplete = () -> replay.isSplit() || replay.appliedSlot() >= lastSlot(group);
-    for (List<LogBatch> plan = firstPlan; !isComplete.getAsBoolean(); plan = plan(history, chain)) {
-      if (plan.isEmpty()) {
-        if (cut == null
-            && reader.coverage().provenQuietUntil(group, replay.appliedSlot()) >= micros) {
-          return;
-        }
-        throw new DamagedObjectException(
-            "the archive is missing the log of partition "
-                + group
-                + " after slot "
-                + replay.appliedSlot());
-      }
-      if (history.read(
-          plan, chain, progress, entries -> apply(replay, entries) && !isComplete.getAsBoolean())) {
-        String clockError =
-            cut != null || isComplete.getAsBoolean()
-                ? ""
-                : FrozenCommits.find(reader, table, group, micros);
-        if (!clockError.isEmpty()) {
-          throw new IOException(clockError);
-        }
-        return;
+  private void replayLog(GroupRebuild rebuild) throws IOException {
+    long group = rebuild.state().partition().group();
+    GroupRebuild.Stop stop = rebuild.replay(micros, lastSlot(group));
+    if (stop == GroupRebuild.Stop.END_OF_LOG
+        && (cut != null
+            || reader.coverage().provenQuietUntil(group, rebuild.state().appliedSlot()) < micros)) {
+      throw rebuild.missingLog();
+    }
+    if (stop == GroupRebuild.Stop.LATER_COMMIT && cut == null) {
+      String clockError = FrozenCommits.find(reader, table, group, micros);
+      if (!clockError.isEmpty()) {
+        throw new IOException(clockError);
       }
     }
   }
 
-  /// Returns false once the target time has passed. The result must not depend on where a batch
-  /// ends, because each replica of a restored table may read different batches.
-  private boolean apply(Replay replay, List<Entry> entries) throws IOException {
-    long last = lastSlot(replay.partition().group());
-    return replay.apply(entries.stream().filter(entry -> entry.slot() <= last).toList(), micros);
-  }
-
-  private void take(Replay replay, ItemStore store, Predicate<Partition> wanted, Visitor visitor)
+  private void take(GroupRebuild rebuild, Predicate<Partition> wanted, Visitor visitor)
       throws IOException {
-    @Nullable SplitRecord splitRecord = SplitRecord.load(store, replay.partition());
-    if (splitRecord == null || endsIn(replay.partition().group())) {
-      visitor.visit(store, replay.partition());
+    Partition partition = rebuild.state().partition();
+    @Nullable SplitRecord splitRecord = SplitRecord.load(rebuild.store(), partition);
+    if (splitRecord == null || endsIn(partition.group())) {
+      visitor.visit(rebuild.store(), partition);
       return;
     }
     for (Partition child : splitRecord.children()) {
@@ -241,10 +219,9 @@ public final class PartitionRebuilder {
       if (isIndependent(child.group())) {
         take(child, wanted, visitor);
       } else {
-        Replay next = Replay.ofChild(store, child.group());
-        ChainCheck chain = new ChainCheck(child.group(), next.appliedSlot(), null);
-        replayLog(next, chain, plan(reader.history(child.group()), chain));
-        take(next, store, wanted, visitor);
+        rebuild.startChild(child.group());
+        replayLog(rebuild);
+        take(rebuild, wanted, visitor);
       }
     }
   }

@@ -9,14 +9,13 @@ import dev.evenkeel.data.model.Table;
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.platform.environment.DamagedObjectException;
 import dev.evenkeel.platform.task.Work;
-import dev.evenkeel.replication.replica.Replay;
 import dev.evenkeel.replication.replica.ReplicaState;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
@@ -77,8 +76,19 @@ public final class ReferenceReplicas {
     rebuilding.lock();
     try (ArchiveReader reader = open(requestedAt)) {
       progress.onRead(0);
-      Source source = oldestSource(reader, live, verifiedMicros);
-      return rebuild(source, live.partition(), live.items().bytes(), progress, visitor);
+      List<SnapshotChoice> starts = connectedStarts(reader, live, verifiedMicros);
+      for (SnapshotChoice start : starts.subList(0, starts.size() - 1)) {
+        int skipped = reader.skippedSnapshots().size();
+        try {
+          return rebuild(start, live.partition(), live.appliedSlot(), progress, visitor);
+        } catch (DamagedObjectException e) {
+          // Nothing earlier replaces a damaged snapshot, but a later one may.
+          if (reader.skippedSnapshots().size() == skipped) {
+            throw e;
+          }
+        }
+      }
+      return rebuild(starts.getLast(), live.partition(), live.appliedSlot(), progress, visitor);
     } finally {
       rebuilding.unlock();
     }
@@ -87,7 +97,8 @@ public final class ReferenceReplicas {
   /// Whether [#rebuild] has to start from a snapshot that was taken after the last verification.
   public boolean startsUnverified(ReplicaState live, long verifiedMicros) throws IOException {
     try (ArchiveReader reader = open(context.environment().clock().monotonicNanos())) {
-      @Nullable PartitionSnapshot base = oldestSource(reader, live, verifiedMicros).snapshot;
+      @Nullable PartitionSnapshot base =
+          connectedStarts(reader, live, verifiedMicros).getFirst().latest();
       return base != null && base.takenMicros() > verifiedMicros;
     }
   }
@@ -101,18 +112,15 @@ public final class ReferenceReplicas {
       ReplicaState live, long verifiedMicros, Progress progress, Visitor<?> digest)
       throws IOException {
     Partition partition = live.partition();
-    long bytes = live.items().bytes();
+
     rebuilding.lock();
     try (ArchiveReader reader = open(context.environment().clock().monotonicNanos())) {
-      ArchivedHistory history = reader.history(partition.group());
-      List<Optional<PartitionSnapshot>> bases = bases(reader, live, verifiedMicros);
-      for (int i = 1; i < bases.size(); i++) {
-        PartitionSnapshot snapshot = bases.get(i).orElseThrow();
-        @Nullable Source log = source(history, bases.get(i - 1).orElse(null), snapshot.slot());
-        Source alone = new Source(history, snapshot, List.of(), snapshot.slot());
-        if (log != null
-            && !rebuild(log, partition, bytes, progress, digest)
-                .equals(rebuild(alone, partition, bytes, progress, digest))) {
+      List<SnapshotChoice> starts = starts(reader, live, verifiedMicros);
+      for (int i = 1; i < starts.size(); i++) {
+        PartitionSnapshot snapshot = Objects.requireNonNull(starts.get(i).latest());
+        if (reaches(starts.get(i - 1), snapshot.slot())
+            && !rebuild(starts.get(i - 1), partition, snapshot.slot(), progress, digest)
+                .equals(rebuild(starts.get(i), partition, snapshot.slot(), progress, digest))) {
           faults.alarm(
               ArchiveFaults.Kind.REHEARSAL,
               "a snapshot of partition "
@@ -139,14 +147,10 @@ public final class ReferenceReplicas {
     long group = position.partition().group();
     rebuilding.lock();
     try (ArchiveReader reader = open(requestedAt)) {
-      Optional<PartitionSnapshot> base =
-          reader.archive().group(group).snapshots().stream()
-              .filter(snapshot -> snapshot.slot() <= position.slot())
-              .max(Comparator.comparingLong(PartitionSnapshot::slot));
-      @Nullable Source source = source(reader.history(group), base.orElse(null), position.slot());
-      return source == null
-          ? Optional.empty()
-          : Optional.of(rebuild(source, position.partition(), position.bytes(), progress, visitor));
+      SnapshotChoice start = SnapshotChoice.of(reader, group, Long.MAX_VALUE, position.slot());
+      return reaches(start, position.slot())
+          ? Optional.of(rebuild(start, position.partition(), position.slot(), progress, visitor))
+          : Optional.empty();
     } catch (DamagedObjectException _) {
       return Optional.empty();
     } finally {
@@ -158,59 +162,49 @@ public final class ReferenceReplicas {
     return context.readers().open(context.archive().region(), asOfNanos);
   }
 
-  private static Source oldestSource(ArchiveReader reader, ReplicaState live, long verifiedMicros)
-      throws IOException {
-    ArchivedHistory history = reader.history(live.partition().group());
-    for (Optional<PartitionSnapshot> base : bases(reader, live, verifiedMicros)) {
-      @Nullable Source source = source(history, base.orElse(null), live.appliedSlot());
-      if (source != null) {
-        return source;
+  /// Returns the starting points from which the log reaches the live slot, oldest first.
+  private static List<SnapshotChoice> connectedStarts(
+      ArchiveReader reader, ReplicaState live, long verifiedMicros) throws IOException {
+    List<SnapshotChoice> starts = starts(reader, live, verifiedMicros);
+    for (int i = 0; i < starts.size(); i++) {
+      if (reaches(starts.get(i), live.appliedSlot())) {
+        return starts.subList(i, starts.size());
       }
     }
     throw new IOException(
         "the archive has no snapshot and log that lead to slot " + live.appliedSlot());
   }
 
-  /// Returns null if the log from the base to the slot is incomplete.
-  private static @Nullable Source source(
-      ArchivedHistory history, @Nullable PartitionSnapshot base, long slot) throws IOException {
+  /// Whether the log is listed without a hole from a starting point to a slot.
+  private static boolean reaches(SnapshotChoice start, long slot) throws IOException {
+    @Nullable PartitionSnapshot base = start.latest();
     long from = base == null ? 0 : base.slot();
-    List<LogBatch> plan =
-        from == slot ? List.of() : history.plan(from, batch -> batch.last() >= slot);
-    return (plan.isEmpty() ? from : plan.getLast().last()) >= slot
-        ? new Source(history, base, plan, slot)
-        : null;
+    return from >= slot
+        || start.reader().history(start.group()).list(from, batch -> batch.last() < slot);
   }
 
-  /// Returns the possible starting points, oldest first. Empty stands for the start of the log.
-  private static List<Optional<PartitionSnapshot>> bases(
+  /// Returns the starting points since the last gap and the last verification, oldest first. One
+  /// without a snapshot stands for the beginning of the log.
+  private static List<SnapshotChoice> starts(
       ArchiveReader reader, ReplicaState live, long verifiedMicros) throws IOException {
     long group = live.partition().group();
     long lastGap = reader.coverage().gaps(group).stream().mapToLong(Gap::slot).max().orElse(0);
-    List<Optional<PartitionSnapshot>> bases = new ArrayList<>();
+    SnapshotChoice all = SnapshotChoice.of(reader, group, Long.MAX_VALUE, live.appliedSlot());
+    List<SnapshotChoice> starts = new ArrayList<>();
     if (lastGap == 0) {
-      bases.add(Optional.empty());
+      starts.add(all.endingWith(null));
     }
-    for (PartitionSnapshot snapshot : reader.archive().group(group).snapshots()) {
-      if (snapshot.slot() >= lastGap && snapshot.slot() <= live.appliedSlot()) {
-        if (snapshot.takenMicros() <= verifiedMicros) {
-          bases.clear();
-        }
-        bases.add(Optional.of(snapshot));
+    for (PartitionSnapshot snapshot : all.only(each -> each.slot() >= lastGap).snapshots()) {
+      if (snapshot.takenMicros() <= verifiedMicros) {
+        starts.clear();
       }
+      starts.add(all.endingWith(snapshot));
     }
-    return bases;
+    return starts;
   }
 
-  /// @param snapshot null if the log is replayed from its start
-  private record Source(
-      ArchivedHistory history,
-      @Nullable PartitionSnapshot snapshot,
-      List<LogBatch> log,
-      long slot) {}
-
   private <T> T rebuild(
-      Source source, Partition partition, long itemBytes, Progress caller, Visitor<T> visitor)
+      SnapshotChoice start, Partition partition, long slot, Progress caller, Visitor<T> visitor)
       throws IOException {
     // A replayed byte costs several times as much as the reads for which callers are paced.
     Progress progress =
@@ -218,33 +212,13 @@ public final class ReferenceReplicas {
           caller.onRead(bytes);
           context.scheduler().pace(Work.REPLAY).charge(bytes);
         };
-    ArchivedHistory history = source.history;
-    @Nullable PartitionSnapshot snapshot = source.snapshot;
-    PartitionSnapshot.@Nullable Manifest manifest =
-        snapshot == null ? null : history.manifest(snapshot);
-    long logBytes = source.log.stream().mapToLong(LogBatch::bytes).sum();
-    boolean isSmall =
-        (manifest == null || manifest.objects() <= 1)
-            && logBytes + itemBytes < PartitionRebuilder.SMALL_BYTES;
-    try (ScratchStore scratch = isSmall ? ScratchStore.inMemory() : context.stores().open()) {
-      ItemStore store = scratch.store();
-      Replay replay =
-          snapshot == null || manifest == null
-              ? Replay.ofNew(store, partition)
-              : history.load(snapshot, manifest, store, progress);
-      ChainCheck chain =
-          new ChainCheck(
-              history.group(), replay.appliedSlot(), snapshot == null ? null : snapshot.chain());
-      history.read(
-          source.log,
-          chain,
-          progress,
-          entries ->
-              replay.apply(
-                  entries.stream().filter(entry -> entry.slot() <= source.slot).toList(),
-                  Long.MAX_VALUE));
+    try (GroupRebuild rebuild = new GroupRebuild(start.reader(), context.stores(), progress)) {
+      if (!rebuild.load(start)) {
+        rebuild.startEmpty(partition);
+      }
+      rebuild.replayTo(slot);
       context.telemetry().probes().hit("archive.rehearsed");
-      return visitor.visit(store, replay.state());
+      return visitor.visit(rebuild.store(), rebuild.state());
     }
   }
 

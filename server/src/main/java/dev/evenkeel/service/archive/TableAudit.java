@@ -29,10 +29,12 @@ final class TableAudit {
     boolean includes(String name, long micros);
   }
 
-  /// Times that cannot be restored, although no gap records that yet.
+  /// Times that depend on a damaged object, and that no gap records yet.
   ///
   /// @param gap ends at [Gap#OPEN] if no snapshot follows
-  record Damage(Gap gap, String cause) {}
+  /// @param isReplaced whether only a snapshot is damaged, and those times can still be restored
+  ///   from an earlier one
+  record Damage(Gap gap, String cause, boolean isReplaced) {}
 
   /// The last slot of an intact log, and the last time that it covers.
   private record End(long slot, long micros) {}
@@ -94,11 +96,13 @@ final class TableAudit {
   /// @param until the time from which the group's children no longer need it
   /// @return null if the log does not reach its end
   private @Nullable End walk(long group, @Nullable End start, long until) throws IOException {
-    List<PartitionSnapshot> snapshots = reader.archive().group(group).snapshots();
+    SnapshotChoice choice = SnapshotChoice.ofAll(reader, group);
+    List<PartitionSnapshot> snapshots = choice.snapshots();
     if (start == null && snapshots.isEmpty()) {
       if (table.has(group) && reader.coverage().lastSlot(group) > 0) {
         long absentUntil = new ArchiveRequirement(table, 0, false).absentUntil(group);
-        found.add(new Damage(new Gap(group, 0, absentUntil, Gap.OPEN), "it has no snapshot"));
+        found.add(
+            new Damage(new Gap(group, 0, absentUntil, Gap.OPEN), "it has no snapshot", false));
       }
       return null;
     }
@@ -113,7 +117,7 @@ final class TableAudit {
       boolean isIntact =
           earlier == 0
               ? segment.check(Objects.requireNonNull(start), null)
-              : segment.check(snapshots.get(earlier - 1));
+              : segment.check(choice.endingWith(snapshots.get(earlier - 1)), start);
       long firstLost = Math.max(segment.end.micros, time) + 1;
       if (!isIntact && window.isInGap(firstLost)) {
         time = window.from(firstLost);
@@ -129,7 +133,8 @@ final class TableAudit {
                     segment.end.slot,
                     segment.end.micros,
                     next == null ? Gap.OPEN : next.micros()),
-                segment.problem));
+                segment.problem,
+                false));
       }
       if (next == null) {
         return isIntact ? segment.end : null;
@@ -154,20 +159,32 @@ final class TableAudit {
       this.next = next;
     }
 
-    boolean check(PartitionSnapshot base) throws IOException {
-      try {
-        String directory = base.pairs(reader.archive().layout(), history.group());
-        ChunkedObject.check(
-            reader.archive().objects(),
-            directory,
-            history.manifest(base).objects(),
-            name -> sample.includes(name, base.micros()));
-      } catch (DamagedObjectException e) {
-        end = new End(0, Math.max(0, base.micros() - 1));
-        problem = String.valueOf(e.getMessage());
+    /// Checks the latest snapshot of a choice, or what a restore would use in its place.
+    ///
+    /// @param start where the group's log begins, or null if a restore cannot start there
+    boolean check(SnapshotChoice choice, @Nullable End start) throws IOException {
+      PartitionSnapshot latest = Objects.requireNonNull(choice.latest());
+      List<String> damage = new ArrayList<>();
+      @Nullable PartitionSnapshot base =
+          choice.use(
+              each -> history.check(each, name -> sample.includes(name, each.micros())),
+              damage::add);
+      boolean isIntact =
+          base != null
+              ? check(new End(base.slot(), base.micros()), base.chain())
+              : start != null && choice.leadsTo(0, latest) && check(start, null);
+      if (damage.isEmpty()) {
+        return isIntact;
+      }
+      if (end.slot < latest.slot() || (base == null && start == null)) {
+        end = new End(0, Math.max(0, latest.micros() - 1));
+        problem = damage.getFirst();
         return false;
       }
-      return check(new End(base.slot(), base.micros()), base.chain());
+      Gap times =
+          new Gap(history.group(), 0, latest.micros(), next == null ? Gap.OPEN : next.micros());
+      found.add(new Damage(times, damage.getFirst(), true));
+      return isIntact;
     }
 
     boolean check(End from, @Nullable HashChain chainAtStart) throws IOException {

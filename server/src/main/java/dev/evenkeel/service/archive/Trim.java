@@ -51,7 +51,7 @@ record Trim(
   /// @throws DamagedObjectException if one is missing or corrupt
   void readBack() throws IOException {
     if (first != null) {
-      archive.group(group).readBack(first);
+      archive.group(group).check(first, _ -> true);
     } else {
       readBackChildren(group);
     }
@@ -67,7 +67,7 @@ record Trim(
       if (snapshots.isEmpty()) {
         readBackChildren(child);
       } else {
-        archive.group(child).readBack(snapshots.getFirst());
+        archive.group(child).check(snapshots.getFirst(), _ -> true);
       }
     }
   }

@@ -9,7 +9,6 @@ import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.replication.partition.Command;
 import dev.evenkeel.replication.partition.PreloadBuilder;
-import dev.evenkeel.service.archive.PartitionRebuilder;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -58,7 +57,7 @@ final class BackupRange implements PreloadSource {
 
   @Override
   public void load(Target target) throws IOException {
-    if (bytes >= PartitionRebuilder.SMALL_BYTES) {
+    if (bytes >= 1 << 20) {
       target.reserveMemory();
     }
     while (next < chunks.size()) {

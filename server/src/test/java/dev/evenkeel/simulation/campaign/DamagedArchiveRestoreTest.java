@@ -7,6 +7,7 @@ import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.simulation.fault.ObservedObjects;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -65,26 +66,116 @@ class DamagedArchiveRestoreTest {
     assertThat(rescues).as("complete restores despite a hole in the catalogue's log").isPositive();
   }
 
+  /// The groups are the catalogue, the table's first partition and the ledger.
+  @ParameterizedTest
+  @ValueSource(strings = {"0000000000000001", "0000000000000003", "4000000000000001"})
+  void damagedSnapshotsAreSkippedAndReported(String group) {
+    snapshotAfterWrites();
+    snapshotAfterWrites();
+    region.startTransactions();
+    region.calls.sleep(SECOND / 10);
+    region.stopTransactions();
+    region.calls.sleep(4 * SECOND);
+    region.calls.region.nodes().forEach(ZonedNode::stop);
+    List<String> objects = snapshotObjects(group);
+
+    for (int count = 1; count <= objects.size(); count++) {
+      for (boolean deletes : List.of(false, true)) {
+        ObservedObjects archive = copyOfArchive();
+        List<String> damaged = objects.reversed().subList(0, count);
+        if (deletes) {
+          archive.objects.delete(damaged);
+        } else {
+          damaged.forEach(archive::flip);
+        }
+        Calls next = region.replace(archive);
+
+        String response = next.ok("RestoreRegion", "{}").body();
+
+        assertThat(hasEveryWrite(next)).as(response).isTrue();
+        // The ledger is read only for transactions that still hold locks.
+        if (deletes || !group.startsWith("4")) {
+          next.until(
+              "DescribeArchive",
+              "{}",
+              status -> (response + status.body()).contains(damaged.getLast()));
+        }
+        next.region.nodes().forEach(ZonedNode::stop);
+      }
+    }
+  }
+
   @Test
-  void restoreNamesADamagedSnapshotAndContinuesOnceItIsPutBack() {
+  void parentReplacesTheDamagedSnapshotsOfItsChildren() {
     region.put(10);
-    region.calls.ok("SnapshotArchive", "{}");
+    List<String> before = region.archive.names("/pairs/");
+    region.calls.ok("SplitPartition", "{'TableName':'tab','At':'4000'}");
+    region.calls.sleep(5 * SECOND);
+    region.put(10);
+    long time = region.quietTime();
+    region.calls.sleep(5 * SECOND);
+    List<String> ofChildren = snapshotObjects("");
+    ofChildren.removeAll(before);
+    ofChildren.forEach(region.archive::flip);
+
+    assertThat(ofChildren).hasSizeGreaterThan(1);
+    assertThat(region.restore(time)).isEqualTo(region.written);
+    assertThat(region.restoreRegion()).isEqualTo(region.written);
+  }
+
+  @Test
+  void auditReplacesADamagedSnapshotAndKeepsItsTimesRestorable() throws IOException {
+    snapshotAfterWrites();
+    region.put(10);
+    long time = region.quietTime();
+    Set<String> then = Set.copyOf(region.written);
+    region.put(10);
+    List<String> objects = snapshotObjects("0000000000000003");
+    region.archive.flip(objects.getLast());
+
+    assertThat(region.export()).isEqualTo(region.written);
+    assertThat(region.verify()).contains("table tab can still be restored", objects.getLast());
+    region.calls.sleep(5 * SECOND);
+
+    assertThat(snapshotObjects("0000000000000003")).hasSizeGreaterThan(objects.size());
+    assertThat(region.restore(time)).isEqualTo(then);
+    assertThat(region.verify()).doesNotContain("known gap", "cannot be restored");
+  }
+
+  /// The first items of a restored table are in no log, so nothing can replace its only snapshot.
+  @Test
+  void restoreNamesAnIrreplaceableSnapshotAndContinuesOnceItIsPutBack() {
+    region.put(10);
+    region.restoreLatest();
     region.calls.sleep(5 * SECOND);
     Calls next = region.replace();
-    // The ID of the table's first partition follows the table's.
-    String object =
-        region.archive.names("/pairs/0000000000000003/").stream()
-            .filter(name -> name.endsWith("/000000"))
-            .toList()
-            .getLast();
+    // The new table has the highest IDs, apart from the ledger.
+    String object = snapshotObjects("0").getLast();
     region.archive.flip(object);
 
     next.ok("RestoreRegion", "{}");
-    next.until("ListJobs", "{}", jobs -> jobs.body().contains(object));
-    assertThat(next.ok("DescribeTable", Calls.named("tab")).body()).contains("CREATING");
 
+    next.until("ListJobs", "{}", jobs -> jobs.body().contains(object));
+    assertThat(next.ok("DescribeTable", Calls.named("copy0")).body()).contains("CREATING");
     region.archive.flip(object);
-    assertThat(hasEveryWrite(next)).isTrue();
+    next.awaitActive("copy0");
+    assertThat(next.scan("copy0")).isEqualTo(region.written);
+  }
+
+  private void snapshotAfterWrites() {
+    region.startTransactions();
+    region.calls.sleep(SECOND / 10);
+    region.stopTransactions();
+    region.calls.ok("SnapshotArchive", "{}");
+    region.calls.sleep(5 * SECOND);
+  }
+
+  /// Returns the first object of each snapshot of the groups whose ID has a prefix, oldest first.
+  private List<String> snapshotObjects(String group) {
+    return new ArrayList<>(
+        region.archive.names("/pairs/" + group).stream()
+            .filter(name -> name.endsWith("/000000"))
+            .toList());
   }
 
   private static ClientResponse followAdvice(Calls next, String advice) {

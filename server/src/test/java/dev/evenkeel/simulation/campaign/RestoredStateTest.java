@@ -53,6 +53,11 @@ class RestoredStateTest {
     calls.region.join("b");
     ZonedNode router = calls.region.join("");
     calls.sleep(35 * SECOND);
+    // Without the log of the ledger's first partition, a restore must know its splits.
+    calls.ok(
+        "DeleteExpiredData",
+        "{'Code':'%s'}".formatted(Calls.member(calls.ok("DescribeExpiredData", "{}"), "code")));
+    calls.sleep(6 * SECOND);
     calls.region.whenReceived(message ->
         message instanceof ReplicaRequest(Request.Finish(_, var id, var commits, var micros))
             ? new ReplicaRequest(new Request.Finish(NO_SUCH_GROUP, id, commits, micros))

@@ -172,6 +172,20 @@ class RestoreSourceTest {
   }
 
   @Test
+  void theListGivesEachTablesTimeAndMarksDamagedBackups() {
+    String request = "{'Source':'copy'}";
+    String time = restore(",'DryRun':true").body().replaceAll(".*(as of \\S+Z).*", "$1");
+    assertThat(target.ok("RestoreFromSource", request).body())
+        .contains("table orders: restorable " + time, "backup noon")
+        .doesNotContain("DAMAGED");
+
+    copyIf(name -> !name.startsWith("backups/"));
+
+    assertThat(target.ok("RestoreFromSource", request).body())
+        .containsPattern("backup noon .*: DAMAGED, because the archive is missing backups/");
+  }
+
+  @Test
   void aMissingFirstWriteDoesNotHideTheIdleTimeBeforeIt() {
     long first = written.getFirst() * 1_000;
     copyIf(name ->

@@ -62,17 +62,19 @@ public final class BackupCommand {
     List<List<String>> expired =
         response.list(
             "expired",
-            each -> List.of(each.text("name"), each.text("table"), each.text("created")));
+            each ->
+                List.of(
+                    each.text("name"), each.text("table"), each.text("created"), each.text("id")));
     if (!expired.isEmpty()) {
       TextTable table = new TextTable(Integer.MAX_VALUE);
-      table.add(List.of("EXPIRED BACKUP", "TABLE", "CREATED"));
+      table.add(List.of("EXPIRED BACKUP", "TABLE", "CREATED", "ID"));
       expired.forEach(table::add);
       command.print("");
       table.lines().forEach(command::print);
       long more = response.number("expiredCount") - expired.size();
       command.print(
           (more > 0 ? "and " + more + " older ones\n" : "")
-              + "These backups are deleted after a day, unless you lengthen --keep or keep them; see 'evenkeel archive expired'.");
+              + "These backups are deleted after a day, unless you lengthen --keep or they are kept with 'evenkeel archive keep ID'.");
     }
     response.texts("warnings").forEach(warning -> warn(warning, command));
     return status;

@@ -131,8 +131,8 @@ final class ExpiredDataCommands {
       mixinStandardHelpOptions = true,
       footer = {
         "",
-        "While you keep any history, the archive grows: it also keeps all later history of that",
-        "table, and that of the catalogue, the transaction ledger and deleted tables."
+        "While you keep any history, the archive grows: it also keeps that table's later",
+        "history, and that of the catalogue, the transaction ledger and deleted tables."
       })
   static final class Keep extends OnIds {
     Keep(CommandContext context) {
@@ -185,8 +185,12 @@ final class ExpiredDataCommands {
               : afterCleanup(client, "DeleteExpiredData", "Code", code);
       List<Expired> unkept =
           list.list("expired", Expired::parse).stream().filter(each -> !each.isKept()).toList();
-      if (code != null && !unkept.isEmpty()) {
-        print("this data remains, or has expired since:");
+      if (code != null && unkept.isEmpty()) {
+        print("deleted all expired data that is not kept");
+        return status(list);
+      }
+      if (code != null) {
+        print("deleted the listed data, except what remains or has expired since:");
       }
       show(unkept, this);
       if (!unkept.isEmpty()) {
