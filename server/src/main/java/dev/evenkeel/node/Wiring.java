@@ -175,7 +175,10 @@ final class Wiring {
     this.lifecycle = lifecycle;
     this.runner =
         lifecycle.add(new TaskRunner(environment, options.telemetry(), region::isSystemLeader));
-    CrashGuard crashes = CrashGuard.open(environment, options.crashPauses());
+    // In single-process mode, only the storage nodes have a real disk.
+    CrashGuard crashes =
+        CrashGuard.open(
+            nodes.first().environment().disk(), environment.clock(), options.crashPauses());
     this.paces = new JobPaceStore(system, catalogue, nodes.peers().time(), crashes::resume);
     this.scheduler = startScheduler(crashes);
     VectorMemory vectors =

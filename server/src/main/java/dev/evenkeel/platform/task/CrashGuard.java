@@ -90,9 +90,9 @@ public final class CrashGuard {
     }
   }
 
-  private CrashGuard(Environment environment) {
-    this.disk = environment.disk();
-    this.clock = environment.clock();
+  private CrashGuard(Disk disk, Clock clock) {
+    this.disk = disk;
+    this.clock = clock;
     for (Work work : Work.values()) {
       accounts.put(work, new Account());
       account(work).resumesAt = clock.monotonicNanos();
@@ -101,16 +101,16 @@ public final class CrashGuard {
 
   /// Returns a guard that records and pauses nothing.
   public static CrashGuard disabled(Environment environment) {
-    CrashGuard guard = new CrashGuard(environment);
+    CrashGuard guard = new CrashGuard(environment.disk(), environment.clock());
     guard.isStopping = true;
     return guard;
   }
 
   /// Counts the crash of the previous process, if there was one. Blocks.
-  public static CrashGuard open(Environment environment, Backoff pauses) {
-    CrashGuard guard = new CrashGuard(environment);
+  public static CrashGuard open(Disk disk, Clock clock, Backoff pauses) {
+    CrashGuard guard = new CrashGuard(disk, clock);
     try {
-      Matcher line = LINE.matcher(guard.disk.readText(FILE));
+      Matcher line = LINE.matcher(disk.readText(FILE));
       boolean hasCrashed = false;
       while (line.find()) {
         hasCrashed = true;
