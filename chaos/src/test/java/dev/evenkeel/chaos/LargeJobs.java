@@ -34,7 +34,8 @@ final class LargeJobs {
     /// The table has 500 KB, and its stream 250 MB.
     LONG_STREAM(1, CHANGED_ITEMS, 10_000, 12_500, 10_000),
     /// Each partition counts as small. The changes fill a journal, which is then compacted.
-    MANY_PARTITIONS(32, 500_000, 0, 10_000, 2_000);
+    SMALL_PARTITIONS(32, 500_000, 0, 10_000, 2_000),
+    MANY_PARTITIONS(600, 20_000, 0, 2_000, 2_000);
 
     final int partitions;
     final int items;

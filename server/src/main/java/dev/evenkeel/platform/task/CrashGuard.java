@@ -149,6 +149,14 @@ public final class CrashGuard {
     return Objects.requireNonNull(accounts.get(work));
   }
 
+  /// Fails an attempt of work that is paused. A job that fails counts as stalled, which lets an
+  /// operator cancel it.
+  public void requireUnpaused(Work work) throws IOException {
+    if (isPaused(work)) {
+      throw new IOException(work.label() + " work is paused after repeated crashes of a node");
+    }
+  }
+
   boolean isPaused(Work work) {
     Account account = account(work);
     return account.state == State.PAUSED && account.resumesAt - clock.monotonicNanos() > 0;

@@ -19,7 +19,6 @@ import dev.evenkeel.platform.memory.MemoryPool.Reservation;
 import dev.evenkeel.platform.memory.MemoryShortage;
 import dev.evenkeel.replication.partition.ChangedKeys;
 import dev.evenkeel.replication.partition.LockTable;
-import dev.evenkeel.replication.partition.RecentChanges;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -133,8 +132,12 @@ final class MultiReads {
         complete(rejection);
         return;
       }
-      // Start tracking changes before reading.
-      replica.applier().recent();
+      // Start tracking changes before reading. A job that only needs a position reads no keys, but
+      // in
+      // every partition, and the trackers would fill a small heap.
+      if (!keys.isEmpty()) {
+        replica.applier().recent();
+      }
       long slot = replica.state().appliedSlot();
       items.clear();
       bytes = 0;
@@ -226,9 +229,8 @@ final class MultiReads {
     if (rejection != null) {
       return rejection;
     }
-    RecentChanges recent = replica.applier().recent();
     for (int i = 0; i < keys.size(); i++) {
-      if (!recent.isUnchangedSince(keys.get(i), since)) {
+      if (!replica.applier().recent().isUnchangedSince(keys.get(i), since)) {
         return new MultiReadOutcome.Conflict(i);
       }
     }

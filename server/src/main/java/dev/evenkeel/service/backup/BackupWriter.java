@@ -185,6 +185,7 @@ public final class BackupWriter {
   }
 
   private void save(Backup backup) throws IOException {
+    context.scheduler().crashes().requireUnpaused(Work.BACKUP);
     AtomicLong read = new AtomicLong();
     Progress progress =
         bytes -> {

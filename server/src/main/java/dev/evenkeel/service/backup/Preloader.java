@@ -66,6 +66,10 @@ public final class Preloader implements AutoCloseable {
   /// Replicas that currently have a loader thread.
   private final Set<StorageReplica> loading = ConcurrentHashMap.newKeySet();
 
+  /// The backups that have been read since this process last had no loads, by ID.
+  private final Map<String, Backup> backups = new ConcurrentHashMap<>();
+
+  private final ReentrantLock lookup = new ReentrantLock();
   private volatile boolean closed;
 
   public Preloader(ArchiveContext context) {
@@ -92,7 +96,7 @@ public final class Preloader implements AutoCloseable {
     try {
       @Nullable Table table = context.catalogue().owner(replica.partition().table());
       @Nullable RestoreState restore = table == null ? null : table.restoreState();
-      @Nullable Backup backup = restore == null ? null : context.backups().find(restore.backup());
+      @Nullable Backup backup = restore == null ? null : find(restore.backup());
       if (table != null && backup != null) {
         load(replica, table.schema(), backup);
       }
@@ -102,6 +106,27 @@ public final class Preloader implements AutoCloseable {
       Thread.currentThread().interrupt();
     } finally {
       loading.remove(replica);
+      if (loading.isEmpty()) {
+        backups.clear();
+      }
+    }
+  }
+
+  /// A backup's record grows with the number of partitions, and so does the number of loads. They
+  /// therefore share one copy, which only one of them reads.
+  private @Nullable Backup find(String id) {
+    lookup.lock();
+    try {
+      @Nullable Backup backup = backups.get(id);
+      if (backup == null) {
+        backup = context.backups().find(id);
+      }
+      if (backup != null) {
+        backups.put(id, backup);
+      }
+      return backup;
+    } finally {
+      lookup.unlock();
     }
   }
 
@@ -228,6 +253,7 @@ public final class Preloader implements AutoCloseable {
       }
       loads.acquire();
       try {
+        context.scheduler().crashes().requireUnpaused(Work.RESTORE);
         accept(List.of());
         source.load(this);
         preload.finish();

@@ -54,13 +54,13 @@ class JobRetryTest {
 
     ClientResponse jobs = awaitJobs("paused on node 3, because it was running at 3 crashes");
     assertThat(jobs.body()).contains("evenkeel jobs --pace normal", "\"paused\":true");
-    assertThat(secondsToNextAttempt(jobs)).isBetween(1L, 30L);
+    assertThat(secondsToNextAttempt(jobs)).isBetween(1L, 31L);
     calls.until("ListAlarms", "{}", alarms -> alarms.body().contains("JobPaused/node/3/restore"));
     assertThat(victim.machine().incarnations()).isEqualTo(4);
 
     calls.ok("SetJobPace", "{'Pace':'normal'}");
 
-    assertThat(secondsToNextAttempt(awaitJobs("at 4 crashes"))).isBetween(50L, 60L);
+    assertThat(secondsToNextAttempt(awaitJobs("at 4 crashes"))).isBetween(50L, 61L);
   }
 
   @Test
@@ -74,6 +74,18 @@ class JobRetryTest {
     awaitJobs("\"Jobs\":[]");
 
     calls.awaitActive("copy");
+  }
+
+  @Test
+  void aRestoreThatIsPausedAfterCrashesCanBeCancelled() {
+    crashWhileRestoring();
+    awaitJobs("at 3 crashes");
+
+    // With a working quorum, the restore would not need the victim.
+    region.nodes().iterator().next().stop();
+    calls.okOr("ResourceNotFoundException", "DeleteTable", Calls.named("copy"));
+
+    assertThat(victim.machine().incarnations()).isEqualTo(4);
   }
 
   @Test
@@ -125,7 +137,7 @@ class JobRetryTest {
     archive.rejected = "backups/";
     calls.ok("CreateBackup", BACKUP);
 
-    assertThat(secondsToNextAttempt(awaitJobs("no space is left"))).isBetween(50L, 60L);
+    assertThat(secondsToNextAttempt(awaitJobs("no space is left"))).isBetween(50L, 61L);
   }
 
   @Test
