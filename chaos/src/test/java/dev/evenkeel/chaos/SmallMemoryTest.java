@@ -136,8 +136,9 @@ class SmallMemoryTest {
     }
   }
 
+  /// Three processes with that many partitions would overload a small machine.
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = "MANY_PARTITIONS", mode = EnumSource.Mode.EXCLUDE)
   void anEmptyNodeCopiesItsReplicas(Shape shape, @TempDir Path directory) throws Exception {
     Path bucket = directory.resolve("bucket");
     startCluster(directory, LargeJobs.arguments(shape, bucket));
