@@ -14,9 +14,10 @@ import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.TreeSet;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -116,38 +117,57 @@ public final class FileObjectStore implements ObjectStore {
   /// @param prefix the directory's object name, with a trailing slash
   private static void list(Path directory, String prefix, String after, List<String> found)
       throws IOException {
-    List<String> entries = new ArrayList<>();
+    // Empty subdirectories yield no names, so the first entries may not suffice.
+    for (String done = ""; ; ) {
+      NavigableSet<String> entries = firstEntries(directory, prefix, after, done);
+      for (String name : entries) {
+        if (found.size() == LISTED_MAX) {
+          return;
+        }
+        if (name.endsWith("/")) {
+          list(directory.resolve(name.substring(prefix.length())), name, after, found);
+        } else {
+          found.add(name);
+        }
+      }
+      if (entries.size() < LISTED_MAX || found.size() == LISTED_MAX) {
+        return;
+      }
+      done = entries.last();
+    }
+  }
+
+  /// Returns the first entries beyond `done` that are, or may contain, a name after `after`. A
+  /// subdirectory has a trailing slash. A directory can have millions of files, so only those that
+  /// may be among the first are kept or examined.
+  private static NavigableSet<String> firstEntries(
+      Path directory, String prefix, String after, String done) throws IOException {
+    NavigableSet<String> entries = new TreeSet<>();
     try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
       for (Path file : files) {
         String name = prefix + file.getFileName();
-        if (name.compareTo(after) < 0 && !after.startsWith(name)) {
-          // This entry sorts before `after` whether it is a file or a directory, so skip the
-          // `stat`.
+        if ((name.compareTo(after) < 0 && !after.startsWith(name))
+            || (entries.size() == LISTED_MAX && name.compareTo(entries.last()) > 0)) {
           continue;
         }
-        if (Files.isDirectory(file)) {
-          entries.add(name + "/");
-        } else if (!name.endsWith(PART)) {
-          entries.add(name);
+        boolean isDirectory = Files.isDirectory(file);
+        String entry = isDirectory ? name + "/" : name;
+        if (entry.compareTo(done) > 0
+            && (isDirectory
+                ? entry.compareTo(after) > 0 || after.startsWith(entry)
+                : entry.compareTo(after) > 0 && !name.endsWith(PART))) {
+          entries.add(entry);
+        }
+        if (entries.size() > LISTED_MAX) {
+          entries.removeLast();
         }
       }
     } catch (NoSuchFileException | NotDirectoryException _) {
-      return;
+      entries.clear();
     } catch (DirectoryIteratorException e) {
       throw new IOException("cannot list " + directory, e);
     }
-    Collections.sort(entries);
-    for (String name : entries) {
-      if (found.size() == LISTED_MAX) {
-        return;
-      }
-      boolean isDirectory = name.endsWith("/");
-      if (isDirectory && (name.compareTo(after) > 0 || after.startsWith(name))) {
-        list(directory.resolve(name.substring(prefix.length())), name, after, found);
-      } else if (!isDirectory && name.compareTo(after) > 0) {
-        found.add(name);
-      }
-    }
+    return entries;
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.evenkeel.service.archive;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -39,6 +40,9 @@ final class Journal implements LogWriter {
   private final Set<Long> groups = new HashSet<>();
   private long writtenBytes;
 
+  /// When the journal was last compacted or continued, on the monotonic clock.
+  private long compactedAt;
+
   /// Continues the node's journal.
   ///
   /// @param existing the objects of all nodes' journals
@@ -47,6 +51,7 @@ final class Journal implements LogWriter {
     this.archive = archive;
     this.written =
         new ArrayList<>(existing.stream().filter(each -> each.node() == context.node()).toList());
+    this.compactedAt = context.time().monotonicNanos();
     this.lastMicros = written.isEmpty() ? 0 : written.getLast().micros();
   }
 
@@ -139,6 +144,7 @@ final class Journal implements LogWriter {
     try {
       written.subList(0, expected.size()).clear();
       writtenBytes = 0;
+      compactedAt = context.time().monotonicNanos();
       groups.clear();
     } finally {
       lock.unlock();
@@ -148,12 +154,14 @@ final class Journal implements LogWriter {
   private List<JournalObject> dueObjects() {
     lock.lock();
     try {
+      Duration interval = context.options().timing().compactionInterval();
+      // After a clock was ahead, the objects' times hardly advance until it has caught up.
       boolean isDue =
           !isAbandoned
               && !written.isEmpty()
               && (lastMicros - written.getFirst().micros()
-                      >= TimeUnit.MICROSECONDS.convert(
-                          context.options().timing().compactionInterval())
+                      >= TimeUnit.MICROSECONDS.convert(interval)
+                  || context.time().monotonicNanos() - compactedAt >= 2 * interval.toNanos()
                   || writtenBytes
                       >= Math.max(COMPACTION_BYTES_MIN, COMPACTED_BYTES * groups.size()));
       return isDue ? JournalCompactor.withoutLatest(written) : List.of();

@@ -124,8 +124,8 @@ public final class AllFeaturesScenario {
     for (Cluster cluster : all.clusters) {
       check(cluster);
       cluster.global().awaitTransaction();
-      new Copies(cluster).checkRestorable();
       cluster.housekeeping.checkHistory();
+      new Copies(cluster).checkRestorable();
     }
     all.checkConvergence();
     all.clusters.forEach(cluster -> cluster.tables.values().forEach(CheckedTable::pause));

@@ -9,6 +9,7 @@ import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.control.Calls;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Changes of `--archive`: by mistake on one process, or on all to move to a new bucket. Neither
@@ -81,6 +82,7 @@ final class ArchiveChanges {
     cluster.bucket.store().copyTo(copy);
     // From now on, the trouble with buckets hits the new one, and the old one is gone.
     cluster.bucket.store().objects = copy;
+    cluster.bucket.store().copyTo(Objects.requireNonNull(cluster.bucket.store().replica));
     target.archive = cluster.bucket.link();
     cluster.region.nodes().forEach(node -> node.guards().useArchive(setting, null));
     String timeline = Calls.member(calls.ok("DescribeArchive", "{}"), "timeline");

@@ -8,6 +8,7 @@ import dev.evenkeel.guarantees.RegionClock;
 import dev.evenkeel.guarantees.ReplicaView;
 import dev.evenkeel.platform.encryption.EncryptedStore;
 import dev.evenkeel.platform.environment.ObjectStore;
+import dev.evenkeel.platform.runtime.MemoryObjectStore;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.service.archive.ArchiveOptions;
 import dev.evenkeel.service.scrub.ScrubOptions;
@@ -77,10 +78,15 @@ final class Cluster {
     }
 
     static ArchiveBucket create(Simulator simulator) {
+      return create(simulator, new KeyRotation.KeyFile());
+    }
+
+    static ArchiveBucket create(Simulator simulator, KeyRotation.KeyFile keys) {
       ObservedObjects store = new ObservedObjects();
+      store.replica = new MemoryObjectStore();
       UnreliableObjects link = new UnreliableObjects(store, simulator);
       link.isReliable = true;
-      return new ArchiveBucket(store, link, new KeyRotation.KeyFile());
+      return new ArchiveBucket(store, link, keys);
     }
   }
 

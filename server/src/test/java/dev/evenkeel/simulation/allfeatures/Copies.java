@@ -5,6 +5,7 @@ import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.guarantees.Guarantee;
 import dev.evenkeel.guarantees.Period;
 import dev.evenkeel.guarantees.RegionClock;
+import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.runtime.MemoryBucket;
 import dev.evenkeel.service.archive.ForeignArchive;
 import dev.evenkeel.simulation.ClientResponse;
@@ -125,17 +126,24 @@ final class Copies {
   /// Restores a table into another region, which reads this cluster's archive while it is being
   /// written.
   void restoreElsewhere() {
+    restoreElsewhere(
+        cluster.bucket.link(), Calls.member(calls.ok("DescribeArchive", "{}"), "timeline"));
+  }
+
+  /// @param archive the cluster's archive, or a copy
+  /// @return why the restore has failed, or an empty string
+  String restoreElsewhere(ObjectStore archive, String timeline) {
     Cluster target = all.any(all.others(cluster));
+    String source = all.unique("source");
     target.region.restoreSources.put(
-        "other", new ForeignArchive(cluster.bucket.link(), cluster.bucket.keys().of(0)::current));
+        source, new ForeignArchive(archive, cluster.bucket.keys().of(0)::current));
     String name = all.any(cluster.tables.keySet());
     String copy = all.unique("restored");
     ClientResponse response =
         target.definite(
             "RestoreFromSource",
-            "{'Source':'other','Region':'%s','Tables':{'%s':'%s'}}"
-                .formatted(
-                    Calls.member(calls.ok("DescribeArchive", "{}"), "timeline"), name, copy));
+            "{'Source':'%s','Region':'%s','Tables':{'%s':'%s'}}"
+                .formatted(source, timeline, name, copy));
     all.note(response.body());
     if (succeeded(target.awaitCreated(copy) && response.isOk(), response)) {
       Period period =
@@ -150,7 +158,9 @@ final class Copies {
         table.view.checkCopy(items, period);
         table.view.checkTransactions(items, period);
       }
+      return "";
     }
+    return (response.isOk() ? target.calls.ok("ListJobs", "{}") : response).body();
   }
 
   void restore() {

@@ -38,7 +38,8 @@ public enum Procedure {
   MISTYPE_RETENTION(cluster -> cluster.housekeeping.mistypeRetention()),
   RETIRE_KEY(cluster -> new KeyRetirement(cluster).run()),
   MISTYPE_ARCHIVE(cluster -> new ArchiveChanges(cluster).mistype()),
-  MOVE_ARCHIVE(cluster -> new ArchiveChanges(cluster).move());
+  MOVE_ARCHIVE(cluster -> new ArchiveChanges(cluster).move()),
+  RESTORE_DAMAGED(cluster -> new DamagedArchive(cluster).run());
 
   @SuppressWarnings("ImmutableEnumChecker") // The lambdas have no state.
   private final Consumer<Cluster> action;

@@ -23,10 +23,10 @@ import org.jspecify.annotations.Nullable;
 /// Loses a cluster, and restores it from its archive into a new one.
 final class RegionRestore {
 
-  private static final Pattern AS_OF = Pattern.compile("as of [^:;]*?(\\d{4}-\\S+Z)");
+  static final Pattern AS_OF = Pattern.compile("as of [^:;]*?(\\d{4}-\\S+Z)");
 
   /// How far a working archive may be behind, in µs.
-  private static final long LAG_MAX = 10_000_000;
+  static final long LAG_MAX = 10_000_000;
 
   private final Cluster lost;
   private final Deployment all;

@@ -273,6 +273,18 @@ class LatestStateTest {
   }
 
   @Test
+  void journalsAreCompactedAfterAClockWasAhead() {
+    RecoverableRegion region = new RecoverableRegion(1);
+    setClocks(region, 1, false);
+    setClocks(region, 0, false);
+
+    region.calls.sleep(200 * SECOND);
+
+    // Four nodes write an object per second, and compact them after 20 seconds.
+    assertThat(region.archive.names("/journal/")).hasSizeLessThan(4 * 60);
+  }
+
+  @Test
   void exportEndsAtAWholeSecond() {
     ExportedTables exports = new ExportedTables(new RecoverableRegion(1).calls);
     assertThat(exports.awaitExport(exports.startExport("tab", "export", "")).body())

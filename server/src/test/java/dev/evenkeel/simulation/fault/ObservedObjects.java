@@ -14,6 +14,10 @@ import org.jspecify.annotations.Nullable;
 /// An object store that counts requests, and can be unreachable or full.
 public final class ObservedObjects implements ObjectStore {
   public MemoryObjectStore objects = new MemoryObjectStore();
+
+  /// If set, receives every put but no deletion, like a replica of an S3 bucket.
+  public @Nullable MemoryObjectStore replica;
+
   public boolean isUnreachable;
   public boolean isFull;
 
@@ -84,6 +88,9 @@ public final class ObservedObjects implements ObjectStore {
       throw new StoreFullException("no space is left");
     }
     target.put(name, content);
+    if (replica != null) {
+      replica.put(name, content);
+    }
   }
 
   @Override
