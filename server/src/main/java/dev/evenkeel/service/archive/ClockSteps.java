@@ -15,7 +15,20 @@ import org.jspecify.annotations.Nullable;
 /// Detects steps of the region clock. Times are in µs since the epoch. Thread-safe.
 ///
 /// Commit times never decrease. After the clock has been set back, they therefore do not show when
-/// a write happened, until the clock has caught up. Those times become a [Gap].
+/// a write happened, until the clock has caught up. Those times become a [Gap];
+/// `docs/internals/archive-time.md` has an example.
+///
+/// | State | Fields | Event | Next state |
+/// |---|---|---|---|
+/// | Idle | no `last` | The process leads a group | Steady |
+/// | Steady | `last` | A reading deviates | Suspect |
+/// | Suspect | `suspect` | The deviation ends within two seconds | The previous state |
+/// | Suspect | `suspect` | It lasts; the step becomes a skipped period or a gap | Stepped |
+/// | Stepped | `beforeStep` | An opposite step; all times in between become a gap | Steady |
+/// | Stepped | `beforeStep` | A day passes | Steady |
+/// | Any | | The process leads no group; it remembers a step | Idle |
+///
+/// No watermark advances while a deviation is suspect or a gap is unrecorded.
 final class ClockSteps {
   /// For this long after a step, an opposite step counts as its correction.
   private static final Duration CORRECTION_WINDOW = Duration.ofDays(1);

@@ -54,10 +54,11 @@
 /// resumes. If either shows another history, the cluster starts a new timeline. As a last defense,
 /// every reader follows the hash chain ([ChainCheck]).
 ///
-/// **Point-in-time recovery.** [PartitionRebuilder] rebuilds partitions in a scratch store, using
-/// the same code that applies the log on replicas ([dev.evenkeel.replication.replica.Replay]).
-/// Remaining locks are resolved against the transaction ledger as of a slightly later time, so a
-/// transaction is applied in all partitions or in none.
+/// **Point-in-time recovery.** [SnapshotChoice] selects where a partition's rebuild starts, and
+/// [GroupRebuild] replays the log in a scratch store, using the same code that applies it on
+/// replicas ([dev.evenkeel.replication.replica.Replay]). [PartitionRebuilder] does this for a
+/// table. Remaining locks are resolved against the transaction ledger as of a slightly later time,
+/// so a transaction is applied in all partitions or in none.
 ///
 /// **Latest states** are log positions ([dev.evenkeel.data.model.LogCut]), not times. [LiveCuts]
 /// obtains them from the leaders, and [FinalCut] from the ends of a lost region's logs.
