@@ -148,7 +148,6 @@ public final class SettingKeys {
           "enforce: throttle requests that exceed a table's throughput. count: only measure"
               + " consumed capacity (default: enforce in new multi-node clusters, otherwise count).");
 
-  /// The default leaves about 90% of the machine for requests.
   public static final SettingKey<Duration> ZONE_ROUND_TRIP =
       define(
           Kind.VALUE,
@@ -167,6 +166,7 @@ public final class SettingKeys {
           SiteSettings::parseZones,
           "Zones whose nodes should lead, the most preferred first.");
 
+  /// The default leaves about 90% of the machine for requests.
   public static final SettingKey<Long> COPY_MAX =
       define(
           Kind.VALUE,

@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 public record SiteSettings(Duration roundTrip, List<String> leaderZones) {
   public static final SiteSettings NONE = new SiteSettings(Duration.ZERO, List.of());
 
-  /// A tenth of the lease.
+  /// A leader must renew its lease with another zone well before the lease ends, or it stops
+  /// serving. The round trip is therefore limited to a tenth of the lease.
   private static final Duration ROUND_TRIP_MAX = Duration.ofMillis(200);
 
   /// A transaction that arrives at another site than its leaders' takes this many round trips.
@@ -49,12 +50,16 @@ public record SiteSettings(Duration roundTrip, List<String> leaderZones) {
     }
   }
 
-  /// Adds the time that a request may spend between the sites.
+  /// Adds the time that a request may spend between the sites. Without it, the thresholds of a
+  /// single site would report ordinary requests as slow.
   Duration plusTravel(Duration time) {
     return time.plus(roundTrip.multipliedBy(REQUEST_ROUND_TRIPS));
   }
 
-  /// Returns the lowest valid latency target that leaves half of the usual one after the travel.
+  /// Returns the default latency target. The travel between distant sites can use up the usual
+  /// target, and a healthy cluster would then miss it. The target is therefore raised until half of
+  /// the usual one remains for the work itself. It is rounded up to whole seconds, because only
+  /// some values are valid.
   Duration latencyTarget(Duration usual) {
     Duration needed = plusTravel(usual.dividedBy(2));
     return needed.compareTo(usual) <= 0

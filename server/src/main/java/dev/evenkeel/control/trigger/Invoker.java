@@ -95,7 +95,7 @@ final class Invoker {
         context.meters().unavailableCalls.increment();
         postpone(batch, reason);
       }
-      case FunctionTransport.Failed(int status, String reason) -> fail(batch, 0, status, reason);
+      case FunctionTransport.Failed failure -> fail(batch, 0, failure);
       case FunctionTransport.Returned(String body) -> onReturn(batch, body);
     }
   }
@@ -122,12 +122,14 @@ final class Invoker {
     int accepted =
         options.reportsItemFailures() ? PartialResponse.accepted(batch.events, body) : size;
     if (accepted < 0) {
-      fail(batch, 0, 200, "the function returned invalid batchItemFailures");
+      fail(
+          batch, 0, FunctionTransport.Failed.inFunction(200, "returned invalid batchItemFailures"));
       return;
     }
     complete(batch.events.subList(0, accepted), context.meters().delivered);
     if (accepted < size) {
-      fail(batch, accepted, 200, "the function reported a record as failed");
+      fail(
+          batch, accepted, FunctionTransport.Failed.inFunction(200, "reported a record as failed"));
     } else {
       outages = 0;
       context.meters().succeededCalls.increment();
@@ -136,10 +138,11 @@ final class Invoker {
   }
 
   /// @param from the index of the first record that has failed
-  private void fail(Batch batch, int from, int status, String reason) throws InterruptedException {
+  private void fail(Batch batch, int from, FunctionTransport.Failed failure)
+      throws InterruptedException {
     outages = 0;
     context.meters().failedCalls.increment();
-    worker.report(outcomes -> outcomes.failed(reason, context.nowMillis()));
+    worker.report(outcomes -> outcomes.failed(failure.reason(), context.nowMillis()));
     int size = batch.events.size();
     if (options.bisects() && size > 1) {
       int middle = from > 0 ? from : size / 2;
@@ -149,7 +152,8 @@ final class Invoker {
       }
       return;
     }
-    batches.addFirst(new Batch(batch.events.subList(from, size), batch.failures + 1, status));
+    batches.addFirst(
+        new Batch(batch.events.subList(from, size), batch.failures + 1, failure.status()));
     if (batch.failures != options.retriesMax()) {
       // A function that makes progress is not slowed down.
       worker.pause(AFTER_ERRORS.delay(from > 0 ? 0 : batch.failures));

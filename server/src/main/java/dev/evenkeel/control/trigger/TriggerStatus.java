@@ -3,6 +3,7 @@ package dev.evenkeel.control.trigger;
 import dev.evenkeel.data.model.Trigger;
 import dev.evenkeel.data.monitoring.AlarmKind;
 import dev.evenkeel.data.monitoring.Symptom;
+import dev.evenkeel.platform.environment.FunctionTransport;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -80,7 +81,8 @@ public record TriggerStatus(
 
   /// Returns the `LastProcessingResult` of Lambda's API.
   public String result() {
-    if (error.startsWith("the function") && (isFailing || errorMillis > succeededMillis)) {
+    if (FunctionTransport.Failed.isInFunction(error)
+        && (isFailing || errorMillis > succeededMillis)) {
       return "PROBLEM: Function call failed";
     }
     if (isFailing) {

@@ -28,7 +28,22 @@ public interface FunctionTransport {
   /// The function has failed or timed out, which uses up one retry.
   ///
   /// @param status the HTTP status, or 0 if there was no response
-  record Failed(int status, String reason) implements Result {}
+  record Failed(int status, String reason) implements Result {
+    /// A shard's stored state has only the text of its last error, so that text must also show who
+    /// has failed. This tag is therefore part of the stored format.
+    private static final String FUNCTION_TAG = "the function ";
+
+    /// Returns a failure of the function's own code, and not of the server that runs it.
+    ///
+    /// @param what such as `timed out`
+    public static Failed inFunction(int status, String what) {
+      return new Failed(status, FUNCTION_TAG + what);
+    }
+
+    public static boolean isInFunction(String reason) {
+      return reason.startsWith(FUNCTION_TAG);
+    }
+  }
 
   /// The function is unreachable or throttled. It may have run nonetheless.
   record Unavailable(String reason) implements Result {}

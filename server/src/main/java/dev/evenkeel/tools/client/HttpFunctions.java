@@ -84,7 +84,7 @@ public final class HttpFunctions implements FunctionTransport, AutoCloseable {
       return result(url, host, pending.get(timeout.toMillis(), TimeUnit.MILLISECONDS));
     } catch (TimeoutException _) {
       return wasSent.get()
-          ? new Failed(0, "the function timed out after " + timeout.toSeconds() + " s")
+          ? Failed.inFunction(0, "timed out after " + timeout.toSeconds() + " s")
           : new Unavailable("cannot reach " + host + " (the connection timed out)");
     } catch (ExecutionException e) {
       return new Unavailable("cannot reach " + host + " (" + reason(e.getCause()) + ")");
@@ -123,22 +123,21 @@ public final class HttpFunctions implements FunctionTransport, AutoCloseable {
       return hasRun ? new Failed(status, reason) : new Unavailable(reason);
     }
     if (isLambda && TIMED_OUT.matcher(response.body()).find()) {
-      return new Failed(status, "the function timed out");
+      return Failed.inFunction(status, "timed out");
     }
     // SAM, whose server is Werkzeug, reports a timeout only by an empty body. Other runners send
     // that after a success.
     if (isLambda
         && response.body().isBlank()
         && response.headers().firstValue("Server").orElse("").startsWith("Werkzeug")) {
-      return new Failed(status, "the function timed out in SAM, or returned no value");
+      return Failed.inFunction(status, "timed out in SAM, or returned no value");
     }
     if (error.isEmpty() && response.headers().firstValue("X-Amz-Function-Error").isEmpty()) {
       return new Returned(response.body());
     }
     String type = Responses.text(error.get("errorType"));
-    return new Failed(
-        status,
-        "the function failed" + (ERROR_TYPE.matcher(type).matches() ? " with " + type : ""));
+    return Failed.inFunction(
+        status, "failed" + (ERROR_TYPE.matcher(type).matches() ? " with " + type : ""));
   }
 
   /// Returns the members of an error object, or an empty map for any other body.

@@ -7,8 +7,12 @@ import java.nio.file.Path;
 
 /// The exclusive right to export to a file. Without it, two exports would mix their items.
 record ExportLock(Path path, LockFile lock) implements AutoCloseable {
-  /// The note in a lock file that its holder has deleted. Another export may have opened it just
-  /// before. A held file is larger, so that releasing it needs no space on a full disk.
+  /// The note that a holder leaves in the lock file after it has deleted that file.
+  ///
+  /// A second export may open the file just before the deletion, and then obtain the lock on a file
+  /// that no longer has a name. A third export would create a new file and run beside it. The
+  /// second export therefore treats this note as a held lock. The note is shorter than that of a
+  /// held file, so writing it needs no space on a full disk.
   private static final String RELEASED = "-";
 
   /// @throws IOException if another export holds the lock

@@ -68,7 +68,6 @@ public record GlobalRange(GlobalIndex index) implements SearchRange {
     return entry.key().array();
   }
 
-  /// Returns null: a global index never fetches from the base item, which is in another partition.
   @Override
   public boolean projects(String attribute) {
     return index.projection() == LocalIndex.Projection.ALL
@@ -76,6 +75,7 @@ public record GlobalRange(GlobalIndex index) implements SearchRange {
         || keyAttributes().stream().anyMatch(key -> key.name().equals(attribute));
   }
 
+  /// Returns null: a global index never fetches from the base item, which is in another partition.
   @Override
   public PageRead.@Nullable Fetch fetch(Selection selection) {
     selection.requireProjectedBy(this);

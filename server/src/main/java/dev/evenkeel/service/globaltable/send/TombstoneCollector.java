@@ -10,15 +10,19 @@ import java.util.List;
 
 /// Deletes the tombstones that one pass finds and no region needs any more. Thread-safe.
 ///
-/// The floor proves that for a client's deletion. An expiry must also be compared with every peer.
-/// Only the verification of the first peer contacts the others, so the work is not repeated.
+/// A tombstone keeps a late write from reviving its item, so it must stay until every region has
+/// seen the deletion. For a client's deletion, the floor proves that. An expiry, however, keeps the
+/// time of the expired version, which is below the floor from the start. It is therefore deleted
+/// only after a comparison with every peer. Each peer has its own verification pass, and only that
+/// of the first peer contacts the others, so that the work is not repeated.
 final class TombstoneCollector {
   private final Sender sender;
 
   /// Set after a failure, so that an unreachable third region delays the pass only once.
   private volatile boolean skipsOtherPeers;
 
-  /// @param isOwed whether the pass is owed, and therefore must not wait for a third region
+  /// @param isOwed whether the pass fills or resynchronizes its peer. The floor stands still until
+  ///   such a pass ends, so it must not wait for a third region.
   TombstoneCollector(Sender sender, boolean isOwed) {
     this.sender = sender;
     this.skipsOtherPeers = isOwed;
