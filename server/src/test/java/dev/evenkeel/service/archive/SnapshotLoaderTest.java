@@ -3,10 +3,10 @@ package dev.evenkeel.service.archive;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.engine.storage.ItemStore;
-import dev.evenkeel.engine.storage.RocksItemStore;
-import dev.evenkeel.engine.storage.RocksSettings;
-import dev.evenkeel.engine.storage.StoreMemory;
+import dev.evenkeel.node.directory.ScratchDirectory;
+import dev.evenkeel.platform.runtime.MemoryObjectStore;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -18,17 +18,41 @@ class SnapshotLoaderTest {
   void largeSnapshotArrivesWholeEvenIfItsRangesAreOutOfOrder(@TempDir Path directory)
       throws IOException {
     byte[] keys = {5, 6, 7, 8, 1, 2, 9};
-    try (StoreMemory memory = StoreMemory.of(32 << 20);
-        ItemStore store = RocksItemStore.open(RocksSettings.of(directory), memory, _ -> {});
-        SnapshotLoader loader = new SnapshotLoader(store)) {
+    MemoryObjectStore objects = new MemoryObjectStore();
+    try (SpillingStore scratch = new SpillingStore(new ScratchDirectory(directory));
+        SnapshotLoader loader = new SnapshotLoader(scratch, Progress.IGNORED)) {
       for (byte key : keys) {
-        loader.add(List.of(new byte[] {key}, value(key)));
+        ChunkedObject.write(
+            new ObjectSink(objects, ObjectCodec.ZSTANDARD),
+            "pairs",
+            key,
+            List.of(new byte[] {key}, value(key)));
+        String name = ChunkedObject.name("pairs", key);
+        loader.load(name, Records.fetch(objects, name));
       }
       loader.commit();
+      ItemStore store = scratch.store();
 
       for (byte key : keys) {
         assertThat(Arrays.equals(store.get(new byte[] {key}), value(key))).isTrue();
       }
+    }
+  }
+
+  @Test
+  void smallSnapshotStaysInMemoryAndALargerOneMovesToDiskWhole(@TempDir Path directory)
+      throws IOException {
+    try (SpillingStore scratch = new SpillingStore(new ScratchDirectory(directory))) {
+      for (int i = 0; i < 100_000; i++) {
+        ScratchStore.put(
+            scratch.withRoomFor(0), List.of(ByteBuffer.allocate(4).putInt(i).array(), new byte[1]));
+        if (i == 1_000) {
+          assertThat(directory).isEmptyDirectory();
+        }
+      }
+
+      assertThat(directory).isNotEmptyDirectory();
+      assertThat(scratch.store().get(new byte[4])).hasSize(1);
     }
   }
 
