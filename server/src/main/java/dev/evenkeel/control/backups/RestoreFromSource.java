@@ -81,11 +81,6 @@ public record RestoreFromSource(
       Function<String, Backup> record, String backupArn, long millis, String description) {}
 
   @Override
-  public String name() {
-    return "RestoreFromSource";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

@@ -91,11 +91,6 @@ final class ReportObservations implements AdminOperation.Filtered {
   }
 
   @Override
-  public String name() {
-    return "ReportObservations";
-  }
-
-  @Override
   public Structure input() {
     return INPUT;
   }

@@ -19,7 +19,9 @@ public interface Operation {
   }
 
   /// Returns the part of `X-Amz-Target` after the dot.
-  String name();
+  default String name() {
+    return input().operation();
+  }
 
   /// Returns the unique name used to dispatch the operation and to label its metrics.
   default String id() {
@@ -51,7 +53,9 @@ public interface Operation {
       return DYNAMODB;
     }
 
-    String name();
+    default String name() {
+      return input().operation();
+    }
 
     default String id() {
       return name();

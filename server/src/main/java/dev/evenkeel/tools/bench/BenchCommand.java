@@ -26,8 +26,6 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "bench",
     description = "Run a benchmark against any DynamoDB-compatible endpoint.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "Without --rate, each connection sends a request as soon as it gets a response (closed loop).",

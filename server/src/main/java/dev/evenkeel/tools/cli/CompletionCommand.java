@@ -13,7 +13,6 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "completion",
     description = "Print a shell completion script.",
-    mixinStandardHelpOptions = true,
     footer = {
       "",
       "  source <(evenkeel completion bash)       in ~/.bashrc",

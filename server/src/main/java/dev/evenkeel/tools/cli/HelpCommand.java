@@ -13,10 +13,7 @@ import picocli.CommandLine.Parameters;
 
 /// `evenkeel help`: prints the same text as `--help`. Unlike picocli's own help command, it also
 /// finds nested commands.
-@Command(
-    name = "help",
-    description = "List the commands, or show the options of one command.",
-    mixinStandardHelpOptions = true)
+@Command(name = "help", description = "List the commands, or show the options of one command.")
 final class HelpCommand implements Callable<Integer> {
   private final CommandContext context;
   private final Supplier<CommandLine> rootCommand;

@@ -85,9 +85,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 @Command(
     name = "evenkeel",
     description = "A replicated, DynamoDB-compatible database.",
-    synopsisSubcommandLabel = "COMMAND",
     commandListHeading = "",
-    mixinStandardHelpOptions = true,
     versionProvider = Version.class)
 public final class RootCommand implements Runnable {
   /// The replacement character that Java substitutes for input it cannot decode.

@@ -4,9 +4,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
 /// The subcommands of `evenkeel`, in the groups that its help shows. A command is created only when
@@ -35,7 +37,9 @@ final class Subcommands {
   /// Returns the root command with only the named subcommand, or with all if the name is unknown.
   CommandLine select(String name) {
     Supplier<Object> named = commands.get(name);
-    return named == null ? all() : new CommandLine(root.get()).addSubcommand(named.get());
+    return named == null
+        ? all()
+        : withDefaults(new CommandLine(root.get()).addSubcommand(named.get()));
   }
 
   /// Returns the root command with all subcommands.
@@ -43,6 +47,20 @@ final class Subcommands {
     CommandLine line = new CommandLine(root.get());
     commands.values().forEach(command -> line.addSubcommand(command.get()));
     line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, this::groupedList);
+    return withDefaults(line);
+  }
+
+  /// Gives every command `--help` and `--version`, and lists its options in their declared order.
+  private static CommandLine withDefaults(CommandLine line) {
+    CommandSpec spec = line.getCommandSpec();
+    if (spec.findOption("--help") == null) {
+      spec.mixinStandardHelpOptions(true);
+    }
+    spec.usageMessage().sortOptions(false);
+    if (!(spec.userObject() instanceof Callable)) {
+      spec.usageMessage().synopsisSubcommandLabel("COMMAND");
+    }
+    line.getSubcommands().values().forEach(Subcommands::withDefaults);
     return line;
   }
 

@@ -38,11 +38,6 @@ record CreateEventSourceMapping(Mappings mappings, Supplier<String> uuids)
   private static final Structure SHAPE = INPUT.build();
 
   @Override
-  public String name() {
-    return "CreateEventSourceMapping";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

@@ -24,11 +24,6 @@ record ListEventSourceMappings(Mappings mappings) implements LambdaOperation {
   private static final Structure SHAPE = INPUT.build();
 
   @Override
-  public String name() {
-    return "ListEventSourceMappings";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

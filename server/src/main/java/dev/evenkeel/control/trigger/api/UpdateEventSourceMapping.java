@@ -18,11 +18,6 @@ record UpdateEventSourceMapping(Mappings mappings) implements LambdaOperation.On
   private static final Structure SHAPE = INPUT.build();
 
   @Override
-  public String name() {
-    return "UpdateEventSourceMapping";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

@@ -11,11 +11,6 @@ record DescribeHealth(Fleet fleet) implements AdminOperation {
   private static final Structure SHAPE = Structure.of("DescribeHealthInput").build();
 
   @Override
-  public String name() {
-    return "DescribeHealth";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

@@ -16,11 +16,6 @@ record DescribeSafeToStop(Fleet fleet) implements AdminOperation {
   private static final Structure SHAPE = INPUT.build();
 
   @Override
-  public String name() {
-    return "DescribeSafeToStop";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

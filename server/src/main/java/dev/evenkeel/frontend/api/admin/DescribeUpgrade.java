@@ -10,11 +10,6 @@ record DescribeUpgrade(Upgrades upgrades) implements AdminOperation {
   private static final Structure SHAPE = Structure.of("DescribeUpgradeInput").build();
 
   @Override
-  public String name() {
-    return "DescribeUpgrade";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

@@ -27,11 +27,6 @@ public final class ListHotKeys implements AdminOperation {
   }
 
   @Override
-  public String name() {
-    return "ListHotKeys";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

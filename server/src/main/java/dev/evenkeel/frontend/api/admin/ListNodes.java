@@ -16,11 +16,6 @@ final class ListNodes implements AdminOperation {
   }
 
   @Override
-  public String name() {
-    return "ListNodes";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

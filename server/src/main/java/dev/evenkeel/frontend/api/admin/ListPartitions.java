@@ -40,11 +40,6 @@ final class ListPartitions implements AdminOperation.Filtered {
   }
 
   @Override
-  public String name() {
-    return "ListPartitions";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

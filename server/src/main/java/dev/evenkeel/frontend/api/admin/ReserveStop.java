@@ -19,11 +19,6 @@ record ReserveStop(Fleet fleet) implements AdminOperation {
   private static final Structure SHAPE = INPUT.build();
 
   @Override
-  public String name() {
-    return "ReserveStop";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

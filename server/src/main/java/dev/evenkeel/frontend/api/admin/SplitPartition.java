@@ -62,11 +62,6 @@ final class SplitPartition implements AdminOperation {
   }
 
   @Override
-  public String name() {
-    return "SplitPartition";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

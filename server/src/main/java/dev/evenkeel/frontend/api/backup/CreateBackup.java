@@ -51,11 +51,6 @@ final class CreateBackup implements Operation.Blocking {
   }
 
   @Override
-  public String name() {
-    return "CreateBackup";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

@@ -30,11 +30,6 @@ final class DeleteBackup implements Operation.Blocking {
   }
 
   @Override
-  public String name() {
-    return "DeleteBackup";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

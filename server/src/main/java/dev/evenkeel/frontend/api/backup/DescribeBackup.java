@@ -21,11 +21,6 @@ final class DescribeBackup implements Operation.Blocking {
   }
 
   @Override
-  public String name() {
-    return "DescribeBackup";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

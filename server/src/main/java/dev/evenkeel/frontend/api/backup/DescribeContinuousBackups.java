@@ -24,11 +24,6 @@ final class DescribeContinuousBackups implements Operation.Blocking {
   }
 
   @Override
-  public String name() {
-    return "DescribeContinuousBackups";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

@@ -38,11 +38,6 @@ final class ListBackups implements Operation.Blocking {
   }
 
   @Override
-  public String name() {
-    return "ListBackups";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

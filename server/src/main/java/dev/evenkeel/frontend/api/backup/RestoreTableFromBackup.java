@@ -32,11 +32,6 @@ final class RestoreTableFromBackup implements Operation.Blocking {
   }
 
   @Override
-  public String name() {
-    return "RestoreTableFromBackup";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

@@ -48,11 +48,6 @@ final class RestoreTableToPointInTime implements Operation.Blocking {
   }
 
   @Override
-  public String name() {
-    return "RestoreTableToPointInTime";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

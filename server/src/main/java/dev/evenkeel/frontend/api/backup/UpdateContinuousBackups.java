@@ -38,11 +38,6 @@ final class UpdateContinuousBackups implements Operation.Blocking {
   }
 
   @Override
-  public String name() {
-    return "UpdateContinuousBackups";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

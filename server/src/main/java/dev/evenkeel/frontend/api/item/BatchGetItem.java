@@ -74,11 +74,6 @@ final class BatchGetItem implements Operation.WithCaller {
   }
 
   @Override
-  public String name() {
-    return "BatchGetItem";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

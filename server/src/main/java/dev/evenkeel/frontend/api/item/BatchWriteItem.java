@@ -65,11 +65,6 @@ final class BatchWriteItem implements Operation.WithCaller {
   }
 
   @Override
-  public String name() {
-    return "BatchWriteItem";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

@@ -55,11 +55,6 @@ final class DeleteItem implements Operation {
   }
 
   @Override
-  public String name() {
-    return "DeleteItem";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

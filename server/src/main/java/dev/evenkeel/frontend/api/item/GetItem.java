@@ -56,11 +56,6 @@ public final class GetItem implements Operation {
   }
 
   @Override
-  public String name() {
-    return "GetItem";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

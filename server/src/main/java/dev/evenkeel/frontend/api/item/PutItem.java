@@ -56,11 +56,6 @@ final class PutItem implements Operation {
   }
 
   @Override
-  public String name() {
-    return "PutItem";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

@@ -92,11 +92,6 @@ public final class Query implements Operation {
   }
 
   @Override
-  public String name() {
-    return "Query";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

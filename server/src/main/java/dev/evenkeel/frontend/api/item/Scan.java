@@ -83,11 +83,6 @@ final class Scan implements Operation {
   }
 
   @Override
-  public String name() {
-    return "Scan";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

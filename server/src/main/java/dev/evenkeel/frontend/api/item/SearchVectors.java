@@ -83,11 +83,6 @@ final class SearchVectors implements Operation {
   private record Parsed(@Nullable Condition condition, @Nullable Projection projection) {}
 
   @Override
-  public String name() {
-    return "SearchVectors";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

@@ -57,11 +57,6 @@ public final class TransactGetItems implements Operation.WithCaller {
   }
 
   @Override
-  public String name() {
-    return "TransactGetItems";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

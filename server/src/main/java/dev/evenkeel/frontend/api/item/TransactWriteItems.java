@@ -58,11 +58,6 @@ final class TransactWriteItems implements Operation.WithCaller {
   }
 
   @Override
-  public String name() {
-    return "TransactWriteItems";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

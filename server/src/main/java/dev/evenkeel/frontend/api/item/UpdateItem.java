@@ -59,11 +59,6 @@ final class UpdateItem implements Operation {
   }
 
   @Override
-  public String name() {
-    return "UpdateItem";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

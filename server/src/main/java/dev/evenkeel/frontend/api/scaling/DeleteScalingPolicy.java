@@ -23,11 +23,6 @@ final class DeleteScalingPolicy implements ScalingOperation {
   }
 
   @Override
-  public String name() {
-    return "DeleteScalingPolicy";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

@@ -28,11 +28,6 @@ final class DeleteScheduledAction implements ScalingOperation {
   }
 
   @Override
-  public String name() {
-    return "DeleteScheduledAction";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

@@ -18,11 +18,6 @@ final class DeregisterScalableTarget implements ScalingOperation {
   }
 
   @Override
-  public String name() {
-    return "DeregisterScalableTarget";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

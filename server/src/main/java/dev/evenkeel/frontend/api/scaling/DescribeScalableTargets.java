@@ -33,11 +33,6 @@ final class DescribeScalableTargets implements ScalingOperation {
   }
 
   @Override
-  public String name() {
-    return "DescribeScalableTargets";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

@@ -45,11 +45,6 @@ final class DescribeScalingActivities implements ScalingOperation {
   }
 
   @Override
-  public String name() {
-    return "DescribeScalingActivities";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

@@ -35,11 +35,6 @@ final class DescribeScalingPolicies implements ScalingOperation {
   }
 
   @Override
-  public String name() {
-    return "DescribeScalingPolicies";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

@@ -35,11 +35,6 @@ final class DescribeScheduledActions implements ScalingOperation {
   }
 
   @Override
-  public String name() {
-    return "DescribeScheduledActions";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

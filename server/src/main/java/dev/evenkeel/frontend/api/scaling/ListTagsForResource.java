@@ -20,11 +20,6 @@ final class ListTagsForResource implements ScalingOperation {
   }
 
   @Override
-  public String name() {
-    return "ListTagsForResource";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

@@ -83,11 +83,6 @@ final class PutScalingPolicy implements ScalingOperation {
   }
 
   @Override
-  public String name() {
-    return "PutScalingPolicy";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

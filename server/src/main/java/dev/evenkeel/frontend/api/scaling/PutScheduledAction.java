@@ -57,11 +57,6 @@ final class PutScheduledAction implements ScalingOperation {
   }
 
   @Override
-  public String name() {
-    return "PutScheduledAction";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

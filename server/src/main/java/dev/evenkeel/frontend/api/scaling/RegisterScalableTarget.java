@@ -74,11 +74,6 @@ final class RegisterScalableTarget implements ScalingOperation {
   }
 
   @Override
-  public String name() {
-    return "RegisterScalableTarget";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

@@ -22,11 +22,6 @@ final class TagResource implements ScalingOperation {
   }
 
   @Override
-  public String name() {
-    return "TagResource";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

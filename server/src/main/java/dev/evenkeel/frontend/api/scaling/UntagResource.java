@@ -23,11 +23,6 @@ final class UntagResource implements ScalingOperation {
   }
 
   @Override
-  public String name() {
-    return "UntagResource";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

@@ -70,11 +70,6 @@ final class BatchExecuteStatement implements Operation {
   }
 
   @Override
-  public String name() {
-    return "BatchExecuteStatement";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

@@ -62,11 +62,6 @@ final class ExecuteStatement implements Operation {
   }
 
   @Override
-  public String name() {
-    return "ExecuteStatement";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

@@ -73,11 +73,6 @@ public final class ExecuteTransaction implements Operation.WithCaller {
   }
 
   @Override
-  public String name() {
-    return "ExecuteTransaction";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

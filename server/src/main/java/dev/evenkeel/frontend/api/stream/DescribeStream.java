@@ -49,11 +49,6 @@ final class DescribeStream implements Operation.Blocking {
   }
 
   @Override
-  public String name() {
-    return "DescribeStream";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

@@ -41,11 +41,6 @@ final class GetRecords implements Operation.WithCaller {
   }
 
   @Override
-  public String name() {
-    return "GetRecords";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

@@ -45,11 +45,6 @@ final class GetShardIterator implements Operation.Blocking {
   }
 
   @Override
-  public String name() {
-    return "GetShardIterator";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

@@ -36,11 +36,6 @@ final class ListStreams implements Operation.Blocking {
   }
 
   @Override
-  public String name() {
-    return "ListStreams";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

@@ -116,11 +116,6 @@ final class CreateTable implements Operation.Blocking {
       StreamRules stream) {}
 
   @Override
-  public String name() {
-    return "CreateTable";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

@@ -28,11 +28,6 @@ final class DeleteResourcePolicy implements Operation.Blocking {
   }
 
   @Override
-  public String name() {
-    return "DeleteResourcePolicy";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

@@ -32,11 +32,6 @@ final class DeleteTable implements Operation.Blocking {
   }
 
   @Override
-  public String name() {
-    return "DeleteTable";
-  }
-
-  @Override
   public Structure input() {
     return INPUT.shape;
   }

@@ -27,11 +27,6 @@ final class DescribeContributorInsights implements Operation.Blocking {
   }
 
   @Override
-  public String name() {
-    return "DescribeContributorInsights";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

@@ -21,11 +21,6 @@ final class DescribeEndpoints implements Operation.Blocking {
   }
 
   @Override
-  public String name() {
-    return "DescribeEndpoints";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

@@ -26,11 +26,6 @@ public record DescribeKey(Arns arns) implements Operation {
   }
 
   @Override
-  public String name() {
-    return "DescribeKey";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

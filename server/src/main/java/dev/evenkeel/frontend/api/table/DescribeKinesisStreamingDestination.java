@@ -20,11 +20,6 @@ final class DescribeKinesisStreamingDestination implements Operation.Blocking {
   }
 
   @Override
-  public String name() {
-    return "DescribeKinesisStreamingDestination";
-  }
-
-  @Override
   public Structure input() {
     return INPUT.shape;
   }

@@ -17,11 +17,6 @@ final class DescribeLimits implements Operation.Blocking {
   private static final Structure SHAPE = Structure.of("DescribeLimitsInput").build();
 
   @Override
-  public String name() {
-    return "DescribeLimits";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

@@ -24,11 +24,6 @@ final class DescribeTable implements Operation.Blocking {
   }
 
   @Override
-  public String name() {
-    return "DescribeTable";
-  }
-
-  @Override
   public Structure input() {
     return INPUT.shape;
   }

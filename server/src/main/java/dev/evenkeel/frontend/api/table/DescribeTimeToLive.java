@@ -21,11 +21,6 @@ final class DescribeTimeToLive implements Operation.Blocking {
   }
 
   @Override
-  public String name() {
-    return "DescribeTimeToLive";
-  }
-
-  @Override
   public Structure input() {
     return INPUT.shape;
   }

@@ -24,11 +24,6 @@ final class GetResourcePolicy implements Operation.Blocking {
   }
 
   @Override
-  public String name() {
-    return "GetResourcePolicy";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

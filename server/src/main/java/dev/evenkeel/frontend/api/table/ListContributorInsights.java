@@ -32,11 +32,6 @@ final class ListContributorInsights implements Operation.Blocking {
   }
 
   @Override
-  public String name() {
-    return "ListContributorInsights";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

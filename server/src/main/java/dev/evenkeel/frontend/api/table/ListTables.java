@@ -32,11 +32,6 @@ final class ListTables implements Operation.Blocking {
   }
 
   @Override
-  public String name() {
-    return "ListTables";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

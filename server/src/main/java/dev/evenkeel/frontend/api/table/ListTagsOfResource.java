@@ -29,11 +29,6 @@ final class ListTagsOfResource implements Operation.Blocking {
   }
 
   @Override
-  public String name() {
-    return "ListTagsOfResource";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

@@ -34,11 +34,6 @@ final class PutResourcePolicy implements Operation.WithCaller {
   }
 
   @Override
-  public String name() {
-    return "PutResourcePolicy";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

@@ -28,11 +28,6 @@ final class TagResource implements Operation.Blocking {
   }
 
   @Override
-  public String name() {
-    return "TagResource";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

@@ -31,11 +31,6 @@ final class UntagResource implements Operation.Blocking {
   }
 
   @Override
-  public String name() {
-    return "UntagResource";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

@@ -36,11 +36,6 @@ final class UpdateContributorInsights implements Operation.Blocking {
   }
 
   @Override
-  public String name() {
-    return "UpdateContributorInsights";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

@@ -99,11 +99,6 @@ final class UpdateTable implements Operation.Blocking {
   }
 
   @Override
-  public String name() {
-    return "UpdateTable";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

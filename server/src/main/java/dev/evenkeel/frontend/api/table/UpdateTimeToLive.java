@@ -36,11 +36,6 @@ final class UpdateTimeToLive implements Operation.Blocking {
   }
 
   @Override
-  public String name() {
-    return "UpdateTimeToLive";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

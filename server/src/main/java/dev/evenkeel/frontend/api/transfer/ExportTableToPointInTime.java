@@ -81,11 +81,6 @@ final class ExportTableToPointInTime implements Operation.Blocking {
   }
 
   @Override
-  public String name() {
-    return "ExportTableToPointInTime";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

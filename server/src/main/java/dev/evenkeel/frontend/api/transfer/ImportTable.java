@@ -73,11 +73,6 @@ final class ImportTable implements Operation.Blocking {
   }
 
   @Override
-  public String name() {
-    return "ImportTable";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

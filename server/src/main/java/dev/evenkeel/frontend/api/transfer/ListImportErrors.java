@@ -23,11 +23,6 @@ record ListImportErrors(DescribeTransfer imports, @Nullable ImportErrors errors)
   private static final Structure SHAPE = INPUT.build();
 
   @Override
-  public String name() {
-    return "ListImportErrors";
-  }
-
-  @Override
   public Structure input() {
     return SHAPE;
   }

@@ -19,6 +19,7 @@ public final class Structure extends Shape<Members> {
   private static final String INPUT = "Input";
 
   private final String name;
+  private final String operation;
   private final List<Member<?>> members;
   private final Map<String, Member<?>> byName;
 
@@ -33,6 +34,7 @@ public final class Structure extends Shape<Members> {
 
   private Structure(String name, List<Member<?>> members) {
     this.name = name;
+    this.operation = name.replaceFirst("(" + INPUT + "|Request)$", "");
     this.members = List.copyOf(members);
     this.empty = new Members(this, members.size());
     this.byName = HashMap.newHashMap(members.size());
@@ -57,6 +59,12 @@ public final class Structure extends Shape<Members> {
   /// The name in the service model.
   public String name() {
     return name;
+  }
+
+  /// Returns the name of the operation whose input this is. A service model appends `Input` or
+  /// `Request` to that name.
+  public String operation() {
+    return operation;
   }
 
   /// Returns the members in declaration order.

@@ -28,8 +28,6 @@ import picocli.CommandLine.Parameters;
     name = "alarms",
     description = "List the alarms that are firing, silence them, or test their delivery.",
     synopsisSubcommandLabel = "[COMMAND]",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "Exits with status 1 if an alarm is firing and not silenced, or if no node evaluates alarms."
@@ -97,8 +95,6 @@ public final class AlarmsCommand extends ClientCommand {
   @Command(
       name = "silence",
       description = "Stop delivering an alarm for a while.",
-      mixinStandardHelpOptions = true,
-      sortOptions = false,
       footer = {
         "",
         "  evenkeel alarms silence UnderReplicated --for 4h --reason 'replacing node 2'",

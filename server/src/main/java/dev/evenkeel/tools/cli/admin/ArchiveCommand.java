@@ -22,9 +22,7 @@ import picocli.CommandLine.Command;
 /// `evenkeel archive`: checks, snapshots and adopts the archive, and manages its expired data.
 @Command(
     name = "archive",
-    description = "Verify, snapshot or adopt an archive, and manage its expired data.",
-    synopsisSubcommandLabel = "COMMAND",
-    mixinStandardHelpOptions = true)
+    description = "Verify, snapshot or adopt an archive, and manage its expired data.")
 public final class ArchiveCommand {
   private static final Timing TIMING = CommandClock.pollingEvery(Duration.ofMillis(500));
   private static final String CONTINUES = "The work continues if you interrupt the command.";
@@ -78,8 +76,6 @@ public final class ArchiveCommand {
   @Command(
       name = "verify",
       description = "Read every object that a restore may need, and report any damage.",
-      mixinStandardHelpOptions = true,
-      sortOptions = false,
       footer = {"", "The exit status is 1 if there is a finding. " + CONTINUES})
   private static final class Verify extends ClientCommand {
     Verify(CommandContext context) {
@@ -104,8 +100,6 @@ public final class ArchiveCommand {
   @Command(
       name = "snapshot",
       description = "Archive a new snapshot of every archived partition.",
-      mixinStandardHelpOptions = true,
-      sortOptions = false,
       footer = {"", CONTINUES})
   private static final class Snapshot extends ClientCommand {
     Snapshot(CommandContext context) {
@@ -123,8 +117,6 @@ public final class ArchiveCommand {
   @Command(
       name = "adopt",
       description = "Move the cluster to the archive that all nodes now have as --archive.",
-      mixinStandardHelpOptions = true,
-      sortOptions = false,
       footer = {
         "",
         "A copy of the previous archive keeps the backups and the recovery period. Any other archive starts a new timeline without them."

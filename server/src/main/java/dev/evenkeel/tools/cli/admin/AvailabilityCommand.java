@@ -27,8 +27,6 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "availability",
     description = "Show the measured availability of the region or a table against its target.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "  evenkeel availability",

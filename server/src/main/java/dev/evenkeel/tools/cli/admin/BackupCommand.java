@@ -24,11 +24,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// `evenkeel backup`: manages backup schedules.
-@Command(
-    name = "backup",
-    description = "Schedule backups.",
-    synopsisSubcommandLabel = "COMMAND",
-    mixinStandardHelpOptions = true)
+@Command(name = "backup", description = "Schedule backups.")
 public final class BackupCommand {
   private BackupCommand() {}
 
@@ -117,8 +113,6 @@ public final class BackupCommand {
   @Command(
       name = "schedule",
       description = "Create a backup schedule, or replace its settings.",
-      mixinStandardHelpOptions = true,
-      sortOptions = false,
       footer = {
         "",
         "A new schedule takes its first backups at once. Example:",
@@ -188,10 +182,7 @@ public final class BackupCommand {
     }
   }
 
-  @Command(
-      name = "schedules",
-      description = "List the backup schedules and their problems.",
-      mixinStandardHelpOptions = true)
+  @Command(name = "schedules", description = "List the backup schedules and their problems.")
   private static final class ListAll extends ClientCommand {
     @Option(names = "--json", description = "Print the result as JSON.")
     private boolean json;
@@ -211,10 +202,7 @@ public final class BackupCommand {
     }
   }
 
-  @Command(
-      name = "pause",
-      description = "Stop a schedule from creating and deleting backups.",
-      mixinStandardHelpOptions = true)
+  @Command(name = "pause", description = "Stop a schedule from creating and deleting backups.")
   private static final class Pause extends Named {
     Pause(CommandContext context) {
       super(context);
@@ -227,10 +215,7 @@ public final class BackupCommand {
     }
   }
 
-  @Command(
-      name = "resume",
-      description = "Resume a paused schedule.",
-      mixinStandardHelpOptions = true)
+  @Command(name = "resume", description = "Resume a paused schedule.")
   private static final class Resume extends Named {
     Resume(CommandContext context) {
       super(context);
@@ -244,10 +229,7 @@ public final class BackupCommand {
     }
   }
 
-  @Command(
-      name = "unschedule",
-      description = "Delete a schedule, and keep its backups.",
-      mixinStandardHelpOptions = true)
+  @Command(name = "unschedule", description = "Delete a schedule, and keep its backups.")
   private static final class Remove extends Named {
     Remove(CommandContext context) {
       super(context);

@@ -41,8 +41,6 @@ import picocli.CommandLine.Option;
     name = "canary",
     description = "Probe every endpoint of a cluster as an ordinary client, until stopped.",
     synopsisSubcommandLabel = "[COMMAND]",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "  evenkeel canary --zone a --endpoint https://db.example.com",
@@ -131,8 +129,6 @@ public final class CanaryCommand extends ObserverCommand {
       name = "status",
       description =
           "Show the last 30 seconds of every canary and reporting application, by endpoint.",
-      mixinStandardHelpOptions = true,
-      sortOptions = false,
       footer = {
         "",
         "Exits with status 1 if any probe or attempt has failed, or if a canary has no recent result."

@@ -16,8 +16,6 @@ import picocli.CommandLine.Option;
 @Command(
     name = "csm-agent",
     description = "Report what AWS SDKs on this machine observe, without changing their code.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "Run applications with AWS_CSM_ENABLED=true. boto3 and the AWS CLI support this."

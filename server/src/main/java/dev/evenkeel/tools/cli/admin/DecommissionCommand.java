@@ -11,8 +11,6 @@ import picocli.CommandLine.Option;
 @Command(
     name = "decommission",
     description = "Permanently remove a stopped node from the cluster.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "The node's replicas must have been replaced first; check with 'evenkeel nodes'.",

@@ -8,8 +8,6 @@ import picocli.CommandLine.Option;
 @Command(
     name = "drain",
     description = "Move all replicas off a node and wait until it is empty.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "Each replica moves within its zone, or to a zone that has no replica of the partition. The node transfers leadership first and keeps serving requests.",

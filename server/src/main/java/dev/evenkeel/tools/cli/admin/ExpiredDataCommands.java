@@ -81,7 +81,6 @@ final class ExpiredDataCommands {
   @Command(
       name = "expired",
       description = "List the backups and history that have expired and await deletion.",
-      mixinStandardHelpOptions = true,
       footer = {
         "",
         "Expired data is deleted after the cluster has run for another day. Until then, restore a",
@@ -128,7 +127,6 @@ final class ExpiredDataCommands {
   @Command(
       name = "keep",
       description = "Keep expired data until you release it.",
-      mixinStandardHelpOptions = true,
       footer = {
         "",
         "While you keep any history, the archive grows: it also keeps that table's later",
@@ -145,10 +143,7 @@ final class ExpiredDataCommands {
     }
   }
 
-  @Command(
-      name = "release",
-      description = "Let kept data be deleted, after another day.",
-      mixinStandardHelpOptions = true)
+  @Command(name = "release", description = "Let kept data be deleted, after another day.")
   static final class Release extends OnIds {
     Release(CommandContext context) {
       super(context);
@@ -163,7 +158,6 @@ final class ExpiredDataCommands {
   @Command(
       name = "prune",
       description = "Delete expired data now, to free space or to retire a key.",
-      mixinStandardHelpOptions = true,
       footer = {"", "Without --confirm, it only lists the data and prints the code."})
   static final class Prune extends ClientCommand {
     @Option(

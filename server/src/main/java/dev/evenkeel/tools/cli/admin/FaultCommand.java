@@ -28,8 +28,6 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "fault",
     description = "Make a test server fail on request, or list or clear its faults.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "Kinds:",

@@ -9,8 +9,6 @@ import picocli.CommandLine.Command;
 @Command(
     name = "forget-routes",
     description = "Clear a node's route cache, to test how it copes with a cold cache.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {"", "Subsequent requests refill the cache."})
 public final class ForgetRoutesCommand extends FleetCommand {
   public ForgetRoutesCommand(CommandContext context) {

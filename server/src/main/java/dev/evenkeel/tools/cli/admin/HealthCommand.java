@@ -23,8 +23,6 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "health",
     description = "Check whether a node is serving requests (exit status 0 if so, otherwise 1).",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "If there is a configuration file or a server setting such as EVENKEEL_PORT, the default endpoint is that server's address."

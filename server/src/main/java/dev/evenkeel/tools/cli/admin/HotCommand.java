@@ -19,8 +19,6 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "hot",
     description = "Show a table's most accessed and most throttled partition keys.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "  evenkeel hot places",

@@ -16,9 +16,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "import-errors",
-    description = "List the lines that ImportTable has rejected, as JSON lines.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false)
+    description = "List the lines that ImportTable has rejected, as JSON lines.")
 public final class ImportErrorsCommand extends ClientCommand {
   @Parameters(paramLabel = "IMPORT_ARN", description = "ARN of the import.")
   private String arn = "";

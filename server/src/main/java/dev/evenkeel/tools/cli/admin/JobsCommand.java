@@ -23,9 +23,7 @@ import picocli.CommandLine.Option;
 /// `evenkeel jobs`: lists the cluster's current and recent jobs, and changes their pace.
 @Command(
     name = "jobs",
-    description = "List jobs such as repairs and backups, or change their pace.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false)
+    description = "List jobs such as repairs and backups, or change their pace.")
 public final class JobsCommand extends ClientCommand {
   /// The server derives rates from two requests.
   private static final Duration RATE_INTERVAL = Duration.ofSeconds(2);

@@ -20,8 +20,6 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "log-level",
     description = "Show or change the log level of the running nodes and routers.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "A change lasts until the process restarts.",

@@ -11,8 +11,6 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "move",
     description = "Move a partition's replica to another node and wait until it is done.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "  evenkeel partitions places                 list partitions and their nodes",

@@ -23,8 +23,6 @@ import picocli.CommandLine.Option;
 @Command(
     name = "partitions",
     description = "List a table's partitions and the nodes that host them.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "  evenkeel partitions places",

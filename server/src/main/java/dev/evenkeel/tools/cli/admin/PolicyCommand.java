@@ -28,9 +28,7 @@ import picocli.CommandLine.Parameters;
 /// `evenkeel policy`: the parts of access control that `aws iam` does not cover.
 @Command(
     name = "policy",
-    description = "Explain access decisions, and set the keys of identity providers.",
-    synopsisSubcommandLabel = "COMMAND",
-    mixinStandardHelpOptions = true)
+    description = "Explain access decisions, and set the keys of identity providers.")
 public final class PolicyCommand {
 
   private PolicyCommand() {}
@@ -46,9 +44,7 @@ public final class PolicyCommand {
       description =
           "Explain why a request is allowed or denied. Exits with status 1 if it is denied.",
       footer =
-          "%nExample:%n  evenkeel policy check --user shop GetItem orders --partition-key alice",
-      mixinStandardHelpOptions = true,
-      sortOptions = false)
+          "%nExample:%n  evenkeel policy check --user shop GetItem orders --partition-key alice")
   private static final class Check extends ClientCommand {
     @ArgGroup(multiplicity = "1")
     private Who who = new Who();
@@ -175,8 +171,7 @@ public final class PolicyCommand {
   @Command(
       name = "oidc-keys",
       description =
-          "Store the public keys of an identity provider from which they cannot be fetched.",
-      mixinStandardHelpOptions = true)
+          "Store the public keys of an identity provider from which they cannot be fetched.")
   private static final class OidcKeys extends ClientCommand {
     /// The server's limit, in the widest encoding.
     private static final int FILE_BYTES_MAX = 256 << 10;

@@ -12,8 +12,6 @@ import picocli.CommandLine.Command;
 @Command(
     name = "reset",
     description = "Delete all data of a test server, and load its --init tables again.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "This also deletes backups, IAM users and roles, and faults. The server must run with --in-memory or --test-controls."

@@ -19,8 +19,6 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "safe-to-stop",
     description = "Check whether a node can be stopped without making any data unavailable.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "Exits with status 0 if it is safe. Otherwise it prints the reason and exits with status 1.",

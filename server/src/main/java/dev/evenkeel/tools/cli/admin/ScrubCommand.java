@@ -25,8 +25,6 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "scrub",
     description = "Verify the stored data now, and repair what is wrong.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     synopsisSubcommandLabel = "[repair]",
     footer = {
       "",
@@ -157,8 +155,6 @@ public final class ScrubCommand extends ClientCommand {
   @Command(
       name = "repair",
       description = "Resolve an open finding by choosing the copy that is right.",
-      mixinStandardHelpOptions = true,
-      sortOptions = false,
       footer = {"", "All other copies of the partition are overwritten."})
   private static final class Repair extends ClientCommand {
     @Parameters(

@@ -29,8 +29,6 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "slow",
     description = "Show recent slow, failed and throttled requests, and their causes.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "  evenkeel slow",

@@ -21,8 +21,6 @@ import picocli.CommandLine.Option;
 @Command(
     name = "split",
     description = "Split a partition in two and wait until both halves are serving.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "  evenkeel split places                                  halve the largest partition",

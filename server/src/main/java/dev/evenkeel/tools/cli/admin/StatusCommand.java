@@ -29,8 +29,6 @@ import picocli.CommandLine.Option;
 @Command(
     name = "status",
     description = "Show the cluster's status, as a summary or as JSON.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "If the output is not a terminal, it is JSON unless you pass --text:",

@@ -17,8 +17,6 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "test",
     description = "Send a test page from every storage node to its receivers.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "With --alarm-webhook or --alertmanager, only this machine sends the page, as 'evenkeel canary' would.",

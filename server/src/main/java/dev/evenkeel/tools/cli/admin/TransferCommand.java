@@ -11,8 +11,6 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "transfer",
     description = "Transfer a partition's leadership to another node that has a replica of it.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "The cluster also rebalances leadership automatically.",

@@ -27,8 +27,6 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "trigger",
     description = "Show the triggers that call functions with stream records, with their lag.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     synopsisSubcommandLabel = "[COMMAND]",
     footer = {"", "The exit status is 1 if a trigger is failing or stalled."})
 public final class TriggerCommand extends ClientCommand {
@@ -132,8 +130,6 @@ public final class TriggerCommand extends ClientCommand {
   @Command(
       name = "add",
       description = "Call a function with the records of a table's stream.",
-      mixinStandardHelpOptions = true,
-      sortOptions = false,
       footer = {
         "",
         "  evenkeel start --functions audit=http://localhost:3000/changes",
@@ -298,9 +294,7 @@ public final class TriggerCommand extends ClientCommand {
 
   @Command(
       name = "enable",
-      description = "Continue to deliver records, from where the trigger stopped.",
-      mixinStandardHelpOptions = true,
-      sortOptions = false)
+      description = "Continue to deliver records, from where the trigger stopped.")
   private static final class Enable extends Change {
     Enable(CommandContext context) {
       super(context);
@@ -315,9 +309,7 @@ public final class TriggerCommand extends ClientCommand {
 
   @Command(
       name = "disable",
-      description = "Stop calling the function, and keep the trigger's position.",
-      mixinStandardHelpOptions = true,
-      sortOptions = false)
+      description = "Stop calling the function, and keep the trigger's position.")
   private static final class Disable extends Change {
     Disable(CommandContext context) {
       super(context);
@@ -330,11 +322,7 @@ public final class TriggerCommand extends ClientCommand {
     }
   }
 
-  @Command(
-      name = "remove",
-      description = "Delete a trigger and its position.",
-      mixinStandardHelpOptions = true,
-      sortOptions = false)
+  @Command(name = "remove", description = "Delete a trigger and its position.")
   private static final class Remove extends Change {
     Remove(CommandContext context) {
       super(context);

@@ -15,11 +15,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /// `evenkeel ttl`: controls the deletion of expired items on a running node.
-@Command(
-    name = "ttl",
-    description = "Delete expired items immediately (for tests).",
-    synopsisSubcommandLabel = "COMMAND",
-    mixinStandardHelpOptions = true)
+@Command(name = "ttl", description = "Delete expired items immediately (for tests).")
 public final class TtlCommand {
   private TtlCommand() {}
 
@@ -33,9 +29,7 @@ public final class TtlCommand {
         "Delete all expired items of a table and print their count as JSON.",
         "Items already deleted by the automatic sweep, which runs twice per second, are not counted.",
         "Not available on a node that has access keys."
-      },
-      mixinStandardHelpOptions = true,
-      sortOptions = false)
+      })
   private static final class Sweep implements Callable<Integer> {
     /// Allows time to read all of a large table.
     private static final Duration TIMEOUT = Duration.ofMinutes(10);

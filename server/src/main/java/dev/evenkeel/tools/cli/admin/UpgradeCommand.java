@@ -16,11 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /// `evenkeel upgrade`: shows and raises the cluster version.
-@Command(
-    name = "upgrade",
-    description = "Show the progress of an upgrade, or finalize it.",
-    synopsisSubcommandLabel = "COMMAND",
-    mixinStandardHelpOptions = true)
+@Command(name = "upgrade", description = "Show the progress of an upgrade, or finalize it.")
 public final class UpgradeCommand {
   private UpgradeCommand() {}
 
@@ -32,9 +28,7 @@ public final class UpgradeCommand {
 
   @Command(
       name = "status",
-      description = "Show each node's version and whether a rollback is still possible.",
-      mixinStandardHelpOptions = true,
-      sortOptions = false)
+      description = "Show each node's version and whether a rollback is still possible.")
   private static final class Status extends ClientCommand {
     @Option(names = "--json", description = "Print the result as a JSON object.")
     private boolean json;
@@ -83,8 +77,6 @@ public final class UpgradeCommand {
   @Command(
       name = "finalize",
       description = "Raise the cluster version. After this, the upgrade cannot be rolled back.",
-      mixinStandardHelpOptions = true,
-      sortOptions = false,
       footer = {"", "All nodes must be up, and all nodes and routers must run the new release."})
   private static final class Finalize extends FleetCommand {
     Finalize(CommandContext context) {

@@ -36,8 +36,6 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "gameday",
     description = "Inject faults into a cluster under load, verify its data, and write a report.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "Starts a disposable local cluster, unless you pass --fault-command.",

@@ -89,8 +89,6 @@ public abstract sealed class InitCommand implements Callable<Integer> {
         "evenkeel init [OPTIONS] NODE...",
         "       evenkeel init add|renew|replace-ca [OPTIONS]"
       },
-      mixinStandardHelpOptions = true,
-      sortOptions = false,
       footer = {
         "",
         "Nodes without a zone are assigned to zones a, b and c in turn. Examples:",
@@ -217,8 +215,6 @@ public abstract sealed class InitCommand implements Callable<Integer> {
   @Command(
       name = "add",
       description = "Write the files for more nodes, routers or a load balancer.",
-      mixinStandardHelpOptions = true,
-      sortOptions = false,
       footer = {
         "",
         "Nodes and routers need a zone. Examples:",
@@ -249,11 +245,7 @@ public abstract sealed class InitCommand implements Callable<Integer> {
     }
   }
 
-  @Command(
-      name = "renew",
-      description = "Renew all certificates except the CA's.",
-      mixinStandardHelpOptions = true,
-      sortOptions = false)
+  @Command(name = "renew", description = "Renew all certificates except the CA's.")
   private static final class Renew extends Update {
     private final CommandContext context;
 
@@ -272,8 +264,6 @@ public abstract sealed class InitCommand implements Callable<Integer> {
   @Command(
       name = "replace-ca",
       description = "Replace the CA, all certificates and their keys, without downtime.",
-      mixinStandardHelpOptions = true,
-      sortOptions = false,
       footer = {
         "",
         "Install the result of each step on all machines before you run the next:",

@@ -31,8 +31,6 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "create",
     description = "Create an on-demand table and wait until it is active.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "  evenkeel create places country city",

@@ -20,8 +20,6 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "delete",
     description = "Delete an item by its key.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "  evenkeel delete places PT Porto",

@@ -14,11 +14,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// `evenkeel drop`: deletes a table.
-@Command(
-    name = "drop",
-    description = "Delete a table and all its items.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false)
+@Command(name = "drop", description = "Delete a table and all its items.")
 public final class DropCommand extends ClientCommand {
   @Parameters(index = "0", paramLabel = "TABLE", description = "Table name.")
   private String table = "";

@@ -25,8 +25,6 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "export",
     description = "Export a table to a file or to standard output.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "  evenkeel export places places.csv",

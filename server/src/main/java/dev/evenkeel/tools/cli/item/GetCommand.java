@@ -23,8 +23,6 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "get",
     description = "Read an item by its key, with strong consistency.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "  evenkeel get places PT Porto",

@@ -37,8 +37,6 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "import",
     description = "Import a JSON, DynamoDB JSON or CSV file into a table.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "  evenkeel import places places.csv",

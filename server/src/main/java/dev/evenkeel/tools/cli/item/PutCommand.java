@@ -21,8 +21,6 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "put",
     description = "Write an item, replacing any item with the same key.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "  evenkeel put places '{\"country\":\"PT\",\"city\":\"Porto\"}'",

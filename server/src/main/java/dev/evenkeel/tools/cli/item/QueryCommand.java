@@ -12,8 +12,6 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "query",
     description = "Read the items with a given partition key, in sort key order.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "  evenkeel query places 'country = \"PT\"'",

@@ -9,8 +9,6 @@ import picocli.CommandLine.Command;
 @Command(
     name = "scan",
     description = "Read all items of a table or index, optionally with a filter.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "  evenkeel scan places --limit 10",

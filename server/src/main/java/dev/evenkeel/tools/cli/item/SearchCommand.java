@@ -29,8 +29,6 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "search",
     description = "Find the items of a vector index that are nearest to a vector.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "  evenkeel search products '[0.1, 0.9, 0.3]'",

@@ -26,8 +26,6 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "sql",
     description = "Run a PartiQL statement: SELECT, INSERT, UPDATE or DELETE.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "  evenkeel sql \"SELECT city, people FROM places WHERE country = 'PT'\"",

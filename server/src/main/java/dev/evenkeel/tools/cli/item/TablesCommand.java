@@ -24,8 +24,6 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "tables",
     description = "List all tables, or describe one.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "  evenkeel tables",

@@ -14,8 +14,6 @@ import picocli.CommandLine.Option;
 @Command(
     name = "cutover",
     description = "Apply the last changes, verify the target, and enable its stream and TTL.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "Stop the application's writes first. Use the target only after this command prints 'ready'."

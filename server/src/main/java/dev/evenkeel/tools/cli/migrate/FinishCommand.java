@@ -11,8 +11,6 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "finish",
     description = "Stop copying changes back after 'cutover --reverse'.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {"", "Pass the same tables as for the cutover. The application keeps running."})
 final class FinishCommand extends MigrationCommand {
   @Mixin private StateOption state = new StateOption();

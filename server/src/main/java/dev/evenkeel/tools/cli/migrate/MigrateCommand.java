@@ -13,8 +13,6 @@ import picocli.CommandLine.Option;
 @Command(
     name = "migrate",
     description = "Move a table between two servers while it receives writes.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     synopsisSubcommandLabel = "[COMMAND]",
     footer = {
       "",

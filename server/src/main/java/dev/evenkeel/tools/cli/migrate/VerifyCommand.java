@@ -10,8 +10,6 @@ import picocli.CommandLine.Command;
 @Command(
     name = "verify",
     description = "Compare all items of two tables, and print the keys that differ.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {"", "The exit status is 1 if the tables differ."})
 final class VerifyCommand extends MigrationCommand {
   VerifyCommand(CommandContext context) {

@@ -14,8 +14,6 @@ import picocli.CommandLine.Parameters;
     name = "isolate",
     description =
         "Cut a region of 'start --regions' off from its clients and from the other regions.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {"", "The region's clients get HTTP status 503. It keeps its data."})
 public final class IsolateCommand extends ReplicaCommand {
   @Parameters(index = "0", paramLabel = "REGION", description = "Name of the region.")

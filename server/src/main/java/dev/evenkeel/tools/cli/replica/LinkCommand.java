@@ -22,8 +22,6 @@ import picocli.CommandLine.Parameters;
     name = "link",
     description =
         "Delay or cut the connection between two regions of 'start --regions', or show all connections.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "  evenkeel link us-east-1 eu-west-1 --delay 80ms",

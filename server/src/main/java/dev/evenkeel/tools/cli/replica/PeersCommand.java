@@ -30,8 +30,6 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "peers",
     description = "List the paired regions, and check the connections to and from each.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     synopsisSubcommandLabel = "[COMMAND]",
     footer = {"", "The exit status is 1 if a connection does not work."})
 public final class PeersCommand extends ReplicaCommand {
@@ -119,8 +117,6 @@ public final class PeersCommand extends ReplicaCommand {
   @Command(
       name = "invite",
       description = "Print a token with which one other region can pair with this one.",
-      mixinStandardHelpOptions = true,
-      sortOptions = false,
       footer = {
         "",
         "The token is a secret, and is valid for one hour. Pass it to 'evenkeel peers add' in the other region."
@@ -152,9 +148,7 @@ public final class PeersCommand extends ReplicaCommand {
   @Command(
       name = "add",
       description =
-          "Pair with the region that has issued a token. Pairing again replaces the keys and addresses.",
-      mixinStandardHelpOptions = true,
-      sortOptions = false)
+          "Pair with the region that has issued a token. Pairing again replaces the keys and addresses.")
   private static final class Add extends ReplicaCommand {
     private static final int TOKEN_BYTES_MAX = 64 << 10;
 
@@ -210,9 +204,7 @@ public final class PeersCommand extends ReplicaCommand {
 
   @Command(
       name = "remove",
-      description = "Revoke the key of a region that has no replica of any table.",
-      mixinStandardHelpOptions = true,
-      sortOptions = false)
+      description = "Revoke the key of a region that has no replica of any table.")
   private static final class Remove extends ReplicaCommand {
     @Parameters(index = "0", paramLabel = "REGION", description = "Name of the other region.")
     private String peer = "";

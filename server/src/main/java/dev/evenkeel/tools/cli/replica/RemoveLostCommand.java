@@ -18,8 +18,6 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "remove-lost",
     description = "Remove regions that will not return from all global tables.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "Writes that these regions have not sent are lost. Without --yes, nothing is changed. All other regions of a table must be reachable."

@@ -28,8 +28,6 @@ import picocli.CommandLine.Parameters;
     name = "replicas",
     description =
         "Show the replicas of global tables in other regions, with their lag and verification.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     synopsisSubcommandLabel = "[COMMAND]",
     footer = {"", "The exit status is 1 if a replica is unreachable or differs."})
 public final class ReplicasCommand extends ReplicaCommand {
@@ -193,9 +191,7 @@ public final class ReplicasCommand extends ReplicaCommand {
 
   @Command(
       name = "add",
-      description = "Add a replica in a paired region, and wait until it is active.",
-      mixinStandardHelpOptions = true,
-      sortOptions = false)
+      description = "Add a replica in a paired region, and wait until it is active.")
   private static final class Add extends TableCommand {
     @Parameters(index = "1", paramLabel = "REGION", description = "Name of the other region.")
     private String peer = "";
@@ -221,9 +217,7 @@ public final class ReplicasCommand extends ReplicaCommand {
 
   @Command(
       name = "remove",
-      description = "Delete the replica in another region, once the others have all its writes.",
-      mixinStandardHelpOptions = true,
-      sortOptions = false)
+      description = "Delete the replica in another region, once the others have all its writes.")
   private static final class Remove extends TableCommand {
     @Parameters(index = "1", paramLabel = "REGION", description = "Name of the other region.")
     private String peer = "";
@@ -247,8 +241,6 @@ public final class ReplicasCommand extends ReplicaCommand {
   @Command(
       name = "verify",
       description = "Compare all replicas of a table now.",
-      mixinStandardHelpOptions = true,
-      sortOptions = false,
       footer = {
         "",
         "The exit status is 1 if an item differs. The work continues if you interrupt the command."
@@ -269,8 +261,6 @@ public final class ReplicasCommand extends ReplicaCommand {
       name = "repair",
       description =
           "Overwrite the damaged items with one region's copy, and verify the table again.",
-      mixinStandardHelpOptions = true,
-      sortOptions = false,
       footer = {"", "An item that the region does not have is deleted everywhere."})
   private static final class Repair extends TableCommand {
     @Option(

@@ -33,10 +33,7 @@ final class ControlCommands {
     return rollout;
   }
 
-  @Command(
-      name = "status",
-      description = "Show the state of the rollout.",
-      mixinStandardHelpOptions = true)
+  @Command(name = "status", description = "Show the state of the rollout.")
   static final class Status implements Callable<Integer> {
     @Mixin private StateOption state = new StateOption();
     private final CommandContext context;
@@ -90,10 +87,7 @@ final class ControlCommands {
     }
   }
 
-  @Command(
-      name = "pause",
-      description = "Stop the rollout once the current restart is complete.",
-      mixinStandardHelpOptions = true)
+  @Command(name = "pause", description = "Stop the rollout once the current restart is complete.")
   static final class Pause implements Callable<Integer> {
     @Mixin private StateOption state = new StateOption();
     private final CommandContext context;
@@ -120,11 +114,7 @@ final class ControlCommands {
     }
   }
 
-  @Command(
-      name = "resume",
-      description = "Continue a rollout that was paused or interrupted.",
-      mixinStandardHelpOptions = true,
-      sortOptions = false)
+  @Command(name = "resume", description = "Continue a rollout that was paused or interrupted.")
   static final class Resume extends RolloutRunner {
     Resume(CommandContext context) {
       super(context);
@@ -143,11 +133,7 @@ final class ControlCommands {
     }
   }
 
-  @Command(
-      name = "abort",
-      description = "Roll back all upgraded processes.",
-      mixinStandardHelpOptions = true,
-      sortOptions = false)
+  @Command(name = "abort", description = "Roll back all upgraded processes.")
   static final class Abort extends RolloutRunner {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 

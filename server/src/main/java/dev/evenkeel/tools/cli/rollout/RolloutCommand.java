@@ -33,8 +33,6 @@ import picocli.CommandLine.Option;
 @Command(
     name = "rollout",
     description = "Deploy a version in stages, and roll it back automatically if it is worse.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     synopsisSubcommandLabel = "[COMMAND]",
     footer = {
       "",

@@ -15,8 +15,6 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "dump",
     description = "Write the tables of a stopped node to files.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "  evenkeel dump /var/lib/evenkeel/data --output rescued",

@@ -31,11 +31,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// `evenkeel encryption`: manages the key file, and shows which keys the archive needs.
-@Command(
-    name = "encryption",
-    description = "Manage the keys that encrypt the archive.",
-    synopsisSubcommandLabel = "COMMAND",
-    mixinStandardHelpOptions = true)
+@Command(name = "encryption", description = "Manage the keys that encrypt the archive.")
 public final class EncryptionCommand {
   private static final String DIRECT =
       "%nReads the archive directly. Run it with a node's --config and archive credentials.";
@@ -93,10 +89,7 @@ public final class EncryptionCommand {
     }
   }
 
-  @Command(
-      name = "new-key",
-      description = "Add a random key to a key file, or create the file.",
-      mixinStandardHelpOptions = true)
+  @Command(name = "new-key", description = "Add a random key to a key file, or create the file.")
   private static final class NewKey extends OnFile {
     @Option(
         names = "--activate",
@@ -125,8 +118,7 @@ public final class EncryptionCommand {
 
   @Command(
       name = "activate",
-      description = "Make a key of a key file the one that encrypts new objects.",
-      mixinStandardHelpOptions = true)
+      description = "Make a key of a key file the one that encrypts new objects.")
   private static final class Activate extends OnFile {
     @Parameters(
         index = "1",
@@ -188,7 +180,6 @@ public final class EncryptionCommand {
   @Command(
       name = "status",
       description = "Count the archive's objects by key.",
-      mixinStandardHelpOptions = true,
       footer = {DIRECT, "Exits with status 1 if the key file is missing a key of the archive."})
   private static final class Status extends OnArchive {
     private static final int PLACES_MAX = 3;
@@ -238,7 +229,6 @@ public final class EncryptionCommand {
   @Command(
       name = "retire",
       description = "Release a key that no object uses, so that it can leave the key file.",
-      mixinStandardHelpOptions = true,
       footer = DIRECT)
   private static final class Retire extends OnArchive {
     @Parameters(paramLabel = "ID", description = "The key.")

@@ -24,11 +24,7 @@ import picocli.CommandLine.Parameters;
 
 /// `evenkeel keys`: manages the access keys in a data directory. A running server picks up changes
 /// within seconds.
-@Command(
-    name = "keys",
-    description = "Manage access keys, and rotate the cluster secret.",
-    synopsisSubcommandLabel = "COMMAND",
-    mixinStandardHelpOptions = true)
+@Command(name = "keys", description = "Manage access keys, and rotate the cluster secret.")
 public final class KeysCommand {
   private KeysCommand() {}
 
@@ -103,8 +99,7 @@ public final class KeysCommand {
 
   @Command(
       name = "add",
-      description = "Add an access key and print it. The secret is shown only once.",
-      mixinStandardHelpOptions = true)
+      description = "Add an access key and print it. The secret is shown only once.")
   private static final class Add extends KeysSubcommand {
     @Option(
         names = "--id",
@@ -178,10 +173,7 @@ public final class KeysCommand {
     }
   }
 
-  @Command(
-      name = "list",
-      description = "List the access keys, without their secrets.",
-      mixinStandardHelpOptions = true)
+  @Command(name = "list", description = "List the access keys, without their secrets.")
   private static final class ListAll extends KeysSubcommand {
     ListAll(Launcher launcher, CommandContext context) {
       super(launcher, context);
@@ -199,7 +191,7 @@ public final class KeysCommand {
     }
   }
 
-  @Command(name = "remove", description = "Remove an access key.", mixinStandardHelpOptions = true)
+  @Command(name = "remove", description = "Remove an access key.")
   private static final class Remove extends KeysSubcommand {
     @Parameters(paramLabel = "ID", description = "Access key ID.")
     private String id = "";
@@ -224,8 +216,7 @@ public final class KeysCommand {
   @Command(
       name = "rotate-iam",
       description =
-          "Add a new cluster secret for IAM keys, role sessions and pairings. The old one stays valid.",
-      mixinStandardHelpOptions = true)
+          "Add a new cluster secret for IAM keys, role sessions and pairings. The old one stays valid.")
   private static final class RotateIam extends KeysSubcommand {
     RotateIam(Launcher launcher, CommandContext context) {
       super(launcher, context);
@@ -255,8 +246,7 @@ public final class KeysCommand {
 
   @Command(
       name = "revoke-iam",
-      description = "Invalidate every access key and role session that IAM and STS have issued.",
-      mixinStandardHelpOptions = true)
+      description = "Invalidate every access key and role session that IAM and STS have issued.")
   private static final class RevokeIam extends KeysSubcommand {
     @Option(names = "--yes", required = true, description = "Confirm. This cannot be undone.")
     private boolean isConfirmed;

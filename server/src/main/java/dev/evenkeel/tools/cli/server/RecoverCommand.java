@@ -32,8 +32,6 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "recover",
     description = "Recover a cluster that has lost a quorum for good, from its stopped survivors.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "Run it on each surviving node, with the same settings as 'start'.",

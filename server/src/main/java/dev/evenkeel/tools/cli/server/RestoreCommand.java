@@ -30,11 +30,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// `evenkeel restore`: restores a cluster whose nodes have been lost.
-@Command(
-    name = "restore",
-    description = "Restore a lost cluster, or tables from another archive.",
-    synopsisSubcommandLabel = "COMMAND",
-    mixinStandardHelpOptions = true)
+@Command(name = "restore", description = "Restore a lost cluster, or tables from another archive.")
 public final class RestoreCommand {
   private static final String FOOTER =
       "%nUse 'evenkeel jobs' to track progress. Tables that already exist are skipped.";
@@ -121,8 +117,6 @@ public final class RestoreCommand {
       name = "tables",
       description =
           "Restore tables into a running cluster that was started with the lost cluster's --archive.",
-      mixinStandardHelpOptions = true,
-      sortOptions = false,
       footer = FOOTER)
   private static final class Tables extends FleetCommand {
     @Mixin private Source source = new Source();
@@ -146,8 +140,6 @@ public final class RestoreCommand {
       name = "from",
       description =
           "Restore tables from another cluster's archive or a copy of it, without writing to it.",
-      mixinStandardHelpOptions = true,
-      sortOptions = false,
       footer =
           "%nWaits until the tables are ACTIVE. The restore continues if you interrupt the command.")
   private static final class From extends ClientCommand {

@@ -17,8 +17,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "safe-to-revoke",
     description = "List the credentials that still depend on the old cluster secret.",
-    footer = "%nThe exit status is 0 only if a rotation is in progress and none remain.",
-    mixinStandardHelpOptions = true)
+    footer = "%nThe exit status is 0 only if a rotation is in progress and none remain.")
 final class SafeToRevokeCommand extends ClientCommand {
   SafeToRevokeCommand(CommandContext context) {
     super(context);

@@ -19,8 +19,6 @@ import picocli.CommandLine.Mixin;
 @Command(
     name = "start",
     description = "Start a node and run it until Ctrl-C or SIGTERM.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "Options such as --data-dir can also be set with an environment variable (EVENKEEL_DATA_DIR) or in the configuration file (data-dir=...).",

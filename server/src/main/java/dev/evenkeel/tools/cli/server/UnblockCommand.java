@@ -16,8 +16,6 @@ import picocli.CommandLine.Option;
 @Command(
     name = "unblock",
     description = "Check and lift what blocks a stopped node.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "Run it when a node's error message says so, with the same settings as 'start'.",

@@ -34,8 +34,6 @@ import picocli.CommandLine.Option;
 @Command(
     name = "support-bundle",
     description = "Collect diagnostics from every reachable process in a ZIP file.",
-    mixinStandardHelpOptions = true,
-    sortOptions = false,
     footer = {
       "",
       "The command needs no quorum. Secrets and item data are left out.",
