@@ -3,6 +3,8 @@ package dev.evenkeel.cluster.message;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.engine.paxos.Ballot;
 import dev.evenkeel.engine.paxos.Configuration;
+import dev.evenkeel.platform.environment.DamagedObjectException;
+import dev.evenkeel.platform.telemetry.Bugs;
 
 /// Creates, moves and removes replicas.
 public sealed interface PlacementMessage extends NodeMessage {
@@ -58,7 +60,20 @@ public sealed interface PlacementMessage extends NodeMessage {
   /// @param bytes the size of the items loaded so far
   /// @param isDurable whether all items are loaded and durable
   /// @param problem why loading is stuck; empty if it is not
-  record Preloaded(long bytes, boolean isDurable, String problem) implements PlacementMessage {}
+  record Preloaded(long bytes, boolean isDurable, String problem) implements PlacementMessage {
+    /// The message has only a text for the problem, so this tag is part of its format.
+    private static final String INCOMPLETE_TAG = "the source is incomplete: ";
+
+    public static String problemOf(Exception failure) {
+      return (failure instanceof DamagedObjectException ? INCOMPLETE_TAG : "")
+          + Bugs.describe(failure);
+    }
+
+    /// Whether only putting an object back can solve the problem.
+    public boolean hasIncompleteSource() {
+      return problem.contains(INCOMPLETE_TAG);
+    }
+  }
 
   /// Asks a group's leader to replace the member `from` with the node `to`, or to transfer
   /// leadership to `to` if `from` is 0. The sender must repeat it until it takes effect.

@@ -312,12 +312,7 @@ public record RestoreFromSource(
     Partitioning ledger = LedgerBootstrap.decide(newest, 1);
     ForeignRegion.Reach reach = source.reach(tables, ledger, wanted);
     if (reach.micros() == 0 || (atMillis != null && reach.micros() < wanted)) {
-      throw new IOException(
-          "it is missing "
-              + reach.missing()
-              + (reach.micros() > 0
-                  ? "; the nearest earlier time is " + reach.time()
-                  : atMillis != null ? "; the history of that time may have expired" : ""));
+      throw new IOException("it is missing " + reach.missing() + advice(reach, atMillis != null));
     }
     List<Restore> restores = new ArrayList<>();
     for (Table table : tables) {
@@ -347,6 +342,13 @@ public record RestoreFromSource(
               reach.describe() + omitted));
     }
     return restores;
+  }
+
+  private static String advice(ForeignRegion.Reach reach, boolean hasTime) {
+    if (reach.micros() > 0) {
+      return "; the nearest earlier time is " + reach.time();
+    }
+    return hasTime ? "; the history of that time may have expired" : "";
   }
 
   private String begin(List<Restore> restores, Map<String, String> targets, boolean isDryRun) {

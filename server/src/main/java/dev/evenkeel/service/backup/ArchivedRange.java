@@ -27,8 +27,6 @@ final class ArchivedRange implements PreloadSource {
   /// The stored key from which no item has been added yet.
   private byte[] next;
 
-  private long bytes;
-
   ArchivedRange(
       PointInTime archive,
       ScratchStore.Opener stores,
@@ -71,16 +69,15 @@ final class ArchivedRange implements PreloadSource {
       if (Arrays.compareUnsigned(key, next) >= 0) {
         items.add(put, key);
         next = StoredKeys.successor(key);
-        bytes += put.bytes();
       }
-      if (bytes >= COMMAND_BYTES) {
+      if (items.isFull()) {
         flush(target);
       }
     }
   }
 
   private void flush(Target target) throws IOException {
-    bytes = 0;
+
     target.accept(List.of(items.take()));
   }
 }

@@ -10,7 +10,6 @@ import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.replication.partition.PreloadBuilder;
 import dev.evenkeel.service.archive.PackedRecords;
-import dev.evenkeel.tools.client.Target;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Comparator;

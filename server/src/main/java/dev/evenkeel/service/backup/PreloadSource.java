@@ -6,9 +6,6 @@ import java.util.List;
 
 /// Supplies the items of one partition of a new table, in key order. Not thread-safe.
 interface PreloadSource {
-  /// Size limit for one write to the store, because client writes queue behind it.
-  int COMMAND_BYTES = 256 << 10;
-
   /// Stores items.
   interface Target {
     /// Keeps the commands even if it throws.

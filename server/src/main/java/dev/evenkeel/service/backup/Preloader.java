@@ -1,18 +1,17 @@
 package dev.evenkeel.service.backup;
 
 import dev.evenkeel.cluster.catalogue.JobStatus;
+import dev.evenkeel.cluster.message.PlacementMessage;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.RestoreState;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableSchema;
-import dev.evenkeel.platform.environment.DamagedObjectException;
 import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.task.JobMeters;
 import dev.evenkeel.platform.task.Pace;
 import dev.evenkeel.platform.task.Work;
-import dev.evenkeel.platform.telemetry.Bugs;
 import dev.evenkeel.replication.partition.Command;
 import dev.evenkeel.replication.replica.Preload;
 import dev.evenkeel.replication.replica.StorageReplica;
@@ -35,9 +34,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Loads backups into the local replicas of tables that are being restored.
 public final class Preloader implements AutoCloseable {
-  /// Marks a problem that only putting an object back can solve.
-  static final String INCOMPLETE = "the source is incomplete: ";
-
   /// Number of replicas loaded concurrently, and of those whose partition is not small.
   private static final int LOADS_MAX = 16;
 
@@ -263,8 +259,7 @@ public final class Preloader implements AutoCloseable {
           return true;
         }
         context.telemetry().bugs().reportIfUnexpected("cannot preload a replica", e);
-        preload.reportBlocked(
-            (e instanceof DamagedObjectException ? INCOMPLETE : "") + Bugs.describe(e));
+        preload.reportBlocked(PlacementMessage.Preloaded.problemOf(e));
         return false;
       } finally {
         loads.release();

@@ -319,7 +319,7 @@ public final class RestoreCoordinator {
     PlacementMessage.Preloaded status = preload.step.get();
     if (!status.problem().isEmpty()) {
       cancelIfLogIsLost(table, backup);
-      cancelIfSourceIsGone(table, backup, preload, status.problem());
+      cancelIfSourceIsGone(table, backup, preload, status);
       throw new IOException(status.problem());
     }
     preload.incompleteSince = null;
@@ -341,16 +341,16 @@ public final class RestoreCoordinator {
 
   /// Nothing keeps another cluster from deleting the objects that a restore still needs.
   private void cancelIfSourceIsGone(
-      Table table, Backup backup, Preloading preload, String problem) {
+      Table table, Backup backup, Preloading preload, PlacementMessage.Preloaded status) {
     Backup.@Nullable Moment moment = backup.moment();
-    if (moment == null || !moment.isForeign() || !problem.contains(Preloader.INCOMPLETE)) {
+    if (moment == null || !moment.isForeign() || !status.hasIncompleteSource()) {
       return;
     }
     long now = context.time().monotonicNanos();
     long since = Objects.requireNonNullElse(preload.incompleteSince, now);
     preload.incompleteSince = since;
     if (now - since > INCOMPLETE_MAX.toNanos()) {
-      var _ = abandon(table, problem);
+      var _ = abandon(table, status.problem());
     }
   }
 
