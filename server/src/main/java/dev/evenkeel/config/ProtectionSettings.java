@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 public record ProtectionSettings(
     KeySource keys,
     boolean hasEncryptedVolumes,
-    Map<String, ArchiveLocation> sources,
+    Map<String, RestoreSource> sources,
     KeySource sourceKeys) {
   public static final ProtectionSettings NONE =
       new ProtectionSettings(new KeySource.None(), false, Map.of(), new KeySource.None());
@@ -25,9 +25,8 @@ public record ProtectionSettings(
     return new KeySource.File(path.path().toAbsolutePath());
   }
 
-  /// A bucket is returned without its endpoint.
-  static Map<String, ArchiveLocation> sources(SettingValue list) throws CommandException {
-    Map<String, ArchiveLocation> sources = new TreeMap<>();
+  static Map<String, RestoreSource> sources(SettingValue list) throws CommandException {
+    Map<String, RestoreSource> sources = new TreeMap<>();
     for (String entry : list.value().split(",", -1)) {
       Matcher parts = SOURCE.matcher(entry.strip());
       if (parts.matches()) {
@@ -36,13 +35,12 @@ public record ProtectionSettings(
               list.source() + ": '" + parts.group(1) + "' is listed twice; remove one entry");
         }
         sources.put(
-            parts.group(1),
-            ArchiveSetting.location(new SettingValue(list.source(), parts.group(2))));
+            parts.group(1), RestoreSource.parse(new SettingValue(list.source(), parts.group(2))));
       } else if (!entry.isBlank()) {
         throw CommandException.usage(
             list.source()
                 + ": '"
-                + entry
+                + entry.replaceFirst("\\?.*", "")
                 + "' is neither NAME=s3://bucket/prefix nor NAME=file:/path");
       }
     }

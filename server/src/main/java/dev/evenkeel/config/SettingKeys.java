@@ -227,14 +227,14 @@ public final class SettingKeys {
           "encrypted-volumes",
           "Declare that the data directory is on an encrypted volume. Evenkeel cannot verify this.");
 
-  public static final SettingKey<Map<String, ArchiveLocation>> RESTORE_SOURCES =
+  public static final SettingKey<Map<String, RestoreSource>> RESTORE_SOURCES =
       define(
           Kind.LIST,
           "restore-sources",
           "NAME=LOCATION,...",
           "",
           ProtectionSettings::sources,
-          "Other archives that 'evenkeel restore from' may read: s3://bucket/prefix or file:/path.");
+          "Other archives that 'evenkeel restore from' may read: file:/path, or s3://bucket/prefix with an optional ?region=NAME&profile=NAME&endpoint=URL.");
 
   public static final SettingKey<URI> RESTORE_SOURCES_ENDPOINT =
       optional(

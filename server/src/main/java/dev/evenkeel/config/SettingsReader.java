@@ -253,15 +253,13 @@ public final class SettingsReader {
         requireOutside(buckets, new ArchiveLocation.Directory(path), key);
       }
     }
-    Map<String, ArchiveLocation> sources = new TreeMap<>();
-    for (Map.Entry<String, ArchiveLocation> source : get(RESTORE_SOURCES).entrySet()) {
-      requireOutside(buckets, source.getValue(), RESTORE_SOURCES);
+    Map<String, RestoreSource> sources = new TreeMap<>();
+    for (Map.Entry<String, RestoreSource> entry : get(RESTORE_SOURCES).entrySet()) {
+      RestoreSource source = entry.getValue();
+      requireOutside(buckets, source.location(), RESTORE_SOURCES);
       sources.put(
-          source.getKey(),
-          source.getValue() instanceof ArchiveLocation.Bucket(var name, var prefix, _)
-                  && isSet(RESTORE_SOURCES_ENDPOINT)
-              ? new ArchiveLocation.Bucket(name, prefix, get(RESTORE_SOURCES_ENDPOINT))
-              : source.getValue());
+          entry.getKey(),
+          isSet(RESTORE_SOURCES_ENDPOINT) ? source.orAt(get(RESTORE_SOURCES_ENDPOINT)) : source);
     }
     return new ProtectionSettings(
         getOr(ENCRYPTION_KEYS, getOr(ENCRYPTION_KEYS_COMMAND, none)),

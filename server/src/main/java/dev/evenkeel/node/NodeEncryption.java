@@ -2,7 +2,9 @@ package dev.evenkeel.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.evenkeel.config.ArchiveLocation;
 import dev.evenkeel.config.CommandException;
+import dev.evenkeel.config.RestoreSource;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.frontend.auth.AccessKeys;
 import dev.evenkeel.node.directory.DataDirectory;
@@ -14,6 +16,8 @@ import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.file.DurableDirectories;
 import dev.evenkeel.platform.file.DurableFiles;
 import dev.evenkeel.platform.runtime.RealEnvironment;
+import dev.evenkeel.platform.runtime.S3Bucket;
+import dev.evenkeel.platform.runtime.S3ObjectStore;
 import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.platform.task.TaskRunner;
@@ -124,13 +128,25 @@ final class NodeEncryption implements EncryptedStore.Keys {
     settings
         .protection()
         .sources()
-        .forEach((name, location) ->
+        .forEach((name, source) ->
             sources.put(
                 name,
                 new ForeignArchive(
-                    Objects.requireNonNull(ArchiveWiring.open(location, settings, lifecycle)),
+                    open(source, lifecycle),
                     () -> own instanceof KeySource.None ? current : own.load())));
     return sources;
+  }
+
+  private ObjectStore open(RestoreSource source, Lifecycle lifecycle) {
+    return source.location() instanceof ArchiveLocation.Bucket(var name, var prefix, var endpoint)
+        ? lifecycle.add(
+            new S3ObjectStore(
+                new S3Bucket(
+                    name,
+                    prefix,
+                    endpoint,
+                    new S3Bucket.Source(source.region(), source.profile()))))
+        : Objects.requireNonNull(ArchiveWiring.open(source.location(), settings, lifecycle));
   }
 
   /// @param isAllowed whether the cluster version allows encryption

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -46,5 +47,35 @@ class BucketSettingsTest {
     assertThatThrownBy(
             () -> SettingsFixture.of(directory, "restore-sources=old=file:/a,old=file:/b"))
         .hasStackTraceContaining("'old' is listed twice");
+  }
+
+  @Test
+  void eachRestoreSourceHasItsOwnOptions() {
+    Settings settings =
+        SettingsFixture.of(
+            directory,
+            "restore-sources=near=s3://one/a,far=s3://two/b?region=eu-west-1&profile=standby&endpoint=https://far:9000",
+            "restore-sources-endpoint=https://near");
+
+    assertThat(settings.protection().sources())
+        .isEqualTo(
+            Map.of(
+                "near",
+                    new RestoreSource(
+                        new ArchiveLocation.Bucket("one", "a", URI.create("https://near")), "", ""),
+                "far",
+                    new RestoreSource(
+                        new ArchiveLocation.Bucket("two", "b", URI.create("https://far:9000")),
+                        "eu-west-1",
+                        "standby")));
+    for (String option :
+        List.of(
+            "secret=hunter2", "endpoint=https://me:hunter2@far", "region", "region=a&region=b")) {
+      assertThatThrownBy(
+              () -> SettingsFixture.of(directory, "restore-sources=far=s3://two/b?" + option))
+          .rootCause()
+          .hasMessageContaining("of s3://two/b")
+          .hasMessageNotContaining("hunter2");
+    }
   }
 }

@@ -3,6 +3,7 @@ package dev.evenkeel.platform.runtime;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
@@ -12,6 +13,7 @@ import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.SdkSystemSetting;
 import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.http.SdkHttpClient;
+import software.amazon.awssdk.profiles.Profile;
 import software.amazon.awssdk.profiles.ProfileFile;
 import software.amazon.awssdk.profiles.ProfileFileSystemSetting;
 import software.amazon.awssdk.profiles.ProfileProperty;
@@ -49,12 +51,15 @@ record AssumedRole(AwsCredentialsProvider source, SdkAutoCloseable client, Strin
   }
 
   static boolean isInProfile() throws IOException {
+    return !isSet(SdkSystemSetting.AWS_ACCESS_KEY_ID)
+        && findProfile(ProfileFileSystemSetting.AWS_PROFILE.getStringValueOrThrow())
+            .flatMap(profile -> profile.property(ProfileProperty.ROLE_ARN))
+            .isPresent();
+  }
+
+  static Optional<Profile> findProfile(String name) throws IOException {
     try {
-      return !isSet(SdkSystemSetting.AWS_ACCESS_KEY_ID)
-          && ProfileFile.defaultProfileFile()
-              .profile(ProfileFileSystemSetting.AWS_PROFILE.getStringValueOrThrow())
-              .flatMap(profile -> profile.property(ProfileProperty.ROLE_ARN))
-              .isPresent();
+      return ProfileFile.defaultProfileFile().profile(name);
     } catch (IllegalArgumentException | UncheckedIOException e) {
       throw new IOException("cannot parse the AWS configuration or credentials file", e);
     }

@@ -50,7 +50,7 @@ public final class RemoteBucket implements Bucket, AutoCloseable {
 
   @Override
   public InputStream open(String key) throws IOException {
-    return translate(() -> store.call(s3 -> s3.getObject(get -> get.bucket(name).key(key))));
+    return translate(() -> store.call(key, s3 -> s3.getObject(get -> get.bucket(name).key(key))));
   }
 
   @Override

@@ -8,9 +8,26 @@ import org.jspecify.annotations.Nullable;
 /// @param prefix the common prefix of all object keys, without a trailing slash; empty for the
 ///   whole bucket
 /// @param endpoint the URL of an S3-compatible server, or null for AWS S3
-public record S3Bucket(String name, String prefix, @Nullable URI endpoint) {
+/// @param source null unless the bucket is one of the `--restore-sources`
+public record S3Bucket(
+    String name, String prefix, @Nullable URI endpoint, @Nullable Source source) {
   private static final String AWS_HOSTS = ".*\\.amazonaws\\.com(\\.cn)?";
   private static final String LOOPBACK_HOSTS = "localhost|127\\..*|\\[::1]";
+
+  /// The options of a restore source, which are empty unless they replace those of the process.
+  public record Source(String region, String profile) {}
+
+  public S3Bucket(String name, String prefix, @Nullable URI endpoint) {
+    this(name, prefix, endpoint, null);
+  }
+
+  String region() {
+    return source == null ? "" : source.region;
+  }
+
+  String profile() {
+    return source == null ? "" : source.profile;
+  }
 
   /// Returns the prefix of all object keys, including the trailing slash if it is not empty.
   String root() {

@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
@@ -17,6 +19,8 @@ import software.amazon.awssdk.auth.credentials.SystemPropertyCredentialsProvider
 import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.http.apache5.Apache5HttpClient;
 import software.amazon.awssdk.http.apache5.ProxyConfiguration;
+import software.amazon.awssdk.profiles.Profile;
+import software.amazon.awssdk.profiles.ProfileProperty;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.regions.providers.AwsProfileRegionProvider;
 import software.amazon.awssdk.regions.providers.AwsRegionProviderChain;
@@ -31,6 +35,9 @@ import software.amazon.awssdk.services.s3.S3ClientBuilder;
 /// Credentials and region are resolved as the AWS CLI does: from environment variables, an
 /// [AssumedRole], the profile and, for AWS buckets, the instance or container role. Other servers
 /// do not support such roles, so the metadata endpoints are not queried for them.
+///
+/// A restore source with a profile uses only that profile's credentials, because those of the
+/// process belong to the cluster's own archive.
 final class S3Connection {
   static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
@@ -53,16 +60,24 @@ final class S3Connection {
   ///
   /// @throws IOException if configuration is missing; the message says what
   static S3Client open(S3Bucket bucket) throws IOException {
-    AwsCredentialsProvider credentials = credentials(bucket);
+    @Nullable Profile profile = profile(bucket);
+    Map<String, String> properties = profile == null ? Map.of() : profile.properties();
+    AwsCredentialsProvider credentials =
+        profile == null ? credentials(bucket) : credentials(bucket, profile);
+    String region =
+        bucket.region().isEmpty()
+            ? properties.getOrDefault(ProfileProperty.REGION, "")
+            : bucket.region();
     S3ClientBuilder builder =
         S3Client.builder()
             .credentialsProvider(credentials)
-            .region(region(bucket))
-            .httpClientBuilder(http(bucket))
+            .region(region.isEmpty() ? region(bucket) : Region.of(region))
+            .httpClientBuilder(http(bucket, properties.getOrDefault("ca_bundle", bundle())))
             // Older servers reject deletions without Content-MD5.
             .addPlugin(LegacyMd5Plugin.create())
             .overrideConfiguration(all ->
                 all.apiCallTimeout(CALL_MAX)
+                    .defaultProfileName(profile == null ? null : profile.name())
                     .retryStrategy(retries -> retries.maxAttempts(ATTEMPTS_MAX)))
             // Not all servers support bodies in signed chunks.
             .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false));
@@ -72,9 +87,38 @@ final class S3Connection {
     return builder.build();
   }
 
+  private static @Nullable Profile profile(S3Bucket bucket) throws IOException {
+    return bucket.profile().isEmpty()
+        ? null
+        : AssumedRole.findProfile(bucket.profile())
+            .orElseThrow(() ->
+                new IOException(
+                    bucket
+                        + ": the AWS profile '"
+                        + bucket.profile()
+                        + "' does not exist; add it to ~/.aws/credentials or AWS_SHARED_CREDENTIALS_FILE on every node and router"));
+  }
+
+  private static AwsCredentialsProvider credentials(S3Bucket bucket, Profile profile)
+      throws IOException {
+    ProfileCredentialsProvider found = ProfileCredentialsProvider.create(profile.name());
+    if (profile.property(ProfileProperty.ROLE_ARN).isPresent()) {
+      return new AssumedRole(found, found, "the profile");
+    }
+    try {
+      found.resolveCredentials();
+      return found;
+    } catch (RuntimeException e) {
+      // The SDK reports incomplete profiles with several kinds of exception.
+      found.close();
+      throw new IOException(
+          bucket + ": the AWS profile '" + profile.name() + "' has no usable credentials", e);
+    }
+  }
+
   private static AwsCredentialsProvider credentials(S3Bucket bucket) throws IOException {
     if (AssumedRole.hasWebIdentity(bucket)) {
-      return AssumedRole.ofWebIdentity(region(bucket), http(bucket));
+      return AssumedRole.ofWebIdentity(region(bucket), http(bucket, bundle()));
     }
     if (AssumedRole.isInProfile()) {
       return AssumedRole.ofProfile();
@@ -106,14 +150,25 @@ final class S3Connection {
                   new SystemSettingsRegionProvider(), new AwsProfileRegionProvider())
               .getRegion();
     } catch (SdkClientException e) {
+      if (!bucket.region().isEmpty()) {
+        return Region.of(bucket.region());
+      }
       if (bucket.endpoint() != null) {
         return FALLBACK_REGION;
       }
-      throw new IOException(bucket + ": cannot determine the bucket's region; set AWS_REGION", e);
+      throw new IOException(
+          bucket
+              + ": cannot determine the bucket's region; "
+              + S3Failure.setRegion(bucket, Optional.empty()),
+          e);
     }
   }
 
-  private static Apache5HttpClient.Builder http(S3Bucket bucket) throws IOException {
+  private static String bundle() {
+    return System.getenv().getOrDefault(BUNDLE, "");
+  }
+
+  private static Apache5HttpClient.Builder http(S3Bucket bucket, String bundle) throws IOException {
     Apache5HttpClient.Builder http =
         Apache5HttpClient.builder()
             .connectionTimeout(CONNECT_TIMEOUT)
@@ -125,19 +180,19 @@ final class S3Connection {
               .useEnvironmentVariableValues(false)
               .build());
     }
-    TrustManager @Nullable [] trustManagers = trustManagers(System.getenv(BUNDLE));
+    TrustManager @Nullable [] trustManagers = trustManagers(bundle);
     return trustManagers == null ? http : http.tlsTrustManagersProvider(() -> trustManagers);
   }
 
-  private static TrustManager @Nullable [] trustManagers(@Nullable String bundle)
-      throws IOException {
-    if (bundle == null || bundle.isEmpty()) {
+  private static TrustManager @Nullable [] trustManagers(String bundle) throws IOException {
+    if (bundle.isEmpty()) {
       return null;
     }
     try {
       return Authorities.trustManagers(PemCertificates.read(Path.of(bundle)));
     } catch (GeneralSecurityException | IOException e) {
-      throw new IOException(BUNDLE + ": " + e.getMessage(), e);
+      throw new IOException(
+          (bundle.equals(bundle()) ? BUNDLE : "ca_bundle") + ": " + e.getMessage(), e);
     }
   }
 }

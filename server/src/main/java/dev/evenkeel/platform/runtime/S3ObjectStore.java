@@ -68,33 +68,52 @@ public final class S3ObjectStore implements ObjectStore, AutoCloseable {
 
   @Override
   public byte @Nullable [] get(String name) throws IOException {
-    return call(s3 -> read(s3, name)).orElse(null);
+    return read(name, null).orElse(null);
   }
 
   @Override
   public byte[] start(String name, int bytes) throws IOException {
-    return call(s3 -> {
-      try {
-        return s3.getObjectAsBytes(
-                get -> get.bucket(bucket.name()).key(key(name)).range("bytes=0-" + (bytes - 1)))
-            .asByteArrayUnsafe();
-      } catch (S3Exception e) {
-        // No range of an empty object can be satisfied.
-        if (e instanceof NoSuchKeyException || e.statusCode() == 416) {
-          return new byte[0];
-        }
-        throw e;
-      }
-    });
+    return read(name, "bytes=0-" + (bytes - 1)).orElseGet(() -> new byte[0]);
   }
 
-  private Optional<byte[]> read(S3Client s3, String name) {
+  /// S3 denies the read of a missing key unless the caller may list the bucket. Under a policy that
+  /// limits listing to a prefix, older versions of Ceph deny it too. Only a successful listing
+  /// without the key shows that the object is missing.
+  private Optional<byte[]> read(String name, @Nullable String range) throws IOException {
+    return call(
+        name,
+        s3 -> {
+          try {
+            return fetch(s3, name, range);
+          } catch (S3Exception e) {
+            if (!S3Failure.isDenied(e)) {
+              throw e;
+            }
+            // A listed object may have been written since the first attempt.
+            return isListed(s3, name) ? fetch(s3, name, range) : Optional.empty();
+          }
+        });
+  }
+
+  private Optional<byte[]> fetch(S3Client s3, String name, @Nullable String range) {
     try {
       return Optional.of(
-          s3.getObjectAsBytes(get -> get.bucket(bucket.name()).key(key(name))).asByteArrayUnsafe());
+          s3.getObjectAsBytes(get -> get.bucket(bucket.name()).key(key(name)).range(range))
+              .asByteArrayUnsafe());
     } catch (NoSuchKeyException _) {
       return Optional.empty();
+    } catch (S3Exception e) {
+      // No range of an empty object can be satisfied.
+      if (range != null && e.statusCode() == 416) {
+        return Optional.of(new byte[0]);
+      }
+      throw e;
     }
+  }
+
+  private boolean isListed(S3Client s3, String name) {
+    return s3.listObjectsV2Paginator(page(name, "").build()).contents().stream()
+        .anyMatch(object -> object.key().equals(key(name)));
   }
 
   @Override
@@ -197,11 +216,16 @@ public final class S3ObjectStore implements ObjectStore, AutoCloseable {
   }
 
   <T> T call(Function<S3Client, T> request) throws IOException {
+    return call("", request);
+  }
+
+  /// @param object the name of the object that the request reads, for errors
+  <T> T call(String object, Function<S3Client, T> request) throws IOException {
     S3Client s3 = client();
     try {
       return request.apply(s3);
     } catch (SdkException e) {
-      throw S3Failure.of(bucket, e);
+      throw S3Failure.of(bucket, object, e);
     }
   }
 

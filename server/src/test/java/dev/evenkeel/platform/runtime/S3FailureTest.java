@@ -9,10 +9,14 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -82,5 +86,50 @@ class S3FailureTest {
     assertThatExceptionOfType(IOException.class)
         .isThrownBy(() -> objects.delete(List.of("log/1")))
         .withMessageContaining("access is denied");
+  }
+
+  @Test
+  void aRestoreSourceSignsWithItsOwnProfileAndRegion(@TempDir Path directory) throws IOException {
+    AtomicReference<String> signature = new AtomicReference<>("");
+    server.createContext(
+        "/",
+        exchange -> {
+          signature.set(exchange.getRequestHeaders().getFirst("Authorization"));
+          exchange.getResponseHeaders().add("x-amz-bucket-region", "eu-west-1");
+          exchange.sendResponseHeaders(301, -1);
+          exchange.close();
+        });
+    Path file =
+        Files.writeString(
+            directory.resolve("credentials"),
+            "[standby]\naws_access_key_id=OTHER\naws_secret_access_key=other\nregion=us-west-2\n[empty]\n");
+    System.setProperty("aws.sharedCredentialsFile", file.toString());
+    try {
+      assertThat(readSource("", "standby")).contains("add ?region=eu-west-1 to the source");
+      assertThat(signature.get()).containsPattern("Credential=OTHER/\\d+/us-west-2/");
+      readSource("eu-north-1", "standby");
+      assertThat(signature.get()).containsPattern("Credential=OTHER/\\d+/eu-north-1/");
+      readSource("eu-north-1", "");
+      assertThat(signature.getAndSet("")).containsPattern("Credential=any/\\d+/eu-north-1/");
+
+      assertThat(readSource("", "typo")).contains("'typo' does not exist");
+      assertThat(readSource("", "empty")).contains("'empty' has no usable credentials");
+      assertThat(signature.get()).as("a request with the credentials of the process").isEmpty();
+    } finally {
+      System.clearProperty("aws.sharedCredentialsFile");
+    }
+  }
+
+  /// Returns the error.
+  private String readSource(String region, String profile) {
+    URI endpoint = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+    try (S3ObjectStore source =
+        new S3ObjectStore(
+            new S3Bucket("archive", "", endpoint, new S3Bucket.Source(region, profile)))) {
+      return assertThatExceptionOfType(IOException.class)
+          .isThrownBy(() -> source.get("log/1"))
+          .actual()
+          .toString();
+    }
   }
 }
