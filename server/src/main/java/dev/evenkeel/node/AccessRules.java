@@ -31,6 +31,10 @@ final class AccessRules {
   /// Number of polls for which a joining node waits for the cluster's access keys.
   private static final int KEY_POLLS_MAX = 100;
 
+  /// The restoring node must first read the archive, and would lose its quorum if the others
+  /// exited.
+  private static final int RESTORE_POLLS_MAX = 12_000;
+
   private static final int KEY_POLLS_PER_REQUEST = 20;
   private static final Duration KEY_POLL_INTERVAL = Duration.ofMillis(50);
 
@@ -40,7 +44,20 @@ final class AccessRules {
   /// A node that has lost its key file must not start to accept any credentials.
   private final boolean hasLostKeys;
 
-  private AccessRules(Settings settings, boolean isLoopback, boolean hasLostKeys) {
+  /// Whether a restore from an encrypted archive, on this node or another, could supply the keys.
+  private final boolean hasKeyFile;
+
+  /// Whether this node begins such a restore before it serves.
+  private final boolean restoresKeys;
+
+  private AccessRules(
+      Settings settings,
+      boolean isLoopback,
+      boolean hasLostKeys,
+      boolean hasKeyFile,
+      boolean isRestoring) {
+    this.hasKeyFile = hasKeyFile;
+    this.restoresKeys = hasKeyFile && isRestoring;
     this.hasLostKeys = hasLostKeys;
     this.settings = settings;
     this.isLoopback = isLoopback;
@@ -48,13 +65,16 @@ final class AccessRules {
 
   /// Fails if the node needs keys and has no way to get them. Called before anything else is
   /// opened, so that this error is the only output.
-  static AccessRules check(Settings settings, InetAddress bind, Path directory, EncryptionKeys keys)
+  static AccessRules check(
+      Settings settings, InetAddress bind, Path directory, EncryptionKeys keys, boolean isRestoring)
       throws IOException, CommandException {
     AccessRules rules =
         new AccessRules(
             settings,
             bind.isLoopbackAddress(),
-            AccessKeys.areLostIn(directory.resolve(DataDirectory.KEYS)));
+            AccessKeys.areLostIn(directory.resolve(DataDirectory.KEYS)),
+            !keys.all().isEmpty(),
+            isRestoring);
     AccessSettings.@Nullable InitialKey initial = rules.initialKey();
     if (initial != null) {
       try {
@@ -63,6 +83,7 @@ final class AccessRules {
         throw CommandException.usage("invalid initial access key: " + e.getMessage());
       }
     } else if (rules.requiresKeys()
+        && !rules.restoresKeys
         && (settings.isRouterOnly()
             || !AccessKeys.existIn(directory.resolve(DataDirectory.KEYS), keys))) {
       // An initial member that replaces a lost node gets its keys from the cluster, as a joining
@@ -111,8 +132,12 @@ final class AccessRules {
   void provideKeys(AccessKeys keys, Topology topology, Tasks tasks, boolean isNewCluster)
       throws IOException, CommandException {
     AccessSettings.@Nullable InitialKey initial = initialKey();
+    if (restoresKeys && initial == null) {
+      return;
+    }
     if (isMultiNode() && (initial == null ? requiresKeys() : !isNewCluster)) {
-      awaitKeys(keys, topology, tasks);
+      awaitKeys(
+          keys, topology, tasks, hasKeyFile && initial == null ? RESTORE_POLLS_MAX : KEY_POLLS_MAX);
     }
     if (initial != null && keys.addInitial(initial.id(), initial.secret())) {
       LOGGER.log(System.Logger.Level.INFO, "added the initial access key {0}", initial.id());
@@ -145,7 +170,10 @@ final class AccessRules {
   void requireKeysIfEverUsed(AccessKeys keys, Topology topology, Tasks tasks)
       throws IOException, CommandException {
     if (isMultiNode() && isClosedBy(keys)) {
-      awaitKeys(keys, topology, tasks);
+      awaitKeys(keys, topology, tasks, KEY_POLLS_MAX);
+    }
+    if (keys.isEmpty() && restoresKeys && requiresKeys()) {
+      throw missingKeys();
     }
     if (keys.isEmpty() && isClosedBy(keys)) {
       throw CommandException.failure(
@@ -163,11 +191,11 @@ final class AccessRules {
     return member != null && member.isMultiNode();
   }
 
-  /// Waits briefly for the cluster's access keys, which peers send on connection.
-  private static void awaitKeys(AccessKeys keys, Topology topology, Tasks tasks)
+  /// Waits for the cluster's access keys, which peers send on connection.
+  private static void awaitKeys(AccessKeys keys, Topology topology, Tasks tasks, int pollsMax)
       throws IOException {
     try {
-      for (int polls = 0; polls < KEY_POLLS_MAX && keys.isEmpty(); polls++) {
+      for (int polls = 0; polls < pollsMax && keys.isEmpty(); polls++) {
         tasks.pause(KEY_POLL_INTERVAL);
         if (polls % KEY_POLLS_PER_REQUEST == 0) {
           // A peer responds to an incomplete key list with its own. Repeat the request in case it

@@ -16,6 +16,7 @@ import dev.evenkeel.config.Settings;
 import dev.evenkeel.control.autoadmin.Autoadmin;
 import dev.evenkeel.control.backups.ScheduleRunner;
 import dev.evenkeel.control.fleet.RegionRestorer;
+import dev.evenkeel.control.fleet.RestoredKeys;
 import dev.evenkeel.control.membership.RegionView;
 import dev.evenkeel.control.status.ArchiveStatus;
 import dev.evenkeel.control.trigger.Triggers;
@@ -132,6 +133,11 @@ final class ArchiveWiring {
             retention,
             region.catalogue()::ledger);
     this.status = new ArchiveStatus(region.localNodes(), () -> null);
+  }
+
+  /// Returns the archive, which fails unless it is the cluster's.
+  ObjectStore objects() {
+    return objects;
   }
 
   ArchiveGuard guard() {
@@ -346,6 +352,7 @@ final class ArchiveWiring {
       Autoadmin autoadmin,
       Arns arns,
       IamStore identities,
+      RestoredKeys keys,
       Triggers triggers,
       ScheduleRunner schedules) {
     return new RegionRestorer(
@@ -355,6 +362,7 @@ final class ArchiveWiring {
         regions(),
         arns,
         identities,
+        keys,
         marks,
         triggers::restore,
         schedule -> {

@@ -181,7 +181,7 @@ final class Node implements Launcher.Running {
     @Nullable DirectoryStart start = locked == null ? null : new DirectoryStart(locked, settings);
     @Nullable PendingRestore pending = start == null ? null : start.begin();
     MemberSettings member = settings.member();
-    AccessRules access = checkAccess(bind, directory);
+    AccessRules access = checkAccess(bind, directory, pending != null);
     tls = openTls();
     RecoveryFence fence =
         new RecoveryFence(
@@ -242,10 +242,10 @@ final class Node implements Launcher.Running {
     finishStart(database, opened, runner, objects, warmsUp);
   }
 
-  private AccessRules checkAccess(InetSocketAddress bind, Path directory)
+  private AccessRules checkAccess(InetSocketAddress bind, Path directory, boolean isRestoring)
       throws IOException, CommandException {
     return AccessRules.check(
-        settings, bind.getAddress(), keyDirectory(directory), encryption.current());
+        settings, bind.getAddress(), keyDirectory(directory), encryption.current(), isRestoring);
   }
 
   private ObjectStore protect(ObjectStore objects, RecoveryFence fence) {
@@ -617,7 +617,7 @@ final class Node implements Launcher.Running {
     }
     try {
       return Objects.requireNonNull(fleet)
-          .restore(region, at == null ? null : at.toEpochMilli(), false)
+          .restore(region, at == null ? null : at.toEpochMilli(), new byte[0], false)
           .message();
     } catch (ApiException e) {
       throw CommandException.failure(String.valueOf(e.getMessage()));

@@ -22,7 +22,9 @@ import dev.evenkeel.control.backups.ExpiredDataOperations;
 import dev.evenkeel.control.backups.RestoreFromSource;
 import dev.evenkeel.control.backups.ScheduleOperations;
 import dev.evenkeel.control.backups.ScheduleRunner;
+import dev.evenkeel.control.backups.TimelineDeletion;
 import dev.evenkeel.control.fleet.RegionFleet;
+import dev.evenkeel.control.fleet.RestoredKeys;
 import dev.evenkeel.control.jobs.JobConditions;
 import dev.evenkeel.control.jobs.JobOperations;
 import dev.evenkeel.control.jobs.NodeProgress;
@@ -74,6 +76,7 @@ import dev.evenkeel.frontend.api.table.TableService;
 import dev.evenkeel.frontend.api.table.TableWaiter;
 import dev.evenkeel.frontend.api.transfer.TransferOperations;
 import dev.evenkeel.frontend.api.transfer.TransferRequests;
+import dev.evenkeel.frontend.auth.KeyEscrow;
 import dev.evenkeel.frontend.iam.Iam;
 import dev.evenkeel.frontend.iam.PolicyWarnings;
 import dev.evenkeel.node.Database.Options;
@@ -84,6 +87,7 @@ import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.memory.MemoryPool;
 import dev.evenkeel.platform.task.BackgroundScheduler;
+import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.platform.telemetry.Telemetry;
@@ -108,8 +112,10 @@ import dev.evenkeel.service.scrub.ScrubContext;
 import dev.evenkeel.service.stream.StreamReader;
 import dev.evenkeel.service.transaction.TransactionService;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
@@ -428,7 +434,43 @@ final class Wiring {
             scrub),
         archiving == null
             ? null
-            : archiving.restorer(autoadmin, arns, identities, triggers, schedules));
+            : archiving.restorer(
+                autoadmin,
+                arns,
+                identities,
+                new RestoredKeys(escrow(archiving), options.iam().issuer(), !storesReplicas()),
+                triggers,
+                schedules));
+  }
+
+  private TimelineDeletion newTimelineDeletion(ArchiveWiring archive) {
+    return new TimelineDeletion(
+        archive.objects(),
+        archive.regions(),
+        startupState.archiveRecords(),
+        catalogue,
+        system,
+        escrow(archive),
+        nodes.peers().time());
+  }
+
+  private KeyEscrow escrow(ArchiveWiring archive) {
+    return new KeyEscrow(options.iam().keys(), archive.objects());
+  }
+
+  private void startKeyEscrow(KeyEscrow escrow) {
+    runner.start(
+        BackgroundTask.every(
+            "access-key-escrow",
+            Duration.ofSeconds(1),
+            () -> {
+              if (startupState.version().allows(Feature.KEY_ESCROW)) {
+                escrow.save(
+                    () -> RestoredKeys.region(system),
+                    NodeIdentity.node(nodes.self()),
+                    options.encryption().writingKey());
+              }
+            }));
   }
 
   /// Starts tracking catalogue changes made by other processes and the region's node list.
@@ -574,6 +616,8 @@ final class Wiring {
                 new ExpiredDataOperations(archiving == null ? null : archiving.marks(), version)
                     .all(),
                 List.of(
+                    TimelineDeletion.operation(
+                        archiving == null ? null : newTimelineDeletion(archiving)),
                     new RestoreFromSource(
                         archiving == null ? null : archiving.regions(),
                         tables,
@@ -648,6 +692,9 @@ final class Wiring {
                     options.encryption()::problem);
     if (archiving != null) {
       runner.start(archiving.guard().task());
+      if (storesReplicas() && Objects.requireNonNull(options.archive()).log().archivesAll()) {
+        startKeyEscrow(escrow(archiving));
+      }
     }
     Supplier<@Nullable ArchiveReport> sent = () -> isMultiProcess ? report.get() : null;
     nodes.forEach(node -> node.peers().setArchiveReportSource(sent));

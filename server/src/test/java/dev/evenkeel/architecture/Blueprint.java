@@ -165,6 +165,7 @@ final class Blueprint {
         "control.autoadmin",
         "control.health",
         "frontend.api.admin",
+        "frontend.auth",
         "service.archive",
         "service.stream");
     allow(

@@ -15,6 +15,7 @@ import java.io.PrintStream;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -71,11 +72,17 @@ final class KeyedNode implements AutoCloseable {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     PrintStream out = new PrintStream(bytes, true, UTF_8);
     Map<String, String> variables =
-        Map.of(
-            "EVENKEEL_ENDPOINT", caller.endpoint().toString(),
-            "EVENKEEL_DATA_DIR", directory.toString(),
-            "AWS_ACCESS_KEY_ID", caller.id(),
-            "AWS_SECRET_ACCESS_KEY", caller.secret());
+        new HashMap<>(
+            Map.of(
+                "EVENKEEL_ENDPOINT", caller.endpoint().toString(),
+                "EVENKEEL_DATA_DIR", directory.toString(),
+                "AWS_ACCESS_KEY_ID", caller.id(),
+                "AWS_SECRET_ACCESS_KEY", caller.secret()));
+    for (String setting : settings) {
+      if (command[0].equals("keys") && setting.startsWith("encryption-keys=")) {
+        variables.put("EVENKEEL_ENCRYPTION_KEYS", setting.substring(setting.indexOf('=') + 1));
+      }
+    }
     int status =
         RootCommand.run(
             command,

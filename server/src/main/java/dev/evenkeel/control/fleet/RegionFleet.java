@@ -208,13 +208,13 @@ public final class RegionFleet implements Fleet {
   }
 
   @Override
-  public Plan restore(String id, @Nullable Long atMillis, boolean isDryRun) {
+  public Plan restore(String id, @Nullable Long atMillis, byte[] masterKey, boolean isDryRun) {
     if (restorer == null) {
       throw ApiException.validation(
           "This region has no archive: start its nodes with the lost region's --archive");
     }
     try {
-      return new Plan(0, restorer.restore(id, atMillis, isDryRun));
+      return new Plan(0, restorer.restore(id, atMillis, masterKey, isDryRun));
     } catch (IOException e) {
       throw ApiException.validation("The archive cannot be used: " + e.getMessage());
     }

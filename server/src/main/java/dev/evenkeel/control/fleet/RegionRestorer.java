@@ -53,6 +53,7 @@ public final class RegionRestorer {
   private final ArchivedRegions archive;
   private final Arns arns;
   private final IamStore identities;
+  private final RestoredKeys keys;
   private final DeletionMarks marks;
   private final BiConsumer<Trigger, String> triggers;
   private final Consumer<BackupSchedule> schedules;
@@ -68,12 +69,14 @@ public final class RegionRestorer {
       ArchivedRegions archive,
       Arns arns,
       IamStore identities,
+      RestoredKeys keys,
       DeletionMarks marks,
       BiConsumer<Trigger, String> triggers,
       Consumer<BackupSchedule> schedules,
       Supplier<String> ownId) {
     this.schedules = schedules;
     this.identities = identities;
+    this.keys = keys;
     this.marks = marks;
     this.triggers = triggers;
     this.environment = environment;
@@ -90,8 +93,10 @@ public final class RegionRestorer {
   /// @param region the source region's ID; may be empty if there is only one
   /// @param atMillis the time to restore to, in ms since the epoch; null for the latest possible
   ///   time
+  /// @param masterKey the content of a lost node's `master.key`, or empty
   /// @return a human-readable summary of what is, or would be, restored
-  String restore(String region, @Nullable Long atMillis, boolean isDryRun) throws IOException {
+  String restore(String region, @Nullable Long atMillis, byte[] masterKey, boolean isDryRun)
+      throws IOException {
     ArchivedRegions.Found source = source(region);
     SystemTableSnapshot newest;
     RegionState state;
@@ -110,8 +115,9 @@ public final class RegionRestorer {
         new RestoredResources(
             catalogue, identities, autoadmin.backups(), marks, atMillis, isDryRun);
     List<String> warnings = new ArrayList<>(state.warnings());
-    resources.restoreIamAndBackups(
-        newest, afterRecoveries(source, newest, warnings), system.tables(), archive);
+    SystemTableSnapshot access = afterRecoveries(source, newest, warnings);
+    String keySummary = keys.restore(access, masterKey, isDryRun);
+    resources.restoreIamAndBackups(newest, access, system.tables(), archive);
     resources.restoreSchedules(newest, schedules);
     ScalingStore scalings = new ScalingStore(system);
     List<Trigger> sourceTriggers = new TriggerStore(system).all();
@@ -138,10 +144,21 @@ public final class RegionRestorer {
         + (names.isEmpty() ? "" : ": " + String.join(", ", names))
         + (skipped.isEmpty() ? "" : "; skipped: " + String.join(", ", skipped))
         + resources.summary()
+        + keySummary
+        + renaming(system.tables().getFirst())
         + warnings.stream().map(each -> "; " + each).collect(Collectors.joining())
         + (source.coverage().isEstimated()
             ? "; a progress object is damaged, so the writes of the last seconds may be incomplete"
             : "");
+  }
+
+  private String renaming(Table source) {
+    return arns.isInOtherRegion(source.arn())
+        ? "; warning: the lost cluster had --region "
+            + source.arn().split(":", -1)[3]
+            + ", so its clients and policies must change to "
+            + arns.region()
+        : "";
   }
 
   /// Returns the latest state of the source's cluster. Each recovery has begun another timeline.

@@ -19,6 +19,12 @@ public final class EncryptionStatus {
   /// @param archive null if the process has no archive
   /// @param hasEncryptedVolumes what the operator has declared
   public record Options(@Nullable EncryptedStore archive, boolean hasEncryptedVolumes) {
+    /// Returns the ID of the key for new objects, or an empty string if they are plain.
+    public String writingKey() {
+      @Nullable EncryptionKey key = archive == null ? null : archive.writingKey();
+      return key == null ? "" : key.id();
+    }
+
     /// See [EncryptedStore#problem].
     public String problem() {
       return archive == null ? "" : archive.problem();
@@ -34,14 +40,14 @@ public final class EncryptionStatus {
   /// Writes the status into the current object.
   void write(JsonOut out) {
     @Nullable EncryptedStore archive = options.archive;
-    @Nullable EncryptionKey key = archive == null ? null : archive.writingKey();
-    out.string("archiveKey", key == null ? "" : key.id())
+    String key = options.writingKey();
+    out.string("archiveKey", key)
         .bool("volumesDeclared", options.hasEncryptedVolumes)
         .string(
             "warning",
             archive != null && archive.isPending()
                 ? "encryption begins after 'evenkeel upgrade finalize'"
-                : warning(archive != null && key == null));
+                : warning(archive != null && key.isEmpty()));
   }
 
   private String warning(boolean isArchivePlain) {

@@ -50,7 +50,8 @@ public enum Feature {
   RESTORE_SOURCES(5, "restores from other archives"),
   WHOLE_EVENT_IDS(5, "IDs of stream records that depend on the whole change"),
   ARCHIVE_IDENTITY(6, "adopting an archive"),
-  DELETION_MARKS(6, "listing, keeping and restoring expired data");
+  DELETION_MARKS(6, "listing, keeping and restoring expired data"),
+  KEY_ESCROW(6, "restoring access keys without a master key");
 
   /// The version of a cluster that has never been finalized, and the oldest that this release
   /// supports.

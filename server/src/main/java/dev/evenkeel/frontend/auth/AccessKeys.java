@@ -240,6 +240,10 @@ public final class AccessKeys {
     return Objects.requireNonNull(files).masterKey(copy);
   }
 
+  byte[] masterKey(String source, byte[] content) throws IOException {
+    return Objects.requireNonNull(files).masterKey(source, content);
+  }
+
   /// Returns the key with this ID, or null.
   public @Nullable AccessKey find(String id) {
     return keys.get(id);

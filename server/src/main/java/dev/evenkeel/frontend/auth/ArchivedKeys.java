@@ -11,7 +11,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /// Stores a node's access keys in the archive, encrypted with the node's master key. The master key
-/// itself is never archived. All methods block.
+/// itself is never archived. An encrypted archive also has the keys in a [KeyEscrow]. All methods
+/// block.
 ///
 /// ```
 /// keys/<16 digits of the master key's SHA-256> = nonce (12) ‖ AES-256-GCM (KeyRing)
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class ArchivedKeys {
   private static final System.Logger LOG = System.getLogger(ArchivedKeys.class.getName());
   private static final int NAME_DIGITS = 16;
+  private static final String GIVEN = "the file of --master-key";
 
   /// Unchanged keys are read back at every this many calls of [#save].
   private static final int SAVES_PER_CHECK = 30;
@@ -88,12 +90,22 @@ public final class ArchivedKeys {
     if (!Files.isReadable(masterKey) || Files.isDirectory(masterKey)) {
       throw new IOException(masterKey + " is not a readable file");
     }
-    byte[] master = keys.masterKey(masterKey);
+    keys.merge(read(keys.masterKey(masterKey), masterKey.toString()).toString());
+  }
+
+  /// Reads the keys that another node archived.
+  ///
+  /// @param masterKey the content of that node's `master.key`
+  KeyRing read(byte[] masterKey) throws IOException {
+    return read(keys.masterKey(GIVEN, masterKey), GIVEN);
+  }
+
+  private KeyRing read(byte[] master, String source) throws IOException {
     byte @Nullable [] object = archive.get(objectName(master));
     if (object == null) {
-      throw new IOException("the archive has no access keys encrypted with " + masterKey);
+      throw new IOException("the archive has no access keys encrypted with " + source);
     }
-    keys.merge(decrypt(object, master));
+    return KeyRing.parse(decrypt(object, master));
   }
 
   /// Imports the keys and removals that were archived with this node's own master key, if any. A

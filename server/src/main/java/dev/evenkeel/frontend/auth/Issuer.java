@@ -96,6 +96,13 @@ public final class Issuer {
     return all.stream().filter(each -> generation(each) < newest).toList();
   }
 
+  /// Sends this process's keys to the other nodes.
+  public void announce() throws IOException {
+    if (announcement != null) {
+      announcement.send();
+    }
+  }
+
   /// Adds a secret of the next generation. Blocks.
   public void rotate() throws IOException {
     keys.addClusterSecret(ID_PREFIX + (generation(current()) + 1) + ".");

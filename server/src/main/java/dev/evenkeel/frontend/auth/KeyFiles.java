@@ -174,7 +174,12 @@ final class KeyFiles {
 
   /// Reads a master key, which may be another node's and may be encrypted.
   byte[] masterKey(Path file) throws IOException {
-    byte[] key = encryption.get().decrypt(MASTER, decode(file));
+    return masterKey(file.toString(), content(file));
+  }
+
+  /// @param file names the content in errors
+  byte[] masterKey(String file, byte[] content) throws IOException {
+    byte[] key = encryption.get().decrypt(MASTER, decode(file, content));
     if (key.length != SecretBox.KEY_BYTES) {
       throw new IOException(file + " does not contain a " + SecretBox.KEY_BYTES + "-byte key");
     }
@@ -183,7 +188,9 @@ final class KeyFiles {
 
   /// Returns the ID of the key that encrypts the master key, or null if it is plain or absent.
   @Nullable String encryptingKey() throws IOException {
-    return Files.exists(master) ? EncryptionKey.idIn(MASTER, decode(master)) : null;
+    return Files.exists(master)
+        ? EncryptionKey.idIn(MASTER, decode(master.toString(), content(master)))
+        : null;
   }
 
   void encryptMasterKey(EncryptionKey key) throws IOException {
@@ -193,15 +200,17 @@ final class KeyFiles {
     }
   }
 
-  private static byte[] decode(Path master) throws IOException {
-    String text;
+  private static byte[] content(Path master) throws IOException {
     try (InputStream in = Files.newInputStream(master)) {
-      text = DecodedText.of(in.readNBytes(MASTER_BYTES_MAX)).text().strip();
+      return in.readNBytes(MASTER_BYTES_MAX);
     } catch (IOException e) {
       throw unreadable(master, e);
     }
+  }
+
+  private static byte[] decode(String master, byte[] content) throws IOException {
     try {
-      return Base64.getDecoder().decode(text);
+      return Base64.getDecoder().decode(DecodedText.of(content).text().strip());
     } catch (IllegalArgumentException e) {
       throw new IOException(master + " is not valid Base64", e);
     }

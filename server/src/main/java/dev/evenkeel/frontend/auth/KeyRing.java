@@ -77,6 +77,15 @@ record KeyRing(Map<String, Change> changes) {
     return new KeyRing(changes);
   }
 
+  KeyRing withoutSecrets() {
+    Map<String, Change> all = new LinkedHashMap<>(changes);
+    all.replaceAll((id, change) ->
+        change.key == null
+            ? change
+            : new Change(new AccessKey(id, "-", change.key.created()), change.millis));
+    return new KeyRing(all);
+  }
+
   KeyRing with(AccessKey key, long nowMillis) {
     return with(key.id(), key, nowMillis);
   }

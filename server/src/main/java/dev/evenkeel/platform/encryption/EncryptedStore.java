@@ -1,6 +1,7 @@
 package dev.evenkeel.platform.encryption;
 
 import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.environment.DamagedObjectException;
 import dev.evenkeel.platform.environment.ObjectStore;
 import java.io.IOException;
 import java.time.Duration;
@@ -16,6 +17,14 @@ import org.jspecify.annotations.Nullable;
 /// missing one of these keys changes nothing, and none writes plain objects once it has seen one.
 public final class EncryptedStore implements ObjectStore {
   static final String MARKERS = "encryption/";
+
+  /// The suffix of the empty object that cancels a marker. A replica of the bucket may not receive
+  /// deletions, and would otherwise require a retired key forever.
+  static final String RETIRED = "-retired";
+
+  /// The objects under this prefix are never written plain. A plain one counts as damaged, because
+  /// anyone who can write to the bucket could have put it there.
+  public static final String SECRETS = "keys/secrets/";
 
   /// Fencing must work without a key.
   private static final String EXEMPT = "recoveries/";
@@ -89,10 +98,20 @@ public final class EncryptedStore implements ObjectStore {
   }
 
   static List<String> markedKeys(ObjectStore objects) throws IOException {
-    return objects.list(MARKERS, "").stream()
+    List<String> names = objects.list(MARKERS, "");
+    return names.stream()
+        .filter(name -> !names.contains(name + RETIRED))
         .map(name -> name.substring(MARKERS.length()))
         .filter(id -> id.matches("[0-9a-f]{16}"))
         .toList();
+  }
+
+  /// Records that the archive uses a key, which may have been retired before.
+  static void mark(ObjectStore objects, String id) throws IOException {
+    objects.put(MARKERS + id, new byte[0]);
+    if (objects.get(MARKERS + id + RETIRED) != null) {
+      objects.delete(List.of(MARKERS + id + RETIRED));
+    }
   }
 
   /// @throws MissingKeyException unless this process has all keys of the archive
@@ -124,13 +143,16 @@ public final class EncryptedStore implements ObjectStore {
     EncryptionKeys own = keys.current();
     List<String> used = requireKeys(own);
     @Nullable EncryptionKey key = writingKey(own, used);
+    if (key == null && name.startsWith(SECRETS)) {
+      throw new IOException("cannot write " + name + " without an active encryption key");
+    }
     if (key == null || content.length == 0) {
       objects.put(name, content);
       return;
     }
     keys.record(key);
     if (!used.contains(key.id())) {
-      objects.put(MARKERS + key.id(), new byte[0]);
+      mark(objects, key.id());
       markers.set(null);
     }
     objects.put(name, key.encrypt(name, content));
@@ -142,6 +164,8 @@ public final class EncryptedStore implements ObjectStore {
     @Nullable String id = object == null ? null : EncryptionKey.idIn(name, object);
     if (id != null) {
       markers.updateAndGet(known -> known != null && known.ids.contains(id) ? known : null);
+    } else if (object != null && name.startsWith(SECRETS)) {
+      throw new DamagedObjectException("archive object " + name + " is not encrypted");
     }
     return object == null ? null : keys.current().decrypt(name, object);
   }

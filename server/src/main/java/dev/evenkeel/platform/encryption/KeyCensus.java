@@ -76,13 +76,14 @@ public record KeyCensus(ObjectStore objects, Tasks tasks) {
       throw new IOException(
           "backups or history still need it; see 'evenkeel encryption status', and 'evenkeel archive prune' for those that have expired");
     }
-    objects.put(EncryptedStore.MARKERS + active.id(), new byte[0]);
+    EncryptedStore.mark(objects, active.id());
     for (String name : permanent) {
       byte @Nullable [] object = objects.get(name);
       if (object != null) {
         objects.put(name, active.encrypt(name, keys.decrypt(name, object)));
       }
     }
+    objects.put(EncryptedStore.MARKERS + id + EncryptedStore.RETIRED, new byte[0]);
     objects.delete(List.of(EncryptedStore.MARKERS + id));
   }
 

@@ -43,6 +43,10 @@ public final class ArchivedRegions {
     return all.stream().filter(each -> each.latestMicros() > 0).toList();
   }
 
+  public Found find(String id) throws IOException {
+    return new Found(id, readers.coverage(id));
+  }
+
   /// Whether a backup had objects, and has none now.
   public boolean isGone(Backup backup) throws IOException {
     return backup.chunks() > 0 && objects.list(RegionArchive.backupDirectory(backup), "").isEmpty();

@@ -11,7 +11,7 @@
 /// ```
 /// archives/<id>                                             see ArchiveGuard; empty
 /// backups/<id>/<group>-<nonce>/000000 …                     items of one partition
-/// keys/…                                                    see ArchivedKeys
+/// keys/…                                                    see ArchivedKeys and KeyEscrow
 /// recoveries/<region>                                       see FencedArchive
 /// regions/<timeline>/
 ///   writers/<node>-<nonce>                                  see WriterClaim; empty

@@ -43,6 +43,13 @@ public final class KeySamples {
             name, () -> (String) Internals.call(ArchivedKeys.class, "objectName", MASTER_KEY));
   }
 
+  public static Decoded escrowed(String name, byte[] bytes) {
+    String text = new String(bytes, UTF_8);
+    KeyRing ring = KeyRing.parse(text);
+    return new Decoded(ring)
+        .writesText(text, (name.contains("/ids/") ? ring.withoutSecrets() : ring)::toString);
+  }
+
   public static Decoded session(String cookie) {
     Sessions sessions =
         TestCredentials.sessions(

@@ -63,6 +63,7 @@ public final class ArchiveSamples {
         yield new Decoded(cluster).writes(content, () -> Objects.requireNonNull(written.get(name)));
       }
       case "keys/#" -> KeySamples.archived(name, content);
+      case "keys/ids/#/#", "keys/secrets/#/#" -> KeySamples.escrowed(name, content);
       case "regions/#/log/#/#-#-#-#-#", "regions/#/log/#/#-#-#-#-#-#-#-#" -> logBatch();
       case "regions/#/snapshots/#/#-#-#",
           "regions/#/snapshots/#/#-#-#-#-#",

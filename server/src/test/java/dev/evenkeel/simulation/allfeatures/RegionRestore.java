@@ -11,6 +11,7 @@ import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.simulation.global.Site;
+import dev.evenkeel.tools.client.Credentials;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +32,9 @@ final class RegionRestore {
   private final Cluster lost;
   private final Deployment all;
 
+  /// Whether the archive is encrypted, and the cluster version lets it keep the secrets.
+  private boolean wasEscrowed;
+
   RegionRestore(Cluster lost) {
     this.lost = lost;
     this.all = lost.deployment;
@@ -43,6 +47,10 @@ final class RegionRestore {
     if (isMistake) {
       lost.recreateTable();
     }
+    wasEscrowed =
+        lost.bucket.keys().of(0).current().active() != null
+            && Feature.KEY_ESCROW.isIn(
+                (int) lost.calls.ok("DescribeUpgrade", "{}").integer("clusterVersion"));
     lost.resources.change();
     all.sleepUpTo(5 * SECOND);
     String timeline = Calls.member(lost.calls.ok("DescribeArchive", "{}"), "timeline");
@@ -79,8 +87,24 @@ final class RegionRestore {
       lost.resources.view.checkCopy(resources, end);
       restored.resources.view = lost.resources.view.fork(resources, restored.clock);
       restored.resources.keys.putAll(lost.resources.keys);
+      checkKeys(restored, request, end);
     }
     resumeService(restored, summary.isEmpty() ? null : request);
+  }
+
+  /// Each key of a restored user must work or be named, and an encrypted archive loses none.
+  private void checkKeys(Cluster restored, String request, Period end) {
+    ZonedNode node = restored.storageNodes().getFirst();
+    ClientResponse response = restored.calls.once(node, "RestoreRegion", request);
+    if (response.isOk()) {
+      String summary = Calls.member(response, "message");
+      all.note(summary);
+      for (String key : restored.resources.listKeys()) {
+        boolean works = restored.resources.isKnown(node, new Credentials(key, "", null));
+        Guarantee.HONEST.require(works != summary.contains(key), key, "works:", works, summary);
+        Guarantee.EXACT.require(works || !wasEscrowed || end.from() == 0, "lost key", key, summary);
+      }
+    }
   }
 
   /// Returns the period in which the archived log must end.

@@ -136,22 +136,29 @@ final class Resources {
     view.checkScan(list(), all.since(start));
   }
 
+  List<String> listKeys() {
+    return USERS.stream()
+        .flatMap(name ->
+            xml(calls.okOr("NoSuchEntity", "iam:ListAccessKeys", form("", "UserName", name)))
+                .all("AccessKeyId")
+                .stream())
+        .toList();
+  }
+
+  boolean isKnown(ZonedNode process, Credentials key) {
+    ClientResponse[] response = new ClientResponse[1];
+    process.call(key, "ListTables", "{}", received -> response[0] = received);
+    calls.await("ListTables responds", () -> response[0] != null);
+    return !response[0].error().equals("UnrecognizedClientException");
+  }
+
   /// Checks that no process knows the key of a deleted user.
   void checkRevoked() {
     Map<String, Credentials> revoked = new TreeMap<>(keys);
     list().values().forEach(revoked::remove);
     for (ZonedNode process : cluster.region.nodes()) {
-      revoked.forEach((user, key) -> {
-        ClientResponse[] response = new ClientResponse[1];
-        process.call(key, "ListTables", "{}", received -> response[0] = received);
-        calls.await("ListTables responds", () -> response[0] != null);
-        Guarantee.DELETED.require(
-            response[0].error().equals("UnrecognizedClientException"),
-            "the key of",
-            user,
-            "gets",
-            response[0]);
-      });
+      revoked.forEach((user, key) ->
+          Guarantee.DELETED.require(!isKnown(process, key), "the key of", user, "still works"));
     }
   }
 

@@ -81,6 +81,7 @@ public final class AdminOperations {
           Map.entry("/admin/v1/backup-schedule-put", SERVICE + ".PutBackupSchedule"),
           Map.entry("/admin/v1/backup-schedule-pause", SERVICE + ".PauseBackupSchedule"),
           Map.entry("/admin/v1/backup-schedule-delete", SERVICE + ".DeleteBackupSchedule"),
+          Map.entry("/admin/v1/timeline-delete", SERVICE + ".DeleteTimeline"),
           Map.entry("/admin/v1/restore-from", SERVICE + ".RestoreFromSource"),
           Map.entry("/admin/v1/restore-tables", SERVICE + ".RestoreRegion"));
 

@@ -52,7 +52,8 @@ public interface Fleet {
   ///
   /// @param region the source region's ID; may be empty if the archive holds only one region
   /// @param atMillis the restore time in epoch milliseconds, or null for the latest possible time
-  Plan restore(String region, @Nullable Long atMillis, boolean isDryRun);
+  /// @param masterKey the content of a lost node's `master.key`, or empty
+  Plan restore(String region, @Nullable Long atMillis, byte[] masterKey, boolean isDryRun);
 
   /// Transfers leadership of a partition to another node.
   Plan transferLeadership(long partition, int to, boolean isDryRun);

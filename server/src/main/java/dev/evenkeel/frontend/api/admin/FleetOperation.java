@@ -7,6 +7,7 @@ import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Function;
 
@@ -49,6 +50,8 @@ record FleetOperation(String name, Structure input, Function<Members, Fleet.Plan
   private static final Member<String> REGION =
       RESTORE_BUILDER.optional("Region", Shape.string(0, 64));
   private static final Member<Long> AT = RESTORE_BUILDER.optional("At", Shape.timestamp());
+  private static final Member<String> MASTER_KEY =
+      RESTORE_BUILDER.optional("MasterKey", Shape.string(1, 1_024)).sensitive();
   private static final Member<Boolean> RESTORE_DRY =
       RESTORE_BUILDER.optional("DryRun", Shape.bool());
   private static final Structure RESTORE_INPUT = RESTORE_BUILDER.build();
@@ -70,7 +73,10 @@ record FleetOperation(String name, Structure input, Function<Members, Fleet.Plan
             RESTORE_INPUT,
             request ->
                 fleet.restore(
-                    request.get(REGION, ""), request.get(AT), request.get(RESTORE_DRY, false))),
+                    request.get(REGION, ""),
+                    request.get(AT),
+                    request.get(MASTER_KEY, "").getBytes(StandardCharsets.UTF_8),
+                    request.get(RESTORE_DRY, false))),
         new FleetOperation(
             "ForgetRoutes",
             FORGET_INPUT,

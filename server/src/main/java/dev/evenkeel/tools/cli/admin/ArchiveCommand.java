@@ -12,12 +12,16 @@ import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.cluster.ClusterClient;
 import dev.evenkeel.tools.cluster.Timing;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /// `evenkeel archive`: checks, snapshots and adopts the archive, and manages its expired data.
 @Command(
@@ -39,7 +43,8 @@ public final class ArchiveCommand {
         .addSubcommand(new ExpiredDataCommands.ListAll(context))
         .addSubcommand(new ExpiredDataCommands.Keep(context))
         .addSubcommand(new ExpiredDataCommands.Release(context))
-        .addSubcommand(new ExpiredDataCommands.Prune(context));
+        .addSubcommand(new ExpiredDataCommands.Prune(context))
+        .addSubcommand(new DeleteTimeline(context));
   }
 
   /// Sends a request and waits until it is fulfilled. Prints the archive's problems in the
@@ -146,6 +151,58 @@ public final class ArchiveCommand {
                       + timeline
                       + " begins")
               + "; run 'evenkeel archive verify'");
+      return ExitCodes.OK;
+    }
+  }
+
+  @Command(
+      name = "delete-timeline",
+      description = "Delete the history of a lost cluster, or another old timeline.",
+      mixinStandardHelpOptions = true,
+      sortOptions = false,
+      footer = {
+        "",
+        "Without --confirm, it only shows what would go and prints the code. Backups that this cluster lists stay. If the deletion is interrupted, repeat both steps."
+      })
+  private static final class DeleteTimeline extends ClientCommand {
+    /// The server lists or deletes every object before it responds.
+    private static final Duration TIMEOUT = Duration.ofHours(1);
+
+    @Parameters(
+        arity = "0..1",
+        paramLabel = "ID",
+        description = "The timeline, if the archive has several old ones. Omit it to list them.")
+    private String id = "";
+
+    @Option(
+        names = "--confirm",
+        paramLabel = "CODE",
+        description = "Delete the objects that have this code.")
+    private @Nullable String code;
+
+    DeleteTimeline(CommandContext context) {
+      super(context);
+    }
+
+    @Override
+    protected int run(DynamoClient client) throws ClientException, InterruptedException {
+      Map<String, AttributeValue> request = new LinkedHashMap<>();
+      request.put("Timeline", new AttributeValue.S(id));
+      if (code != null) {
+        request.put("Code", new AttributeValue.S(code));
+      }
+      Map<String, AttributeValue> response =
+          new DynamoClient(client.target(), Duration.ZERO, TIMEOUT)
+              .callOnce(DynamoClient.ADMIN + "DeleteTimeline", request);
+      print(Responses.text(response.get("message")));
+      if (code == null) {
+        print(
+            "\nTo delete this data, run 'evenkeel archive delete-timeline "
+                + Responses.text(response.get("timeline"))
+                + " --confirm "
+                + Responses.text(response.get("code"))
+                + "'. You cannot undo that.");
+      }
       return ExitCodes.OK;
     }
   }

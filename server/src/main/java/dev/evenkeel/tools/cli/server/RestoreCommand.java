@@ -7,6 +7,7 @@ import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.AttributeValue.N;
 import dev.evenkeel.data.model.AttributeValue.S;
 import dev.evenkeel.data.model.TableSchema;
+import dev.evenkeel.platform.text.DecodedText;
 import dev.evenkeel.tools.cli.admin.FleetCommand;
 import dev.evenkeel.tools.cli.admin.RestoreWatch;
 import dev.evenkeel.tools.cli.shell.ClientCommand;
@@ -14,6 +15,9 @@ import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.Responses;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -38,6 +42,9 @@ import picocli.CommandLine.Parameters;
 public final class RestoreCommand {
   private static final String FOOTER =
       "%nUse 'evenkeel jobs' to track progress. Tables that already exist are skipped.";
+
+  private static final String MASTER_KEY =
+      "Restore the access keys with this copy of a lost node's keys/master.key. An encrypted archive does not need it.";
 
   private RestoreCommand() {}
 
@@ -91,11 +98,7 @@ public final class RestoreCommand {
   private static final class Region extends StartCommand {
     @Mixin private Source source = new Source();
 
-    @Option(
-        names = "--master-key",
-        paramLabel = "FILE",
-        description =
-            "Also restore the access keys, using this copy of a lost node's keys/master.key.")
+    @Option(names = "--master-key", paramLabel = "FILE", description = MASTER_KEY)
     private @Nullable Path masterKey;
 
     private final Launcher nodes;
@@ -125,7 +128,12 @@ public final class RestoreCommand {
       sortOptions = false,
       footer = FOOTER)
   private static final class Tables extends FleetCommand {
+    private static final int MASTER_BYTES_MAX = 1_024;
+
     @Mixin private Source source = new Source();
+
+    @Option(names = "--master-key", paramLabel = "FILE", description = MASTER_KEY)
+    private @Nullable Path masterKey;
 
     Tables(CommandContext context) {
       super(context);
@@ -138,7 +146,24 @@ public final class RestoreCommand {
 
     @Override
     protected Map<String, AttributeValue> request() throws CommandException {
-      return source.request();
+      Map<String, AttributeValue> request = source.request();
+      if (masterKey != null) {
+        request.put("MasterKey", new S(read(masterKey)));
+      }
+      return request;
+    }
+
+    private static String read(Path file) throws CommandException {
+      try (InputStream in = Files.newInputStream(file)) {
+        String text = DecodedText.of(in.readNBytes(MASTER_BYTES_MAX)).text().strip();
+        if (!text.matches("[A-Za-z0-9+/=]+")) {
+          throw CommandException.failure(
+              "--master-key: " + file + " is not a node's keys/master.key");
+        }
+        return text;
+      } catch (IOException _) {
+        throw CommandException.failure("--master-key: " + file + " is not a readable file");
+      }
     }
   }
 
