@@ -149,15 +149,37 @@ public final class S3ObjectStore implements ObjectStore, AutoCloseable {
   @Override
   public void delete(List<String> names) throws IOException {
     for (int from = 0; from < names.size(); from += DELETED_MAX) {
-      List<ObjectIdentifier> keys =
-          names.subList(from, Math.min(from + DELETED_MAX, names.size())).stream()
-              .map(name -> ObjectIdentifier.builder().key(key(name)).build())
-              .toList();
-      Delete all = Delete.builder().objects(keys).quiet(true).build();
-      List<S3Error> failed =
-          call(s3 -> s3.deleteObjects(delete -> delete.bucket(bucket.name()).delete(all))).errors();
+      List<String> batch = names.subList(from, Math.min(from + DELETED_MAX, names.size()));
+      List<S3Error> failed = call(s3 -> deleteBatch(s3, batch));
       if (!failed.isEmpty()) {
         throw S3Failure.of(bucket, failed.getFirst().code());
+      }
+    }
+  }
+
+  /// Under a policy for one prefix, older versions of Ceph deny every batch, but delete single
+  /// objects.
+  private List<S3Error> deleteBatch(S3Client s3, List<String> names) {
+    List<ObjectIdentifier> keys =
+        names.stream().map(name -> ObjectIdentifier.builder().key(key(name)).build()).toList();
+    Delete all = Delete.builder().objects(keys).quiet(true).build();
+    try {
+      return s3.deleteObjects(delete -> delete.bucket(bucket.name()).delete(all)).errors();
+    } catch (S3Exception e) {
+      if (!S3Failure.isDenied(e)) {
+        throw e;
+      }
+      names.forEach(name -> deleteOne(s3, name));
+      return List.of();
+    }
+  }
+
+  private void deleteOne(S3Client s3, String name) {
+    try {
+      s3.deleteObject(delete -> delete.bucket(bucket.name()).key(key(name)));
+    } catch (S3Exception e) {
+      if (!S3Failure.isDenied(e) || isListed(s3, name)) {
+        throw e;
       }
     }
   }

@@ -13,13 +13,14 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
 
 /// Tests the S3 object store against a server that, like older versions of Ceph under a policy for
-/// one prefix, denies the read of a missing key.
+/// one prefix, denies the read of a missing key and every batch of deletions.
 @ResourceLock(Resources.SYSTEM_PROPERTIES)
 class S3PrefixPolicyTest {
   private static final List<String> CREDENTIALS = List.of("aws.accessKeyId", "aws.secretAccessKey");
@@ -31,6 +32,7 @@ class S3PrefixPolicyTest {
           new S3Bucket(
               "bucket", "one", URI.create("http://127.0.0.1:" + server.getAddress().getPort())));
 
+  private final AtomicInteger deletions = new AtomicInteger();
   private volatile String readError = "AccessDenied";
   private volatile boolean mayList = true;
   private volatile boolean isWrittenMeanwhile;
@@ -51,7 +53,11 @@ class S3PrefixPolicyTest {
   /// The first page of a listing is empty.
   private void handle(HttpExchange request) throws IOException {
     String query = Objects.toString(request.getRequestURI().getQuery(), "");
-    if (query.isEmpty()) {
+    if (request.getRequestMethod().equals("DELETE")) {
+      boolean isAllowed = request.getRequestURI().getPath().endsWith("/log/2");
+      deletions.addAndGet(isAllowed ? 1 : 0);
+      respond(request, isAllowed ? 200 : 403, isAllowed ? " " : error("AccessDenied"));
+    } else if (query.isEmpty()) {
       respond(
           request, readError.isEmpty() ? 200 : 403, readError.isEmpty() ? "new" : error(readError));
     } else if (!mayList || !query.contains("prefix=one/")) {
@@ -110,5 +116,14 @@ class S3PrefixPolicyTest {
     assertThatThrownBy(() -> objects.get("log/1"))
         .isNotInstanceOf(DamagedObjectException.class)
         .hasMessageContainingAll("object log/1", "cold storage", "restore-object");
+  }
+
+  @Test
+  void aDeniedBatchIsDeletedOneByOne() throws IOException {
+    objects.delete(List.of("log/1", "log/2"));
+
+    assertThat(deletions).hasValue(1);
+    assertThatThrownBy(() -> objects.delete(List.of("log/10")))
+        .hasMessageContaining("access is denied");
   }
 }

@@ -10,6 +10,7 @@ import dev.evenkeel.simulation.mutant.Mutant;
 import dev.evenkeel.simulation.mutant.MutantSuite;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 
 /// Shows that the all-features simulation detects broken guarantees, with one bug for each of
@@ -38,6 +39,10 @@ class AllFeaturesBugsTest extends MutantSuite {
                 "unrecorded.contains(key) || !receipts.allows(key, time)",
                 "key.isEmpty()")
             .caughtBy(plan(Procedure.RESTORE_REGION).seed(1), broken(Guarantee.DELETED)),
+        mutant("an encrypted archive does not keep the access keys")
+            .patch(
+                "frontend/auth/KeyEscrow.java", "if (!archiveKey.isEmpty()) {", "if (node < 0) {")
+            .caughtBy(restoreAfterRotations().seed(1), "lost key"),
         mutant("a region that was put back is not fenced")
             .patch(
                 "service/globaltable/Fencing.java", "fences.add(tables,", "fences.add(List.of(),")
@@ -124,6 +129,21 @@ class AllFeaturesBugsTest extends MutantSuite {
             new Plan.Step(1, Procedure.CHANGE_ACCESS, List.of(Trouble.START_FAR_AHEAD)));
     return simulation(
         "all features with a start far ahead",
+        seed -> AllFeaturesScenario.run(new Plan(seed, 2, false, steps)));
+  }
+
+  private static Check.Seedable restoreAfterRotations() {
+    List<Plan.Step> steps =
+        Stream.of(
+                Procedure.ROTATE_KEY,
+                Procedure.ROTATE_SECRET,
+                Procedure.CHANGE_ACCESS,
+                Procedure.CHANGE_CAPACITY,
+                Procedure.RESTORE_REGION)
+            .map(each -> new Plan.Step(1, each, List.of()))
+            .toList();
+    return simulation(
+        "all features with a restore after rotations",
         seed -> AllFeaturesScenario.run(new Plan(seed, 2, false, steps)));
   }
 
