@@ -114,7 +114,8 @@ class RestoredAccessTest {
   void anEmptyDirectoryHasTheKeysBeforeItServes() throws Exception {
     String keys = keyFile(TestKeys.upTo(1));
     loseCluster(keys);
-    Settings settings = SettingsFixture.of(root.resolve("new"), "zones=1", archive(), keys);
+    Settings settings =
+        SettingsFixture.of(root.resolve("new"), "zones=1", "bind=0.0.0.0", archive(), keys);
 
     new NodeLauncher().prepareRestore(settings, null, "", null);
     try (Launcher.Running node = new NodeLauncher().start(settings, _ -> {})) {

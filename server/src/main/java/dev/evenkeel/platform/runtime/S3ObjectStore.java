@@ -169,18 +169,8 @@ public final class S3ObjectStore implements ObjectStore, AutoCloseable {
       if (!S3Failure.isDenied(e)) {
         throw e;
       }
-      names.forEach(name -> deleteOne(s3, name));
+      names.forEach(name -> s3.deleteObject(delete -> delete.bucket(bucket.name()).key(key(name))));
       return List.of();
-    }
-  }
-
-  private void deleteOne(S3Client s3, String name) {
-    try {
-      s3.deleteObject(delete -> delete.bucket(bucket.name()).key(key(name)));
-    } catch (S3Exception e) {
-      if (!S3Failure.isDenied(e) || isListed(s3, name)) {
-        throw e;
-      }
     }
   }
 

@@ -9,8 +9,10 @@ import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.cluster.ClusterClient;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /// Base class for commands that change replica placement or cluster membership. The server responds
@@ -28,6 +30,11 @@ public abstract class FleetCommand extends ClientCommand {
 
   protected abstract Map<String, AttributeValue> request() throws CommandException;
 
+  /// Returns how long to wait for the response, or null for the client's default.
+  protected @Nullable Duration readTimeout() {
+    return null;
+  }
+
   /// Whether the command waits for the change to complete.
   boolean waits() {
     return true;
@@ -40,7 +47,10 @@ public abstract class FleetCommand extends ClientCommand {
     if (dryRun) {
       request.put("DryRun", new AttributeValue.Bool(true));
     }
-    Map<String, AttributeValue> response = client.call(DynamoClient.ADMIN + operation(), request);
+    @Nullable Duration timeout = readTimeout();
+    Map<String, AttributeValue> response =
+        (timeout == null ? client : new DynamoClient(client.target(), retryTimeout(), timeout))
+            .call(DynamoClient.ADMIN + operation(), request);
     print((dryRun ? "dry run: " : "") + Responses.text(response.get("sentence")));
     context().out().flush();
     long job = Responses.number(response.get("job"));

@@ -46,6 +46,9 @@ public final class RestoreCommand {
   private static final String MASTER_KEY =
       "Restore the access keys with this copy of a lost node's keys/master.key. An encrypted archive does not need it.";
 
+  /// The server first reads the source's journals.
+  private static final Duration TIMEOUT = Duration.ofMinutes(10);
+
   private RestoreCommand() {}
 
   public static CommandLine line(Launcher launcher, CommandContext context) {
@@ -153,6 +156,11 @@ public final class RestoreCommand {
       return request;
     }
 
+    @Override
+    protected Duration readTimeout() {
+      return TIMEOUT;
+    }
+
     private static String read(Path file) throws CommandException {
       try (InputStream in = Files.newInputStream(file)) {
         String text = DecodedText.of(in.readNBytes(MASTER_BYTES_MAX)).text().strip();
@@ -176,8 +184,6 @@ public final class RestoreCommand {
       footer =
           "%nWaits until the tables are ACTIVE. The restore continues if you interrupt the command.")
   private static final class From extends ClientCommand {
-    /// The server first reads the source's journals.
-    private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     @Parameters(
         index = "0",

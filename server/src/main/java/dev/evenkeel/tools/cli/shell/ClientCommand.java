@@ -42,7 +42,7 @@ public abstract class ClientCommand implements Callable<Integer> {
     return null;
   }
 
-  Duration retryTimeout() {
+  protected Duration retryTimeout() {
     return RETRY_TIMEOUT;
   }
 
