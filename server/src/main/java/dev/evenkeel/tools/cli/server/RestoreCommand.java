@@ -7,6 +7,7 @@ import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.AttributeValue.N;
 import dev.evenkeel.data.model.AttributeValue.S;
 import dev.evenkeel.data.model.TableSchema;
+import dev.evenkeel.platform.text.DecodedText;
 import dev.evenkeel.tools.cli.admin.FleetCommand;
 import dev.evenkeel.tools.cli.admin.RestoreWatch;
 import dev.evenkeel.tools.cli.shell.ClientCommand;
@@ -14,6 +15,9 @@ import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.Responses;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -34,6 +38,12 @@ import picocli.CommandLine.Parameters;
 public final class RestoreCommand {
   private static final String FOOTER =
       "%nUse 'evenkeel jobs' to track progress. Tables that already exist are skipped.";
+
+  private static final String MASTER_KEY =
+      "Restore the access keys with this copy of a lost node's keys/master.key. An encrypted archive does not need it.";
+
+  /// The server first reads the source's journals.
+  private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
   private RestoreCommand() {}
 
@@ -87,11 +97,7 @@ public final class RestoreCommand {
   private static final class Region extends StartCommand {
     @Mixin private Source source = new Source();
 
-    @Option(
-        names = "--master-key",
-        paramLabel = "FILE",
-        description =
-            "Also restore the access keys, using this copy of a lost node's keys/master.key.")
+    @Option(names = "--master-key", paramLabel = "FILE", description = MASTER_KEY)
     private @Nullable Path masterKey;
 
     private final Launcher nodes;
@@ -119,7 +125,12 @@ public final class RestoreCommand {
           "Restore tables into a running cluster that was started with the lost cluster's --archive.",
       footer = FOOTER)
   private static final class Tables extends FleetCommand {
+    private static final int MASTER_BYTES_MAX = 1_024;
+
     @Mixin private Source source = new Source();
+
+    @Option(names = "--master-key", paramLabel = "FILE", description = MASTER_KEY)
+    private @Nullable Path masterKey;
 
     Tables(CommandContext context) {
       super(context);
@@ -132,7 +143,29 @@ public final class RestoreCommand {
 
     @Override
     protected Map<String, AttributeValue> request() throws CommandException {
-      return source.request();
+      Map<String, AttributeValue> request = source.request();
+      if (masterKey != null) {
+        request.put("MasterKey", new S(read(masterKey)));
+      }
+      return request;
+    }
+
+    @Override
+    protected Duration readTimeout() {
+      return TIMEOUT;
+    }
+
+    private static String read(Path file) throws CommandException {
+      try (InputStream in = Files.newInputStream(file)) {
+        String text = DecodedText.of(in.readNBytes(MASTER_BYTES_MAX)).text().strip();
+        if (!text.matches("[A-Za-z0-9+/=]+")) {
+          throw CommandException.failure(
+              "--master-key: " + file + " is not a node's keys/master.key");
+        }
+        return text;
+      } catch (IOException _) {
+        throw CommandException.failure("--master-key: " + file + " is not a readable file");
+      }
     }
   }
 
@@ -143,8 +176,6 @@ public final class RestoreCommand {
       footer =
           "%nWaits until the tables are ACTIVE. The restore continues if you interrupt the command.")
   private static final class From extends ClientCommand {
-    /// The server first reads the source's journals.
-    private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     @Parameters(
         index = "0",
