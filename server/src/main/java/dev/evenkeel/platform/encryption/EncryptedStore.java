@@ -53,7 +53,8 @@ public final class EncryptedStore implements ObjectStore {
   }
 
   /// @param readAt on the monotonic clock
-  private record Markers(List<String> ids, long readAt) {
+  /// @param keysAtRead the keys that the process had then
+  private record Markers(List<String> ids, long readAt, EncryptionKeys keysAtRead) {
     Optional<String> missingFrom(EncryptionKeys keys) {
       return ids.stream().filter(id -> keys.find(id) == null).findFirst();
     }
@@ -92,6 +93,9 @@ public final class EncryptedStore implements ObjectStore {
   /// Returns what the operator must attend to, or an empty string. Does not block.
   public String problem() {
     return Optional.ofNullable(markers.get())
+        // A key that was removed from the file since may have been retired, which the next read
+        // shows.
+        .filter(known -> known.missingFrom(known.keysAtRead).isPresent())
         .flatMap(known -> known.missingFrom(keys.current()))
         .map(id -> new MissingKeyException("the archive", id).getMessage())
         .orElseGet(keys::problem);
@@ -125,7 +129,7 @@ public final class EncryptedStore implements ObjectStore {
     if (known == null
         || now - known.readAt
             > (known.missingFrom(own).isPresent() ? RETRY_INTERVAL : CHECK_INTERVAL).toNanos()) {
-      known = new Markers(markedKeys(objects), now);
+      known = new Markers(markedKeys(objects), now, own);
       markers.set(known);
     }
     for (String id : known.ids) {

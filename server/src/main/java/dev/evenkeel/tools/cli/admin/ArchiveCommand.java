@@ -150,8 +150,6 @@ public final class ArchiveCommand {
   @Command(
       name = "delete-timeline",
       description = "Delete the history of a lost cluster, or another old timeline.",
-      mixinStandardHelpOptions = true,
-      sortOptions = false,
       footer = {
         "",
         "Without --confirm, it only shows what would go and prints the code. Backups that this cluster lists stay. If the deletion is interrupted, repeat both steps."
