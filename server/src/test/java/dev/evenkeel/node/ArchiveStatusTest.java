@@ -1,6 +1,6 @@
 package dev.evenkeel.node;
 
-import static dev.evenkeel.simulation.campaign.RegionCalls.SECOND;
+import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.cluster.message.HealthVerdict;
@@ -8,7 +8,7 @@ import dev.evenkeel.cluster.message.ReplicaMessage;
 import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.platform.runtime.MemoryObjectStore;
 import dev.evenkeel.simulation.ZonedNode;
-import dev.evenkeel.simulation.campaign.RegionCalls;
+import dev.evenkeel.simulation.control.Calls;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -28,8 +28,8 @@ class ArchiveStatusTest {
           new TreeMap<>());
 
   private final MemoryObjectStore archive = new MemoryObjectStore();
-  private final RegionCalls calls =
-      RegionCalls.start(
+  private final Calls calls =
+      Calls.start(
           1,
           3,
           1,
@@ -40,18 +40,18 @@ class ArchiveStatusTest {
 
   @BeforeEach
   void createTable() {
-    calls.createTable("tab");
-    calls.call("PutItem", "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"S\":\"a\"}}}");
+    calls.create("tab");
+    calls.ok("PutItem", "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"S\":\"a\"}}}");
     calls.sleep(45 * SECOND);
   }
 
   private List<String> statuses() {
-    return calls.region().nodes().stream().map(this::status).toList();
+    return calls.region.nodes().stream().map(this::status).toList();
   }
 
   private String status(ZonedNode node) {
     Database database = Objects.requireNonNull(node.machine().service());
-    String json = database.status("local", calls.region().zones()).json(HEALTHY);
+    String json = database.status("local", calls.region.zones()).json(HEALTHY);
     return json.substring(json.indexOf("\"archive\":"));
   }
 
@@ -77,7 +77,7 @@ class ArchiveStatusTest {
 
   @Test
   void startingNodeHasAnArchive() {
-    List<ZonedNode> nodes = List.copyOf(calls.region().nodes());
+    List<ZonedNode> nodes = List.copyOf(calls.region.nodes());
     ZonedNode third = nodes.get(2);
     third.stop();
     calls.sleep(5 * SECOND);
@@ -100,7 +100,7 @@ class ArchiveStatusTest {
 
   @Test
   void reportsNodeWithoutArchive() {
-    ZonedNode second = List.copyOf(calls.region().nodes()).get(1);
+    ZonedNode second = List.copyOf(calls.region.nodes()).get(1);
     Objects.requireNonNull(second.storage()).peers().setArchiveReportSource(() -> null);
 
     calls.sleep(SECOND);

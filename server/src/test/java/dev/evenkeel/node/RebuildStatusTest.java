@@ -10,7 +10,6 @@ import dev.evenkeel.simulation.invariant.ReplicasAgree;
 import dev.evenkeel.tools.gameday.disk.CrashLoss;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -28,15 +27,11 @@ class RebuildStatusTest {
       Pattern.compile("\\{\"group\":(\\d+),\"fetchedBytes\":\\d+}");
   private static final String NOTHING = "\"repairs\":[],\"restores\":[]}";
 
-  private final Simulator simulator = new Simulator(1);
+  private final Simulator simulator = new Simulator(1).limitWaits(30 * SECOND);
   private final ZonedRegion region = new ZonedRegion(simulator, 3);
   private final ReplicasAgree agreement = new ReplicasAgree(region);
   private final Set<String> repaired = new HashSet<>();
   private final Set<String> restored = new HashSet<>();
-
-  private void await(BooleanSupplier condition) {
-    simulator.runUntil(condition, 30 * SECOND);
-  }
 
   private String status(ZonedNode node) {
     return status(node, HealthVerdict.unknown("not requested"));
@@ -45,7 +40,7 @@ class RebuildStatusTest {
   private String statusWithVerdict(ZonedNode node) {
     HealthVerdict[] verdict = new HealthVerdict[1];
     node.verdict(received -> verdict[0] = received);
-    await(() -> verdict[0] != null);
+    simulator.await(() -> verdict[0] != null);
     return status(node, verdict[0]);
   }
 
@@ -73,17 +68,17 @@ class RebuildStatusTest {
   @Test
   void countsGroupsWithoutReplacementAsUnderReplicated() {
     region.start();
-    await(() -> region.serves() && agreement.isQuiescent());
+    simulator.await(() -> region.serves() && agreement.isQuiescent());
     assertThat(region.nodes()).noneMatch(this::hasUnderReplicatedGroups);
     ZonedNode gone = region.nodes().iterator().next();
     gone.losePower(CrashLoss.NOTHING, 5 * SECOND);
-    await(() -> region.nodes().stream().anyMatch(this::hasUnderReplicatedGroups));
+    simulator.await(() -> region.nodes().stream().anyMatch(this::hasUnderReplicatedGroups));
     assertThat(region.nodes())
         .filteredOn(this::hasUnderReplicatedGroups)
         .allSatisfy(node -> {
           assertThat(status(node)).as("no node replaces the lost one").contains(NOTHING);
         });
-    await(() -> region.nodes().stream().noneMatch(this::hasUnderReplicatedGroups));
+    simulator.await(() -> region.nodes().stream().noneMatch(this::hasUnderReplicatedGroups));
   }
 
   /// With two of three nodes down, the third leads nothing and reports which groups are unavailable
@@ -91,23 +86,23 @@ class RebuildStatusTest {
   @Test
   void isolatedNodeReportsUnavailableGroups() {
     region.start();
-    await(() -> region.serves() && agreement.isQuiescent());
+    simulator.await(() -> region.serves() && agreement.isQuiescent());
     ZonedNode survivor = region.nodes().iterator().next();
     assertThat(statusWithVerdict(survivor)).endsWith("\"state\":\"sound\",\"problems\":[]}");
     region.nodes().stream()
         .filter(node -> node != survivor)
         .forEach(node -> node.losePower(CrashLoss.NOTHING, 15 * SECOND));
-    await(() -> status(survivor).contains("\"stopped\":[1"));
+    simulator.await(() -> status(survivor).contains("\"stopped\":[1"));
     assertThat(statusWithVerdict(survivor))
         .contains(
             "\"state\":\"unknown\"",
             "\"stopped\":[1",
             "can be neither written nor read consistently");
-    await(() ->
+    simulator.await(() ->
         status(survivor)
             .matches(
                 ".*\"away\":\\[\\{\"node\":2,\"zone\":\"b\",\"since\":.*\"node\":3,\"zone\":\"c\".*"));
-    await(() -> region.serves() && agreement.isQuiescent());
+    simulator.await(() -> region.serves() && agreement.isQuiescent());
     // The replicas can agree before all connections and heartbeats are back.
     long deadline = region.simulator().nowNanos() + 10 * SECOND;
     while (!statusWithVerdict(survivor).contains("\"state\":\"sound\"")) {
@@ -118,11 +113,11 @@ class RebuildStatusTest {
   @Test
   void listsRepairsAndRestoresInProgress() {
     region.start();
-    await(() -> region.serves() && agreement.isQuiescent());
+    simulator.await(() -> region.serves() && agreement.isQuiescent());
     assertThat(region.nodes()).allMatch(node -> status(node).contains(NOTHING));
     ZonedNode lost = region.nodes().iterator().next();
     lost.loseDisk();
-    await(() -> {
+    simulator.await(() -> {
       region.nodes().forEach(node -> repaired.addAll(groups(REPAIR, status(node))));
       restored.addAll(groups(RESTORE, status(lost)));
       return lost.serves() && agreement.isQuiescent();

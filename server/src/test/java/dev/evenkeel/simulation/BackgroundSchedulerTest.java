@@ -1,5 +1,6 @@
 package dev.evenkeel.simulation;
 
+import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.platform.task.BackgroundScheduler;
@@ -23,7 +24,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests the scheduler with jobs that always have work. Rates are in slices per simulated second.
 class BackgroundSchedulerTest {
-  private static final long SECOND = 1_000_000_000;
   private static final long LATE_NANOS = 5_000_000;
   private static final long SHORT_DELAY_NANOS = 1_800_000;
   private static final Pattern BUDGET = Pattern.compile("(?m)^evenkeel_background_budget (\\S+)");
@@ -46,7 +46,7 @@ class BackgroundSchedulerTest {
 
   BackgroundSchedulerTest() {
     node.start();
-    simulator.runUntil(() -> node.service() != null, SECOND);
+    simulator.await(() -> node.service() != null, SECOND);
     scheduler = Objects.requireNonNull(node.service());
   }
 
@@ -303,6 +303,6 @@ class BackgroundSchedulerTest {
   private void run(int seconds) {
     long end = simulator.nowNanos() + seconds * SECOND;
     simulator.after(seconds * SECOND, "end", () -> {});
-    simulator.runUntil(() -> simulator.nowNanos() >= end, 2 * end);
+    simulator.await(() -> simulator.nowNanos() >= end, 2 * end);
   }
 }

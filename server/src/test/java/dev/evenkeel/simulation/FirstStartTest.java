@@ -1,5 +1,6 @@
 package dev.evenkeel.simulation;
 
+import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -22,7 +23,6 @@ import org.junit.jupiter.api.Test;
 /// node again, but never once the first start could have made a Paxos promise.
 @Tag("seeded")
 class FirstStartTest {
-  private static final long SECOND = 1_000_000_000;
   private static final StorageOptions STORAGE = new StorageOptions(Duration.ofSeconds(1), 3);
 
   /// The crash modes, which keep none, all or some of the unsynced data.
@@ -65,7 +65,7 @@ class FirstStartTest {
       node.whenDown(() -> down[0] = true);
       node.start();
       assertThat(node.incarnations()).isEqualTo(incarnations);
-      simulator.runUntil(
+      simulator.await(
           () -> down[0] || node.service() != null || node.startError() != null, 10 * SECOND);
       return !down[0] && node.startError() == null;
     }

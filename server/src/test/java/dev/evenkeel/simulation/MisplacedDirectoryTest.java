@@ -25,7 +25,7 @@ class MisplacedDirectoryTest {
     region.nodes().forEach(each -> each.guards().runAt("node-" + each.number(), "original"));
     Calls calls = new Calls(region);
     calls.startRegion();
-    calls.create("things", "");
+    calls.create("things");
     calls.ok("PutItem", "{'TableName':'things','Item':{'p':{'S':'a'}}}");
     calls.sleep(2 * Calls.SECOND);
     return calls;

@@ -1,5 +1,6 @@
 package dev.evenkeel.simulation;
 
+import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.cluster.message.PlacementMessage;
@@ -17,7 +18,6 @@ import org.junit.jupiter.api.Test;
 /// Tests opening a replica on a node whose store is failing.
 @Tag("seeded")
 class OpeningTest {
-  private static final long SECOND = 1_000_000_000;
   private static final long GROUP = 77;
 
   private final Simulator simulator = new Simulator(1);
@@ -30,7 +30,7 @@ class OpeningTest {
   @Test
   void openSucceedsOnRetryAfterStoreFailure() {
     region.start();
-    simulator.runUntil(region::serves, 10 * SECOND);
+    simulator.await(region::serves, 10 * SECOND);
     List<Member> members =
         region.nodes().stream()
             .map(node -> new Member(storage(node).self(), Member.Kind.STORAGE))

@@ -1,5 +1,6 @@
 package dev.evenkeel.simulation;
 
+import static dev.evenkeel.simulation.control.Calls.MILLI;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.data.model.ApiException;
@@ -26,7 +27,6 @@ import java.util.random.RandomGenerator;
 /// A node that goes down is restarted after a short delay. A failure to start must be explained by
 /// an injected fault.
 public final class Region implements FaultTarget {
-  private static final long MILLI = 1_000_000;
   private static final long ROUND_TRIP_NANOS_MAX = 400_000;
   private static final long DOWN_NANOS_MAX = 20 * MILLI;
   private static final StorageOptions STORAGE = new StorageOptions(Duration.ofMillis(50), 3);

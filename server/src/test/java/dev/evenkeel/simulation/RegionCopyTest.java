@@ -16,7 +16,7 @@ class RegionCopyTest {
     Calls original = new Calls(ZonedRegion.growing(new Simulator(1), 3, ZonedRegion.LOG));
     original.region.clockError(0);
     original.startRegion();
-    original.create("tab", "");
+    original.create("tab");
     original.ok("PutItem", "{'TableName':'tab','Item':{'p':{'S':'before'}}}");
     original.stopRegion();
     RegionCopy copy = new RegionCopy(original.region);

@@ -1,5 +1,7 @@
 package dev.evenkeel.simulation;
 
+import static dev.evenkeel.simulation.control.Calls.MILLI;
+import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.platform.environment.Environment;
@@ -18,8 +20,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class SimulatedNetworkTest {
-  private static final long MILLI = 1_000_000;
-  private static final long SECOND = 1_000 * MILLI;
 
   private final Simulator simulator = new Simulator(11);
   private final SimulatedNetwork network = new SimulatedNetwork(simulator);
@@ -72,7 +72,7 @@ class SimulatedNetworkTest {
 
   private Environment start(SimulatedNode<Environment> node) {
     node.start();
-    simulator.runUntil(() -> node.service() != null, SECOND);
+    simulator.await(() -> node.service() != null, SECOND);
     Environment environment = node.service();
     if (environment == null) {
       throw new AssertionError("down");
@@ -93,7 +93,7 @@ class SimulatedNetworkTest {
   private void advance(long nanos) {
     long deadline = simulator.nowNanos() + nanos;
     simulator.after(nanos, "time", () -> {});
-    simulator.runUntil(() -> simulator.nowNanos() >= deadline, 2 * nanos);
+    simulator.await(() -> simulator.nowNanos() >= deadline, 2 * nanos);
   }
 
   private static List<Integer> upTo(int count) {

@@ -27,6 +27,7 @@ public final class Simulator {
   private final Map<String, Integer> names = new HashMap<>();
   private String actor = "world";
   private long nowNanos;
+  private long waitNanos = 60_000_000_000L;
   private long heapBytes = 1L << 30;
   private long sequence;
   private long steps;
@@ -148,16 +149,46 @@ public final class Simulator {
     }
   }
 
+  /// Sets how long [#await] waits, in virtual time.
+  public Simulator limitWaits(long nanos) {
+    waitNanos = nanos;
+    return this;
+  }
+
   /// Runs events until the condition holds.
   ///
   /// @throws AssertionError if an event fails or the condition does not hold within the time limit
-  public void runUntil(BooleanSupplier condition, long limitNanos) {
+  public void await(String what, BooleanSupplier condition, long limitNanos) {
     long deadline = nowNanos + limitNanos;
     while (!condition.getAsBoolean()) {
       if (nowNanos > deadline || !step()) {
-        throw new AssertionError("condition not met within " + limitNanos / 1_000_000 + " ms");
+        throw new AssertionError(
+            "timed out waiting until "
+                + what
+                + ": condition not met within "
+                + limitNanos / 1_000_000
+                + " ms");
       }
     }
+  }
+
+  public void await(String what, BooleanSupplier condition) {
+    await(what, condition, waitNanos);
+  }
+
+  public void await(BooleanSupplier condition, long limitNanos) {
+    await("the test can continue", condition, limitNanos);
+  }
+
+  public void await(BooleanSupplier condition) {
+    await(condition, waitNanos);
+  }
+
+  /// Runs the events of a period.
+  public void sleep(long nanos) {
+    boolean[] isOver = new boolean[1];
+    after(nanos, "sleep", () -> isOver[0] = true);
+    await(() -> isOver[0], nanos);
   }
 
   /// Runs the next event. Returns false if there is none.

@@ -1,5 +1,6 @@
 package dev.evenkeel.simulation;
 
+import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -18,7 +19,6 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.junit.jupiter.api.Test;
 
 class SimulatorTest {
-  private static final long SECOND = 1_000_000_000L;
 
   private final List<String> seen = new ArrayList<>();
 

@@ -1,5 +1,6 @@
 package dev.evenkeel.simulation;
 
+import static dev.evenkeel.simulation.control.Calls.MILLI;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.cluster.message.HealthVerdict;
@@ -42,7 +43,6 @@ import org.jspecify.annotations.Nullable;
 
 /// One node of a simulated cluster: its machine, its process and its in-flight client requests.
 public final class ZonedNode {
-  private static final long MILLI = 1_000_000;
   private static final long ROUND_TRIP_NANOS_MAX = 400_000;
 
   private final ZonedRegion region;

@@ -1,5 +1,7 @@
 package dev.evenkeel.simulation;
 
+import static dev.evenkeel.simulation.control.Calls.MILLI;
+
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.control.monitor.MonitoringOptions;
@@ -67,7 +69,6 @@ public final class ZonedRegion implements FaultTarget {
   /// The frame type of a one-way message, stored in the frame's second byte.
   private static final byte ONE_WAY = 3;
 
-  private static final long MILLI = 1_000_000;
   private static final long DOWN_NANOS_MAX = 100 * MILLI;
 
   static final StorageOptions STORAGE =

@@ -85,7 +85,7 @@ final class SimulatedWorld implements MessengerWorld {
 
   @Override
   public void await(BooleanSupplier condition) {
-    simulator.runUntil(condition, WAIT_NANOS_MAX);
+    simulator.await(condition, WAIT_NANOS_MAX);
   }
 
   /// Advances virtual time.

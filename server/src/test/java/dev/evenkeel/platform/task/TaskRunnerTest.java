@@ -38,7 +38,7 @@ class TaskRunnerTest {
             "node",
             (environment, _) -> new TaskRunner(environment, telemetry, isLeader::get));
     node.start();
-    simulator.runUntil(() -> node.service() != null, 1_000_000_000);
+    simulator.await(() -> node.service() != null, 1_000_000_000);
     runner = Objects.requireNonNull(node.service());
   }
 
@@ -61,7 +61,7 @@ class TaskRunnerTest {
     AtomicBoolean isOver = new AtomicBoolean();
     long nanos = (long) (seconds * 1e9);
     simulator.after(nanos, "test", () -> isOver.set(true));
-    simulator.runUntil(isOver::get, 2 * nanos);
+    simulator.await(isOver::get, 2 * nanos);
   }
 
   private double gauge(String name) {

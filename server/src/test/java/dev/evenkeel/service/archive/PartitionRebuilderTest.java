@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.simulation.ZonedNode;
-import dev.evenkeel.simulation.campaign.RegionCalls;
 import dev.evenkeel.simulation.campaign.Silence;
 import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.simulation.control.ExportedTables;
@@ -19,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PartitionRebuilderTest {
   private final ObservedObjects objects = new ObservedObjects();
   private final Calls calls =
-      new Calls(RegionCalls.start(1, 1, 1, region -> region.archiveAll(objects)).region());
+      new Calls(Calls.start(1, 1, 1, region -> region.archiveAll(objects)).region);
   private final ZonedNode node = calls.anyProcess();
 
   /// A table that is being deleted can accept a write after the gap that ends its log. Each replica

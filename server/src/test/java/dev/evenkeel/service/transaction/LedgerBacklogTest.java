@@ -1,6 +1,6 @@
 package dev.evenkeel.service.transaction;
 
-import static dev.evenkeel.simulation.campaign.RegionCalls.SECOND;
+import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.cluster.catalogue.ReservedGroups;
@@ -19,7 +19,7 @@ import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.replication.storagenode.StorageOptions;
 import dev.evenkeel.simulation.ZonedNode;
-import dev.evenkeel.simulation.campaign.RegionCalls;
+import dev.evenkeel.simulation.control.Calls;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -43,8 +43,8 @@ class LedgerBacklogTest {
   private static final TableSchema SCHEMA =
       Ledger.schema(new Partitioning(ReservedGroups.LEDGER, 1));
 
-  private final RegionCalls calls =
-      RegionCalls.start(1, 1, 1, region -> region.storage(StorageOptions.DEFAULT));
+  private final Calls calls =
+      Calls.start(1, 1, 1, region -> region.storage(StorageOptions.DEFAULT));
 
   private long added;
 
@@ -76,7 +76,7 @@ class LedgerBacklogTest {
   }
 
   private StorageNode node() {
-    ZonedNode only = calls.region().nodes().iterator().next();
+    ZonedNode only = calls.region.nodes().iterator().next();
     return Objects.requireNonNull(only.storage());
   }
 
@@ -95,7 +95,7 @@ class LedgerBacklogTest {
       writes.add(done(new Transaction(new TransactionId(now, added), "token/" + added++), now));
     }
     ledger().change(new Request.BatchWrite(ReservedGroups.LEDGER, writes), Long.MAX_VALUE, _ -> {});
-    calls.simulator().after(SECOND / BATCHES_PER_SECOND, "entries", this::addBatch);
+    calls.simulator.after(SECOND / BATCHES_PER_SECOND, "entries", this::addBatch);
   }
 
   private static ItemWrite done(Transaction transaction, long millis) {

@@ -277,7 +277,10 @@ final class Cluster {
 
   /// Waits until a table is no longer being created, and returns whether it exists.
   boolean awaitCreated(String table) {
-    return awaitJob("DescribeTable", Calls.named(table), "\"TableStatus\":\"CREATING\"").isOk();
+    ClientResponse last =
+        awaitJob("DescribeTable", Calls.named(table), "\"TableStatus\":\"CREATING\"");
+    // A restore that cannot finish deletes its table.
+    return last.isOk() && !Calls.member(last, "TableStatus").equals("DELETING");
   }
 
   /// Polls until a job is gone or its description no longer has the text.

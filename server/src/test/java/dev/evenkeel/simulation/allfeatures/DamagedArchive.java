@@ -122,6 +122,7 @@ final class DamagedArchive {
             "{'Region':'%s'}".formatted(timeline),
             each ->
                 each.isOk()
+                    || NAMES_DAMAGE.matcher(each.body()).find()
                     || (each.error().equals("ValidationException")
                         && !each.body().contains("archive cannot be used")));
     String summary = response.body();

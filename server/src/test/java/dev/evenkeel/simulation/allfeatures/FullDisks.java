@@ -14,7 +14,7 @@ final class FullDisks {
     Calls calls = cluster.calls;
     String table = cluster.deployment.unique("large");
     String put = "{'TableName':'%s','Item':{'p':{'S':'%s'}}}";
-    calls.create(table, "");
+    calls.create(table);
     calls.ok("PutItem", put.formatted(table, "old"));
 
     long freeBytes = 7 * cluster.deployment.logOptions.reserveBytes() / 2;

@@ -36,7 +36,7 @@ final class KeyRetirement {
   void run() {
     EncryptionKey old = file.rotate();
     calls.delete(IDLE);
-    calls.create(IDLE, "");
+    calls.create(IDLE);
     calls.ok("PutItem", "{'TableName':'idle','Item':{'p':{'S':'only'}}}");
     snapshot();
     file.rotate();

@@ -39,7 +39,7 @@ final class ScrubRepair {
       cluster.admin.scrub();
       return;
     }
-    calls.create(table, "");
+    calls.create(table);
     calls.ok("PutItem", "{'TableName':'%s','Item':{'p':{'S':'k'}}}".formatted(table));
     all.awaitCalm();
     cluster.admin.awaitHealthy();

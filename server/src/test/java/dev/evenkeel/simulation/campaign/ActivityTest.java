@@ -50,9 +50,9 @@ class ActivityTest {
   @Test
   void ratesMatchTheLoadAcrossASplitAndBelongToOneTable() {
     observed.load(SECOND / 10, List.copyOf(observed.region.nodes()));
-    observed.sleep(MINUTE);
+    observed.calls.sleep(MINUTE);
     observed.admin(observed.router, "SplitPartition", "{'TableName':'orders'}");
-    observed.sleep(MINUTE);
+    observed.calls.sleep(MINUTE);
 
     for (Map<String, AttributeValue> interval : intervals(TABLE, 30)) {
       List<Map<String, AttributeValue>> partitions = Responses.objects(interval.get("partitions"));
@@ -67,29 +67,29 @@ class ActivityTest {
 
     observed.isLoading = false;
     observed.admin(observed.router, "DeleteTable", "{'TableName':'orders'}");
-    observed.sleep(MINUTE);
-    observed.calls.createTable(TABLE);
-    observed.sleep(SECOND);
+    observed.calls.sleep(MINUTE);
+    observed.calls.create(TABLE);
+    observed.calls.sleep(SECOND);
     assertThat(sum(intervals(TABLE, 180), "writeUnits")).isZero();
   }
 
   @Test
   void historySurvivesARollingRestartAndContinuesWithoutAQuorum() {
     observed.load(SECOND / 10, List.of(observed.router));
-    observed.sleep(MINUTE);
+    observed.calls.sleep(MINUTE);
     observed.region.network().isolate(1);
     observed.region.network().isolate(2);
-    observed.sleep(MINUTE);
+    observed.calls.sleep(MINUTE);
     assertThat(sum(intervals("", 20), "failures") / 2).isCloseTo(10, within(1.0));
     assertThat(events())
         .contains("node 1 in zone a is unreachable", "node 2 in zone b is unreachable");
 
     observed.region.network().heal();
-    observed.sleep(MINUTE);
+    observed.calls.sleep(MINUTE);
     double failures = sum(intervals("", 180), "failures");
     for (ZonedNode node : observed.nodes) {
       node.restartGracefully();
-      observed.sleep(MINUTE);
+      observed.calls.sleep(MINUTE);
     }
     assertThat(sum(intervals("", 360), "failures")).isGreaterThanOrEqualTo(failures);
   }

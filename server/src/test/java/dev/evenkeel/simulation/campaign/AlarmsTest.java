@@ -32,7 +32,7 @@ class AlarmsTest {
   private void restartOneByOne() {
     for (ZonedNode node : observed.nodes) {
       node.machine().kill();
-      observed.sleep(MINUTE);
+      observed.calls.sleep(MINUTE);
     }
   }
 
@@ -46,12 +46,12 @@ class AlarmsTest {
     assertThat(alarm.symptom().cause()).isEqualTo("nodes 1, 2 are unreachable");
     assertThat(observed.admin(observed.router, "ListAlarms", "{}").toString())
         .contains(UNAVAILABLE);
-    observed.sleep(5 * MINUTE);
+    observed.calls.sleep(5 * MINUTE);
     observed.nodes.get(0).resume(false);
     observed.nodes.get(1).resume(false);
     assertThat(observed.awaitDelivery(UNAVAILABLE, false, 2 * MINUTE).sinceMillis())
         .isEqualTo(alarm.sinceMillis());
-    observed.sleep(2 * MINUTE);
+    observed.calls.sleep(2 * MINUTE);
     assertThat(deliveries(UNAVAILABLE)).isEqualTo(2);
   }
 
@@ -64,13 +64,13 @@ class AlarmsTest {
         observed.router, "SilenceAlarm", "{'Alarm':'ErrorBudgetBurn/region','Seconds':86400}");
     for (int minute = 0; minute < 30; minute++) {
       observed.reportCalls("good-" + minute, 60_000, 0);
-      observed.sleep(MINUTE);
+      observed.calls.sleep(MINUTE);
     }
     int reports = 0;
     while (deliveries(BURN) == 0) {
       assertThat(reports).as("ten minutes").isLessThan(60);
       observed.reportCalls("bad-" + reports++, 9_900, 100);
-      observed.sleep(10 * SECOND);
+      observed.calls.sleep(10 * SECOND);
     }
     System.out.println("1 % of errors paged after " + 10 * reports + " s");
     assertThat(reports).as("the earlier requests count").isGreaterThan(6);
@@ -79,7 +79,7 @@ class AlarmsTest {
 
     restartOneByOne();
     observed.nodes.forEach(node -> node.losePower(CrashLoss.ARBITRARY, SECOND));
-    observed.sleep(2 * MINUTE);
+    observed.calls.sleep(2 * MINUTE);
     assertThat(deliveries(BURN)).isEqualTo(1);
     observed.awaitDelivery(BURN, false, 35 * MINUTE);
   }
@@ -94,13 +94,13 @@ class AlarmsTest {
     // Otherwise the region's page would inhibit the table's.
     observed.admin(
         observed.router, "SilenceAlarm", "{'Alarm':'ErrorBudgetBurn/region','Seconds':3600}");
-    observed.sleep(MINUTE);
+    observed.calls.sleep(MINUTE);
     assertThat(deliveries(BURN)).isZero();
 
     observed.isWebhookDown = true;
     observed.admin(
         observed.router, "SilenceAlarm", "{'Alarm':'ErrorBudgetBurn/table','Seconds':0}");
-    observed.sleep(MINUTE);
+    observed.calls.sleep(MINUTE);
     observed.nodes.getFirst().stop();
     observed.isWebhookDown = false;
 
@@ -115,7 +115,7 @@ class AlarmsTest {
 
     assertThat(alarm.symptom().cause())
         .isEqualTo("requests fail only through node 2 (http://node-2), from canary zone-a");
-    observed.sleep(MINUTE);
+    observed.calls.sleep(MINUTE);
     assertThat(observed.delivered)
         .anyMatch(each -> each.mitigation().startsWith("leadership is moved away from node 2"));
     assertThat(observed.leaders(2)).isZero();
@@ -123,12 +123,12 @@ class AlarmsTest {
     assertThat(
             observed.awaitDelivery("CanaryFailing/endpoint/node-3", true, 2 * MINUTE).mitigation())
         .isEmpty();
-    observed.sleep(MINUTE);
+    observed.calls.sleep(MINUTE);
     assertThat(observed.leaders(3)).isPositive();
 
     observed.canaries.cut((_, _) -> false);
     observed.awaitDelivery("CanaryFailing/endpoint/node-3", false, 2 * MINUTE);
-    observed.sleep(10 * MINUTE);
+    observed.calls.sleep(10 * MINUTE);
     assertThat(observed.leaders(2)).isPositive();
   }
 
@@ -172,7 +172,7 @@ class AlarmsTest {
         .containsPattern("by [34][0-9][0-9] s");
 
     observed.nodes.get(2).stop();
-    observed.sleep(3 * MINUTE);
+    observed.calls.sleep(3 * MINUTE);
     assertThat(deliveries("DiskFull/node/3"))
         .as("not resolved while the node is down")
         .isEqualTo(1);
@@ -185,7 +185,7 @@ class AlarmsTest {
           .region
           .nodes()
           .forEach(node -> node.machine().jumpClock(TimeUnit.MINUTES.toMicros(minutes)));
-      observed.sleep(5 * MINUTE);
+      observed.calls.sleep(5 * MINUTE);
     }
 
     // The archive cannot tell the repeated times apart, and may report that.
@@ -203,7 +203,7 @@ class AlarmsTest {
     // Without a time server, simulated clocks drift apart, and a restart can set the median back.
     region.clockError(0);
     ObservedRegion normal = new ObservedRegion(region, false);
-    normal.calls.call(
+    normal.calls.ok(
         "TagResource",
         """
         {"ResourceArn":"arn:aws:dynamodb:local:000000000000:table/orders",
@@ -214,13 +214,13 @@ class AlarmsTest {
     for (int hour = 0; hour < Integer.getInteger("alarms.hours", 1); hour++) {
       System.out.println("hour " + hour);
       if (hour % 6 == 0) {
-        normal.calls.call("SplitPartition", "{\"TableName\":\"orders\"}");
+        normal.calls.ok("SplitPartition", "{\"TableName\":\"orders\"}");
         for (ZonedNode process : normal.region.nodes()) {
           process.restartGracefully((4 + 9 * (restarts++ % 7)) * SECOND);
-          normal.sleep(2 * MINUTE);
+          normal.calls.sleep(2 * MINUTE);
         }
       }
-      normal.sleep(60 * MINUTE);
+      normal.calls.sleep(60 * MINUTE);
       assertThat(normal.delivered)
           .as("hour %d", hour)
           .noneMatch(alarm -> alarm.symptom().severity().equals("page"));
@@ -233,7 +233,7 @@ class AlarmsTest {
   @Test
   void aTestPageComesFromEveryNodeAndReportsEachFailure() {
     observed.nodes.get(1).stop();
-    observed.sleep(5 * SECOND);
+    observed.calls.sleep(5 * SECOND);
 
     assertThat(observed.calls.once(observed.router, "TestAlarms", "{}").body())
         .contains("\"node\":2,\"receiver\":\"\",\"error\":\"the node is unreachable");

@@ -1,8 +1,9 @@
 package dev.evenkeel.simulation.campaign;
 
-import static dev.evenkeel.simulation.campaign.RegionCalls.SECOND;
+import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.simulation.fault.ObservedObjects;
 import java.util.List;
 import java.util.function.Predicate;
@@ -19,13 +20,11 @@ class ArchiveAuditTest {
   private static final String CLEAN = "\"findings\":[]";
 
   private final ArchivedRegion region = new ArchivedRegion(1);
-  private final RegionCalls calls = region.calls;
+  private final Calls calls = region.calls;
   private final ObservedObjects archive = region.archive;
 
   private String restoreError(long seconds) {
-    return calls
-        .once("RestoreTableToPointInTime", RegionCalls.asOf("tab", "early", seconds))
-        .error();
+    return calls.once("RestoreTableToPointInTime", Calls.asOf("tab", "early", seconds)).error();
   }
 
   /// Returns the log of the table's first partition, whose ID follows the table's.
@@ -36,7 +35,7 @@ class ArchiveAuditTest {
   @Test
   void intactArchiveHasNoFindingsDespiteForeignFiles() {
     region.backUp();
-    calls.call("SplitPartition", "{\"TableName\":\"tab\"}");
+    calls.ok("SplitPartition", "{\"TableName\":\"tab\"}");
     region.put("second", 10);
     for (String name : archive.names("")) {
       for (int slash = name.indexOf('/'); slash >= 0; slash = name.indexOf('/', slash + 1)) {
@@ -48,10 +47,10 @@ class ArchiveAuditTest {
 
     assertThat(region.verify()).contains(CLEAN, "\"problem\":\"\"").doesNotContain("\"objects\":0");
     region.assertRestoresLatest("restored");
-    RegionCalls other = RegionCalls.start(2, 3, 2, each -> each.archiveAll(archive.objects));
-    other.call("RestoreRegion", "{}");
+    Calls other = Calls.start(2, 3, 2, each -> each.archiveAll(archive.objects));
+    other.ok("RestoreRegion", "{}");
     other.awaitActive("tab");
-    assertThat(other.scan("tab")).isEqualTo(calls.scan("tab"));
+    assertThat(other.items("tab")).isEqualTo(calls.items("tab"));
   }
 
   @Test
@@ -63,8 +62,8 @@ class ArchiveAuditTest {
     archive.objects.deleteAll("");
 
     region.awaitStatus("evenkeel archive adopt");
-    calls.call("AdoptArchive", "{}");
-    calls.until("DescribeBackup", "{" + backup + "}", body -> body.contains("DAMAGED"));
+    calls.ok("AdoptArchive", "{}");
+    calls.untilOk("DescribeBackup", "{" + backup + "}", "DAMAGED");
     calls.sleep(5 * SECOND);
     assertThat(restoreError(before)).isEqualTo("InvalidRestoreTimeException");
     assertThat(
@@ -73,16 +72,16 @@ class ArchiveAuditTest {
                 .body())
         .contains("The backup is damaged");
     region.assertRestoresLatest("restored");
-    calls.call("DeleteBackup", "{" + backup + "}");
+    calls.ok("DeleteBackup", "{" + backup + "}");
     assertThat(region.verify()).contains(CLEAN);
     region.awaitStatus("\"problem\":\"\"");
   }
 
   @Test
   void aLostSplitIsRepairedBeforeTheArchiveCountsAsIntact() {
-    String items = calls.scan("tab");
+    String items = calls.items("tab");
     List<String> before = archive.names("");
-    calls.call("SplitPartition", "{\"TableName\":\"tab\"}");
+    calls.ok("SplitPartition", "{\"TableName\":\"tab\"}");
     calls.sleep(5 * SECOND);
     archive.objects.delete(
         archive.names("").stream()
@@ -95,10 +94,10 @@ class ArchiveAuditTest {
       status = region.verify();
     }
     region.stop();
-    RegionCalls other = RegionCalls.start(2, 3, 2, each -> each.archiveAll(archive.objects));
-    assertThat(other.call("RestoreRegion", "{}").body()).contains("restoring 1 table");
+    Calls other = Calls.start(2, 3, 2, each -> each.archiveAll(archive.objects));
+    assertThat(other.ok("RestoreRegion", "{}").body()).contains("restoring 1 table");
     other.awaitActive("tab");
-    assertThat(other.scan("tab")).isEqualTo(items);
+    assertThat(other.items("tab")).isEqualTo(items);
     assertThat(status).contains("known gap in table tab");
   }
 
@@ -106,7 +105,7 @@ class ArchiveAuditTest {
   @ValueSource(strings = {"/log/0000000000000003/", "/gaps/"})
   void theLostEndOfADeletedTableStaysReported(String directory) {
     region.put("second", 10);
-    calls.call("DeleteTable", "{\"TableName\":\"tab\"}");
+    calls.ok("DeleteTable", "{\"TableName\":\"tab\"}");
     calls.await(() ->
         calls
             .once("DescribeTable", "{\"TableName\":\"tab\"}")
@@ -149,7 +148,7 @@ class ArchiveAuditTest {
   void flippedBitIsFoundWithoutARequest(String directory) {
     for (int i = 0; i < 10; i++) {
       String put = "{\"Put\":{\"TableName\":\"tab\",\"Item\":{\"p\":{\"S\":\"%d\"}}}}".formatted(i);
-      calls.call(
+      calls.ok(
           "TransactWriteItems",
           "{\"ClientRequestToken\":\"%d\",\"TransactItems\":[%s]}".formatted(i, put));
     }
@@ -176,17 +175,17 @@ class ArchiveAuditTest {
     String chunk = archive.names("backups/").getFirst();
     archive.flip(chunk);
     assertThat(region.verify()).contains("backup monday of table tab");
-    assertThat(calls.call("ListBackups", "{}").body()).contains("DAMAGED");
+    assertThat(calls.ok("ListBackups", "{}").body()).contains("DAMAGED");
 
     archive.flip(chunk);
 
     assertThat(region.verify()).contains(CLEAN);
-    assertThat(calls.call("DescribeBackup", backup).body()).contains("AVAILABLE");
+    assertThat(calls.ok("DescribeBackup", backup).body()).contains("AVAILABLE");
   }
 
   @Test
   void lostJournalObjectIsFoundAtCompaction() {
-    calls.call("PutItem", "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"S\":\"last\"}}}");
+    calls.ok("PutItem", "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"S\":\"last\"}}}");
     Predicate<String> hasBatches = name -> !name.contains("-0000000000000000-");
     calls.await(() -> archive.names("/journal/").stream().anyMatch(hasBatches));
 

@@ -32,9 +32,9 @@ class ArchiveBacklogTest {
   private final ObservedObjects archive = new ObservedObjects();
 
   /// Starts a region, then makes its archive unreachable.
-  private RegionCalls begin(boolean rejectsWrites) {
-    RegionCalls region =
-        RegionCalls.start(
+  private Calls begin(boolean rejectsWrites) {
+    Calls region =
+        Calls.start(
             5,
             3,
             1,
@@ -44,15 +44,15 @@ class ArchiveBacklogTest {
                   each.storage()
                       .withArchiveBacklog(new ArchiveBacklog(SEGMENTS_MAX, rejectsWrites)));
             });
-    region.createTable("tab");
+    region.create("tab");
     region.recovery("tab", true);
     assertThat(put(region, 0).isOk()).isTrue();
-    region.sleep(10 * RegionCalls.SECOND);
+    region.sleep(10 * Calls.SECOND);
     archive.isUnreachable = true;
     return region;
   }
 
-  private static ClientResponse put(RegionCalls region, int key) {
+  private static ClientResponse put(Calls region, int key) {
     return region.once(
         "PutItem",
         "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"S\":\"%d\"},\"v\":{\"S\":\"%s\"}}}"
@@ -61,55 +61,51 @@ class ArchiveBacklogTest {
 
   @Test
   void rejectsWritesWhenGapsAreNotAllowed() {
-    RegionCalls region = begin(true);
+    Calls region = begin(true);
     int key = 0;
     ClientResponse response = put(region, key);
     while (response.isOk() && key < WRITES) {
       response = put(region, ++key);
     }
     assertThat(response.body()).contains("the archive is too far behind");
-    assertThat(
-            region.call("GetItem", "{\"TableName\":\"tab\",\"Key\":{\"p\":{\"S\":\"1\"}}}").body())
+    assertThat(region.ok("GetItem", "{\"TableName\":\"tab\",\"Key\":{\"p\":{\"S\":\"1\"}}}").body())
         .contains("xxx");
     archive.isUnreachable = false;
-    region.sleep(10 * RegionCalls.SECOND);
+    region.sleep(10 * Calls.SECOND);
     assertThat(put(region, key).body()).isEqualTo("{}");
-    assertThat(region.region().telemetry().probes().counts()).doesNotContainKey(GAP);
+    assertThat(region.region.telemetry().probes().counts()).doesNotContainKey(GAP);
   }
 
   @Test
   void reportsAGapWhenGapsAreAllowed() {
-    RegionCalls region = begin(false);
+    Calls region = begin(false);
     long before = region.seconds() - 6;
-    String expected = region.scan("tab");
+    String expected = region.items("tab");
     put(region, 1);
-    region.sleep(4 * RegionCalls.SECOND);
+    region.sleep(4 * Calls.SECOND);
     long missing = region.seconds() - 2;
     for (int key = 0; key < WRITES; key++) {
       assertThat(put(region, key).isOk()).isTrue();
     }
     archive.isUnreachable = false;
-    region.sleep(30 * RegionCalls.SECOND);
+    region.sleep(30 * Calls.SECOND);
 
-    assertThat(region.region().telemetry().probes().count(GAP)).isPositive();
-    assertThat(
-            region
-                .once("RestoreTableToPointInTime", RegionCalls.asOf("tab", "copy", missing))
-                .error())
+    assertThat(region.region.telemetry().probes().count(GAP)).isPositive();
+    assertThat(region.once("RestoreTableToPointInTime", Calls.asOf("tab", "copy", missing)).error())
         .isEqualTo("InvalidRestoreTimeException");
-    assertThat(region.call("DescribeArchive", "{}").body()).contains("no replica has the entries");
-    String period = region.call("DescribeContinuousBackups", "{\"TableName\":\"tab\"}").body();
+    assertThat(region.ok("DescribeArchive", "{}").body()).contains("no replica has the entries");
+    String period = region.ok("DescribeContinuousBackups", "{\"TableName\":\"tab\"}").body();
     assertThat(
             Double.parseDouble(
                 period.replaceAll(".*EarliestRestorableDateTime\":([0-9.E]+).*", "$1")))
         .isGreaterThan((double) missing);
-    region.call("VerifyArchive", "{}");
-    region.until("DescribeArchive", "{}", body -> body.contains("known gap in table tab"));
+    region.ok("VerifyArchive", "{}");
+    region.untilOk("DescribeArchive", "{}", "known gap in table tab");
     region.restore("tab", "before", before);
-    assertThat(region.scan("before")).isEqualTo(expected);
+    assertThat(region.items("before")).isEqualTo(expected);
     region.restore("tab", "after", region.seconds() - 2);
-    assertThat(region.scan("after")).isEqualTo(region.scan("tab"));
-    for (ZonedNode node : region.region().nodes()) {
+    assertThat(region.items("after")).isEqualTo(region.items("tab"));
+    for (ZonedNode node : region.region.nodes()) {
       region.await(() ->
           Objects.requireNonNull(node.storage()).replicas().stream()
               .noneMatch(each -> each.progress().archived().isBehind()));
@@ -118,13 +114,13 @@ class ArchiveBacklogTest {
 
   @Test
   void jobsFailOnceTheirLogIsLost() {
-    RegionCalls region = begin(false);
+    Calls region = begin(false);
     archive.isUnreachable = false;
     archive.isFull = true;
     for (int key = 0; key < WRITES; key++) {
       put(region, key);
     }
-    Calls calls = new Calls(region.region());
+    Calls calls = new Calls(region.region);
     String export = new ExportedTables(calls).startExport("tab", "lost", "");
     calls.ok(
         "RestoreTableToPointInTime",
@@ -136,10 +132,10 @@ class ArchiveBacklogTest {
         "DescribeExport",
         "{'ExportArn':'%s'}".formatted(export),
         response -> response.body().contains("FAILED") && response.body().contains("is lost"));
-    region.until("ListTables", "{}", body -> !body.contains("copy"));
-    region.until("DescribeArchive", "{}", body -> body.contains("restore of table copy failed"));
-    region.sleep(120 * RegionCalls.SECOND);
-    assertThat(region.call("ListJobs", "{}").body())
+    region.untilOk("ListTables", "{}", body -> !body.contains("copy"));
+    region.untilOk("DescribeArchive", "{}", "restore of table copy failed");
+    region.sleep(120 * Calls.SECOND);
+    assertThat(region.ok("ListJobs", "{}").body())
         .containsPattern("restore[^}]*copy[^}]*failed[^}]*is lost");
     assertThat(calls.ok("VerifyArchive", "{}").body()).contains("restore of table copy failed");
     assertThat(calls.ok("VerifyArchive", "{}").body()).doesNotContain("copy");
@@ -147,108 +143,106 @@ class ArchiveBacklogTest {
 
   @Test
   void verificationWaitsForTheArchiveWithoutAnAlarm() {
-    RegionCalls region = begin(false);
-    region.sleep(60 * RegionCalls.SECOND);
+    Calls region = begin(false);
+    region.sleep(60 * Calls.SECOND);
     put(region, 1);
-    region.sleep(60 * RegionCalls.SECOND);
-    Probes probes = region.region().telemetry().probes();
+    region.sleep(60 * Calls.SECOND);
+    Probes probes = region.region.telemetry().probes();
     long verified = probes.count("archive.rehearsed");
 
     archive.isUnreachable = false;
-    region.sleep(20 * RegionCalls.SECOND);
+    region.sleep(20 * Calls.SECOND);
 
     assertThat(probes.count("archive.rehearsed")).isGreaterThan(verified);
     assertThat(probes.counts()).doesNotContainKey("archive.fault-rehearsal");
   }
 
-  private static String backUp(RegionCalls region) {
+  private static String backUp(Calls region) {
     return region
-        .call("CreateBackup", "{\"TableName\":\"tab\",\"BackupName\":\"first\"}")
+        .ok("CreateBackup", "{\"TableName\":\"tab\",\"BackupName\":\"first\"}")
         .body()
         .replaceAll(".*(\"BackupArn\":\"[^\"]+\").*", "{$1}");
   }
 
   @Test
   void backupReportsWhyItIsWaitingAndResumes() {
-    RegionCalls region = begin(false);
+    Calls region = begin(false);
     String backup = backUp(region);
 
-    assertThat(region.call("ListJobs", "{}").body())
+    assertThat(region.ok("ListJobs", "{}").body())
         .contains("\"backup\"", "\"waiting\"", "the object store does not answer");
 
     archive.isUnreachable = false;
-    region.until("DescribeBackup", backup, body -> body.contains("AVAILABLE"));
-    assertThat(region.call("ListJobs", "{}").body()).doesNotContain("\"backup\"");
+    region.untilOk("DescribeBackup", backup, "AVAILABLE");
+    assertThat(region.ok("ListJobs", "{}").body()).doesNotContain("\"backup\"");
   }
 
   @Test
   void waitingBackupCanBeDeleted() throws IOException {
-    RegionCalls region = begin(false);
+    Calls region = begin(false);
     String backup = backUp(region);
 
     assertThat(region.once("DeleteBackup", backup).body()).contains("DELETED");
 
     archive.isUnreachable = false;
-    region.sleep(5 * RegionCalls.SECOND);
-    assertThat(region.call("ListBackups", "{}").body()).doesNotContain("first");
+    region.sleep(5 * Calls.SECOND);
+    assertThat(region.ok("ListBackups", "{}").body()).doesNotContain("first");
     assertThat(archive.list("backups/", "")).isEmpty();
   }
 
   @Test
   void unarchivedTimesAreNotRestorable() {
-    RegionCalls region = begin(false);
+    Calls region = begin(false);
     long gone = region.seconds();
-    region.sleep(60 * RegionCalls.SECOND);
+    region.sleep(60 * Calls.SECOND);
 
     Matcher latest =
         Pattern.compile("LatestRestorableDateTime\":([0-9.E]+)")
-            .matcher(region.call("DescribeContinuousBackups", "{\"TableName\":\"tab\"}").body());
+            .matcher(region.ok("DescribeContinuousBackups", "{\"TableName\":\"tab\"}").body());
 
     assertThat(latest.find()).isTrue();
     assertThat(Double.parseDouble(latest.group(1))).isLessThan((double) gone);
     assertThat(
-            region
-                .once("RestoreTableToPointInTime", RegionCalls.asOf("tab", "copy", gone + 30))
-                .isOk())
+            region.once("RestoreTableToPointInTime", Calls.asOf("tab", "copy", gone + 30)).isOk())
         .isFalse();
   }
 
   @Test
   void tableThatIsDeletedDuringAnOutageKeepsItsEarlierTimes() {
-    RegionCalls region = begin(false);
+    Calls region = begin(false);
     long before = region.seconds() - 6;
-    String expected = region.scan("tab");
-    region.call("DeleteTable", "{\"TableName\":\"tab\"}");
-    region.sleep(5 * RegionCalls.SECOND);
+    String expected = region.items("tab");
+    region.ok("DeleteTable", "{\"TableName\":\"tab\"}");
+    region.sleep(5 * Calls.SECOND);
     archive.rejected = "/gaps/";
     archive.isUnreachable = false;
-    region.until("ListTables", "{}", body -> !body.contains("\"tab\""));
-    region.sleep(5 * RegionCalls.SECOND);
+    region.untilOk("ListTables", "{}", body -> !body.contains("\"tab\""));
+    region.sleep(5 * Calls.SECOND);
     archive.rejected = null;
 
     region.restore("tab", "copy", before);
 
-    assertThat(region.scan("copy")).isEqualTo(expected);
+    assertThat(region.items("copy")).isEqualTo(expected);
   }
 
   @Test
   void backlogSurvivesARestartOfAllNodes() {
-    RegionCalls region = begin(true);
+    Calls region = begin(true);
     put(region, 1);
-    String expected = region.scan("tab");
-    region.sleep(4 * RegionCalls.SECOND);
+    String expected = region.items("tab");
+    region.sleep(4 * Calls.SECOND);
     long time = region.seconds() - 2;
     put(region, 2);
-    region.sleep(RegionCalls.SECOND);
-    region.region().nodes().forEach(node -> Objects.requireNonNull(node.storage()).requestFlush());
-    region.sleep(RegionCalls.SECOND);
-    region.region().nodes().forEach(node -> node.machine().kill());
-    region.await(region.region()::serves);
+    region.sleep(Calls.SECOND);
+    region.region.nodes().forEach(node -> Objects.requireNonNull(node.storage()).requestFlush());
+    region.sleep(Calls.SECOND);
+    region.region.nodes().forEach(node -> node.machine().kill());
+    region.await(region.region::serves);
     archive.isUnreachable = false;
 
     region.restore("tab", "copy", time);
 
-    assertThat(region.scan("copy")).isEqualTo(expected);
-    assertThat(region.region().telemetry().probes().counts()).doesNotContainKey(GAP);
+    assertThat(region.items("copy")).isEqualTo(expected);
+    assertThat(region.region.telemetry().probes().counts()).doesNotContainKey(GAP);
   }
 }

@@ -1,11 +1,12 @@
 package dev.evenkeel.simulation.campaign;
 
-import static dev.evenkeel.simulation.campaign.RegionCalls.SECOND;
+import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.replication.storagenode.StorageOptions;
 import dev.evenkeel.service.archive.ArchiveOptions;
+import dev.evenkeel.simulation.control.Calls;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -21,43 +22,43 @@ class ArchiveLayoutsTest {
         1, region -> region.nodes().forEach(node -> node.runVersion(version)));
   }
 
-  private static RegionCalls successor(ArchivedRegion lost) {
+  private static Calls successor(ArchivedRegion lost) {
     lost.stop();
-    return RegionCalls.start(2, 3, 2, region -> region.archiveAll(lost.archive.objects));
+    return Calls.start(2, 3, 2, region -> region.archiveAll(lost.archive.objects));
   }
 
   @Test
   void restoresSpanTheUpgrade() {
     ArchivedRegion region = start(Feature.OLDEST);
     long before = region.now();
-    String items = region.calls.scan("tab");
+    String items = region.calls.items("tab");
     region.assertRestoresLatest("by-version-2");
     assertThat(region.archive.names("/journal/")).isEmpty();
     region.stop();
-    region.calls.region().nodes().forEach(node -> node.runVersion(Feature.NEWEST));
+    region.calls.region.nodes().forEach(node -> node.runVersion(Feature.NEWEST));
     region.start();
-    region.calls.call("FinalizeUpgrade", "{}");
+    region.calls.ok("FinalizeUpgrade", "{}");
     region.put("second", 10);
     assertThat(region.archive.names("/journal/")).isNotEmpty();
 
     region.calls.restore("tab", "earlier", before);
-    assertThat(region.calls.scan("earlier")).isEqualTo(items);
+    assertThat(region.calls.items("earlier")).isEqualTo(items);
     region.assertRestoresLatest("by-version-3");
     assertThat(region.verify()).contains("\"findings\":[]");
     region.put("third", 1);
-    items = region.calls.scan("tab");
-    RegionCalls restored = successor(region);
-    restored.createTable("earlier");
-    assertThat(restored.call("RestoreRegion", "{}").body()).contains("skipped: earlier (exists)");
+    items = region.calls.items("tab");
+    Calls restored = successor(region);
+    restored.create("earlier");
+    assertThat(restored.ok("RestoreRegion", "{}").body()).contains("skipped: earlier (exists)");
     restored.awaitActive("tab");
-    assertThat(restored.scan("tab")).isEqualTo(items);
+    assertThat(restored.items("tab")).isEqualTo(items);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {Feature.OLDEST, Feature.NEWEST})
   void regionIsRestoredAlthoughEachNodesWatermarksAreDamaged(int version) {
     ArchivedRegion lost = start(version);
-    String items = lost.calls.scan("tab");
+    String items = lost.calls.items("tab");
     lost.stop();
     for (int node = 1; node <= 3; node++) {
       lost.archive.flip(
@@ -68,13 +69,13 @@ class ArchiveLayoutsTest {
                       : "/journal/000000000000000" + node)
               .getLast());
     }
-    RegionCalls restored = successor(lost);
+    Calls restored = successor(lost);
 
-    assertThat(restored.call("RestoreRegion", "{}").body().contains("may be incomplete"))
+    assertThat(restored.ok("RestoreRegion", "{}").body().contains("may be incomplete"))
         .isEqualTo(version == Feature.OLDEST);
 
     restored.awaitActive("tab");
-    assertThat(restored.scan("tab")).isEqualTo(items);
+    assertThat(restored.items("tab")).isEqualTo(items);
   }
 
   @Test
@@ -89,7 +90,7 @@ class ArchiveLayoutsTest {
             .replaceFirst("-.*", "-0000000000000063-0000000000000000");
     lost.archive.objects.put(name, new byte[0]);
 
-    assertThat(successor(lost).call("RestoreRegion", "{}").body()).contains(name + " is damaged");
+    assertThat(successor(lost).ok("RestoreRegion", "{}").body()).contains(name + " is damaged");
   }
 
   @Test

@@ -86,7 +86,7 @@ class ArchiveOutageTest {
 
   @Test
   void tableThatIsDeletedDuringAnOutageBlocksNoOtherTable() {
-    calls.create("gone", "");
+    calls.create("gone");
     calls.ok("PutItem", "{'TableName':'gone','Item':{'p':{'S':'kept'}}}");
     long before = region.quietTime();
     calls.sleep(2 * SECOND);

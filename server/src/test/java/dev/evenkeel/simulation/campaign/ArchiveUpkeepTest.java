@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.platform.runtime.MemoryObjectStore;
 import dev.evenkeel.service.archive.ArchiveOptions;
 import dev.evenkeel.simulation.ZonedRegion;
+import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.simulation.fault.ObservedObjects;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,9 +25,9 @@ class ArchiveUpkeepTest {
 
   private int written;
 
-  private void write(RegionCalls region, int count) {
+  private void write(Calls region, int count) {
     for (int i = 0; i < count; i++) {
-      region.call(
+      region.ok(
           "PutItem",
           """
           {"TableName":"tab","Item":{"p":{"S":"%d"},"v":{"S":"%s"}}}\
@@ -42,8 +43,8 @@ class ArchiveUpkeepTest {
   void logObjectsOfAQuietTableStayBounded() {
     ObservedObjects archive = new ObservedObjects();
     ArchiveOptions.Timing timing = ZonedRegion.ARCHIVED.timing();
-    RegionCalls region =
-        RegionCalls.start(
+    Calls region =
+        Calls.start(
             7,
             1,
             1,
@@ -51,11 +52,11 @@ class ArchiveUpkeepTest {
               each.archiveAll(archive);
               each.archiveOptions(new ArchiveOptions(true, timing, 256 << 20, 1 << 20));
             });
-    region.createTable("tab");
+    region.create("tab");
 
     for (int i = 0; i < 400; i++) {
       write(region, 1);
-      region.sleep(3 * RegionCalls.SECOND);
+      region.sleep(3 * Calls.SECOND);
     }
 
     Map<String, Long> objectsByGroup =
@@ -68,16 +69,16 @@ class ArchiveUpkeepTest {
   @Test
   void slowAuditDoesNotReportExpiredObjects() {
     ObservedObjects archive = new ObservedObjects();
-    RegionCalls region = RegionCalls.start(7, 1, 1, each -> each.archiveAll(archive));
-    region.createTable("tab");
-    archive.delay(region.simulator(), "audit.*", 3 * RegionCalls.SECOND / 2);
+    Calls region = Calls.start(7, 1, 1, each -> each.archiveAll(archive));
+    region.create("tab");
+    archive.delay(region.simulator, "audit.*", 3 * Calls.SECOND / 2);
 
     for (int round = 0; round < 80; round++) {
       write(region, 40);
-      region.sleep(5 * RegionCalls.SECOND);
+      region.sleep(5 * Calls.SECOND);
     }
 
-    assertThat(region.region().telemetry().probes().counts())
+    assertThat(region.region.telemetry().probes().counts())
         .containsKey("archive.audited")
         .doesNotContainKeys("archive.fault-audit", "archive.fault-gap");
   }
@@ -85,30 +86,30 @@ class ArchiveUpkeepTest {
   @Test
   void archiveStaysBoundedAndMatchesStoredData() {
     MemoryObjectStore archive = new MemoryObjectStore();
-    RegionCalls region = RegionCalls.start(7, 3, 2, each -> each.archiveAll(archive));
-    region.createTable("tab");
+    Calls region = Calls.start(7, 3, 2, each -> each.archiveAll(archive));
+    region.create("tab");
     List<Long> sizes = new ArrayList<>();
     for (int round = 0; round < ROUNDS; round++) {
       write(region, 200);
       if (round == 2) {
-        region.call("SplitPartition", "{\"TableName\":\"tab\"}");
+        region.ok("SplitPartition", "{\"TableName\":\"tab\"}");
       }
-      region.sleep(5 * RegionCalls.SECOND);
+      region.sleep(5 * Calls.SECOND);
       sizes.add(archive.bytes());
     }
     assertThat(sizes.getLast()).as("sizes %s", sizes).isLessThan(2 * sizes.get(ROUNDS / 2));
-    assertThat(region.region().telemetry().probes().counts())
+    assertThat(region.region.telemetry().probes().counts())
         .containsKeys("archive.rehearsed", "archive.audited", "archive.compacted");
-    assertThat(region.region().telemetry().probes().counts())
+    assertThat(region.region.telemetry().probes().counts())
         .doesNotContainKeys(
             "archive.fault-rehearsal",
             "archive.fault-mismatch",
             "archive.fault-gap",
             "archive.fault-audit",
             "archive.fault-timeline");
-    region.call("DeleteTable", "{\"TableName\":\"tab\"}");
+    region.ok("DeleteTable", "{\"TableName\":\"tab\"}");
     long before = archive.bytes();
-    region.sleep(60 * RegionCalls.SECOND);
+    region.sleep(60 * Calls.SECOND);
     assertThat(archive.bytes()).isLessThan(before / 2);
   }
 }

@@ -1,10 +1,11 @@
 package dev.evenkeel.simulation.campaign;
 
-import static dev.evenkeel.simulation.campaign.RegionCalls.SECOND;
+import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
+import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.simulation.fault.ObservedObjects;
 import java.util.function.Consumer;
 
@@ -13,7 +14,7 @@ import java.util.function.Consumer;
 /// differently.
 final class ArchivedRegion {
   final ObservedObjects archive = new ObservedObjects();
-  final RegionCalls calls;
+  final Calls calls;
 
   ArchivedRegion(long seed) {
     this(seed, _ -> {});
@@ -21,7 +22,7 @@ final class ArchivedRegion {
 
   ArchivedRegion(long seed, Consumer<ZonedRegion> before) {
     calls =
-        RegionCalls.start(
+        Calls.start(
             seed,
             3,
             2,
@@ -30,7 +31,7 @@ final class ArchivedRegion {
               region.addRouter();
               before.accept(region);
             });
-    calls.createTable("tab");
+    calls.create("tab");
     calls.recovery("tab", true);
     put("first", 10);
   }
@@ -38,7 +39,7 @@ final class ArchivedRegion {
   /// Writes items, and waits until they are archived.
   void put(String prefix, int count) {
     for (int i = 0; i < count; i++) {
-      calls.call(
+      calls.ok(
           "PutItem",
           "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"S\":\"%s-%d\"}}}".formatted(prefix, i));
     }
@@ -51,44 +52,44 @@ final class ArchivedRegion {
   }
 
   void stop() {
-    calls.region().nodes().forEach(ZonedNode::stop);
+    calls.region.nodes().forEach(ZonedNode::stop);
   }
 
   void start() {
-    calls.region().nodes().forEach(node -> node.resume(false));
-    calls.await(calls.region()::serves);
+    calls.region.nodes().forEach(node -> node.resume(false));
+    calls.await(calls.region::serves);
   }
 
   /// Restores the table to the latest time, which must yield its current items.
   void assertRestoresLatest(String copy) {
-    calls.call(
+    calls.ok(
         "RestoreTableToPointInTime",
         "{\"SourceTableName\":\"tab\",\"TargetTableName\":\"%s\",\"UseLatestRestorableTime\":true}"
             .formatted(copy));
     calls.awaitActive(copy);
-    assertThat(calls.scan(copy)).isEqualTo(calls.scan("tab"));
+    assertThat(calls.items(copy)).isEqualTo(calls.items("tab"));
   }
 
   /// Creates a backup and returns its ARN as a JSON member.
   String backUp() {
     String arn =
         calls
-            .call("CreateBackup", "{\"TableName\":\"tab\",\"BackupName\":\"monday\"}")
+            .ok("CreateBackup", "{\"TableName\":\"tab\",\"BackupName\":\"monday\"}")
             .body()
             .replaceAll(".*(\"BackupArn\":\"[^\"]+\").*", "$1");
-    calls.until("DescribeBackup", "{" + arn + "}", body -> body.contains("AVAILABLE"));
+    calls.untilOk("DescribeBackup", "{" + arn + "}", "AVAILABLE");
     return arn;
   }
 
   /// Waits until the archive's status contains the text.
   void awaitStatus(String text) {
-    calls.until("DescribeArchive", "{}", body -> body.contains(text));
+    calls.untilOk("DescribeArchive", "{}", text);
   }
 
   /// Audits the whole archive, and returns its status.
   String verify() {
     awaitRequest("VerifyArchive", "auditsUpTo");
-    return calls.call("DescribeArchive", "{}").body();
+    return calls.ok("DescribeArchive", "{}").body();
   }
 
   void snapshot() {
@@ -96,9 +97,9 @@ final class ArchivedRegion {
   }
 
   private void awaitRequest(String operation, String progress) {
-    long request = calls.call(operation, "{}").integer("request");
-    while (calls.call("DescribeArchive", "{}").integer(progress) < request) {
-      assertThat(calls.simulator().nowNanos())
+    long request = calls.ok(operation, "{}").integer("request");
+    while (calls.ok("DescribeArchive", "{}").integer(progress) < request) {
+      assertThat(calls.simulator.nowNanos())
           .as("the time in %s", operation)
           .isLessThan(600 * SECOND);
       calls.sleep(SECOND / 10);
@@ -106,6 +107,6 @@ final class ArchivedRegion {
   }
 
   long faults(String kind) {
-    return calls.region().telemetry().probes().count("archive.fault-" + kind);
+    return calls.region.telemetry().probes().count("archive.fault-" + kind);
   }
 }

@@ -33,21 +33,21 @@ class AvailabilityTest {
   void everyResponseIsCountedOnceThroughAnOutageAndRestarts() {
     ObservedRegion observed = new ObservedRegion(1, 3);
     observed.load(SECOND / 4, List.copyOf(observed.region.nodes()));
-    observed.sleep(2 * MINUTE);
+    observed.calls.sleep(2 * MINUTE);
     observed.region.network().isolate(1);
     observed.region.network().isolate(2);
-    observed.sleep(2 * MINUTE);
+    observed.calls.sleep(2 * MINUTE);
     observed.region.network().heal();
     for (ZonedNode process : observed.region.nodes()) {
-      observed.sleep(MINUTE);
+      observed.calls.sleep(MINUTE);
       process.restartGracefully();
     }
-    observed.sleep(MINUTE);
+    observed.calls.sleep(MINUTE);
     observed.isLoading = false;
-    observed.sleep(6 * MINUTE);
+    observed.calls.sleep(6 * MINUTE);
     // After a power failure, only the stored history remains.
     observed.nodes.forEach(node -> node.losePower(CrashLoss.ARBITRARY, SECOND));
-    observed.sleep(MINUTE / 4);
+    observed.calls.sleep(MINUTE / 4);
 
     assertThat(observed.failures).isGreaterThan(100);
     for (String table : List.of(TABLE, "")) {
@@ -63,7 +63,7 @@ class AvailabilityTest {
   @Test
   void aRequestCountsOnceForTheRegionAndForEachOfItsTables() {
     ObservedRegion observed = new ObservedRegion(5, 3);
-    observed.calls.createTable("other");
+    observed.calls.create("other");
     String key = "{'p':{'S':'a'}}";
     String put = "{'Put':{'TableName':'%s','Item':{'p':{'S':'%s'}}}}";
     observed.admin(
@@ -82,7 +82,7 @@ class AvailabilityTest {
         "Scan",
         "{'TableName':'arn:aws:dynamodb:local:000000000000:table/orders'}");
     observed.calls.once(observed.router, "Scan", "{\"TableName\":\"nosuch\"}");
-    observed.sleep(10 * SECOND);
+    observed.calls.sleep(10 * SECOND);
 
     assertThat(Stream.of("", TABLE, "other").map(observed::availability))
         .extracting(each ->
@@ -98,13 +98,13 @@ class AvailabilityTest {
   void aCrashMakesItsWindowIncomplete() {
     ObservedRegion observed = new ObservedRegion(2, 3);
     observed.load(SECOND / 4, List.of(observed.nodes.getFirst(), observed.nodes.getLast()));
-    observed.sleep(MINUTE);
+    observed.calls.sleep(MINUTE);
     assertThat(incomplete(observed.availability(TABLE))).isEmpty();
 
     observed.nodes.getFirst().machine().kill();
-    observed.sleep(MINUTE);
+    observed.calls.sleep(MINUTE);
     observed.isLoading = false;
-    observed.sleep(20 * MINUTE);
+    observed.calls.sleep(20 * MINUTE);
 
     Map<String, AttributeValue> report = observed.availability(TABLE);
     assertThat(incomplete(report)).containsExactly("node 1");
@@ -120,17 +120,17 @@ class AvailabilityTest {
     ObservedRegion observed = new ObservedRegion(3, 3);
     observed.reportCalls("first", 100, 1);
     observed.reportCalls("first", 100, 1);
-    observed.sleep(MINUTE);
-    observed.calls.deleteTable(TABLE);
+    observed.calls.sleep(MINUTE);
+    observed.calls.delete(TABLE);
     assertThat(total(observed.availability(TABLE), "client", "write", "requests")).isEqualTo(101);
 
-    observed.calls.createTable(TABLE);
-    observed.sleep(12 * MINUTE);
+    observed.calls.create(TABLE);
+    observed.calls.sleep(12 * MINUTE);
     observed.admin(
         observed.router,
         "ReportObservations",
         "{'Id':'late','Observations':[{'Kind':'call','Operation':'PutItem','Table':'orders','Micros':1,'AgeSeconds':780,'Error':'x','Status':502}]}");
-    observed.sleep(MINUTE);
+    observed.calls.sleep(MINUTE);
 
     Map<String, AttributeValue> report = observed.availability(TABLE);
     assertThat(total(report, "client", "write", "requests")).isEqualTo(102);
@@ -159,12 +159,12 @@ class AvailabilityTest {
         .as("three zones by eight endpoints")
         .hasSize(24)
         .allMatch(path -> Responses.number(path.get("failures")) == 0);
-    assertThat(observed.calls.call("ListTables", "{}").body())
+    assertThat(observed.calls.ok("ListTables", "{}").body())
         .isEqualTo("{\"TableNames\":[\"orders\"]}");
     assertThat(
             observed
                 .calls
-                .call("DescribeTimeToLive", "{\"TableName\":\"evenkeel.internal.availability\"}")
+                .ok("DescribeTimeToLive", "{\"TableName\":\"evenkeel.internal.availability\"}")
                 .body())
         .contains("ENABLED");
   }

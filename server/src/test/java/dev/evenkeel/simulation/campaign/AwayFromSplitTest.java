@@ -49,14 +49,14 @@ class AwayFromSplitTest {
     List<ZonedNode> followers = splitWithoutOneFollower(leader);
     ZonedNode lost = followers.getFirst();
     ZonedNode absent = followers.getLast();
-    group.await(() -> hasSplit(leader) && hasSplit(lost));
+    group.calls.await(() -> hasSplit(leader) && hasSplit(lost));
     write(leader);
-    group.await(() -> written == ITEMS);
+    group.calls.await(() -> written == ITEMS);
 
     group.region.network().heal();
     lost.loseDisk();
-    group.await(() -> replica(absent) == null && absent.serves());
-    group.await(group.agreement::isQuiescent);
+    group.calls.await(() -> replica(absent) == null && absent.serves());
+    group.calls.await(group.agreement::isQuiescent);
     group.agreement.check();
     OneGroup.assertOk(group.put(absent, 2));
   }
@@ -77,7 +77,7 @@ class AwayFromSplitTest {
     followers.remove(leader);
     group.region.call(
         "SplitPartition", "{\"TableName\":\"%s\",\"At\":\"80\"}".formatted(Session.TABLE), _ -> {});
-    group.await(() -> sent[0] && last(followers.getFirst()) != last(followers.getLast()));
+    group.calls.await(() -> sent[0] && last(followers.getFirst()) != last(followers.getLast()));
     followers.sort(Comparator.comparingLong(AwayFromSplitTest::last).reversed());
     group.region.network().isolate(followers.getLast().number());
     return followers;

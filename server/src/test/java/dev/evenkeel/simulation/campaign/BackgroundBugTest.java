@@ -13,8 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @ExtendWith(Silence.class)
 class BackgroundBugTest {
   private final ObservedObjects archive = new ObservedObjects();
-  private final RegionCalls calls =
-      RegionCalls.start(1, 1, 1, region -> region.archiveAll(archive));
+  private final Calls calls = Calls.start(1, 1, 1, region -> region.archiveAll(archive));
 
   @ParameterizedTest
   @CsvSource({
@@ -35,13 +34,13 @@ class BackgroundBugTest {
   }
 
   private void useArchive() {
-    ExportedTables exports = new ExportedTables(new Calls(calls.region()));
+    ExportedTables exports = new ExportedTables(new Calls(calls.region));
     exports.createRecoverable("tab");
-    calls.call("PutItem", "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"S\":\"k\"}}}");
+    calls.ok("PutItem", "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"S\":\"k\"}}}");
     calls.sleep(5 * Calls.SECOND);
-    calls.call("RestoreTableToPointInTime", RegionCalls.asOf("tab", "copy", calls.seconds() - 2));
+    calls.ok("RestoreTableToPointInTime", Calls.asOf("tab", "copy", calls.seconds() - 2));
     exports.startExport("tab", "export", "");
-    calls.call("SnapshotArchive", "{}");
+    calls.ok("SnapshotArchive", "{}");
     calls.sleep(25 * Calls.SECOND);
   }
 }

@@ -24,7 +24,7 @@ class BackupDeletionRaceTest {
     Calls calls = new Calls(region);
     region.start();
     calls.await("all processes serve", region::serves);
-    calls.create("source", "");
+    calls.create("source");
 
     Set<Boolean> outcomes = new HashSet<>();
     for (int delay = 0; delay < 24; delay++) {

@@ -1,8 +1,9 @@
 package dev.evenkeel.simulation.campaign;
 
-import static dev.evenkeel.simulation.campaign.RegionCalls.SECOND;
+import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.simulation.control.Calls;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,12 +18,12 @@ class BackupPaceTest {
   private static final String VALUE = "x".repeat(100 << 10);
 
   private final ArchivedRegion region = new ArchivedRegion(1);
-  private final RegionCalls calls = region.calls;
+  private final Calls calls = region.calls;
 
   @BeforeEach
   void fill() {
     for (int i = 0; i < ITEMS; i++) {
-      calls.call(
+      calls.ok(
           "PutItem",
           "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"S\":\"%d\"},\"v\":{\"S\":\"%s\"}}}"
               .formatted(i, VALUE));
@@ -37,11 +38,11 @@ class BackupPaceTest {
     keepWriting();
     // The scheduler polls for client traffic.
     calls.sleep(SECOND);
-    long from = calls.simulator().nowNanos();
+    long from = calls.simulator.nowNanos();
     String arn = region.backUp();
-    assertThat(calls.simulator().nowNanos() - from).isBetween(5 * SECOND, 13 * SECOND);
+    assertThat(calls.simulator.nowNanos() - from).isBetween(5 * SECOND, 13 * SECOND);
 
-    calls.call("RestoreTableFromBackup", "{\"TargetTableName\":\"copy\"," + arn + "}");
+    calls.ok("RestoreTableFromBackup", "{\"TargetTableName\":\"copy\"," + arn + "}");
     calls.awaitActive("copy");
     assertCopyHasAllItems();
   }
@@ -49,11 +50,11 @@ class BackupPaceTest {
   @Test
   void theLimitDoesNotDelayTheSnapshotsOfASecondBackup() {
     keepWriting();
-    calls.call("CreateBackup", "{\"TableName\":\"tab\",\"BackupName\":\"first\"}");
-    calls.simulator().after(2 * SECOND, "late writes", () -> send("late"));
+    calls.ok("CreateBackup", "{\"TableName\":\"tab\",\"BackupName\":\"first\"}");
+    calls.simulator.after(2 * SECOND, "late writes", () -> send("late"));
     String arn = region.backUp();
 
-    calls.call("RestoreTableFromBackup", "{\"TargetTableName\":\"copy\"," + arn + "}");
+    calls.ok("RestoreTableFromBackup", "{\"TargetTableName\":\"copy\"," + arn + "}");
     calls.awaitActive("copy");
     for (int i = 0; i < 10; i++) {
       assertThat(get("tab", "late-" + i)).contains("late");
@@ -77,7 +78,7 @@ class BackupPaceTest {
 
   private String get(String table, String key) {
     return calls
-        .call(
+        .ok(
             "GetItem",
             "{\"TableName\":\"%s\",\"ConsistentRead\":true,\"Key\":{\"p\":{\"S\":\"%s\"}}}"
                 .formatted(table, key))
@@ -85,26 +86,24 @@ class BackupPaceTest {
   }
 
   private long time(Runnable work) {
-    long from = calls.simulator().nowNanos();
+    long from = calls.simulator.nowNanos();
     work.run();
-    return calls.simulator().nowNanos() - from;
+    return calls.simulator.nowNanos() - from;
   }
 
   /// Rewrites existing items, so the table does not change.
   private void keepWriting() {
     send("first");
-    calls.simulator().after(SECOND / 2, "write", this::keepWriting);
+    calls.simulator.after(SECOND / 2, "write", this::keepWriting);
   }
 
   /// Writes ten items without waiting for the responses.
   private void send(String prefix) {
     for (int i = 0; i < 10; i++) {
-      calls
-          .region()
-          .call(
-              "PutItem",
-              "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"S\":\"%s-%d\"}}}".formatted(prefix, i),
-              _ -> {});
+      calls.region.call(
+          "PutItem",
+          "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"S\":\"%s-%d\"}}}".formatted(prefix, i),
+          _ -> {});
     }
   }
 }

@@ -48,7 +48,7 @@ class BackupPositionTest {
     }
     region.start();
     calls.await("all processes serve", region::serves);
-    calls.create("tab", "");
+    calls.create("tab");
     put("before");
     before = calls.scan("tab");
     archive.rejected = "backups/";

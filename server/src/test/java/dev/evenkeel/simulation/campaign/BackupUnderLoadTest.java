@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
+import dev.evenkeel.simulation.control.Calls;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -27,19 +28,18 @@ class BackupUnderLoadTest {
   private int sent;
   private boolean writes = true;
 
-  private void write(RegionCalls run) {
+  private void write(Calls run) {
     if (writes) {
       int number = sent++;
-      run.region()
-          .call(
-              "PutItem",
-              "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"S\":\"" + number + "\"}}}",
-              response -> {
-                if (response.isOk()) {
-                  acknowledged.add(number);
-                }
-                write(run);
-              });
+      run.region.call(
+          "PutItem",
+          "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"S\":\"" + number + "\"}}}",
+          response -> {
+            if (response.isOk()) {
+              acknowledged.add(number);
+            }
+            write(run);
+          });
     }
   }
 
@@ -48,34 +48,34 @@ class BackupUnderLoadTest {
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
   void aBackupHasEverythingThatWasAcknowledgedBeforeIt(long seed) {
-    RegionCalls now = RegionCalls.start(seed, 3, 3);
-    Simulator simulator = now.simulator();
-    now.createTable("tab");
+    Calls now = Calls.start(seed, 3, 3);
+    Simulator simulator = now.simulator;
+    now.create("tab");
     for (int i = 0; i < CLIENTS; i++) {
       write(now);
     }
     now.await(() -> acknowledged.size() > 200);
     Set<Integer> before = new TreeSet<>(acknowledged);
-    ZonedNode victim = now.region().any(simulator.stream("victim"));
+    ZonedNode victim = now.region.any(simulator.stream("victim"));
     simulator.after(
-        simulator.stream("when").nextLong(RegionCalls.SECOND / 20),
+        simulator.stream("when").nextLong(Calls.SECOND / 20),
         "kill",
         () -> victim.machine().kill());
-    Matcher arn = ARN.matcher(now.call("CreateBackup", backup("tab")).body());
+    Matcher arn = ARN.matcher(now.ok("CreateBackup", backup("tab")).body());
     assertThat(arn.find()).isTrue();
     now.await(() ->
-        now.call("DescribeBackup", "{\"BackupArn\":\"" + arn.group(1) + "\"}")
+        now.ok("DescribeBackup", "{\"BackupArn\":\"" + arn.group(1) + "\"}")
             .body()
             .contains("AVAILABLE"));
     writes = false;
     int last = sent;
-    now.call(
+    now.ok(
         "RestoreTableFromBackup",
         "{\"TargetTableName\":\"copy\",\"BackupArn\":\"" + arn.group(1) + "\"}");
     now.awaitActive("copy");
     Set<Integer> restored = new TreeSet<>();
     Matcher keys =
-        KEY.matcher(now.call("Scan", "{\"TableName\":\"copy\",\"ConsistentRead\":true}").body());
+        KEY.matcher(now.ok("Scan", "{\"TableName\":\"copy\",\"ConsistentRead\":true}").body());
     while (keys.find()) {
       restored.add(Integer.valueOf(keys.group(1)));
     }

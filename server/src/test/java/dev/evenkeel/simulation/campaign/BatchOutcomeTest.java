@@ -12,12 +12,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// A batch never reports a write that takes effect as rejected or unprocessed.
 @ExtendWith(Silence.class)
 class BatchOutcomeTest {
-  private final Calls calls = new Calls(RegionCalls.start(1, 3, 1).region());
+  private final Calls calls = new Calls(Calls.start(1, 3, 1).region);
 
   @Test
   void anUnknownWriteBesideAThrottledOneIsAServerError() {
     calls.create("throttled", ",'Tags':[{'Key':'evenkeel:throttle','Value':'1'}]");
-    calls.create("paused", "");
+    calls.create("paused");
     calls.sleep(2 * Calls.SECOND);
     long group =
         Long.parseLong(

@@ -39,7 +39,7 @@ class BusyPartitionTest {
             accepted += response.isOk() ? 1 : 0;
             throttled += response.error().equals("ThrottlingException") ? 1 : 0;
           });
-      group.advance(OneGroup.SECOND / WRITES_PER_SECOND);
+      group.calls.sleep(OneGroup.SECOND / WRITES_PER_SECOND);
     }
     return (double) throttled / (accepted + throttled);
   }
@@ -47,7 +47,10 @@ class BusyPartitionTest {
   /// Returns the partitions' lower bounds, as hexadecimal stored keys.
   private List<String> bounds() {
     String listed =
-        group.call("ListPartitions", "{\"TableName\":\"%s\"}".formatted(Session.TABLE)).body();
+        group
+            .calls
+            .once("ListPartitions", "{\"TableName\":\"%s\"}".formatted(Session.TABLE))
+            .body();
     return Pattern.compile("\"from\":\"([0-9a-f]+)\"")
         .matcher(listed)
         .results()

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.data.model.CapacityMode;
 import dev.evenkeel.simulation.ZonedNode;
+import dev.evenkeel.simulation.control.Calls;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -23,8 +24,8 @@ class BusyThroughRouterTest {
       "{'TableName':'tab','Key':{'p':{'S':'#'}},'ProjectionExpression':'p'";
   private static final String ITEM = "'Item':{'p':{'S':'#'},'v':{'S':'…'}}";
 
-  private final RegionCalls calls =
-      RegionCalls.start(
+  private final Calls calls =
+      Calls.start(
           1,
           3,
           1,
@@ -70,15 +71,13 @@ class BusyThroughRouterTest {
 
     int[] throttled = new int[1];
     for (int i = 0; i < seconds * REQUESTS_PER_SECOND; i++) {
-      calls
-          .region()
-          .call(
-              router,
-              kind.operation,
-              kind.body(sent++ % KEYS, kind.value),
-              response ->
-                  throttled[0] += response.body().contains("check if you have a hot key") ? 1 : 0);
-      calls.sleep(RegionCalls.SECOND / REQUESTS_PER_SECOND);
+      calls.region.call(
+          router,
+          kind.operation,
+          kind.body(sent++ % KEYS, kind.value),
+          response ->
+              throttled[0] += response.body().contains("check if you have a hot key") ? 1 : 0);
+      calls.sleep(Calls.SECOND / REQUESTS_PER_SECOND);
     }
     return (double) throttled[0] / (seconds * REQUESTS_PER_SECOND);
   }
@@ -86,16 +85,14 @@ class BusyThroughRouterTest {
   @ParameterizedTest
   @EnumSource
   void isThrottledAtFirstAndNotAfterHalfAMinute(RequestKind kind) {
-    calls.createTable("tab");
+    calls.create("tab");
     for (int key = 0; key < KEYS; key++) {
-      calls.call("PutItem", RequestKind.PUT.body(key, kind.value));
-      calls.sleep(RegionCalls.SECOND / 3);
+      calls.ok("PutItem", RequestKind.PUT.body(key, kind.value));
+      calls.sleep(Calls.SECOND / 3);
     }
 
     List<ZonedNode> others =
-        calls.region().nodes().stream()
-            .filter(node -> node != calls.region().leader(GROUP))
-            .toList();
+        calls.region.nodes().stream().filter(node -> node != calls.region.leader(GROUP)).toList();
     ZonedNode router = kind == RequestKind.READ_AT_FOLLOWER ? others.getFirst() : others.getLast();
 
     send(router, kind, 2);

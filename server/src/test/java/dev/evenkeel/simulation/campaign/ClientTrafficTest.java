@@ -1,9 +1,10 @@
 package dev.evenkeel.simulation.campaign;
 
-import static dev.evenkeel.simulation.campaign.RegionCalls.SECOND;
+import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.simulation.Canaries;
+import dev.evenkeel.simulation.control.Calls;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,28 +16,28 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class ClientTrafficTest {
   private static final int LARGE_STEP = 1 << 20;
 
-  private final RegionCalls calls = RegionCalls.start(1, 3, 1, Canaries::new);
+  private final Calls calls = Calls.start(1, 3, 1, Canaries::new);
 
   @Test
   void clientsMakeNodesBusyButCanariesDoNot() {
-    calls.createTable("tab");
-    calls.until("DescribeCanaries", "{}", body -> body.contains("key-"));
+    calls.create("tab");
+    calls.untilOk("DescribeCanaries", "{}", "key-");
     // Only a running job polls often enough to notice requests.
     busyNodesAfter(0);
     for (int i = 0; i < 10; i++) {
-      calls.call("PutItem", "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"S\":\"%d\"}}}".formatted(i));
+      calls.ok("PutItem", "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"S\":\"%d\"}}}".formatted(i));
     }
     assertThat(busyNodesAfter(SECOND / 2)).as("the leader and its followers").isEqualTo(3);
     assertThat(busyNodesAfter(5 * SECOND)).isZero();
-    calls.scan("tab");
+    calls.items("tab");
     assertThat(busyNodesAfter(SECOND / 2)).as("the leader").isEqualTo(1);
   }
 
   @Test
   void aBackfillMakesNoNodeBusy() {
-    calls.createTable("tab");
+    calls.create("tab");
     for (int i = 0; i < 200; i++) {
-      calls.call(
+      calls.ok(
           "PutItem",
           """
           {"TableName":"tab","Item":{"p":{"S":"%d"},"g":{"S":"x"},"text":{"S":"%s"}}}\
@@ -45,7 +46,7 @@ class ClientTrafficTest {
     }
     busyNodesAfter(SECOND);
     assertThat(busyNodesAfter(5 * SECOND)).isZero();
-    calls.call(
+    calls.ok(
         "UpdateTable",
         """
         {"TableName":"tab","AttributeDefinitions":[{"AttributeName":"g","AttributeType":"S"}],
@@ -53,7 +54,7 @@ class ClientTrafficTest {
            "KeySchema":[{"AttributeName":"g","KeyType":"HASH"}],
            "Projection":{"ProjectionType":"ALL"}}}]}\
         """);
-    calls.until(
+    calls.untilOk(
         "DescribeTable",
         "{\"TableName\":\"tab\"}",
         body -> {
@@ -64,15 +65,15 @@ class ClientTrafficTest {
 
   @Test
   void requestsLongBeforeAJobDoNotSlowIt() {
-    calls.createTable("tab");
-    calls.call("PutItem", "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"S\":\"a\"}}}");
+    calls.create("tab");
+    calls.ok("PutItem", "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"S\":\"a\"}}}");
     busyNodesAfter(10 * SECOND);
     assertThat(busyNodesAfter(SECOND / 4)).isZero();
   }
 
   private long busyNodesAfter(long nanos) {
     calls.sleep(nanos);
-    return calls.region().nodes().stream()
+    return calls.region.nodes().stream()
         .map(node -> Objects.requireNonNull(node.storage()).jobs().repair())
         .filter(pace -> pace.stepSize(LARGE_STEP) < LARGE_STEP)
         .count();

@@ -7,6 +7,7 @@ import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.admin.AdminOperations;
 import dev.evenkeel.frontend.api.wire.ServiceModel;
 import dev.evenkeel.simulation.allfeatures.Plan;
+import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.simulation.control.ControlPlaneScenario;
 import java.util.List;
 import java.util.Objects;
@@ -139,7 +140,7 @@ final class Coverage {
   static List<String> controlPlaneEvents() {
     Dispatcher dispatcher =
         Objects.requireNonNull(
-                RegionCalls.start(1, 1, 1).region().nodes().iterator().next().machine().service())
+                Calls.start(1, 1, 1).region.nodes().iterator().next().machine().service())
             .dispatcher();
     List<String> registered =
         Stream.concat(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.data.model.CapacityMode;
 import dev.evenkeel.simulation.ZonedNode;
+import dev.evenkeel.simulation.control.Calls;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -25,19 +26,19 @@ class CrowdedFollowerTest {
   private static final int CAPACITY = 33;
 
   /// The queueing delay at which a node is overloaded.
-  private static final long DELAY_AT_LIMIT = RegionCalls.SECOND / 5;
+  private static final long DELAY_AT_LIMIT = Calls.SECOND / 5;
 
-  private RegionCalls calls;
+  private Calls calls;
   private ZonedNode follower;
   private final Map<String, Integer> accepted = new HashMap<>();
 
   @BeforeEach
   void setUp() {
-    calls = RegionCalls.start(1, 3, 1, each -> each.capacity(CapacityMode.ENFORCE));
-    calls.createTable("noisy");
-    calls.createTable("quiet");
+    calls = Calls.start(1, 3, 1, each -> each.capacity(CapacityMode.ENFORCE));
+    calls.create("noisy");
+    calls.create("quiet");
     follower =
-        calls.region().nodes().stream()
+        calls.region.nodes().stream()
             .filter(CrowdedFollowerTest::onlyFollows)
             .findFirst()
             .orElseThrow();
@@ -51,19 +52,17 @@ class CrowdedFollowerTest {
   private void write(int seconds) {
     accepted.clear();
     ZonedNode router =
-        calls.region().nodes().stream().filter(each -> each != follower).findFirst().orElseThrow();
+        calls.region.nodes().stream().filter(each -> each != follower).findFirst().orElseThrow();
     for (int step = 0; step < seconds * STEPS_PER_SECOND; step++) {
       int before = accepted("noisy") + accepted("quiet");
       for (int i = 0; i < NOISY + QUIET; i++) {
         String table = i % (1 + NOISY / QUIET) == 0 ? "quiet" : "noisy";
-        calls
-            .region()
-            .call(
-                router,
-                "PutItem",
-                "{\"TableName\":\"%s\",\"Item\":{\"p\":{\"S\":\"%d\"}}}".formatted(table, i),
-                response -> accepted.merge(table, response.isOk() ? 1 : 0, Integer::sum));
-        calls.sleep(RegionCalls.SECOND / STEPS_PER_SECOND / (NOISY + QUIET));
+        calls.region.call(
+            router,
+            "PutItem",
+            "{\"TableName\":\"%s\",\"Item\":{\"p\":{\"S\":\"%d\"}}}".formatted(table, i),
+            response -> accepted.merge(table, response.isOk() ? 1 : 0, Integer::sum));
+        calls.sleep(Calls.SECOND / STEPS_PER_SECOND / (NOISY + QUIET));
       }
       int writes = accepted("noisy") + accepted("quiet") - before;
       follower.machine().queueDelayNanos(writes * DELAY_AT_LIMIT / CAPACITY);
@@ -84,8 +83,8 @@ class CrowdedFollowerTest {
     assertThat(accepted("noisy") / (4.0 * STEPS_PER_SECOND * (CAPACITY - QUIET)))
         .isBetween(0.6, 1.0);
 
-    follower.machine().pause(10 * RegionCalls.SECOND);
-    calls.sleep(2 * RegionCalls.SECOND);
+    follower.machine().pause(10 * Calls.SECOND);
+    calls.sleep(2 * Calls.SECOND);
     write(1);
 
     assertThat((double) accepted("noisy") / (STEPS_PER_SECOND * NOISY)).isGreaterThan(0.95);

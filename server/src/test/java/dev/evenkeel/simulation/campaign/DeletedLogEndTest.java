@@ -1,8 +1,9 @@
 package dev.evenkeel.simulation.campaign;
 
-import static dev.evenkeel.simulation.campaign.RegionCalls.SECOND;
+import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.simulation.fault.ObservedObjects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -14,17 +15,16 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("extended")
 class DeletedLogEndTest {
   private final ObservedObjects archive = new ObservedObjects();
-  private final RegionCalls calls =
-      RegionCalls.start(1, 3, 1, region -> region.archiveAll(archive));
+  private final Calls calls = Calls.start(1, 3, 1, region -> region.archiveAll(archive));
 
   @BeforeEach
   void stallArchiving() {
-    calls.createTable("tab");
+    calls.create("tab");
     calls.recovery("tab", true);
     calls.sleep(10 * SECOND);
     // The final backup is stored elsewhere, so it does not delay the deletion.
     archive.rejected = "regions/";
-    calls.call("PutItem", "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"S\":\"last\"}}}");
+    calls.ok("PutItem", "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"S\":\"last\"}}}");
     calls.sleep(2 * SECOND);
   }
 
@@ -32,19 +32,19 @@ class DeletedLogEndTest {
   void deletionWaitsForTheLastWrites() {
     long time = calls.seconds();
     calls.sleep(SECOND);
-    calls.simulator().after(15 * SECOND, "archive", () -> archive.rejected = null);
-    calls.deleteTable("tab");
+    calls.simulator.after(15 * SECOND, "archive", () -> archive.rejected = null);
+    calls.delete("tab");
 
     calls.restore("tab", "copy", time);
 
-    assertThat(calls.scan("copy")).contains("last");
+    assertThat(calls.items("copy")).contains("last");
   }
 
   @Test
   void deletionDoesNotWaitForever() {
     long start = calls.seconds();
 
-    calls.deleteTable("tab");
+    calls.delete("tab");
 
     assertThat(calls.seconds() - start).isBetween(30L, 60L);
   }

@@ -25,7 +25,7 @@ class DiskReserveTest {
   private final OneGroup group = new OneGroup(120 * SECOND);
 
   private ClientResponse call(String operation, String members) {
-    return group.call(operation, ("{" + members + "}").replace('\'', '"'));
+    return group.calls.once(operation, ("{" + members + "}").replace('\'', '"'));
   }
 
   private static void fill(ZonedNode node) {
@@ -34,7 +34,7 @@ class DiskReserveTest {
 
   private void reachReserve(Collection<ZonedNode> nodes) {
     nodes.forEach(DiskReserveTest::fill);
-    group.advance(2 * SECOND);
+    group.calls.sleep(2 * SECOND);
   }
 
   @Test
@@ -71,7 +71,7 @@ class DiskReserveTest {
     ZonedRegion region = ZonedRegion.growing(new Simulator(1), 3, ZonedRegion.LOG);
     Calls calls = new Calls(region);
     region.start();
-    calls.create("large", "");
+    calls.create("large");
     region.nodes().forEach(DiskReserveTest::fill);
     String put = "{'TableName':'large','Item':{'p':{'S':'k'}}}";
     calls.until("PutItem", put, response -> response.body().contains("nearly full"));
@@ -88,15 +88,15 @@ class DiskReserveTest {
     full.machine().disk().fillUpTo(0);
     full.machine().store().full(true);
     assertOk(group.put(leader, 1));
-    group.advance(3 * SECOND);
+    group.calls.sleep(3 * SECOND);
     String get = OneGroup.getRequest(1).replace("true", "false");
     String scan = ("{" + TABLE + "}").replace('\'', '"');
     for (ZonedNode source : List.of(leader, others.getLast())) {
-      assertThat(group.call(full, "GetItem", get).body()).contains("Item");
-      assertThat(group.call(full, "Scan", scan).body()).contains("\"Count\":2");
+      assertThat(group.calls.once(full, "GetItem", get).body()).contains("Item");
+      assertThat(group.calls.once(full, "Scan", scan).body()).contains("\"Count\":2");
       group.region.remove(source);
-      group.advance(3 * SECOND);
+      group.calls.sleep(3 * SECOND);
     }
-    assertThat(group.call(full, "Scan", scan).body()).contains("\"Count\":1");
+    assertThat(group.calls.once(full, "Scan", scan).body()).contains("\"Count\":1");
   }
 }

@@ -59,14 +59,14 @@ class EndedPartitionTest {
   /// Creates and splits a table with a stream, which causes the parent to be retained.
   private void split() {
     group.region.start();
-    group.await(group.region::serves);
-    group.call("CreateTable", Session.streamedCreation(Session.TABLE));
+    group.calls.await(group.region::serves);
+    group.calls.once("CreateTable", Session.streamedCreation(Session.TABLE));
     for (int i = 0; i < ITEMS; i++) {
       String item = ",\"Item\":{\"pk\":{\"S\":\"%d\"},\"sk\":{\"S\":\"s\"}}}".formatted(i);
-      group.await(() -> group.call("PutItem", TABLE + item).isOk());
+      group.calls.await(() -> group.calls.once("PutItem", TABLE + item).isOk());
     }
-    assertThat(group.call("SplitPartition", TABLE + "}").isOk()).isTrue();
-    group.await(group.agreement::isFullyReplicated);
+    assertThat(group.calls.once("SplitPartition", TABLE + "}").isOk()).isTrue();
+    group.calls.await(group.agreement::isFullyReplicated);
   }
 
   @Test
@@ -76,14 +76,15 @@ class EndedPartitionTest {
     assertThat(first).hasSize(3);
     for (ZonedNode node : first) {
       node.loseDisk();
-      group.await(() -> group.agreement.isFullyReplicated() && parentHosts().size() >= 3);
+      group.calls.await(() -> group.agreement.isFullyReplicated() && parentHosts().size() >= 3);
     }
-    String arn = found(ARN, group.call("DescribeTable", TABLE + "}").body());
+    String arn = found(ARN, group.calls.once("DescribeTable", TABLE + "}").body());
     String stream = "{\"StreamArn\":\"" + arn + "\"";
-    String shard = found(SHARD, group.call("DescribeStream", stream + "}").body());
+    String shard = found(SHARD, group.calls.once("DescribeStream", stream + "}").body());
     String from = ",\"ShardId\":\"" + shard + "\",\"ShardIteratorType\":\"TRIM_HORIZON\"}";
-    String iterator = found(ITERATOR, group.call("GetShardIterator", stream + from).body());
-    String records = group.call("GetRecords", "{\"ShardIterator\":\"" + iterator + "\"}").body();
+    String iterator = found(ITERATOR, group.calls.once("GetShardIterator", stream + from).body());
+    String records =
+        group.calls.once("GetRecords", "{\"ShardIterator\":\"" + iterator + "\"}").body();
     assertThat(records.split("\"eventName\":\"INSERT\"", -1)).hasSize(ITEMS + 1);
   }
 
@@ -93,7 +94,7 @@ class EndedPartitionTest {
     split();
     List<ZonedNode> members = parentHosts();
     members.getFirst().stop();
-    group.await(() -> !members.containsAll(parentHosts()));
+    group.calls.await(() -> !members.containsAll(parentHosts()));
     StorageReplica copy =
         ended(
             parentHosts().stream()
@@ -105,7 +106,7 @@ class EndedPartitionTest {
     Ballot ballot = new Ballot(99, copy.configuration().members().getFirst().node());
     copy.receive(
         ballot.node(), new Message.Accept(ballot, 1, List.of(new Value.Noop()), 1, 0, 0, false));
-    group.advance(OneGroup.SECOND);
+    group.calls.sleep(OneGroup.SECOND);
 
     assertThat(copy.state().appliedSlot()).isEqualTo(applied);
   }
@@ -114,7 +115,7 @@ class EndedPartitionTest {
   @Test
   void rebuildingReplicaMissesNothingWhileItsStoreIsFull() {
     split();
-    group.advance(OneGroup.SECOND);
+    group.calls.sleep(OneGroup.SECOND);
     ZonedNode node =
         parentHosts().stream()
             .filter(each -> NodeIdentity.node(ended(each).leader()) != each.number())
@@ -130,9 +131,9 @@ class EndedPartitionTest {
     replica.receive(
         ballot.node(),
         new Message.Accept(ballot, base + 1, List.of(new Value.Noop()), base + 1, 0, 0, false));
-    group.advance(OneGroup.SECOND / 2);
+    group.calls.sleep(OneGroup.SECOND / 2);
     node.machine().store().full(false);
-    group.advance(OneGroup.SECOND);
+    group.calls.sleep(OneGroup.SECOND);
 
     assertThat(replica.state().appliedSlot()).isEqualTo(base + 1);
   }

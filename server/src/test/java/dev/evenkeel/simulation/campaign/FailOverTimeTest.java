@@ -1,5 +1,6 @@
 package dev.evenkeel.simulation.campaign;
 
+import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.engine.wal.LogOptions;
@@ -26,7 +27,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(Silence.class)
 @Tag("extended")
 class FailOverTimeTest {
-  private static final long SECOND = 1_000_000_000;
   private static final long GROUP = 2;
   private static final int SEEDS = 10;
 
@@ -59,7 +59,7 @@ class FailOverTimeTest {
     }
 
     private void await(BooleanSupplier condition) {
-      simulator.runUntil(condition, 30 * SECOND);
+      simulator.await(condition, 30 * SECOND);
     }
 
     /// Injects the fault and returns the nanoseconds until a later write is acknowledged.

@@ -17,12 +17,12 @@ class FailedOpeningTest {
         .nodes()
         .forEach(node -> node.machine().store().readFailures(node.number() == 3 ? 0.3 : 0));
     for (int i = 0; i < 10; i++) {
-      group.call("CreateTable", Session.creation("table" + i));
+      group.calls.once("CreateTable", Session.creation("table" + i));
     }
 
     group.region.heal();
 
-    group.await(group.agreement::isQuiescent);
+    group.calls.await(group.agreement::isQuiescent);
     group.agreement.check();
   }
 }

@@ -1,5 +1,6 @@
 package dev.evenkeel.simulation.campaign;
 
+import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.cluster.message.NodeMessage;
@@ -22,7 +23,6 @@ import dev.evenkeel.simulation.workload.Session;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,15 +33,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(Silence.class)
 @Tag("extended")
 class FormerMemberTest {
-  private static final long SECOND = 1_000_000_000;
   private static final long GROUP = 2;
 
-  private final Simulator simulator = new Simulator(1);
+  private final Simulator simulator = new Simulator(1).limitWaits(30 * SECOND);
   private final ZonedRegion region = new ZonedRegion(simulator, 4);
-
-  private void await(BooleanSupplier condition) {
-    simulator.runUntil(condition, 30 * SECOND);
-  }
 
   private static @Nullable StorageReplica replica(ZonedNode node) {
     StorageNode storage = node.storage();
@@ -61,9 +56,9 @@ class FormerMemberTest {
   /// Starts the region, creates a table and returns the two followers of its group.
   private List<ZonedNode> followers() {
     region.start();
-    await(region::serves);
+    simulator.await(region::serves);
     region.call("CreateTable", Session.creation(Session.TABLE), _ -> {});
-    await(() ->
+    simulator.await(() ->
         leader() != null
             && region.nodes().stream().filter(node -> replica(node) != null).count() == 3);
     ZonedNode leader = leader();
@@ -98,8 +93,7 @@ class FormerMemberTest {
     storage(member)
         .messenger()
         .send(absent, new ReplicaMessage.Protocol(GROUP, new Message.LeaderProbe(ballot)));
-    long end = simulator.nowNanos() + SECOND;
-    await(() -> simulator.nowNanos() >= end);
+    simulator.sleep(SECOND);
     assertThat(received)
         .as("the response to the probe")
         .contains(new ReplicaMessage.Protocol(GROUP, new Message.Resign(ballot, 0)));
@@ -113,9 +107,9 @@ class FormerMemberTest {
     assertThat(seen.nodes(GROUP, false)).startsWith(storage.self());
 
     region.network().isolate(former.number());
-    await(() -> !isMember(storage.self()));
+    simulator.await(() -> !isMember(storage.self()));
     region.network().heal();
-    await(() -> {
+    simulator.await(() -> {
       Route route = storage.routes().find(GROUP);
       return route != null && !route.configuration().contains(storage.self());
     });
@@ -131,17 +125,17 @@ class FormerMemberTest {
     long identity = storage(former).self();
     ZonedNode spare = spare();
     StorageNode leader = storage(Objects.requireNonNull(leader()));
-    await(() -> leader.peers().stable().size() == 4);
+    simulator.await(() -> leader.peers().stable().size() == 4);
     dropProtocolMessages(former);
 
     leader
         .peers()
         .requestMove(
             leader.self(), new PlacementMessage.Move(GROUP, 0, identity, storage(spare).self()));
-    await(() -> !isMember(identity));
+    simulator.await(() -> !isMember(identity));
     assertThat(Objects.requireNonNull(replica(former)).configuration().contains(identity)).isTrue();
 
-    simulator.runUntil(() -> replica(former) == null, 70 * SECOND);
+    simulator.await(() -> replica(former) == null, 70 * SECOND);
   }
 
   @Test
@@ -151,14 +145,14 @@ class FormerMemberTest {
     StorageNode leader = storage(Objects.requireNonNull(leader()));
     dropProtocolMessages(spare);
     region.network().isolate(member.number());
-    await(() -> replica(spare) != null);
+    simulator.await(() -> replica(spare) != null);
     assertThat(leader.healer().inProgress()).contains(GROUP);
 
     region.network().heal();
-    await(() -> !leader.healer().underReplicated().contains(GROUP));
+    simulator.await(() -> !leader.healer().underReplicated().contains(GROUP));
     spare.whenReceived(message -> message);
 
-    simulator.runUntil(() -> replica(spare) == null, 70 * SECOND);
+    simulator.await(() -> replica(spare) == null, 70 * SECOND);
     assertThat(isMember(storage(member).self())).isTrue();
     assertThat(leader.healer().inProgress()).doesNotContain(GROUP);
   }
@@ -173,7 +167,7 @@ class FormerMemberTest {
     ZonedNode other = followers.getLast();
     long identity = storage(former).self();
     region.network().isolate(former.number());
-    await(() -> !isMember(identity) && agreement.isQuiescent());
+    simulator.await(() -> !isMember(identity) && agreement.isQuiescent());
     Configuration configuration =
         Objects.requireNonNull(replica(Objects.requireNonNull(leader()))).configuration();
 
@@ -181,11 +175,11 @@ class FormerMemberTest {
     region.network().wire(former.number(), other.number()).cut(false);
     region.network().wire(other.number(), former.number()).cut(false);
     String bound = " of " + NodeIdentity.text(identity);
-    await(() -> String.valueOf(replica(other)).contains(bound));
+    simulator.await(() -> String.valueOf(replica(other)).contains(bound));
     storage(other).messenger().send(identity, new PlacementMessage.NotMember(GROUP, configuration));
-    await(() -> replica(former) == null);
+    simulator.await(() -> replica(former) == null);
     assertThat(replica(other)).asString().contains(bound);
     region.network().heal();
-    await(agreement::isQuiescent);
+    simulator.await(agreement::isQuiescent);
   }
 }

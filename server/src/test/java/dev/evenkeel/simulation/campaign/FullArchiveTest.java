@@ -1,8 +1,9 @@
 package dev.evenkeel.simulation.campaign;
 
-import static dev.evenkeel.simulation.campaign.RegionCalls.SECOND;
+import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.simulation.control.Calls;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("extended")
 class FullArchiveTest {
   private final ArchivedRegion region = new ArchivedRegion(1);
-  private final RegionCalls calls = region.calls;
+  private final Calls calls = region.calls;
 
   private void fill() {
     region.archive.isFull = true;
@@ -26,10 +27,10 @@ class FullArchiveTest {
     fill();
 
     region.assertRestoresLatest("latest");
-    calls.call("RestoreTableFromBackup", "{\"TargetTableName\":\"monday\"," + backup + "}");
+    calls.ok("RestoreTableFromBackup", "{\"TargetTableName\":\"monday\"," + backup + "}");
     calls.awaitActive("monday");
 
-    assertThat(calls.scan("monday")).isEqualTo(calls.scan("tab"));
+    assertThat(calls.items("monday")).isEqualTo(calls.items("tab"));
     region.archive.isFull = false;
     region.awaitStatus("\"problem\":\"\"");
     assertThat(region.verify()).contains("\"findings\":[]");
@@ -38,16 +39,16 @@ class FullArchiveTest {
   @Test
   void deletionEndsOnceItsFinalBackupIsGivenUp() {
     fill();
-    calls.call("DeleteTable", "{\"TableName\":\"tab\"}");
-    calls.until("ListJobs", "{}", body -> body.contains("no space is left"));
-    String backups = calls.call("ListBackups", "{\"BackupType\":\"SYSTEM\"}").body();
+    calls.ok("DeleteTable", "{\"TableName\":\"tab\"}");
+    calls.untilOk("ListJobs", "{}", "no space is left");
+    String backups = calls.ok("ListBackups", "{\"BackupType\":\"SYSTEM\"}").body();
 
-    calls.call("DeleteBackup", backups.replaceAll(".*(\"BackupArn\":\"[^\"]+\").*", "{$1}"));
+    calls.ok("DeleteBackup", backups.replaceAll(".*(\"BackupArn\":\"[^\"]+\").*", "{$1}"));
 
-    calls.until("ListTables", "{}", body -> !body.contains("\"tab\""));
-    calls.createTable("tab");
+    calls.untilOk("ListTables", "{}", body -> !body.contains("\"tab\""));
+    calls.create("tab");
     calls.sleep(5 * SECOND);
-    assertThat(calls.call("ListBackups", "{\"BackupType\":\"ALL\"}").body())
+    assertThat(calls.ok("ListBackups", "{\"BackupType\":\"ALL\"}").body())
         .doesNotContain("BackupArn");
   }
 }

@@ -43,26 +43,26 @@ class FullDisksTest {
   @Test
   void leaderWithAFullDiskResigns() {
     ZonedNode leader = start();
-    group.advance(3 * OneGroup.SECOND);
+    group.calls.sleep(3 * OneGroup.SECOND);
     fill(leader);
     StorageNode node = Objects.requireNonNull(leader.storage());
-    group.await(() -> node.peers().status(node.self()).disks().full());
+    group.calls.await(() -> node.peers().status(node.self()).disks().full());
     assertThat(group.put(leader, 1).isOk()).isFalse();
-    group.advance(RESIGN_NANOS);
+    group.calls.sleep(RESIGN_NANOS);
     assertThat(group.leader()).isNotNull().isNotSameAs(leader);
     OneGroup.assertOk(group.put(leader, 1));
     OneGroup.assertOk(group.get(leader, 0));
     empty(leader);
-    group.await(group.agreement::isQuiescent);
+    group.calls.await(group.agreement::isQuiescent);
     group.agreement.check();
   }
 
   @Test
   void anIdleLeaderWhoseDiskIsFullResignsWithoutAWrite() {
     ZonedNode leader = start();
-    group.advance(3 * OneGroup.SECOND);
+    group.calls.sleep(3 * OneGroup.SECOND);
     fill(leader);
-    group.advance(OneGroup.SECOND + ZonedRegion.leaseNanos() + RESIGN_NANOS);
+    group.calls.sleep(OneGroup.SECOND + ZonedRegion.leaseNanos() + RESIGN_NANOS);
     assertThat(group.leader()).isNotNull().isNotSameAs(leader);
     OneGroup.assertOk(group.put(leader, 1));
   }
@@ -93,7 +93,7 @@ class FullDisksTest {
     while (group.simulator.nowNanos() < deadline) {
       // Only writes make the leader check its deadlines.
       group.put(leader, 1);
-      group.advance(POLL_NANOS);
+      group.calls.sleep(POLL_NANOS);
       assertThat(group.leader())
           .as("the leader stays, since it might not be re-elected")
           .isSameAs(leader);
@@ -108,9 +108,9 @@ class FullDisksTest {
   }
 
   private void assertRecovered() {
-    group.advance(ZonedRegion.leaseNanos());
+    group.calls.sleep(ZonedRegion.leaseNanos());
     group.region.nodes().forEach(node -> OneGroup.assertOk(group.put(node, 3)));
-    group.await(group.agreement::isQuiescent);
+    group.calls.await(group.agreement::isQuiescent);
     group.agreement.check();
   }
 }

@@ -36,7 +36,7 @@ class GracefulStopTest {
     region.scrubOptions(ZonedRegion.DAILY_SCRUB);
     region.start();
     calls.await("all processes serve", region::serves);
-    calls.create("table", "");
+    calls.create("table");
     calls.sleep(25 * SECOND);
 
     Database stopping = Objects.requireNonNull(nodes.getLast().machine().service());
@@ -61,7 +61,7 @@ class GracefulStopTest {
     region.partitions(24);
     region.start();
     calls.await("all processes serve", region::serves);
-    calls.create("table", "");
+    calls.create("table");
     region.network().wire(router.number(), node.number()).delay(20 * MILLI, 20 * MILLI);
     region.network().wire(node.number(), router.number()).delay(20 * MILLI, 20 * MILLI);
     calls.sleep(5 * SECOND);

@@ -24,7 +24,10 @@ class GrowingTableTest {
   private List<Long> bytes() {
     Matcher found =
         BYTES.matcher(
-            group.call("ListPartitions", "{\"TableName\":\"%s\"}".formatted(Session.TABLE)).body());
+            group
+                .calls
+                .once("ListPartitions", "{\"TableName\":\"%s\"}".formatted(Session.TABLE))
+                .body());
     List<Long> bytes = new ArrayList<>();
     while (found.find()) {
       bytes.add(Long.valueOf(found.group(1)));
@@ -36,18 +39,19 @@ class GrowingTableTest {
   void partitionsThatGrowTooLargeAreSplit() {
     group.region.partitionBytesMax(BYTES_MAX);
     group.region.start();
-    group.await(group.region::serves);
-    group.await(
-        () -> group.call("CreateTable", Session.creation(Session.TABLE)).error().contains("InUse"));
+    group.calls.await(group.region::serves);
+    group.calls.await(() ->
+        group.calls.once("CreateTable", Session.creation(Session.TABLE)).error().contains("InUse"));
     for (int i = 0; i < ITEMS; i++) {
       String item =
           "{\"TableName\":\"%s\",\"Item\":{\"pk\":{\"S\":\"%d\"},\"sk\":{\"S\":\"s\"},\"d\":{\"S\":\"%s\"}}}"
               .formatted(Session.TABLE, i, "x".repeat(1_000));
-      group.await(() -> group.call("PutItem", item).isOk());
+      group.calls.await(() -> group.calls.once("PutItem", item).isOk());
     }
-    group.await(() -> bytes().size() > 1 && bytes().stream().allMatch(each -> each <= BYTES_MAX));
+    group.calls.await(
+        () -> bytes().size() > 1 && bytes().stream().allMatch(each -> each <= BYTES_MAX));
     assertThat(bytes()).hasSizeBetween(4, 9).doesNotContain(0L);
-    assertThat(group.call("Scan", "{\"TableName\":\"%s\"}".formatted(Session.TABLE)).body())
+    assertThat(group.calls.once("Scan", "{\"TableName\":\"%s\"}".formatted(Session.TABLE)).body())
         .contains("\"Count\":" + ITEMS);
   }
 }

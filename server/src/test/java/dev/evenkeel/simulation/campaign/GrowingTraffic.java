@@ -3,6 +3,7 @@ package dev.evenkeel.simulation.campaign;
 import dev.evenkeel.data.model.CapacityMode;
 import dev.evenkeel.simulation.Axis;
 import dev.evenkeel.simulation.Chart;
+import dev.evenkeel.simulation.control.Calls;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -24,8 +25,8 @@ final class GrowingTraffic {
 
   private static final int PARTITIONS = 4;
 
-  private final RegionCalls region =
-      RegionCalls.start(1, 3, PARTITIONS, each -> each.capacity(CapacityMode.ENFORCE));
+  private final Calls region =
+      Calls.start(1, 3, PARTITIONS, each -> each.capacity(CapacityMode.ENFORCE));
   private final Random random = new Random(2);
 
   private final double[] requested = new double[SECONDS / BIN];
@@ -40,7 +41,7 @@ final class GrowingTraffic {
   }
 
   private void run() {
-    region.createTable("tab");
+    region.create("tab");
     double due = 0;
     for (int second = 0; second < SECONDS; second++) {
       int bin = second / BIN;
@@ -49,14 +50,12 @@ final class GrowingTraffic {
         for (due += rate / STEPS_PER_SECOND; due >= 1; due--) {
           write(bin);
         }
-        region.sleep(RegionCalls.SECOND / STEPS_PER_SECOND);
+        region.sleep(Calls.SECOND / STEPS_PER_SECOND);
       }
-      region
-          .region()
-          .call(
-              "ListPartitions",
-              "{\"TableName\":\"tab\"}",
-              response -> partitions[bin] = response.body().split("\"from\"", -1).length - 1);
+      region.region.call(
+          "ListPartitions",
+          "{\"TableName\":\"tab\"}",
+          response -> partitions[bin] = response.body().split("\"from\"", -1).length - 1);
       if (second % 60 == 59) {
         System.out.printf(
             Locale.ROOT,
@@ -71,17 +70,13 @@ final class GrowingTraffic {
 
   private void write(int bin) {
     requested[bin] += 1.0 / BIN;
-    region
-        .region()
-        .call(
-            "PutItem",
-            "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"S\":\""
-                + random.nextInt(CUSTOMERS)
-                + "\"}}}",
-            response -> {
-              served[bin] += response.isOk() ? 1.0 / BIN : 0;
-              throttled[bin] += response.error().equals("ThrottlingException") ? 1.0 / BIN : 0;
-            });
+    region.region.call(
+        "PutItem",
+        "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"S\":\"" + random.nextInt(CUSTOMERS) + "\"}}}",
+        response -> {
+          served[bin] += response.isOk() ? 1.0 / BIN : 0;
+          throttled[bin] += response.error().equals("ThrottlingException") ? 1.0 / BIN : 0;
+        });
   }
 
   private void draw(Path directory) throws IOException {

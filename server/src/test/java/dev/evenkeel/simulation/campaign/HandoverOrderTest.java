@@ -28,15 +28,15 @@ class HandoverOrderTest {
   private final List<String> received = new ArrayList<>();
   private final Calls calls =
       new Calls(
-          RegionCalls.start(
+          Calls.start(
                   new ZonedRegion(new Simulator(1), 3, World.LOG, new Telemetry()),
                   1,
                   region -> region.storage(new StorageOptions(Duration.ofMinutes(1), 100)))
-              .region());
+              .region);
 
   @Test
   void aHandoverBehindALargeResponseIsNotOvertaken() {
-    calls.create("tab", "");
+    calls.create("tab");
     calls.ok(
         "PutItem",
         "{'TableName':'tab','Item':{'p':{'S':'k'},'text':{'S':'%s'}}}"

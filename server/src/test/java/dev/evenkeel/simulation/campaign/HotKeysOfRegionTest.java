@@ -3,6 +3,7 @@ package dev.evenkeel.simulation.campaign;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.simulation.ZonedNode;
+import dev.evenkeel.simulation.control.Calls;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -12,8 +13,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(Silence.class)
 @Tag("extended")
 class HotKeysOfRegionTest {
-  private final RegionCalls calls =
-      RegionCalls.start(
+  private final Calls calls =
+      Calls.start(
           1,
           3,
           1,
@@ -24,15 +25,15 @@ class HotKeysOfRegionTest {
 
   @Test
   void everyNodeAndRouterReportsTheSum() {
-    calls.createTable("tab");
-    calls.call(
+    calls.create("tab");
+    calls.ok(
         "TagResource",
         """
         {"ResourceArn":"arn:aws:dynamodb:local:000000000000:table/tab",
          "Tags":[{"Key":"evenkeel:throttle","Value":"1"}]}\
         """);
-    calls.sleep(3 * RegionCalls.SECOND);
-    List<ZonedNode> all = List.copyOf(calls.region().nodes());
+    calls.sleep(3 * Calls.SECOND);
+    List<ZonedNode> all = List.copyOf(calls.region.nodes());
 
     for (ZonedNode node : all) {
       calls.once(node, "GetItem", "{\"TableName\":\"tab\",\"Key\":{\"p\":{\"S\":\"a\"}}}");

@@ -25,7 +25,7 @@ class IdleRegionTest {
 
   private void becomeIdle() {
     group.start(1);
-    group.advance(10 * OneGroup.SECOND);
+    group.calls.sleep(10 * OneGroup.SECOND);
   }
 
   @Test
@@ -34,7 +34,7 @@ class IdleRegionTest {
     group.region.scrubOptions(ZonedRegion.DAILY_SCRUB);
     becomeIdle();
     long before = timers();
-    group.advance(10 * OneGroup.SECOND);
+    group.calls.sleep(10 * OneGroup.SECOND);
     double eachSecond = (timers() - before) / 10.0 / NODES;
     double heartbeats = (double) OneGroup.SECOND / Options.DEFAULT.heartbeat().toNanos();
     assertThat(eachSecond).isBetween(heartbeats, heartbeats + OTHER_TIMERS);
@@ -51,7 +51,7 @@ class IdleRegionTest {
     ZonedNode leader = Objects.requireNonNull(group.leader());
     group.region.network().isolate(leader.number());
     long startNanos = group.simulator.nowNanos();
-    group.await(() -> group.leader() != null && group.leader() != leader);
+    group.calls.await(() -> group.leader() != null && group.leader() != leader);
     assertThat(group.simulator.nowNanos() - startNanos)
         .isLessThan(ZonedRegion.leaseNanos() + OneGroup.SECOND / 2);
   }
@@ -63,9 +63,10 @@ class IdleRegionTest {
     ZonedNode leader = Objects.requireNonNull(group.leader());
     int incarnation = leader.machine().incarnations();
     leader.machine().kill();
-    group.await(() -> leader.machine().incarnations() > incarnation && leader.storage() != null);
+    group.calls.await(
+        () -> leader.machine().incarnations() > incarnation && leader.storage() != null);
     long startNanos = group.simulator.nowNanos();
-    group.await(() -> group.leader() != null);
+    group.calls.await(() -> group.leader() != null);
     assertThat(group.simulator.nowNanos() - startNanos).isLessThan(OneGroup.SECOND / 2);
   }
 }

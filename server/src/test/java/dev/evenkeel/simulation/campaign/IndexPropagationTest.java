@@ -1,5 +1,6 @@
 package dev.evenkeel.simulation.campaign;
 
+import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.cluster.message.ChangePosition;
@@ -25,7 +26,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(Silence.class)
 @Tag("extended")
 class IndexPropagationTest {
-  private static final long SECOND = 1_000_000_000;
   private static final long WAIT_NANOS_MAX = 30 * SECOND;
   private static final int ITEMS = 60;
   private static final String TABLE = "\"TableName\":\"" + IndexedItems.TABLE + "\"";
@@ -45,7 +45,7 @@ class IndexPropagationTest {
     long restarted = indexSlots().sum();
     put(2, "b", 0);
     awaitMatch();
-    pass(2 * SECOND);
+    simulator.sleep(2 * SECOND);
 
     assertThat(indexSlots()).hasSize(8);
     assertThat(before).as("entries of a new index, one barrier each").isEqualTo(8);
@@ -56,11 +56,11 @@ class IndexPropagationTest {
   void changeRecordsAreDeletedAfterTheNextCheckpoint() throws IOException {
     start(1);
     putAll("a", 0);
-    pass(3 * SECOND);
+    simulator.sleep(3 * SECOND);
     assertThat(changeRecords()).as("of a busy partition").isLessThan(ITEMS / 2);
 
     put(1, "b", 0);
-    pass(63 * SECOND);
+    simulator.sleep(63 * SECOND);
 
     assertThat(changeRecords()).as("of a quiet partition").isZero();
   }
@@ -70,7 +70,7 @@ class IndexPropagationTest {
     region.nodes().forEach(node -> node.runVersion(Feature.OLDEST));
     start(1);
     putAll("a", 0);
-    pass(3 * SECOND);
+    simulator.sleep(3 * SECOND);
     assertThat(new IndexesMatch(region, true).problem()).isEmpty();
   }
 
@@ -88,7 +88,7 @@ class IndexPropagationTest {
            "Projection":{"ProjectionType":"KEYS_ONLY"}}}]}
         """
             .formatted(TABLE));
-    pass(2 * SECOND);
+    simulator.sleep(2 * SECOND);
     awaitMatch();
   }
 
@@ -98,7 +98,7 @@ class IndexPropagationTest {
     failIndex();
     putAll("a", 0);
     putAll("b", 0);
-    pass(15 * SECOND);
+    simulator.sleep(15 * SECOND);
 
     restartAll();
 
@@ -114,7 +114,7 @@ class IndexPropagationTest {
     putAll("b", 0);
     ok("SplitPartition", "{" + TABLE + ",\"At\":\"80\"}");
     putAll("c", 0);
-    pass(3 * SECOND);
+    simulator.sleep(3 * SECOND);
 
     restartAll();
 
@@ -124,9 +124,9 @@ class IndexPropagationTest {
   private void start(int partitions) {
     region.partitions(partitions);
     region.start();
-    simulator.runUntil(region::serves, WAIT_NANOS_MAX);
+    simulator.await(region::serves, WAIT_NANOS_MAX);
     ok("CreateTable", IndexedItems.creation());
-    pass(2 * SECOND);
+    simulator.sleep(2 * SECOND);
     awaitMatch();
   }
 
@@ -148,30 +148,25 @@ class IndexPropagationTest {
   private void ok(String operation, String body) {
     List<ClientResponse> responses = new ArrayList<>();
     region.call(operation, body, responses::add);
-    simulator.runUntil(() -> !responses.isEmpty(), WAIT_NANOS_MAX);
+    simulator.await(() -> !responses.isEmpty(), WAIT_NANOS_MAX);
     assertThat(responses.getFirst().isOk()).as(responses.getFirst().body()).isTrue();
   }
 
   /// Stops all replicas of the index until their nodes restart.
   private void failIndex() {
     indexReplicas().forEach(each -> each.serial().execute(() -> each.fail("an injected outage")));
-    pass(SECOND);
+    simulator.sleep(SECOND);
   }
 
   private void restartAll() {
     region.nodes().forEach(node -> node.machine().kill());
-    simulator.runUntil(region::serves, WAIT_NANOS_MAX);
-    pass(5 * SECOND);
+    simulator.await(region::serves, WAIT_NANOS_MAX);
+    simulator.sleep(5 * SECOND);
   }
 
   private void awaitMatch() {
-    pass(SECOND);
+    simulator.sleep(SECOND);
     assertThat(new IndexesMatch(region, false).problem()).isEmpty();
-  }
-
-  private void pass(long nanos) {
-    long end = simulator.nowNanos() + nanos;
-    simulator.runUntil(() -> simulator.nowNanos() >= end, nanos + SECOND);
   }
 
   private LongStream indexSlots() {

@@ -1,12 +1,13 @@
 package dev.evenkeel.simulation.campaign;
 
-import static dev.evenkeel.simulation.campaign.RegionCalls.SECOND;
+import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.replication.storagenode.StorageOptions;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
+import dev.evenkeel.simulation.control.Calls;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -26,23 +27,23 @@ class LaggingCandidateTest {
       {"TableName":"large","Item":{"p":{"S":"%d"},"text":{"S":"%s"}}}\
       """;
 
-  private final RegionCalls calls =
-      RegionCalls.start(
+  private final Calls calls =
+      Calls.start(
           1,
           3,
           PARTITIONS,
           region -> region.storage(new StorageOptions(Duration.ofMinutes(1), 100)));
-  private final ZonedRegion region = calls.region();
+  private final ZonedRegion region = calls.region;
   private final List<ZonedNode> nodes = List.copyOf(region.nodes());
 
   /// Without node 1, node 3 must receive 20 MB before it can vote.
   @ParameterizedTest
   @CsvSource({"300000, true", "1000000, false"})
   void writesResume(long bytesPerSecond, boolean isFirstNodeBack) {
-    calls.createTable("large");
+    calls.create("large");
     nodes.get(2).stop();
     for (int i = 0; i < ITEMS; i++) {
-      calls.call("PutItem", PUT.formatted(i, "x".repeat(200_000)));
+      calls.ok("PutItem", PUT.formatted(i, "x".repeat(200_000)));
     }
     nodes.get(0).stop();
     nodes.get(1).stop();

@@ -37,7 +37,7 @@ class LaggingReplicaTest {
   private int written;
 
   private void await(BooleanSupplier condition) {
-    group.await(condition);
+    group.calls.await(condition);
   }
 
   private static StorageReplica replica(ZonedNode node) {
@@ -122,7 +122,7 @@ class LaggingReplicaTest {
     group.simulator.afterEachStep(new ReplicasGoForward(region)::check);
     group.start();
     // A new replica retains its log until the archiver has found that it is not needed.
-    group.advance(2 * OneGroup.SECOND);
+    group.calls.sleep(2 * OneGroup.SECOND);
     write(leader(), ITEMS_BEFORE);
     await(() -> written == wanted && group.agreement.isQuiescent());
     ZonedNode laggard = follower();

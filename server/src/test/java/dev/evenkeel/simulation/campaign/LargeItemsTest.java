@@ -26,11 +26,11 @@ class LargeItemsTest {
 
   private final Calls calls =
       new Calls(
-          RegionCalls.start(
+          Calls.start(
                   new ZonedRegion(new Simulator(1), 3, World.LOG, new Telemetry()),
                   2,
                   region -> region.simulator().heapBytes(32L << 20))
-              .region());
+              .region);
 
   @Test
   void aSearchReturnsTheNearestOfItsDeferredMatches() {
@@ -52,7 +52,7 @@ class LargeItemsTest {
 
   @Test
   void aFollowerWhoseStoreRejectsWritesStopsCollectingEntries() {
-    calls.create("tab", "");
+    calls.create("tab");
     ZonedNode follower = List.copyOf(calls.region.nodes()).getLast();
     follower.machine().store().full(true);
     putItems();

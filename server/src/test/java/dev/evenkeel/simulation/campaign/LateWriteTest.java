@@ -1,10 +1,11 @@
 package dev.evenkeel.simulation.campaign;
 
-import static dev.evenkeel.simulation.campaign.RegionCalls.SECOND;
+import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.ZonedNode;
+import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.simulation.fault.ObservedObjects;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,8 +28,8 @@ class LateWriteTest {
 
   @Test
   void writeAfterTheEndOfTheLogIsNotRestored() {
-    RegionCalls calls =
-        RegionCalls.start(
+    Calls calls =
+        Calls.start(
             1,
             3,
             1,
@@ -36,30 +37,30 @@ class LateWriteTest {
               region.archiveAll(archive);
               region.addRouter();
             });
-    List<ZonedNode> nodes = List.copyOf(calls.region().nodes());
+    List<ZonedNode> nodes = List.copyOf(calls.region.nodes());
     ZonedNode router = nodes.getLast();
-    calls.createTable("tab");
+    calls.create("tab");
     calls.recovery("tab", true);
-    calls.call("PutItem", "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"S\":\"early\"}}}");
+    calls.ok("PutItem", "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"S\":\"early\"}}}");
     calls.sleep(10 * SECOND);
 
     // The deletion waits for the table's final backup.
     archive.rejected = "backups/";
     List<ClientResponse> late = new ArrayList<>();
     router.machine().pause(SECOND * 9 / 10);
-    calls.region().call(router, "PutItem", PUT, late::add);
+    calls.region.call(router, "PutItem", PUT, late::add);
     calls.sleep(SECOND / 100);
     calls.once(nodes.getFirst(), "DeleteTable", "{\"TableName\":\"tab\"}");
     calls.sleep(4 * SECOND);
     assertThat(late).extracting(ClientResponse::body).containsExactly("{}");
     archive.rejected = null;
-    calls.until("ListTables", "{}", body -> !body.contains("\"tab\""));
+    calls.untilOk("ListTables", "{}", body -> !body.contains("\"tab\""));
 
-    calls.call(
+    calls.ok(
         "RestoreTableToPointInTime",
         "{\"SourceTableName\":\"tab\",\"TargetTableName\":\"copy\",\"UseLatestRestorableTime\":true}");
     calls.awaitActive("copy");
 
-    assertThat(calls.scan("copy")).contains("early").doesNotContain("late");
+    assertThat(calls.items("copy")).contains("early").doesNotContain("late");
   }
 }

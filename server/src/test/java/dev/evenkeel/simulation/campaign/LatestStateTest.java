@@ -133,7 +133,7 @@ class LatestStateTest {
     region.archive.objects.delete(region.archive.names("/gaps/7fff"));
     calls.startRegion();
 
-    calls.ok("RestoreTableToPointInTime", RegionCalls.asOf("tab", "hidden", hidden));
+    calls.ok("RestoreTableToPointInTime", Calls.asOf("tab", "hidden", hidden));
     calls.until(
         "DescribeTable",
         Calls.named("hidden"),
@@ -156,7 +156,7 @@ class LatestStateTest {
     assertThat(region.restore(before)).isEqualTo(early);
     assertThat(region.restore(region.quietTime())).isEqualTo(region.written);
     Calls next = region.replace();
-    assertThat(next.once(next.anyProcess(), "RestoreRegion", "{'At':%d}".formatted(hidden)).body())
+    assertThat(next.once("RestoreRegion", "{'At':%d}".formatted(hidden)).body())
         .contains("a clock was set back");
   }
 
@@ -183,7 +183,7 @@ class LatestStateTest {
   void recoveryThatWasEnabledWhileTheClockWasAheadHasTheLatestState() {
     RecoverableRegion region = new RecoverableRegion(7, Duration.ofMinutes(2));
     setClocks(region, 2, false);
-    RegionCalls calls = new RegionCalls(region.calls.simulator, region.calls.region);
+    Calls calls = new Calls(region.calls.region);
     calls.recovery("tab", false);
     calls.recovery("tab", true);
     setClocks(region, 0, false);

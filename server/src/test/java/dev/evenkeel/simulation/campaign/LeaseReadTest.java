@@ -1,5 +1,6 @@
 package dev.evenkeel.simulation.campaign;
 
+import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.cluster.message.NotLeader;
@@ -16,7 +17,6 @@ import dev.evenkeel.simulation.workload.Session;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -25,23 +25,18 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(Silence.class)
 @Tag("extended")
 class LeaseReadTest {
-  private static final long SECOND = 1_000_000_000;
   private static final long GROUP = 2;
 
-  private final Simulator simulator = new Simulator(1);
+  private final Simulator simulator = new Simulator(1).limitWaits(30 * SECOND);
   private final ZonedRegion region = new ZonedRegion(simulator, 3);
   private final List<ReadOutcome> outcomes = new ArrayList<>();
 
-  private void await(BooleanSupplier condition) {
-    simulator.runUntil(condition, 30 * SECOND);
-  }
-
   private ZonedNode start() {
     region.start();
-    await(region::serves);
+    simulator.await(region::serves);
     region.call("CreateTable", Session.creation(Session.TABLE), _ -> {});
     ReplicasAgree agreement = new ReplicasAgree(region);
-    await(() -> region.leader(GROUP) != null && agreement.isQuiescent());
+    simulator.await(() -> region.leader(GROUP) != null && agreement.isQuiescent());
     return Objects.requireNonNull(region.leader(GROUP));
   }
 
@@ -52,10 +47,10 @@ class LeaseReadTest {
     ZonedNode leader = start();
     read(leader);
     region.network().isolate(leader.number());
-    await(() -> region.leader(GROUP) != null && region.leader(GROUP) != leader);
+    simulator.await(() -> region.leader(GROUP) != null && region.leader(GROUP) != leader);
     assertThat(outcomes).isEmpty();
     leader.machine().hangReads(false);
-    await(() -> !outcomes.isEmpty());
+    simulator.await(() -> !outcomes.isEmpty());
     assertThat(outcomes).hasOnlyElementsOfType(NotLeader.class);
   }
 
@@ -65,10 +60,10 @@ class LeaseReadTest {
     StorageReplica replica =
         Objects.requireNonNull(Objects.requireNonNull(leader.storage()).replica(GROUP));
     region.network().isolate(leader.number());
-    await(() -> !replica.serves());
+    simulator.await(() -> !replica.serves());
     read(leader);
     leader.machine().hangReads(false);
-    await(() -> !outcomes.isEmpty());
+    simulator.await(() -> !outcomes.isEmpty());
     assertThat(outcomes).singleElement().isInstanceOf(NotLeader.class);
   }
 
@@ -77,7 +72,7 @@ class LeaseReadTest {
     ZonedNode leader = start();
     read(leader);
     leader.machine().hangReads(false);
-    await(() -> !outcomes.isEmpty());
+    simulator.await(() -> !outcomes.isEmpty());
     assertThat(outcomes).containsExactly(new ReadOutcome.Item(null));
   }
 

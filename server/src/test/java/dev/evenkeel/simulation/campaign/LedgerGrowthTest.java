@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation.campaign;
 
-import static dev.evenkeel.simulation.campaign.RegionCalls.SECOND;
+import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.cluster.message.HealthVerdict;
@@ -10,6 +10,7 @@ import dev.evenkeel.replication.storagenode.StorageOptions;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
+import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.simulation.invariant.FormatsAreGated;
 import dev.evenkeel.simulation.invariant.LedgerGrowth;
 import java.util.List;
@@ -26,13 +27,13 @@ class LedgerGrowthTest {
 
   private final Simulator simulator = new Simulator(1);
   private final ZonedRegion region = ZonedRegion.growing(simulator, 3, ZonedRegion.LOG);
-  private final RegionCalls calls = new RegionCalls(simulator, region);
+  private final Calls calls = new Calls(region);
   private final LedgerGrowth ledger = new LedgerGrowth(region);
 
   private void start() {
     region.start();
     calls.await(region::serves);
-    calls.createTable("counts");
+    calls.create("counts");
     addOncePerToken();
   }
 
@@ -47,9 +48,9 @@ class LedgerGrowthTest {
 
   private void addOncePerToken() {
     for (int token = 0; token < TOKENS; token++) {
-      calls.call("TransactWriteItems", addition(token));
+      calls.ok("TransactWriteItems", addition(token));
     }
-    assertThat(calls.scan("counts")).contains("\"N\":\"" + TOKENS + "\"");
+    assertThat(calls.items("counts")).contains("\"N\":\"" + TOKENS + "\"");
   }
 
   private HealthVerdict verdict() {
@@ -86,7 +87,7 @@ class LedgerGrowthTest {
     assertThat(verdict().state()).isEqualTo(HealthVerdict.State.HEALTHY);
 
     ZonedNode drained = added.getFirst();
-    calls.call("DrainNode", "{\"Node\":" + drained.number() + "}");
+    calls.ok("DrainNode", "{\"Node\":" + drained.number() + "}");
     calls.await(() -> LedgerGrowth.replicas(drained).findAny().isEmpty());
     region.remove(drained);
     addOncePerToken();
@@ -151,7 +152,7 @@ class LedgerGrowthTest {
     assertThat(ledger.leaders()).hasSize(1);
 
     formats.finalizing();
-    calls.call("FinalizeUpgrade", "{}");
+    calls.ok("FinalizeUpgrade", "{}");
 
     calls.await(ledger::isComplete);
     addOncePerToken();

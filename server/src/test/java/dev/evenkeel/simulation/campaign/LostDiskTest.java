@@ -35,19 +35,19 @@ class LostDiskTest {
     long former = identity(lost);
     group.region.network().isolate(cutOff.number());
     lost.loseDisk();
-    group.await(() -> lost.storage() != null);
+    group.calls.await(() -> lost.storage() != null);
     long now = identity(lost);
     assertThat(NodeIdentity.node(now)).isEqualTo(NodeIdentity.node(former));
     assertThat(now).isNotEqualTo(former);
-    group.await(
+    group.calls.await(
         () -> Objects.requireNonNull(leader.storage()).messenger().connected().contains(now));
 
-    group.advance(10 * ZonedRegion.leaseNanos());
+    group.calls.sleep(10 * ZonedRegion.leaseNanos());
     assertThat(group.leader()).isNull();
     assertThat(group.put(leader, 2).isOk()).as("a write stored on only one of two disks").isFalse();
 
     group.region.network().heal();
-    group.await(() -> group.leader() != null && group.agreement.isQuiescent());
+    group.calls.await(() -> group.leader() != null && group.agreement.isQuiescent());
     ZonedNode next = Objects.requireNonNull(group.leader());
     StorageReplica replica =
         Objects.requireNonNull(Objects.requireNonNull(next.storage()).replica(OneGroup.GROUP));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.runtime.MemoryObjectStore;
 import dev.evenkeel.simulation.ClientResponse;
+import dev.evenkeel.simulation.control.Calls;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -24,30 +25,30 @@ class LostRegionTest {
         .formatted(table, number, 4_000_000_000L + number);
   }
 
-  private static RegionCalls begin(long seed, ObjectStore archive, int nodes) {
-    return RegionCalls.start(seed, nodes, 2, region -> region.archiveAll(archive));
+  private static Calls begin(long seed, ObjectStore archive, int nodes) {
+    return Calls.start(seed, nodes, 2, region -> region.archiveAll(archive));
   }
 
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
   void tablesAreRestoredInANewRegion(long seed) {
     ObjectStore archive = new MemoryObjectStore();
-    RegionCalls lost = begin(seed, archive, 3);
-    lost.createTable("one");
-    lost.createTable("two");
-    lost.call(
+    Calls lost = begin(seed, archive, 3);
+    lost.create("one");
+    lost.create("two");
+    lost.ok(
         "UpdateTimeToLive",
         """
         {"TableName":"one","TimeToLiveSpecification":{"Enabled":true,"AttributeName":"e"}}\
         """);
-    lost.call(
+    lost.ok(
         "UpdateTable",
         """
         {"TableName":"one","BillingMode":"PROVISIONED",
          "ProvisionedThroughput":{"ReadCapacityUnits":70,"WriteCapacityUnits":70}}\
         """);
     lost.awaitActive("one");
-    lost.call(
+    lost.ok(
         "AutoScaling.RegisterScalableTarget",
         """
         {"ServiceNamespace":"dynamodb","ResourceId":"table/one",
@@ -55,47 +56,44 @@ class LostRegionTest {
          "MinCapacity":5,"MaxCapacity":70}\
         """);
     for (int i = 0; i < ITEMS; i++) {
-      lost.call("PutItem", put("one", i));
+      lost.ok("PutItem", put("one", i));
       if (i == ITEMS / 2) {
-        lost.call("SplitPartition", "{\"TableName\":\"one\"}");
+        lost.ok("SplitPartition", "{\"TableName\":\"one\"}");
       }
     }
-    lost.call("PutItem", put("two", 1));
+    lost.ok("PutItem", put("two", 1));
     lost.recovery("two", true);
-    lost.call("CreateBackup", "{\"TableName\":\"two\",\"BackupName\":\"monday\"}");
-    String one = lost.scan("one");
-    String two = lost.scan("two");
-    lost.sleep(8 * RegionCalls.SECOND);
-    lost.region().nodes().forEach(node -> node.machine().kill());
+    lost.ok("CreateBackup", "{\"TableName\":\"two\",\"BackupName\":\"monday\"}");
+    String one = lost.items("one");
+    String two = lost.items("two");
+    lost.sleep(8 * Calls.SECOND);
+    lost.region.nodes().forEach(node -> node.machine().kill());
 
-    RegionCalls restored = begin(seed + 100, archive, 4);
-    ClientResponse response = restored.call("RestoreRegion", "{}");
+    Calls restored = begin(seed + 100, archive, 4);
+    ClientResponse response = restored.ok("RestoreRegion", "{}");
     assertThat(response.body()).contains("2 tables", "one, two");
     restored.awaitActive("one");
     restored.awaitActive("two");
-    assertThat(restored.scan("one")).as("seed %d", seed).isEqualTo(one);
-    assertThat(restored.scan("two")).as("seed %d", seed).isEqualTo(two);
+    assertThat(restored.items("one")).as("seed %d", seed).isEqualTo(one);
+    assertThat(restored.items("two")).as("seed %d", seed).isEqualTo(two);
     restored.await(() ->
         restored
-            .call("DescribeTimeToLive", "{\"TableName\":\"one\"}")
+            .ok("DescribeTimeToLive", "{\"TableName\":\"one\"}")
             .body()
             .contains("\"ENABLED\""));
     assertThat(
             restored
-                .call("AutoScaling.DescribeScalableTargets", "{\"ServiceNamespace\":\"dynamodb\"}")
+                .ok("AutoScaling.DescribeScalableTargets", "{\"ServiceNamespace\":\"dynamodb\"}")
                 .body())
         .contains("\"table/one\"", "\"MaxCapacity\":70");
-    assertThat(restored.call("RestoreRegion", "{}").body()).contains("0 tables");
-    assertThat(restored.call("DescribeContinuousBackups", "{\"TableName\":\"two\"}").body())
+    assertThat(restored.ok("RestoreRegion", "{}").body()).contains("0 tables");
+    assertThat(restored.ok("DescribeContinuousBackups", "{\"TableName\":\"two\"}").body())
         .doesNotContain("DISABLED");
     String arn =
-        restored
-            .call("ListBackups", "{}")
-            .body()
-            .replaceAll(".*(\"BackupArn\":\"[^\"]+\").*", "$1");
-    restored.call("RestoreTableFromBackup", "{\"TargetTableName\":\"monday\"," + arn + "}");
+        restored.ok("ListBackups", "{}").body().replaceAll(".*(\"BackupArn\":\"[^\"]+\").*", "$1");
+    restored.ok("RestoreTableFromBackup", "{\"TargetTableName\":\"monday\"," + arn + "}");
     restored.awaitActive("monday");
-    assertThat(restored.scan("monday")).isEqualTo(two);
+    assertThat(restored.items("monday")).isEqualTo(two);
   }
 
   @Test
@@ -106,19 +104,19 @@ class LostRegionTest {
   @Test
   void restoresToATimeBeforeAnIdleTableWasDeleted() {
     ObjectStore archive = new MemoryObjectStore();
-    RegionCalls lost = begin(1, archive, 3);
-    lost.createTable("one");
-    lost.call("PutItem", put("one", 1));
-    String one = lost.scan("one");
-    lost.sleep(60 * RegionCalls.SECOND);
+    Calls lost = begin(1, archive, 3);
+    lost.create("one");
+    lost.ok("PutItem", put("one", 1));
+    String one = lost.items("one");
+    lost.sleep(60 * Calls.SECOND);
     long before = lost.seconds() - 2;
-    lost.deleteTable("one");
-    lost.sleep(10 * RegionCalls.SECOND);
+    lost.delete("one");
+    lost.sleep(10 * Calls.SECOND);
 
-    RegionCalls restored = begin(2, archive, 3);
-    restored.call("RestoreRegion", "{\"At\":" + before + "}");
+    Calls restored = begin(2, archive, 3);
+    restored.ok("RestoreRegion", "{\"At\":" + before + "}");
 
     restored.awaitActive("one");
-    assertThat(restored.scan("one")).isEqualTo(one);
+    assertThat(restored.items("one")).isEqualTo(one);
   }
 }

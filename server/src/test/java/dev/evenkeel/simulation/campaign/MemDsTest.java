@@ -1,5 +1,6 @@
 package dev.evenkeel.simulation.campaign;
 
+import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.cluster.memds.MemDs;
@@ -23,7 +24,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -34,7 +34,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(Silence.class)
 @Tag("extended")
 class MemDsTest {
-  private static final long SECOND = 1_000_000_000;
   private static final int PARTITIONS = 5;
   private static final String KEY =
       "{\"TableName\":\"tab\",\"Key\":{\"pk\":{\"S\":\"a\"},\"sk\":{\"S\":\"b\"}}";
@@ -47,22 +46,19 @@ class MemDsTest {
   void start() {
     region.partitions(PARTITIONS);
     region.start();
-    await(region::serves);
+    simulator.await(region::serves);
     assertThat(call("CreateTable", Session.creation("tab")).isOk()).isTrue();
-    await(() -> call("DescribeTable", "{\"TableName\":\"tab\"}").body().contains("ACTIVE"));
-    await(() ->
+    simulator.await(
+        () -> call("DescribeTable", "{\"TableName\":\"tab\"}").body().contains("ACTIVE"));
+    simulator.await(() ->
         servers().stream()
             .allMatch(each -> map(each).all().equals(map(servers().getFirst()).all())));
-  }
-
-  private void await(BooleanSupplier condition) {
-    simulator.runUntil(condition, 60 * SECOND);
   }
 
   private ClientResponse call(String operation, String body) {
     ClientResponse[] response = new ClientResponse[1];
     region.call(router, operation, body, each -> response[0] = each);
-    await(() -> response[0] != null);
+    simulator.await(() -> response[0] != null);
     return response[0];
   }
 
@@ -121,7 +117,7 @@ class MemDsTest {
     corrupted.forget(missing.group());
     assertThat(corrupted.find(right.group())).isNotEqualTo(right);
     long startNanos = simulator.nowNanos();
-    await(() ->
+    simulator.await(() ->
         right.equals(corrupted.find(right.group()))
             && missing.equals(corrupted.find(missing.group())));
     assertThat(simulator.nowNanos() - startNanos)
@@ -187,7 +183,8 @@ class MemDsTest {
     Route right = anyRoute();
     servers().forEach(each -> map(each).forget(right.group()));
     servers().forEach(each -> storage(each).routes().forgetAll());
-    await(() -> servers().stream().allMatch(each -> right.equals(map(each).find(right.group()))));
+    simulator.await(
+        () -> servers().stream().allMatch(each -> right.equals(map(each).find(right.group()))));
   }
 
   /// Returns the group that holds [#KEY], which is the table's only group in the router's cache.

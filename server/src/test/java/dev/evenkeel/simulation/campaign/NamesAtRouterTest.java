@@ -11,6 +11,7 @@ import dev.evenkeel.data.model.AttributeValue.Bytes;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
+import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.simulation.workload.Session;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,11 +27,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class NamesAtRouterTest {
   private static final String ORDERS = "{\"TableName\":\"orders\"}";
 
-  private final RegionCalls calls = RegionCalls.start(1, 3, 1, ZonedRegion::addRouter);
-  private final List<ZonedNode> nodes = List.copyOf(calls.region().nodes());
+  private final Calls calls = Calls.start(1, 3, 1, ZonedRegion::addRouter);
+  private final List<ZonedNode> nodes = List.copyOf(calls.region.nodes());
 
   private void assertFoundAtOnce() {
-    calls.sleep(3 * RegionCalls.SECOND);
+    calls.sleep(3 * Calls.SECOND);
     assertThat(calls.once(nodes.getLast(), "DescribeTable", ORDERS).error())
         .isEqualTo("ResourceNotFoundException");
     OneGroup.assertOk(calls.once(nodes.getFirst(), "CreateTable", Session.creation("orders")));
@@ -40,14 +41,12 @@ class NamesAtRouterTest {
   @Test
   void memDsServesChangesInsteadOfTheSystemPartition() {
     long[] since = new long[1];
-    calls
-        .region()
-        .whenReceived(message -> {
-          if (message instanceof RoutingMessage.CatalogueAt(long position) && since[0] == 0) {
-            since[0] = position;
-          }
-          return message;
-        });
+    calls.region.whenReceived(message -> {
+      if (message instanceof RoutingMessage.CatalogueAt(long position) && since[0] == 0) {
+        since[0] = position;
+      }
+      return message;
+    });
     assertFoundAtOnce();
     StorageNode router = Objects.requireNonNull(nodes.getLast().storage());
     List<MultiReadOutcome.Updates> received = new ArrayList<>();
@@ -76,12 +75,10 @@ class NamesAtRouterTest {
 
   @Test
   void systemPartitionServesChangesWhenMemDsCannot() {
-    calls
-        .region()
-        .whenReceived(message ->
-            message instanceof RoutingMessage.CatalogueAt
-                ? new RoutingMessage.CatalogueAt(0)
-                : message);
+    calls.region.whenReceived(message ->
+        message instanceof RoutingMessage.CatalogueAt
+            ? new RoutingMessage.CatalogueAt(0)
+            : message);
 
     assertFoundAtOnce();
   }

@@ -13,6 +13,7 @@ import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
+import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.tools.client.Responses;
 import java.io.IOException;
 import java.time.Duration;
@@ -26,11 +27,11 @@ import org.jspecify.annotations.Nullable;
 /// A simulated cluster with production timeouts, a router, canaries, a webhook and a client that
 /// counts its own outcomes.
 final class ObservedRegion {
-  static final long SECOND = RegionCalls.SECOND;
+  static final long SECOND = Calls.SECOND;
   static final long MINUTE = 60 * SECOND;
   static final String TABLE = "orders";
 
-  final RegionCalls calls;
+  final Calls calls;
   final ZonedRegion region;
   final List<ZonedNode> nodes;
   final ZonedNode router;
@@ -56,7 +57,7 @@ final class ObservedRegion {
   ObservedRegion(ZonedRegion region, boolean isGrowing) {
     this.region = region;
     int count = region.nodes().size();
-    calls = new RegionCalls(region.simulator(), region);
+    calls = new Calls(region);
     @Nullable ZonedNode configured = isGrowing ? null : region.addRouter();
     nodes = List.copyOf(region.nodes()).subList(0, count);
     canaries = new Canaries(region);
@@ -68,8 +69,8 @@ final class ObservedRegion {
     region.start();
     router = configured == null ? region.join("") : configured;
     calls.await(region::serves);
-    calls.createTable(TABLE);
-    sleep(2 * MINUTE);
+    calls.create(TABLE);
+    calls.sleep(2 * MINUTE);
   }
 
   private void receive(List<Alarm> alarms) throws IOException {
@@ -83,24 +84,19 @@ final class ObservedRegion {
   void load(long intervalNanos, List<ZonedNode> processes) {
     if (isLoading) {
       List<ZonedNode> serving = processes.stream().filter(ZonedNode::serves).toList();
-      long turn = calls.simulator().nowNanos() / intervalNanos;
+      long turn = calls.simulator.nowNanos() / intervalNanos;
       String put =
           "{\"TableName\":\"orders\",\"Item\":{\"p\":{\"S\":\"%d\"}}}".formatted(turn % 100);
       if (!serving.isEmpty()) {
         region.call(serving.get((int) (turn % serving.size())), "PutItem", put, this::count);
       }
-      calls.simulator().after(intervalNanos, "load", () -> load(intervalNanos, processes));
+      calls.simulator.after(intervalNanos, "load", () -> load(intervalNanos, processes));
     }
   }
 
   private void count(ClientResponse response) {
     responses += response.isOk() || response.kind() == ClientResponse.Kind.ERROR ? 1 : 0;
     failures += response.isServerError() ? 1 : 0;
-  }
-
-  void sleep(long nanos) {
-    long end = calls.simulator().nowNanos() + nanos;
-    calls.simulator().runUntil(() -> calls.simulator().nowNanos() >= end, nanos + MINUTE);
   }
 
   /// Returns the number of groups that a node leads.
@@ -112,17 +108,16 @@ final class ObservedRegion {
 
   /// Waits for a delivery, and returns it.
   Alarm awaitDelivery(String id, boolean isFiring, long limitNanos) {
-    long start = calls.simulator().nowNanos();
+    long start = calls.simulator.nowNanos();
     Predicate<Alarm> wanted = alarm -> alarm.id().equals(id) && alarm.isFiring() == isFiring;
     while (delivered.stream().noneMatch(wanted)) {
-      assertThat(calls.simulator().nowNanos() - start)
+      assertThat(calls.simulator.nowNanos() - start)
           .as("waiting for %s; delivered: %s", id, delivered)
           .isLessThan(limitNanos);
-      sleep(SECOND);
+      calls.sleep(SECOND);
     }
     System.out.printf(
-        "%s, firing %s, after %d s%n",
-        id, isFiring, (calls.simulator().nowNanos() - start) / SECOND);
+        "%s, firing %s, after %d s%n", id, isFiring, (calls.simulator.nowNanos() - start) / SECOND);
     return delivered.stream().filter(wanted).findFirst().orElseThrow();
   }
 

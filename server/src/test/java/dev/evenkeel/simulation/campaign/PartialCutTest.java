@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation.campaign;
 
-import static dev.evenkeel.simulation.campaign.RegionCalls.SECOND;
+import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.engine.paxos.Options;
@@ -10,6 +10,7 @@ import dev.evenkeel.replication.storagenode.StorageOptions;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
+import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.simulation.invariant.OneLeaseHolder;
 import java.time.Duration;
 import java.util.List;
@@ -42,8 +43,8 @@ class PartialCutTest {
                                   "KeySchema":[{"AttributeName":"g","KeyType":"HASH"}]}]}\
       """;
 
-  private final RegionCalls calls =
-      RegionCalls.start(
+  private final Calls calls =
+      Calls.start(
           1,
           3,
           6,
@@ -51,7 +52,7 @@ class PartialCutTest {
             region.storage(new StorageOptions(Duration.ofSeconds(1), 3));
             region.addRouter();
           });
-  private final ZonedRegion region = calls.region();
+  private final ZonedRegion region = calls.region;
   private final List<ZonedNode> nodes = List.copyOf(region.nodes());
 
   /// The increments sent and acknowledged. The arrays count the same per node, starting at
@@ -65,10 +66,10 @@ class PartialCutTest {
   private boolean writes = true;
 
   PartialCutTest() {
-    calls.createTable("counters");
+    calls.create("counters");
     // Leadership is balanced only among nodes that have been up for a while.
     calls.sleep(6 * Options.DEFAULT.lease().toNanos());
-    calls.simulator().afterEachStep(new OneLeaseHolder(region)::check);
+    calls.simulator.afterEachStep(new OneLeaseHolder(region)::check);
     nodes.forEach(this::write);
   }
 
@@ -77,7 +78,7 @@ class PartialCutTest {
     if (!writes) {
       return;
     }
-    int counts = calls.simulator().nowNanos() >= measuredFrom ? 1 : 0;
+    int counts = calls.simulator.nowNanos() >= measuredFrom ? 1 : 0;
     measured[node.number()] += counts;
     String update =
         """
@@ -93,7 +94,7 @@ class PartialCutTest {
           acknowledged += response.isOk() ? 1 : 0;
           succeeded[node.number()] += response.isOk() ? counts : 0;
         });
-    calls.simulator().after(SECOND / 10, "increment", () -> write(node));
+    calls.simulator.after(SECOND / 10, "increment", () -> write(node));
   }
 
   private void cut(int from, int to) {
@@ -112,7 +113,7 @@ class PartialCutTest {
 
   /// @param firstNodePercent the share of writes through node 1 that must succeed
   private void assertWritesSucceed(int firstNodePercent) {
-    measuredFrom = calls.simulator().nowNanos() + SETTLES;
+    measuredFrom = calls.simulator.nowNanos() + SETTLES;
     calls.sleep(SETTLES + MEASURED);
     writes = false;
     calls.sleep(6 * SECOND);
@@ -121,7 +122,7 @@ class PartialCutTest {
           .as("percentage of writes that succeeded through node %d", node)
           .isGreaterThanOrEqualTo(node == 1 ? firstNodePercent : 99);
     }
-    Matcher counter = Pattern.compile("\"N\":\"(\\d+)\"").matcher(calls.scan("counters"));
+    Matcher counter = Pattern.compile("\"N\":\"(\\d+)\"").matcher(calls.items("counters"));
     int applied = counter.results().mapToInt(each -> Integer.parseInt(each.group(1))).sum();
     assertThat(applied).as("increments applied").isBetween(acknowledged, sent);
   }
@@ -219,7 +220,7 @@ class PartialCutTest {
   /// The burst keeps each link between nodes busy for over a second.
   @Test
   void aBurstOfLargeItemsDoesNotClogNarrowLinks() {
-    calls.createTable("large");
+    calls.create("large");
     for (int from = 1; from < ROUTER; from++) {
       for (int to = 1; to < ROUTER; to++) {
         region.network().wire(from, to).bandwidth(100_000);
@@ -243,12 +244,10 @@ class PartialCutTest {
       region.network().wire(1, other).packetLoss(0.1);
       region.network().wire(other, 1).packetLoss(0.1);
     }
-    long from = calls.simulator().nowNanos() + SETTLES;
+    long from = calls.simulator.nowNanos() + SETTLES;
     long[] maxLed = new long[1];
-    calls
-        .simulator()
-        .afterEachStep(() ->
-            maxLed[0] = calls.simulator().nowNanos() < from ? 0 : Math.max(maxLed[0], led(1)));
+    calls.simulator.afterEachStep(
+        () -> maxLed[0] = calls.simulator.nowNanos() < from ? 0 : Math.max(maxLed[0], led(1)));
     // If one packet is lost several times in a row, TCP stalls the node's own requests for seconds.
     assertWritesSucceed(75);
     assertThat(maxLed[0]).as("groups that the node led during the cut").isZero();

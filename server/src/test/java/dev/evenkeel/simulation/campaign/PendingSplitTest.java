@@ -18,11 +18,11 @@ class PendingSplitTest {
       "{'TableName':'tab','Key':{'p':{'S':'k%d'}},'UpdateExpression':'ADD n :one',"
           + "'ExpressionAttributeValues':{':one':{'N':'1'}},'ReturnValues':'ALL_NEW'}";
 
-  private final Calls calls = new Calls(RegionCalls.start(1, 3, 1).region());
+  private final Calls calls = new Calls(Calls.start(1, 3, 1).region);
 
   @Test
   void thePartitionStaysOpenUntilTheNodeIsBack() {
-    calls.create("tab", "");
+    calls.create("tab");
     ZonedNode stopped = List.copyOf(calls.region.nodes()).getLast();
     stopped.stop();
     calls.sleep(8 * Calls.SECOND);
@@ -45,13 +45,13 @@ class PendingSplitTest {
 
   @Test
   void aReadErrorDuringTheCountAffectsNeitherWritesNorTotals() {
-    calls.create("tab", "");
+    calls.create("tab");
     calls.region.machines().forEach(each -> each.delayReads(Calls.SECOND));
     calls.send(calls.anyProcess(), "SplitPartition", "{'TableName':'tab','At':'ffff'}", _ -> {});
 
     for (int i = 0; i < 20; i++) {
       calls.region.machines().forEach(each -> each.store().readFailures(1));
-      ClientResponse first = calls.once(calls.anyProcess(), "UpdateItem", INCREMENT.formatted(i));
+      ClientResponse first = calls.once("UpdateItem", INCREMENT.formatted(i));
       calls.region.machines().forEach(each -> each.store().readFailures(0));
       calls.sleep(500 * Calls.MILLI);
       assertThat(calls.ok("UpdateItem", INCREMENT.formatted(i)).number("n"))

@@ -3,6 +3,7 @@ package dev.evenkeel.simulation.campaign;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.simulation.ZonedRegion;
+import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.simulation.fault.Kills;
 import dev.evenkeel.simulation.fault.Moves;
 import dev.evenkeel.simulation.fault.StoreTrouble;
@@ -23,14 +24,14 @@ final class PreloadScenario {
   private static final Pattern ARN = Pattern.compile("\"BackupArn\":\"([^\"]+)\"");
   private static final Pattern TOTAL = Pattern.compile("\"(ItemCount|\\w+SizeBytes)\":\\d+");
 
-  final RegionCalls calls;
+  final Calls calls;
   private final String backup;
   private final List<String> expected;
 
   /// Creates and fills the table, and backs it up.
-  PreloadScenario(RegionCalls calls) {
+  PreloadScenario(Calls calls) {
     this.calls = calls;
-    calls.call(
+    calls.ok(
         "CreateTable",
         """
         {"TableName":"tab","BillingMode":"PAY_PER_REQUEST",
@@ -42,40 +43,35 @@ final class PreloadScenario {
         """);
     calls.awaitActive("tab");
     for (int i = 0; i < ITEMS; i++) {
-      calls.call(
+      calls.ok(
           "PutItem",
           """
           {"TableName":"tab","Item":{"p":{"S":"%d"},"s":{"N":"%d"},"l":{"N":"%d"},"v":{"S":"%s"}}}
           """
               .formatted(i % COLLECTIONS, i, -i, "x".repeat(20_000)));
     }
-    calls.call("SplitPartition", "{\"TableName\":\"tab\"}");
+    calls.ok("SplitPartition", "{\"TableName\":\"tab\"}");
     this.backup =
         ARN.matcher(
-                calls
-                    .call("CreateBackup", "{\"TableName\":\"tab\",\"BackupName\":\"first\"}")
-                    .body())
+                calls.ok("CreateBackup", "{\"TableName\":\"tab\",\"BackupName\":\"first\"}").body())
             .results()
             .findFirst()
             .orElseThrow()
             .group(1);
-    calls.until(
-        "DescribeBackup", "{\"BackupArn\":\"" + backup + "\"}", body -> body.contains("AVAILABLE"));
+    calls.untilOk("DescribeBackup", "{\"BackupArn\":\"" + backup + "\"}", "AVAILABLE");
     this.expected = content("tab");
   }
 
   /// Starts the restore without waiting for it.
   void restore() {
-    calls
-        .region()
-        .call(
-            "RestoreTableFromBackup",
-            "{\"TargetTableName\":\"copy\",\"BackupArn\":\"" + backup + "\"}",
-            response -> {
-              if (!response.isOk() && !response.error().startsWith("TableAlreadyExists")) {
-                restore();
-              }
-            });
+    calls.region.call(
+        "RestoreTableFromBackup",
+        "{\"TargetTableName\":\"copy\",\"BackupArn\":\"" + backup + "\"}",
+        response -> {
+          if (!response.isOk() && !response.error().startsWith("TableAlreadyExists")) {
+            restore();
+          }
+        });
   }
 
   void assertRestored() {
@@ -89,12 +85,12 @@ final class PreloadScenario {
     for (int i = 0; i < COLLECTIONS; i++) {
       for (String index : List.of("", "\"IndexName\":\"local\",")) {
         content.add(
-            Integer.toHexString(calls.call("Query", query(table, index, i)).body().hashCode()));
+            Integer.toHexString(calls.ok("Query", query(table, index, i)).body().hashCode()));
       }
     }
-    calls.sleep(2 * RegionCalls.SECOND);
+    calls.sleep(2 * Calls.SECOND);
     TOTAL
-        .matcher(calls.call("DescribeTable", "{\"TableName\":\"" + table + "\"}").body())
+        .matcher(calls.ok("DescribeTable", "{\"TableName\":\"" + table + "\"}").body())
         .results()
         .forEach(total -> content.add(total.group()));
     return content;
@@ -109,8 +105,8 @@ final class PreloadScenario {
   }
 
   static void run(long seed) {
-    RegionCalls calls =
-        RegionCalls.start(
+    Calls calls =
+        Calls.start(
             seed,
             3 + (int) (seed % 2),
             1,
@@ -120,15 +116,15 @@ final class PreloadScenario {
               }
             });
     PreloadScenario scenario = new PreloadScenario(calls);
-    ZonedRegion region = calls.region();
-    RandomGenerator random = calls.simulator().stream("preload");
-    long mean = RegionCalls.SECOND / 10 + random.nextLong(3 * RegionCalls.SECOND);
+    ZonedRegion region = calls.region;
+    RandomGenerator random = calls.simulator.stream("preload");
+    long mean = Calls.SECOND / 10 + random.nextLong(3 * Calls.SECOND);
     region.nodes().forEach(node -> node.machine().store().writeFailures(random.nextDouble(0.2)));
     new Kills().begin(region, mean);
     new StoreTrouble().begin(region, mean);
     new ZonePowerLosses().begin(region, mean);
     new Moves().begin(region, mean);
-    calls.simulator().after(5 * mean, "heal", region::heal);
+    calls.simulator.after(5 * mean, "heal", region::heal);
 
     scenario.restore();
     calls.awaitActive("copy");
@@ -146,13 +142,13 @@ final class PreloadScenario {
   /// Runs on a single node whose store rejects half of all writes, so there is no other replica to
   /// copy from.
   static void runAlone(long seed) {
-    RegionCalls calls = RegionCalls.start(seed, 1, 1);
+    Calls calls = Calls.start(seed, 1, 1);
     PreloadScenario scenario = new PreloadScenario(calls);
-    calls.region().nodes().forEach(node -> node.machine().store().writeFailures(0.5));
+    calls.region.nodes().forEach(node -> node.machine().store().writeFailures(0.5));
     scenario.restore();
-    calls.sleep(10 * RegionCalls.SECOND);
+    calls.sleep(10 * Calls.SECOND);
     calls.awaitActive("copy");
-    calls.region().heal();
+    calls.region.heal();
     scenario.assertRestored();
   }
 }

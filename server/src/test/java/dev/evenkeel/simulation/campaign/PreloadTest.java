@@ -21,6 +21,7 @@ import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.simulation.SimulatedDisk;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
+import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.tools.gameday.disk.CrashLoss;
 import java.io.IOException;
 import java.util.Arrays;
@@ -38,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ExtendWith(Silence.class)
 class PreloadTest {
   private static PreloadScenario withoutFaults() {
-    return new PreloadScenario(RegionCalls.start(1, 3, 1));
+    return new PreloadScenario(Calls.start(1, 3, 1));
   }
 
   @ParameterizedTest
@@ -51,14 +52,14 @@ class PreloadTest {
   @Test
   void restoreWaitsUntilItsItemsAreOnDisk() {
     PreloadScenario scenario = withoutFaults();
-    RegionCalls calls = scenario.calls;
-    calls.region().nodes().forEach(node -> node.machine().store().failFlushes());
+    Calls calls = scenario.calls;
+    calls.region.nodes().forEach(node -> node.machine().store().failFlushes());
     scenario.restore();
-    calls.sleep(5 * RegionCalls.SECOND);
-    assertThat(calls.call("DescribeTable", "{\"TableName\":\"copy\"}").body()).contains("CREATING");
+    calls.sleep(5 * Calls.SECOND);
+    assertThat(calls.ok("DescribeTable", "{\"TableName\":\"copy\"}").body()).contains("CREATING");
 
-    calls.region().heal();
-    calls.region().nodes().forEach(node -> node.losePower(CrashLoss.EVERYTHING, 0));
+    calls.region.heal();
+    calls.region.nodes().forEach(node -> node.losePower(CrashLoss.EVERYTHING, 0));
 
     calls.awaitActive("copy");
     scenario.assertRestored();
@@ -67,12 +68,12 @@ class PreloadTest {
   @Test
   void restoreContinuesAfterItsReplicasFailedToOpen() {
     PreloadScenario scenario = withoutFaults();
-    RegionCalls calls = scenario.calls;
-    calls.region().machines().forEach(each -> each.store().readFailures(0.3));
+    Calls calls = scenario.calls;
+    calls.region.machines().forEach(each -> each.store().readFailures(0.3));
     scenario.restore();
-    calls.sleep(30 * RegionCalls.SECOND);
+    calls.sleep(30 * Calls.SECOND);
 
-    calls.region().heal();
+    calls.region.heal();
 
     calls.awaitActive("copy");
     scenario.assertRestored();
@@ -81,29 +82,27 @@ class PreloadTest {
   @Test
   void oneMembersConfirmationIsNotEnough() {
     PreloadScenario scenario = withoutFaults();
-    RegionCalls calls = scenario.calls;
-    List<ZonedNode> nodes = List.copyOf(calls.region().nodes());
+    Calls calls = scenario.calls;
+    List<ZonedNode> nodes = List.copyOf(calls.region.nodes());
     Set<Long> requested = new HashSet<>();
-    calls
-        .region()
-        .whenReceived(message ->
-            switch (message) {
-              case PlacementMessage.Preload(long group) -> {
-                requested.add(group);
-                yield new PlacementMessage.Preload(-1);
-              }
-              default -> message;
-            });
+    calls.region.whenReceived(message ->
+        switch (message) {
+          case PlacementMessage.Preload(long group) -> {
+            requested.add(group);
+            yield new PlacementMessage.Preload(-1);
+          }
+          default -> message;
+        });
     scenario.restore();
-    calls.until("ListJobs", "{}", body -> body.contains("no such replica"));
-    calls.sleep(5 * RegionCalls.SECOND);
-    assertThat(calls.call("DescribeTable", "{\"TableName\":\"copy\"}").body()).contains("CREATING");
+    calls.untilOk("ListJobs", "{}", "no such replica");
+    calls.sleep(5 * Calls.SECOND);
+    assertThat(calls.ok("DescribeTable", "{\"TableName\":\"copy\"}").body()).contains("CREATING");
     assertThat(nodes)
         .as("nodes that were never asked to read the backup have replicas")
         .allMatch(
             node -> requested.stream().allMatch(group -> replica(node, group).state().isServing()));
 
-    calls.region().heal();
+    calls.region.heal();
 
     calls.awaitActive("copy");
     scenario.assertRestored();
@@ -112,22 +111,20 @@ class PreloadTest {
   @Test
   void membersThatLoseTheirOnlySourceFallBackToTheBackup() {
     PreloadScenario scenario = withoutFaults();
-    RegionCalls calls = scenario.calls;
-    ZonedNode systemLeader = Objects.requireNonNull(calls.region().leader(SystemPartition.ID));
-    calls
-        .region()
-        .whenReceived(message ->
-            switch (message) {
-              case PlacementMessage.Preload _ -> new PlacementMessage.Preload(-1);
-              case ReplicaMessage.Fetch(_, var from, int bytes) when from.length > 0 ->
-                  new ReplicaMessage.Fetch(-1, from, bytes);
-              default -> message;
-            });
+    Calls calls = scenario.calls;
+    ZonedNode systemLeader = Objects.requireNonNull(calls.region.leader(SystemPartition.ID));
+    calls.region.whenReceived(message ->
+        switch (message) {
+          case PlacementMessage.Preload _ -> new PlacementMessage.Preload(-1);
+          case ReplicaMessage.Fetch(_, var from, int bytes) when from.length > 0 ->
+              new ReplicaMessage.Fetch(-1, from, bytes);
+          default -> message;
+        });
     scenario.restore();
-    calls.sleep(3 * RegionCalls.SECOND);
+    calls.sleep(3 * Calls.SECOND);
 
     systemLeader.loseDisk();
-    calls.region().heal();
+    calls.region.heal();
 
     calls.awaitActive("copy");
     scenario.assertRestored();
@@ -140,7 +137,7 @@ class PreloadTest {
   @Test
   void restoreIntoPartitionsThatStartedEmptyReportsTheRemedy() {
     PreloadScenario scenario = withoutFaults();
-    ZonedRegion region = scenario.calls.region();
+    ZonedRegion region = scenario.calls.region;
     StorageReplica system =
         replica(Objects.requireNonNull(region.leader(SystemPartition.ID)), SystemPartition.ID);
     long newest =
@@ -161,7 +158,7 @@ class PreloadTest {
 
     scenario.restore();
 
-    scenario.calls.until("ListJobs", "{}", body -> body.contains("restore it again"));
+    scenario.calls.untilOk("ListJobs", "{}", "restore it again");
   }
 
   /// Returns a write of the catalogue record that makes a table's groups start empty on the given
@@ -187,8 +184,8 @@ class PreloadTest {
   @Test
   void restoreLeavesDiskSpaceForClients() {
     PreloadScenario scenario = withoutFaults();
-    RegionCalls calls = scenario.calls;
-    for (ZonedNode node : calls.region().nodes()) {
+    Calls calls = scenario.calls;
+    for (ZonedNode node : calls.region.nodes()) {
       SimulatedDisk disk = node.machine().disk();
       disk.faults()
           .capacityBytes(
@@ -196,8 +193,8 @@ class PreloadTest {
     }
 
     scenario.restore();
-    calls.until("ListJobs", "{}", body -> body.contains("the disk is nearly full"));
-    calls.region().heal();
+    calls.untilOk("ListJobs", "{}", "the disk is nearly full");
+    calls.region.heal();
 
     calls.awaitActive("copy");
     scenario.assertRestored();
@@ -206,13 +203,13 @@ class PreloadTest {
   @Test
   void restoreReportsADamagedChunkAndWaits() throws IOException {
     PreloadScenario scenario = withoutFaults();
-    ObjectStore archive = scenario.calls.region().archive();
+    ObjectStore archive = scenario.calls.region.archive();
     String name = archive.list("backups/", "").getLast();
     byte[] chunk = Objects.requireNonNull(archive.get(name));
     archive.put(name, Arrays.copyOf(chunk, chunk.length - 1));
 
     scenario.restore();
-    scenario.calls.until("ListJobs", "{}", body -> body.contains(name + " is damaged"));
+    scenario.calls.untilOk("ListJobs", "{}", body -> body.contains(name + " is damaged"));
     archive.put(name, chunk);
 
     scenario.calls.awaitActive("copy");
@@ -223,15 +220,15 @@ class PreloadTest {
   void restoredTableSurvivesLossOfTheRegionSoonAfter() {
     ObjectStore archive = new MemoryObjectStore();
     PreloadScenario scenario =
-        new PreloadScenario(RegionCalls.start(1, 3, 1, each -> each.archiveAll(archive)));
+        new PreloadScenario(Calls.start(1, 3, 1, each -> each.archiveAll(archive)));
     scenario.restore();
     scenario.calls.awaitActive("copy");
-    scenario.calls.sleep(6 * RegionCalls.SECOND);
+    scenario.calls.sleep(6 * Calls.SECOND);
 
-    RegionCalls restored = RegionCalls.start(2, 3, 1, each -> each.archiveAll(archive));
-    restored.call("RestoreRegion", "{}");
+    Calls restored = Calls.start(2, 3, 1, each -> each.archiveAll(archive));
+    restored.ok("RestoreRegion", "{}");
 
     restored.awaitActive("copy");
-    assertThat(restored.scan("copy")).isEqualTo(scenario.calls.scan("tab"));
+    assertThat(restored.items("copy")).isEqualTo(scenario.calls.items("tab"));
   }
 }

@@ -62,7 +62,7 @@ class ReadableLogsTest {
 
   private List<String> during(ObservedRegion observed, long nanos) {
     lines.clear();
-    observed.sleep(nanos);
+    observed.calls.sleep(nanos);
 
     return List.copyOf(lines);
   }
@@ -82,13 +82,13 @@ class ReadableLogsTest {
     ObservedRegion observed = start();
     observed.calls.recovery(ObservedRegion.TABLE, true);
     for (int table = 0; table < 2; table++) {
-      observed.calls.createTable("table" + table);
+      observed.calls.create("table" + table);
       observed.calls.recovery("table" + table, true);
     }
     observed.load(10 * SECOND, observed.nodes);
-    observed.sleep(20 * SECOND);
+    observed.calls.sleep(20 * SECOND);
     archive.isDown = true;
-    observed.calls.call("CreateBackup", "{\"TableName\":\"orders\",\"BackupName\":\"nightly\"}");
+    observed.calls.ok("CreateBackup", "{\"TableName\":\"orders\",\"BackupName\":\"nightly\"}");
     // The simulated clocks drift apart during such a long run.
     assertThat(during(observed, 6 * MINUTE))
         .filteredOn(line -> !line.contains("the clock of node"))
@@ -107,7 +107,7 @@ class ReadableLogsTest {
     ObservedRegion observed = start();
     ZonedNode dead = observed.nodes.getLast();
     dead.machine().disk().fillUpTo(0);
-    observed.sleep(20 * SECOND);
+    observed.calls.sleep(20 * SECOND);
     dead.stop();
     assertThat(during(observed, 30 * SECOND)).noneMatch(line -> line.matches(RECOVERY));
     observed.nodes.get(1).stop();
@@ -129,7 +129,7 @@ class ReadableLogsTest {
     ObservedRegion observed = start();
     observed.load(SECOND, observed.nodes);
     observed.nodes.forEach(node -> node.machine().disk().fillUpTo(0));
-    observed.sleep(3 * MINUTE);
+    observed.calls.sleep(3 * MINUTE);
     assertThat(pages(observed)).containsExactly("RegionUnavailable/region firing");
     assertThat(observed.delivered.getFirst().text())
         .contains("nodes 1, 2, 3 have full or failed disks", "related alarms");
@@ -137,13 +137,13 @@ class ReadableLogsTest {
         .contains("DiskFull/node/3", "\"inhibitor\":\"RegionUnavailable/region\"");
 
     observed.nodes.forEach(node -> node.machine().disk().fillUpTo(Long.MAX_VALUE / 2));
-    observed.sleep(3 * MINUTE);
+    observed.calls.sleep(3 * MINUTE);
     assertThat(pages(observed))
         .containsExactly("RegionUnavailable/region firing", "RegionUnavailable/region resolved");
 
     // The budget alarm is still firing. Failures in the next window have another cause.
     observed.isLoading = false;
-    observed.sleep(3 * MINUTE);
+    observed.calls.sleep(3 * MINUTE);
     observed.reportCalls("bad", 100, 100);
     observed.awaitDelivery("ErrorBudgetBurn/region", true, MINUTE);
   }

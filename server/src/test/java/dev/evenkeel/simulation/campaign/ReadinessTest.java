@@ -1,11 +1,12 @@
 package dev.evenkeel.simulation.campaign;
 
-import static dev.evenkeel.simulation.campaign.RegionCalls.SECOND;
+import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.frontend.http.Health;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
+import dev.evenkeel.simulation.control.Calls;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -15,12 +16,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// a router.
 @ExtendWith(Silence.class)
 class ReadinessTest {
-  private final RegionCalls calls = RegionCalls.start(1, 3, 3, ZonedRegion::addRouter);
-  private final ZonedRegion region = calls.region();
+  private final Calls calls = Calls.start(1, 3, 3, ZonedRegion::addRouter);
+  private final ZonedRegion region = calls.region;
   private final List<ZonedNode> nodes = List.copyOf(region.nodes());
 
   ReadinessTest() {
-    calls.createTable("tab");
+    calls.create("tab");
   }
 
   private Health check(ZonedNode node) {

@@ -41,19 +41,19 @@ class ReadyWhenWarmTest {
   void aWarmUpWhoseRequestsTimeOutEnds() {
     load();
     restart();
-    cluster.sleep(SECOND / 10);
+    cluster.calls.sleep(SECOND / 10);
     assertThat(isWarmingUp()).isTrue();
     cluster.isLoading = false;
     cluster.canaries.cut((_, to) -> to == 3);
 
-    cluster.sleep(12 * SECOND);
+    cluster.calls.sleep(12 * SECOND);
 
     assertThat(isWarmingUp()).isFalse();
   }
 
   private void load() {
     cluster.load(SECOND / 250, cluster.nodes.subList(0, 2));
-    cluster.sleep(25 * SECOND);
+    cluster.calls.sleep(25 * SECOND);
   }
 
   private void restart() {

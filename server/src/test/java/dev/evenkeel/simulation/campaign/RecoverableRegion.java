@@ -117,7 +117,7 @@ final class RecoverableRegion {
   /// Returns a time in seconds that no write is close to.
   long quietTime() {
     calls.sleep(2 * SECOND);
-    long time = new RegionCalls(calls.simulator, calls.region).seconds();
+    long time = calls.seconds();
     calls.sleep(2 * SECOND);
     return time;
   }
@@ -142,12 +142,7 @@ final class RecoverableRegion {
 
   void assertRejects(long seconds) {
     assertThat(
-            calls
-                .once(
-                    calls.anyProcess(),
-                    "RestoreTableToPointInTime",
-                    RegionCalls.asOf("tab", "rejected", seconds))
-                .error())
+            calls.once("RestoreTableToPointInTime", Calls.asOf("tab", "rejected", seconds)).error())
         .isEqualTo("InvalidRestoreTimeException");
   }
 

@@ -7,6 +7,7 @@ import dev.evenkeel.platform.runtime.MemoryObjectStore;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
+import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.simulation.fault.Moves;
 import dev.evenkeel.simulation.fault.UnreliableObjects;
 import java.util.ArrayList;
@@ -24,16 +25,16 @@ import java.util.regex.Pattern;
 final class RecoveryScenario {
   private static final List<String> TABLES = List.of("left", "right");
   private static final int KEYS = 8;
-  private static final long BUSY_PAUSE_NANOS = RegionCalls.SECOND / 50;
+  private static final long BUSY_PAUSE_NANOS = Calls.SECOND / 50;
 
   /// The maximum offset between the nodes' clocks.
-  private static final long CLOCK_OFFSET_NANOS_MAX = 2 * RegionCalls.SECOND;
+  private static final long CLOCK_OFFSET_NANOS_MAX = 2 * Calls.SECOND;
 
   /// How far a leader's clock may be from the median, with a margin.
   private static final long SKEW_MILLIS = 1_000;
 
   /// How long it takes until the archive has deleted the parents of the ledger's splits.
-  private static final long PARENTS_EXPIRED_NANOS = 35 * RegionCalls.SECOND;
+  private static final long PARENTS_EXPIRED_NANOS = 35 * Calls.SECOND;
 
   private static final long DAY_MICROS = 86_400_000_000L;
   private static final Pattern ITEM =
@@ -62,33 +63,31 @@ final class RecoveryScenario {
   }
 
   /// Atomically writes the key's next number to both tables.
-  private void write(RegionCalls region, int key) {
+  private void write(Calls region, int key) {
     if (!writes) {
       return;
     }
     if (pauses && acknowledged[key] == sent[key]) {
-      region.simulator().after(pauseNanos, "write", () -> write(region, key));
+      region.simulator.after(pauseNanos, "write", () -> write(region, key));
       return;
     }
     int number = ++sent[key];
     String put =
         "{\"Put\":{\"TableName\":\"%s\",\"Item\":{\"p\":{\"S\":\"%d\"},\"n\":{\"N\":\"%d\"}}}}";
-    region
-        .region()
-        .call(
-            "TransactWriteItems",
-            "{\"TransactItems\":["
-                + put.formatted(TABLES.getFirst(), key, number)
-                + ","
-                + put.formatted(TABLES.getLast(), key, number)
-                + "]}",
-            response -> {
-              if (response.isOk()) {
-                acknowledged[key] = number;
-                acknowledgedMillis = Math.max(acknowledgedMillis, region.millis());
-              }
-              region.simulator().after(pauseNanos, "write", () -> write(region, key));
-            });
+    region.region.call(
+        "TransactWriteItems",
+        "{\"TransactItems\":["
+            + put.formatted(TABLES.getFirst(), key, number)
+            + ","
+            + put.formatted(TABLES.getLast(), key, number)
+            + "]}",
+        response -> {
+          if (response.isOk()) {
+            acknowledged[key] = number;
+            acknowledgedMillis = Math.max(acknowledgedMillis, region.millis());
+          }
+          region.simulator.after(pauseNanos, "write", () -> write(region, key));
+        });
   }
 
   private static List<Integer> copy(int[] numbers) {
@@ -104,7 +103,7 @@ final class RecoveryScenario {
   ///
   /// Simulated clocks drift seconds apart, and a restart replaces a node's clock. The median can
   /// therefore step back, in which case this waits for it to catch up.
-  private Moment now(RegionCalls region) {
+  private Moment now(Calls region) {
     List<Integer> min = copy(acknowledged);
     long minMillis = acknowledgedMillis;
     region.sleep(CLOCK_OFFSET_NANOS_MAX);
@@ -117,7 +116,7 @@ final class RecoveryScenario {
   }
 
   /// Pauses the writers to capture a time at which the tables' contents are known exactly.
-  private Moment exact(RegionCalls region) {
+  private Moment exact(Calls region) {
     pauses = true;
     region.await(() -> Arrays.equals(sent, acknowledged));
     Moment moment = now(region);
@@ -125,9 +124,9 @@ final class RecoveryScenario {
     return moment;
   }
 
-  private static Map<Integer, Integer> items(RegionCalls region, String table) {
+  private static Map<Integer, Integer> items(Calls region, String table) {
     Map<Integer, Integer> items = new TreeMap<>();
-    Matcher item = ITEM.matcher(region.scan(table));
+    Matcher item = ITEM.matcher(region.items(table));
     while (item.find()) {
       items.put(Integer.valueOf(item.group(2)), Integer.valueOf(item.group(1)));
     }
@@ -146,7 +145,7 @@ final class RecoveryScenario {
 
   /// Like [#run], with about a tenth of the transactions.
   static void runLight(long seed) {
-    new RecoveryScenario(RegionCalls.SECOND / 3).play(seed);
+    new RecoveryScenario(Calls.SECOND / 3).play(seed);
   }
 
   /// Loses all nodes mid-run and restores the tables from the archive into a new region.
@@ -156,24 +155,23 @@ final class RecoveryScenario {
 
   private void lose(long seed) {
     ObjectStore archive = new MemoryObjectStore();
-    RegionCalls lost = RegionCalls.startGrowing(seed, 3, 2, each -> each.archiveAll(archive));
+    Calls lost = Calls.startGrowing(seed, 3, 2, each -> each.archiveAll(archive));
     if (seed % 2 == 1) {
-      lost.region().join("a");
+      lost.region.join("a");
       lost.sleep(PARENTS_EXPIRED_NANOS);
     }
     // The ledger is split again at about the latest time that can be restored.
-    long joinNanos = lost.simulator().stream("join").nextLong(6, 12) * RegionCalls.SECOND;
-    lost.simulator().after(joinNanos, "join", () -> lost.region().join("b"));
-    TABLES.forEach(lost::createTable);
+    long joinNanos = lost.simulator.stream("join").nextLong(6, 12) * Calls.SECOND;
+    lost.simulator.after(joinNanos, "join", () -> lost.region.join("b"));
+    TABLES.forEach(lost::create);
     for (int key = 0; key < KEYS; key++) {
       write(lost, key);
     }
-    lost.sleep(
-        12 * RegionCalls.SECOND + lost.simulator().stream("end").nextLong(RegionCalls.SECOND));
-    lost.region().nodes().forEach(node -> node.machine().kill());
+    lost.sleep(12 * Calls.SECOND + lost.simulator.stream("end").nextLong(Calls.SECOND));
+    lost.region.nodes().forEach(node -> node.machine().kill());
     writes = false;
-    RegionCalls restored = RegionCalls.start(seed + 100, 3, 2, each -> each.archiveAll(archive));
-    restored.call("RestoreRegion", "{}");
+    Calls restored = Calls.start(seed + 100, 3, 2, each -> each.archiveAll(archive));
+    restored.ok("RestoreRegion", "{}");
     TABLES.forEach(restored::awaitActive);
     Map<Integer, Integer> left = items(restored, TABLES.getFirst());
     assertThat(left).as("seed %d", seed).hasSize(KEYS);
@@ -183,40 +181,39 @@ final class RecoveryScenario {
   }
 
   private void play(long seed) {
-    RegionCalls region =
-        RegionCalls.startGrowing(seed, 4, 2, RecoveryScenario::useUnreliableArchive);
-    Simulator simulator = region.simulator();
+    Calls region = Calls.startGrowing(seed, 4, 2, RecoveryScenario::useUnreliableArchive);
+    Simulator simulator = region.simulator;
     RandomGenerator random = simulator.stream("recovery");
     for (String table : TABLES) {
-      region.createTable(table);
+      region.create(table);
       region.recovery(table, true);
     }
-    new Moves().begin(region.region(), 2 * RegionCalls.SECOND);
-    ZonedNode skewed = region.region().any(random);
-    region.sleep(2 * RegionCalls.SECOND);
+    new Moves().begin(region.region, 2 * Calls.SECOND);
+    ZonedNode skewed = region.region.any(random);
+    region.sleep(2 * Calls.SECOND);
     for (int key = 0; key < KEYS; key++) {
       write(region, key);
     }
     List<Moment> moments = new ArrayList<>();
     for (int i = 0; i < 4; i++) {
-      region.sleep(random.nextLong(RegionCalls.SECOND));
+      region.sleep(random.nextLong(Calls.SECOND));
       if (i % 2 == 1) {
-        region.call("SplitPartition", table(TABLES.get(i / 2)));
+        region.ok("SplitPartition", table(TABLES.get(i / 2)));
       }
       if (i == 1) {
         // Splits the ledger between two of the restored times.
-        region.region().join("b");
+        region.region.join("b");
       }
       skewed.machine().jumpClock(random.nextLong(-DAY_MICROS, DAY_MICROS));
-      ZonedNode victim = region.region().any(random);
-      simulator.after(random.nextLong(RegionCalls.SECOND), "kill", () -> victim.machine().kill());
-      region.sleep(random.nextLong(RegionCalls.SECOND));
+      ZonedNode victim = region.region.any(random);
+      simulator.after(random.nextLong(Calls.SECOND), "kill", () -> victim.machine().kill());
+      region.sleep(random.nextLong(Calls.SECOND));
       moments.add(i == 2 ? exact(region) : now(region));
     }
-    region.sleep(RegionCalls.SECOND);
+    region.sleep(Calls.SECOND);
     writes = false;
-    region.region().heal();
-    TABLES.forEach(region::deleteTable);
+    region.region.heal();
+    TABLES.forEach(region::delete);
     for (int i = 0; i < moments.size(); i++) {
       Moment moment = moments.get(i);
       for (String table : TABLES) {
@@ -235,8 +232,8 @@ final class RecoveryScenario {
     assertNoFaults(region, seed);
   }
 
-  private static void assertNoFaults(RegionCalls region, long seed) {
-    assertThat(region.region().telemetry().probes().counts())
+  private static void assertNoFaults(Calls region, long seed) {
+    assertThat(region.region.telemetry().probes().counts())
         .as("seed %d", seed)
         .doesNotContainKeys(
             "archive.fault-rehearsal",

@@ -48,16 +48,16 @@ class RecreatedTableTest {
     ZonedNode other =
         group.region.nodes().stream().filter(node -> node != stale).findFirst().orElseThrow();
     if (hasStream) {
-      OneGroup.assertOk(group.call(other, "UpdateTable", STREAM));
+      OneGroup.assertOk(group.calls.once(other, "UpdateTable", STREAM));
     }
-    group.advance(OneGroup.SECOND);
+    group.calls.sleep(OneGroup.SECOND);
     long wakes = group.simulator.nowNanos() + LEASES * ZonedRegion.leaseNanos();
     stale.machine().pause(LEASES * ZonedRegion.leaseNanos());
 
-    OneGroup.assertOk(group.call(other, "DeleteTable", NAME));
-    group.await(() -> !group.call(other, "DescribeTable", NAME).isOk());
-    OneGroup.assertOk(group.call(other, "CreateTable", Session.creation(Session.TABLE)));
-    group.await(() -> group.put(other, 0).isOk());
+    OneGroup.assertOk(group.calls.once(other, "DeleteTable", NAME));
+    group.calls.await(() -> !group.calls.once(other, "DescribeTable", NAME).isOk());
+    OneGroup.assertOk(group.calls.once(other, "CreateTable", Session.creation(Session.TABLE)));
+    group.calls.await(() -> group.put(other, 0).isOk());
     assertThat(group.simulator.nowNanos()).isLessThan(wakes);
 
     List<ClientResponse> read = new ArrayList<>();
@@ -66,7 +66,7 @@ class RecreatedTableTest {
       group.region.call(stale, "GetItem", OneGroup.getRequest(0), read::add);
       group.region.call(stale, "PutItem", OneGroup.putRequest(1), written::add);
     }
-    group.await(() -> read.size() == REQUESTS && written.size() == REQUESTS);
+    group.calls.await(() -> read.size() == REQUESTS && written.size() == REQUESTS);
     assertThat(read)
         .filteredOn(ClientResponse::isOk)
         .allSatisfy(each -> assertThat(each.body()).contains("\"0\""));

@@ -1,5 +1,7 @@
 package dev.evenkeel.simulation.campaign;
 
+import static dev.evenkeel.simulation.control.Calls.MILLI;
+
 import dev.evenkeel.simulation.Region;
 import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.simulation.fault.BrokenConnections;
@@ -44,7 +46,6 @@ record RegionFaults(@Nullable Set<String> names, long untilMillis) {
   /// Lets the seed choose the faults.
   static final RegionFaults DRAWN = new RegionFaults(null, Long.MAX_VALUE);
 
-  private static final long MILLI = 1_000_000;
   private static final long[] MEANS = {200 * MILLI, 600 * MILLI, 2_000 * MILLI};
   private static final int ONE_IN = 4;
 

@@ -2,6 +2,7 @@ package dev.evenkeel.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.tools.gameday.disk.CrashLoss;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -11,23 +12,23 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class ReleasedLogTest {
   @Test
   void itemsSurviveAPowerLossAfterTheirLogIsReleased() {
-    RegionCalls calls = RegionCalls.start(1, 1, 1);
-    calls.createTable("tab");
+    Calls calls = Calls.start(1, 1, 1);
+    calls.create("tab");
     // A new replica retains its log until the archiver has found that it is not needed.
-    calls.sleep(2 * RegionCalls.SECOND);
+    calls.sleep(2 * Calls.SECOND);
     for (int round = 0; round < 3; round++) {
       for (int i = 0; i < 100; i++) {
-        calls.call(
+        calls.ok(
             "PutItem",
             "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"S\":\"%d\"},\"v\":{\"S\":\"%s\"}}}"
                 .formatted(i % 4, (round + ":" + i).repeat(15_000)));
       }
-      String items = calls.scan("tab");
+      String items = calls.items("tab");
 
-      calls.region().nodes().forEach(node -> node.losePower(CrashLoss.EVERYTHING, 0));
-      calls.sleep(2 * RegionCalls.SECOND);
+      calls.region.nodes().forEach(node -> node.losePower(CrashLoss.EVERYTHING, 0));
+      calls.sleep(2 * Calls.SECOND);
 
-      assertThat(calls.scan("tab")).isEqualTo(items);
+      assertThat(calls.items("tab")).isEqualTo(items);
     }
   }
 }

@@ -38,8 +38,8 @@ class RepeatedRestoreTest {
   private String backup = "";
   private long seconds;
 
-  private RegionCalls start(long seed) {
-    return RegionCalls.start(
+  private Calls start(long seed) {
+    return Calls.start(
         seed,
         3,
         1,
@@ -50,10 +50,10 @@ class RepeatedRestoreTest {
   }
 
   private void loseRegion() {
-    RegionCalls lost = start(1);
-    Calls calls = new Calls(lost.region());
-    calls.create("one", "");
-    calls.create("two", "");
+    Calls lost = start(1);
+    Calls calls = new Calls(lost.region);
+    calls.create("one");
+    calls.create("two");
     calls.ok("PutItem", "{'TableName':'one','Item':{'p':{'S':'k'}}}");
     calls.ok("iam:CreateUser", ALICE);
     ClientResponse created = calls.ok("CreateBackup", "{'TableName':'one','BackupName':'monday'}");
@@ -82,7 +82,7 @@ class RepeatedRestoreTest {
   @ValueSource(booleans = {false, true})
   void deletedResourcesStayDeleted(boolean byEarlierRelease) throws IOException {
     loseRegion();
-    Calls calls = new Calls(start(2).region());
+    Calls calls = new Calls(start(2).region);
     calls.ok("RestoreRegion", "{}");
     assertThat(existing(calls)).containsOnly(true);
     if (byEarlierRelease) {
@@ -104,14 +104,14 @@ class RepeatedRestoreTest {
   @Test
   void deletionsSurviveTheLossOfTheRestoredCluster() {
     loseRegion();
-    Calls second = new Calls(start(2).region());
+    Calls second = new Calls(start(2).region);
     // The new cluster's clock must be the later one.
     second.sleep(20 * SECOND);
     String first = regionIn(second.ok("RestoreRegion", "{}").body());
     assertThat(existing(second)).containsOnly(true);
     deleteAll(second);
     second.sleep(10 * SECOND);
-    Calls third = new Calls(start(3).region());
+    Calls third = new Calls(start(3).region);
     String listed = third.okOr("ValidationException", "RestoreRegion", "{}").body();
     third.ok(
         "RestoreRegion", "{'Region':'%s'}".formatted(listed.replaceAll(".* has (\\w+).*", "$1")));
@@ -129,7 +129,7 @@ class RepeatedRestoreTest {
   void backupThatWasDeletedJustBeforeTheLossStaysDeleted() throws IOException {
     loseRegion();
     archive.deleteAll("backups/");
-    Calls calls = new Calls(start(2).region());
+    Calls calls = new Calls(start(2).region);
 
     assertThat(calls.ok("RestoreRegion", "{}").body()).contains("no longer in the archive: monday");
     assertThat(existing(calls)).containsExactly(true, false, true);
@@ -152,7 +152,7 @@ class RepeatedRestoreTest {
   @ValueSource(strings = {"restored/user/alice", "iam/user/alice", "table/one"})
   void interruptedRestoreCreatesOnlyWhatItHadNotCreated(String lastWrite) {
     loseRegion();
-    Calls calls = new Calls(start(2).region());
+    Calls calls = new Calls(start(2).region);
     ZonedNode node = Objects.requireNonNull(calls.region.leader(SystemPartition.ID));
     byte[] last = StoredKeys.item(SystemPartition.ID, new AttributeValue.S(lastWrite), null);
     boolean[] isWritten = new boolean[1];
@@ -178,10 +178,10 @@ class RepeatedRestoreTest {
     region.start();
     Site west = world.start("west", 1, 1, false);
     lost.pairWith(west);
-    lost.calls.create(Site.TABLE, "");
+    lost.calls.create(Site.TABLE);
     lost.addReplica(west);
     lost.calls.sleep(10 * SECOND);
-    Calls calls = new Calls(start(2).region());
+    Calls calls = new Calls(start(2).region);
 
     for (String request : List.of("{'DryRun':true}", "{}", "{}")) {
       assertThat(calls.ok("RestoreRegion", request).body())

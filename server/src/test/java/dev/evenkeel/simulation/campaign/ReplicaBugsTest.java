@@ -377,7 +377,7 @@ class ReplicaBugsTest extends MutantSuite {
                 ".forEach(_ -> {});")
             .caughtBy(
                 "FormerMemberTest.replicaThatMissedItsRemovalIsStillDeleted",
-                "simulator.runUntil(() -> replica(former) == null, 70 * SECOND)"));
+                "simulator.await(() -> replica(former) == null, 70 * SECOND)"));
   }
 
   private static Check.Seedable region(String faults) {

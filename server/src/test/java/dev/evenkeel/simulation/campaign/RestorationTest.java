@@ -1,10 +1,12 @@
 package dev.evenkeel.simulation.campaign;
 
+import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.data.model.CapacityMode;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.platform.environment.ObjectStore;
+import dev.evenkeel.simulation.control.Calls;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -19,19 +21,18 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(Silence.class)
 @Tag("extended")
 class RestorationTest {
-  private static final long SECOND = RegionCalls.SECOND;
 
   /// Marks the tests of cluster version 2, which writes one object per batch.
   private static final String PER_GROUP_LAYOUT = "per-group-layout";
 
-  private RegionCalls region;
+  private Calls region;
   private int written;
 
   @BeforeEach
   void setUp(TestInfo test) {
     int version = test.getTags().contains(PER_GROUP_LAYOUT) ? Feature.OLDEST : Feature.NEWEST;
     region =
-        RegionCalls.start(
+        Calls.start(
             3,
             3,
             1,
@@ -39,11 +40,11 @@ class RestorationTest {
               each.capacity(CapacityMode.ENFORCE);
               each.nodes().forEach(node -> node.runVersion(version));
             });
-    region.createTable("tab");
+    region.create("tab");
   }
 
   private void put(int key, int bytes) {
-    region.call(
+    region.ok(
         "PutItem",
         "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"S\":\"%d\"},\"v\":{\"S\":\"%d%s\"}}}"
             .formatted(key, written++, "x".repeat(bytes)));
@@ -64,7 +65,7 @@ class RestorationTest {
   }
 
   private List<String> batches() throws IOException {
-    return region.region().archive().list("regions/", "").stream()
+    return region.region.archive().list("regions/", "").stream()
         .filter(name -> name.contains("/log/"))
         .toList();
   }
@@ -80,7 +81,7 @@ class RestorationTest {
   }
 
   private long faults(String kind) {
-    return region.region().telemetry().probes().count("archive.fault-" + kind);
+    return region.region.telemetry().probes().count("archive.fault-" + kind);
   }
 
   @Test
@@ -88,18 +89,16 @@ class RestorationTest {
     region.recovery("tab", true);
     put(1, 10);
     region.sleep(4 * SECOND);
-    String expected = region.scan("tab");
-    region
-        .region()
-        .call(
-            "RestoreTableToPointInTime",
-            "{\"SourceTableName\":\"tab\",\"TargetTableName\":\"copy\",\"UseLatestRestorableTime\":true}",
-            _ -> {});
-    region.until("ListTables", "{}", tables -> tables.contains("copy"));
+    String expected = region.items("tab");
+    region.region.call(
+        "RestoreTableToPointInTime",
+        "{\"SourceTableName\":\"tab\",\"TargetTableName\":\"copy\",\"UseLatestRestorableTime\":true}",
+        _ -> {});
+    region.untilOk("ListTables", "{}", "copy");
     region.recovery("tab", false);
-    region.deleteTable("tab");
+    region.delete("tab");
     region.awaitActive("copy");
-    assertThat(region.scan("copy")).isEqualTo(expected);
+    assertThat(region.items("copy")).isEqualTo(expected);
   }
 
   @Test
@@ -111,17 +110,14 @@ class RestorationTest {
     region.sleep(16 * SECOND);
     writeMuch(5);
     region.recovery("tab", true);
-    String expected = region.scan("tab");
+    String expected = region.items("tab");
     long second = quietSecond();
     put(1, 10);
 
     region.restore("tab", "copy", second);
 
-    assertThat(region.scan("copy")).isEqualTo(expected);
-    assertThat(
-            region
-                .once("RestoreTableToPointInTime", RegionCalls.asOf("tab", "early", first))
-                .error())
+    assertThat(region.items("copy")).isEqualTo(expected);
+    assertThat(region.once("RestoreTableToPointInTime", Calls.asOf("tab", "early", first)).error())
         .isEqualTo("InvalidRestoreTimeException");
     assertThat(faults("gap")).isZero();
   }
@@ -129,60 +125,60 @@ class RestorationTest {
   @Test
   void restoreDoesNotNeedTheLogOfAnEarlierSplit() {
     writeMuch(5);
-    region.call("SplitPartition", "{\"TableName\":\"tab\"}");
+    region.ok("SplitPartition", "{\"TableName\":\"tab\"}");
     region.sleep(5 * SECOND);
     region.recovery("tab", true);
     put(1, 10);
-    String expected = region.scan("tab");
+    String expected = region.items("tab");
     long time = quietSecond();
     put(2, 10);
 
     region.restore("tab", "copy", time);
 
-    assertThat(region.scan("copy")).isEqualTo(expected);
+    assertThat(region.items("copy")).isEqualTo(expected);
   }
 
   @Test
   @Tag(PER_GROUP_LAYOUT)
   void restoreWaitsForAMissingLogTail() throws IOException {
     region.recovery("tab", true);
-    ObjectStore archive = region.region().archive();
+    ObjectStore archive = region.region.archive();
     String last = archived(1);
     long time = quietSecond();
     byte[] content = Objects.requireNonNull(archive.get(last));
     archive.delete(List.of(last));
 
-    region.call("RestoreTableToPointInTime", RegionCalls.asOf("tab", "copy", time));
+    region.ok("RestoreTableToPointInTime", Calls.asOf("tab", "copy", time));
 
-    region.until("ListJobs", "{}", body -> body.contains("the archive is missing the log"));
+    region.untilOk("ListJobs", "{}", "the archive is missing the log");
     archive.put(last, content);
     region.awaitActive("copy");
-    assertThat(region.scan("copy")).isEqualTo(region.scan("tab"));
+    assertThat(region.items("copy")).isEqualTo(region.items("tab"));
   }
 
   @Test
   @Tag(PER_GROUP_LAYOUT)
   void restoreReportsCorruptionAndCanBeCanceled() throws IOException {
     region.recovery("tab", true);
-    region.region().archive().put(archived(1), new byte[3]);
+    region.region.archive().put(archived(1), new byte[3]);
 
-    region.call("RestoreTableToPointInTime", RegionCalls.asOf("tab", "copy", quietSecond()));
+    region.ok("RestoreTableToPointInTime", Calls.asOf("tab", "copy", quietSecond()));
 
-    region.until("ListJobs", "{}", body -> body.contains("is damaged"));
-    region.deleteTable("copy");
-    region.until("ListJobs", "{}", body -> !body.contains("restore"));
+    region.untilOk("ListJobs", "{}", "is damaged");
+    region.delete("copy");
+    region.untilOk("ListJobs", "{}", body -> !body.contains("restore"));
   }
 
   @Test
   @Tag(PER_GROUP_LAYOUT)
   void lostBatchIsReportedAndRewrittenByAFollower() throws IOException {
     region.recovery("tab", true);
-    region.region().archive().delete(List.of(archived(1)));
+    region.region.archive().delete(List.of(archived(1)));
     archived(2);
 
     region.restore("tab", "copy", quietSecond());
 
-    assertThat(region.scan("copy")).isEqualTo(region.scan("tab"));
+    assertThat(region.items("copy")).isEqualTo(region.items("tab"));
     assertThat(faults("hole")).isPositive();
   }
 
@@ -190,7 +186,7 @@ class RestorationTest {
   @Tag(PER_GROUP_LAYOUT)
   void followerDetectsMismatchedBatch() throws IOException {
     region.recovery("tab", true);
-    ObjectStore archive = region.region().archive();
+    ObjectStore archive = region.region.archive();
     String name = archived(1);
     archive.put(
         name.substring(0, name.length() - 8) + "00000000",
@@ -208,11 +204,11 @@ class RestorationTest {
     writeMuch(400);
     region.recovery("tab", true);
     long time = quietSecond();
-    long startNanos = region.simulator().nowNanos();
+    long startNanos = region.simulator.nowNanos();
 
     region.restore("tab", "copy", time);
 
-    assertThat(region.simulator().nowNanos() - startNanos)
+    assertThat(region.simulator.nowNanos() - startNanos)
         .as("virtual time for 8,000 capacity units")
         .isLessThan(4 * SECOND);
   }

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(Silence.class)
 @Tag("extended")
 class RouterAloneTest {
-  private static final long SECOND = 1_000_000_000;
 
   /// Response members that later requests refer to as placeholders, such as `$TableArn`.
   private static final List<String> NOTED =
@@ -116,19 +114,15 @@ class RouterAloneTest {
   private final ZonedNode router = region.addRouter();
   private final Map<String, String> noted = new HashMap<>();
 
-  private void await(BooleanSupplier condition) {
-    simulator.runUntil(condition, 60 * SECOND);
-  }
-
   private ClientResponse call(String operation, String body) {
     ClientResponse[] response = new ClientResponse[1];
     region.call(router, operation, body, each -> response[0] = each);
-    await(() -> response[0] != null);
+    simulator.await(() -> response[0] != null);
     return response[0];
   }
 
   private void awaitStatus(String status) {
-    await(() -> call("DescribeTable", "{\"TableName\":\"tab\"}").body().contains(status));
+    simulator.await(() -> call("DescribeTable", "{\"TableName\":\"tab\"}").body().contains(status));
   }
 
   private String filledIn(String body) {
@@ -152,7 +146,7 @@ class RouterAloneTest {
   void servesEveryOperation() {
     region.partitions(3);
     region.start();
-    await(region::serves);
+    simulator.await(region::serves);
     Map<String, ClientResponse> responses = new LinkedHashMap<>();
     responses.put("CreateTable", call("CreateTable", CREATION));
     awaitStatus("\"TableStatus\":\"ACTIVE\"");
@@ -163,8 +157,10 @@ class RouterAloneTest {
       responses.put(operation, response);
     }
     awaitStatus("\"TableStatus\":\"ACTIVE\"");
-    await(() -> call("DescribeTable", "{\"TableName\":\"copy\"}").body().contains("ACTIVE"));
-    await(() -> call("DescribeTable", "{\"TableName\":\"then\"}").body().contains("ACTIVE"));
+    simulator.await(
+        () -> call("DescribeTable", "{\"TableName\":\"copy\"}").body().contains("ACTIVE"));
+    simulator.await(
+        () -> call("DescribeTable", "{\"TableName\":\"then\"}").body().contains("ACTIVE"));
     responses.put("DeleteBackup", call("DeleteBackup", filledIn("{\"BackupArn\":\"$BackupArn\"}")));
     assertThat(call("Scan", "{\"TableName\":\"copy\"}").body()).contains("\"Count\":6");
     responses.put("DeleteTable", call("DeleteTable", "{\"TableName\":\"tab\"}"));

@@ -44,7 +44,7 @@ class ScalingTableTest {
   private final OneGroup group = new OneGroup(LIMIT);
 
   private String ok(ZonedNode node, String operation, String members) {
-    var response = group.call(node, operation, "{" + members + "}");
+    var response = group.calls.once(node, operation, "{" + members + "}");
     OneGroup.assertOk(response);
     return response.body();
   }
@@ -56,8 +56,8 @@ class ScalingTableTest {
   void scalesOnTheConsumptionOfAllRouters(CapacityMode capacity) {
     group.region.capacity(capacity);
     group.region.start();
-    group.await(group.region::serves);
-    group.await(() -> group.call("CreateTable", CREATED).error().contains("InUse"));
+    group.calls.await(group.region::serves);
+    group.calls.await(() -> group.calls.once("CreateTable", CREATED).error().contains("InUse"));
     List<ZonedNode> nodes = List.copyOf(group.region.nodes());
     ZonedNode one = nodes.getFirst();
     ZonedNode other = nodes.getLast();
@@ -68,7 +68,7 @@ class ScalingTableTest {
       for (ZonedNode node : nodes) {
         group.region.call(node, "PutItem", OneGroup.putRequest(second), _ -> {});
       }
-      group.advance(OneGroup.SECOND);
+      group.calls.sleep(OneGroup.SECOND);
     }
 
     // Three writes per second at a 50% target require six WCU.

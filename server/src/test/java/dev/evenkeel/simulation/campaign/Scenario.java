@@ -1,5 +1,8 @@
 package dev.evenkeel.simulation.campaign;
 
+import static dev.evenkeel.simulation.control.Calls.MILLI;
+import static dev.evenkeel.simulation.control.Calls.SECOND;
+
 import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.node.TestPartitions;
 import dev.evenkeel.platform.telemetry.Telemetry;
@@ -25,8 +28,6 @@ import java.util.random.RandomGenerator;
 /// One run of the single-node simulation, from the first start to the final check. The seed selects
 /// the workloads and faults.
 final class Scenario {
-  private static final long MILLI = 1_000_000;
-  private static final long SECOND = 1_000 * MILLI;
 
   /// One in this many seeds injects no faults, and then no request may fail.
   private static final int QUIET_ONE_IN = 10;
@@ -128,7 +129,7 @@ final class Scenario {
       activeFaults = faults.begin(region, random);
     }
     long end = simulator.nowNanos() + SECOND / 2 + random.nextLong(2 * SECOND);
-    simulator.runUntil(() -> region.isOver() || simulator.nowNanos() >= end, 10 * SECOND);
+    simulator.await(() -> region.isOver() || simulator.nowNanos() >= end, 10 * SECOND);
     if (!region.isOver()) {
       heal(workloads);
     }
@@ -142,10 +143,10 @@ final class Scenario {
   }
 
   private void createTable() {
-    simulator.runUntil(() -> region.node().service() != null, 10 * SECOND);
+    simulator.await(() -> region.node().service() != null, 10 * SECOND);
     boolean[] active = new boolean[1];
     region.call("CreateTable", Session.creation(Session.TABLE), response -> awaitActive(active));
-    simulator.runUntil(() -> active[0], 10 * SECOND);
+    simulator.await(() -> active[0], 10 * SECOND);
   }
 
   private void awaitActive(boolean[] active) {
@@ -182,20 +183,20 @@ final class Scenario {
   /// restart.
   private void heal(List<Workload> workloads) {
     region.heal();
-    simulator.runUntil(() -> region.isOver() || region.node().service() != null, 60 * SECOND);
+    simulator.await(() -> region.isOver() || region.node().service() != null, 60 * SECOND);
     if (region.isOver()) {
       // The last log batch was corrupted, and the node has only now started or failed to start.
       return;
     }
     long target = session.responses() + 100;
-    simulator.runUntil(() -> session.responses() >= target, 60 * SECOND);
+    simulator.await(() -> session.responses() >= target, 60 * SECOND);
     session.stop();
-    simulator.runUntil(() -> region.inFlight() == 0 && region.serves(), 60 * SECOND);
+    simulator.await(() -> region.inFlight() == 0 && region.serves(), 60 * SECOND);
     workloads.forEach(Workload::finish);
     totals.checkNow();
     int incarnation = region.node().incarnations();
     region.restartGracefully();
-    simulator.runUntil(
+    simulator.await(
         () -> region.node().incarnations() > incarnation && region.node().service() != null,
         60 * SECOND);
     totals.checkNow();

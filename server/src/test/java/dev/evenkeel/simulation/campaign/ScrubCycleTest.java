@@ -1,11 +1,11 @@
 package dev.evenkeel.simulation.campaign;
 
-import static dev.evenkeel.simulation.campaign.RegionCalls.SECOND;
 import static dev.evenkeel.simulation.campaign.ScrubbedRegion.findings;
 import static dev.evenkeel.simulation.campaign.ScrubbedRegion.firstKey;
 import static dev.evenkeel.simulation.campaign.ScrubbedRegion.get;
 import static dev.evenkeel.simulation.campaign.ScrubbedRegion.key;
 import static dev.evenkeel.simulation.campaign.ScrubbedRegion.request;
+import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.data.codec.StoredKeys;
@@ -31,7 +31,7 @@ class ScrubCycleTest {
     ZonedNode follower = region.followers(table).getFirst();
     ScrubbedRegion.set(follower, key(table, "item-1"), null);
 
-    region.calls.until(
+    region.calls.untilOk(
         "DescribeScrub",
         "{}",
         status -> findings(status).contains("replica resolved " + follower.number()));
@@ -42,16 +42,15 @@ class ScrubCycleTest {
   @Test
   void cycleResumesAfterAllNodesRestart() {
     ScrubbedRegion region = new ScrubbedRegion(3, Duration.ofSeconds(30));
-    Probes probes = region.calls.region().telemetry().probes();
-    region.calls.until(
+    Probes probes = region.calls.region.telemetry().probes();
+    region.calls.untilOk(
         "DescribeScrub",
         "{}",
         status -> status.contains("\"number\":2,") && status.contains("\"total\":6,\"equal\":3"));
     long before = probes.count("scrub.replicas-compared") + probes.count("scrub.indexes-compared");
 
     region.storageNodes().forEach(node -> node.machine().kill());
-    region.calls.until(
-        "DescribeScrub", "{}", status -> status.contains("\"number\":2,\"running\":false"));
+    region.calls.untilOk("DescribeScrub", "{}", "\"number\":2,\"running\":false");
 
     assertThat(region.status()).contains("\"total\":6,\"equal\":6");
     assertThat(probes.count("scrub.replicas-compared") + probes.count("scrub.indexes-compared"))
@@ -85,7 +84,7 @@ class ScrubCycleTest {
     region.setEverywhere(key(region.group("tab", null), "item-1"), null);
 
     assertThat(findings(region.scrub())).contains("totals resolved 0");
-    assertThat(region.call("DescribeTable", "{'TableName':'tab'}").body())
+    assertThat(region.calls.ok("DescribeTable", "{'TableName':'tab'}").body())
         .contains("\"ItemCount\":9")
         .doesNotContain("\"ItemCount\":10");
   }
@@ -93,11 +92,11 @@ class ScrubCycleTest {
   @Test
   void itemThatKeepsChangingRaisesNoAlarm() {
     ScrubbedRegion region = new ScrubbedRegion(3, Duration.ofSeconds(1));
-    long end = region.calls.simulator().nowNanos() + 10 * SECOND;
-    Probes probes = region.calls.region().telemetry().probes();
+    long end = region.calls.simulator.nowNanos() + 10 * SECOND;
+    Probes probes = region.calls.region.telemetry().probes();
     long before = probes.count("scrub.indexes-compared");
 
-    for (int i = 0; region.calls.simulator().nowNanos() < end; i++) {
+    for (int i = 0; region.calls.simulator.nowNanos() < end; i++) {
       region.put("item-1", i % 2 == 0 ? "even" : "odd");
     }
 
@@ -108,7 +107,7 @@ class ScrubCycleTest {
   /// Returns a single node that archives nothing.
   private static ScrubbedRegion withoutArchive() {
     ScrubbedRegion region = new ScrubbedRegion(1, Duration.ZERO);
-    region.calls.region().archiveOptions(ArchiveOptions.DEFAULT.recoverableTablesOnly());
+    region.calls.region.archiveOptions(ArchiveOptions.DEFAULT.recoverableTablesOnly());
     region.storageNodes().forEach(node -> node.machine().kill());
     region.calls.sleep(SECOND);
     return region;

@@ -1,12 +1,12 @@
 package dev.evenkeel.simulation.campaign;
 
-import static dev.evenkeel.simulation.campaign.RegionCalls.SECOND;
 import static dev.evenkeel.simulation.campaign.ScrubbedRegion.findings;
 import static dev.evenkeel.simulation.campaign.ScrubbedRegion.firstKey;
 import static dev.evenkeel.simulation.campaign.ScrubbedRegion.get;
 import static dev.evenkeel.simulation.campaign.ScrubbedRegion.key;
 import static dev.evenkeel.simulation.campaign.ScrubbedRegion.request;
 import static dev.evenkeel.simulation.campaign.ScrubbedRegion.set;
+import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.cluster.catalogue.SystemPartition;
@@ -14,6 +14,7 @@ import dev.evenkeel.cluster.message.ScrubMessage;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.simulation.ZonedNode;
+import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.simulation.control.MonitoringKey;
 import dev.evenkeel.simulation.fault.DamagedStores;
 import java.io.IOException;
@@ -36,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("extended")
 class ScrubTest {
   private final ScrubbedRegion region = new ScrubbedRegion(3, Duration.ZERO);
-  private final RegionCalls calls = region.calls;
+  private final Calls calls = region.calls;
   private final long table = region.group("tab", null);
   private final byte[] item = key(table, "item-3");
 
@@ -66,17 +67,16 @@ class ScrubTest {
     ZonedNode follower = region.followers(table).getFirst();
     byte[] stale = overwrite("second");
     set(follower, item, stale);
-    long rebuilt = calls.region().telemetry().probes().count("replica.restored");
+    long rebuilt = calls.region.telemetry().probes().count("replica.restored");
 
     String status = region.run("StartScrub", "{'TableName':'tab'}");
 
     assertThat(findings(status)).containsExactly("replica resolved " + follower.number());
     assertThat(status).contains("\"keys\":[\"item item-3 / a\"]");
-    assertThat(MonitoringKey.call(calls.region(), "DescribeScrub", "{}"))
+    assertThat(MonitoringKey.call(calls.region, "DescribeScrub", "{}"))
         .contains("\"keys\":[]")
         .doesNotContain("item-3");
-    assertThat(calls.region().telemetry().probes().count("replica.restored"))
-        .isEqualTo(rebuilt + 1);
+    assertThat(calls.region.telemetry().probes().count("replica.restored")).isEqualTo(rebuilt + 1);
     String evidence =
         follower.machine().disk().files().stream()
             .filter(name -> name.startsWith("evidence/"))
@@ -108,7 +108,7 @@ class ScrubTest {
     region.scrub();
     ZonedNode wrong = isLeader ? region.leader(table) : region.followers(table).getFirst();
     set(wrong, item, null);
-    region.call("SnapshotArchive", "{}");
+    region.calls.ok("SnapshotArchive", "{}");
     calls.sleep(3 * SECOND);
     if (isWrittenSince) {
       region.put("item-4", "second");
@@ -117,13 +117,13 @@ class ScrubTest {
     String status = region.scrub();
 
     assertThat(findings(status)).containsExactly("replica resolved " + wrong.number());
-    region.call(
+    region.calls.ok(
         "RestoreTableToPointInTime",
         "{'SourceTableName':'tab','TargetTableName':'copy','UseLatestRestorableTime':true}");
     calls.awaitActive("copy");
-    assertThat(calls.scan("copy")).contains("item-3", "\"Count\":10");
+    assertThat(calls.items("copy")).contains("item-3", "\"Count\":10");
     calls.sleep(3 * SECOND);
-    assertThat(region.call("DescribeArchive", "{}").body().contains("from a wrong replica"))
+    assertThat(region.calls.ok("DescribeArchive", "{}").body().contains("from a wrong replica"))
         .isEqualTo(isLeader);
     assertThat(status).containsPattern("backups and exports since 20\\S+ may have");
     region.assertAllEqual();
@@ -133,7 +133,7 @@ class ScrubTest {
   void findingSaysIfTheArchiveMayShareTheFaultOfAReplica() throws IOException {
     region.scrub();
     set(region.leader(table), item, null);
-    region.call("SplitPartition", "{'TableName':'tab'}");
+    region.calls.ok("SplitPartition", "{'TableName':'tab'}");
     calls.sleep(5 * SECOND);
 
     assertThat(region.scrub()).contains(" = archive", "may share its fault");
@@ -167,12 +167,10 @@ class ScrubTest {
     region.scrub();
     set(nodes.get(2), item, null);
     AtomicBoolean isLost = new AtomicBoolean();
-    calls
-        .region()
-        .whenReceived(message ->
-            message instanceof ScrubMessage.Report && !isLost.getAndSet(true)
-                ? ScrubMessage.Report.notCompared("the report was lost")
-                : message);
+    calls.region.whenReceived(message ->
+        message instanceof ScrubMessage.Report && !isLost.getAndSet(true)
+            ? ScrubMessage.Report.notCompared("the report was lost")
+            : message);
 
     String status = region.repair(table, "3");
 
@@ -188,7 +186,7 @@ class ScrubTest {
               .mapToObj(
                   i -> "{'PutRequest':{'Item':" + ScrubbedRegion.item("more-" + i, "v") + "}}")
               .collect(Collectors.joining(","));
-      region.call("BatchWriteItem", "{'RequestItems':{'tab':[" + puts + "]}}");
+      region.calls.ok("BatchWriteItem", "{'RequestItems':{'tab':[" + puts + "]}}");
     }
     calls.sleep(SECOND);
     set(region.followers(table).getFirst(), key(table, "more-777"), null);
@@ -216,7 +214,7 @@ class ScrubTest {
     byte[] right = get(region.leader(table), item);
     region.setEverywhere(item, stale);
     // This snapshot inherits the fault, so it must not serve as the reference.
-    region.call("SnapshotArchive", "{}");
+    region.calls.ok("SnapshotArchive", "{}");
     calls.sleep(3 * SECOND);
 
     String status = region.scrub();
@@ -224,7 +222,7 @@ class ScrubTest {
     assertThat(findings(status)).containsExactly("archive open 0");
     assertThat(status).contains("\"keys\":[\"item item-3 / a\"]");
     assertThat(get(region.leader(table), item)).as("nothing is changed").isEqualTo(stale);
-    assertThat(region.call("DescribeArchive", "{}").body())
+    assertThat(region.calls.ok("DescribeArchive", "{}").body())
         .contains("differs from the stored data");
 
     assertThat(findings(region.repair(table, "archive"))).containsExactly("archive resolved 0");
@@ -327,7 +325,7 @@ class ScrubTest {
     }
     byte[] third = get(region.storageNodes().get(2), item);
     region.scrub();
-    region.call("SplitPartition", "{'TableName':'tab'}");
+    region.calls.ok("SplitPartition", "{'TableName':'tab'}");
     calls.sleep(5 * SECOND);
 
     assertThat(findings(region.scrub())).containsExactly(kind + " open 0");
@@ -354,7 +352,7 @@ class ScrubTest {
     for (String kind : List.of("/log/", "/journal/", "/snapshots/")) {
       region.archive.objects.delete(region.archive.names(kind));
     }
-    region.call("VerifyArchive", "{}");
+    region.calls.ok("VerifyArchive", "{}");
     calls.sleep(15 * SECOND);
     if (restarts) {
       region.storageNodes().forEach(ZonedNode::stop);
@@ -385,7 +383,7 @@ class ScrubTest {
   void findingOfADeletedTableIsResolved() throws IOException {
     region.setEverywhere(item, null);
     region.scrub();
-    calls.deleteTable("tab");
+    calls.delete("tab");
     calls.sleep(3 * SECOND);
     assertThat(findings(region.scrub())).containsExactly("archive resolved 0");
   }
@@ -405,7 +403,7 @@ class ScrubTest {
     ZonedNode any = region.leader(index);
     byte[] entry = firstKey(any, index, StoredKeys.Kind.ITEM);
     byte[] value = get(any, entry);
-    region.call("DeleteItem", "{'TableName':'tab','Key':{'p':{'S':'item-0'},'s':{'S':'a'}}}");
+    region.calls.ok("DeleteItem", "{'TableName':'tab','Key':{'p':{'S':'item-0'},'s':{'S':'a'}}}");
     calls.sleep(SECOND);
     region.setEverywhere(firstKey(any, index, StoredKeys.Kind.ITEM), null);
     region.setEverywhere(entry, value);
@@ -418,7 +416,7 @@ class ScrubTest {
   void restoredReplicaThatLacksAnItemIsFound() throws IOException {
     calls.recovery("tab", true);
     calls.sleep(3 * SECOND);
-    region.call(
+    region.calls.ok(
         "RestoreTableToPointInTime",
         "{'SourceTableName':'tab','TargetTableName':'copy','UseLatestRestorableTime':true}");
     calls.awaitActive("copy");
@@ -445,9 +443,9 @@ class ScrubTest {
 
   @Test
   void tableDeletedBeforeItsChecksIsReportedAsNotCompared() {
-    region.call("StartScrub", "{'TableName':'tab'}");
-    region.call("DeleteTable", "{'TableName':'tab'}");
-    calls.until("DescribeScrub", "{}", status -> request(status).contains("\"running\":false"));
+    region.calls.ok("StartScrub", "{'TableName':'tab'}");
+    region.calls.ok("DeleteTable", "{'TableName':'tab'}");
+    calls.untilOk("DescribeScrub", "{}", status -> request(status).contains("\"running\":false"));
 
     assertThat(request(region.status()))
         .contains("the table has been deleted")
@@ -473,8 +471,8 @@ class ScrubTest {
 
     nodes.forEach(node -> node.resume(false));
 
-    assertThat(calls.scan("tab")).contains("latest", "\"Count\":10");
-    calls.await(calls.region()::serves);
+    assertThat(calls.items("tab")).contains("latest", "\"Count\":10");
+    calls.await(calls.region::serves);
     assertThat(findings(region.scrub())).isEmpty();
     region.assertAllEqual();
   }

@@ -8,9 +8,9 @@ import dev.evenkeel.engine.storage.Batch;
 import dev.evenkeel.engine.storage.Cursor;
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.service.scrub.ScrubOptions;
-import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
+import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.simulation.fault.ObservedObjects;
 import dev.evenkeel.simulation.invariant.IndexesMatch;
 import dev.evenkeel.simulation.invariant.ReplicasAgree;
@@ -29,12 +29,12 @@ final class ScrubbedRegion {
           "\\{\"kind\":\"([a-z-]+)\",\"state\":\"([a-z]+)\",\"partition\":\\d+,\"node\":(\\d+)");
 
   final ObservedObjects archive = new ObservedObjects();
-  final RegionCalls calls;
+  final Calls calls;
 
   /// @param interval the length of a scheduled cycle, or zero
   ScrubbedRegion(int nodes, Duration interval) {
     calls =
-        RegionCalls.start(
+        Calls.start(
             1,
             nodes,
             1,
@@ -50,7 +50,7 @@ final class ScrubbedRegion {
                       ZonedRegion.SCRUB.bytesPerSecond(),
                       ZonedRegion.SCRUB.pollInterval()));
             });
-    call(
+    calls.ok(
         "CreateTable",
         """
         {'TableName':'tab','BillingMode':'PAY_PER_REQUEST',
@@ -63,17 +63,13 @@ final class ScrubbedRegion {
            'KeySchema':[{'AttributeName':'v','KeyType':'HASH'}]}]}\
         """);
     calls.awaitActive("tab");
-    call(
+    calls.ok(
         "UpdateTimeToLive",
         "{'TableName':'tab','TimeToLiveSpecification':{'Enabled':true,'AttributeName':'ttl'}}");
     for (int i = 0; i < 10; i++) {
       put("item-" + i, "first");
     }
-    calls.sleep(RegionCalls.SECOND);
-  }
-
-  ClientResponse call(String operation, String body) {
-    return calls.call(operation, body.replace('\'', '"'));
+    calls.sleep(Calls.SECOND);
   }
 
   static String item(String key, String value) {
@@ -82,7 +78,7 @@ final class ScrubbedRegion {
   }
 
   void put(String key, String value) {
-    call("PutItem", "{'TableName':'tab','Item':" + item(key, value) + "}");
+    calls.ok("PutItem", "{'TableName':'tab','Item':" + item(key, value) + "}");
   }
 
   /// Returns the first partition of a table, or of its global index if one is named.
@@ -94,7 +90,8 @@ final class ScrubbedRegion {
             + (index == null ? "" : ",'IndexName':'" + index + "'")
             + "}";
     return Long.parseLong(
-        call("ListPartitions", request)
+        calls
+            .ok("ListPartitions", request)
             .body()
             .replaceAll("(?s).*?\"partition\":\"?(\\d+).*", "$1"));
   }
@@ -104,12 +101,12 @@ final class ScrubbedRegion {
   }
 
   List<ZonedNode> storageNodes() {
-    return calls.region().nodes().stream().filter(node -> !node.zone().isEmpty()).toList();
+    return calls.region.nodes().stream().filter(node -> !node.zone().isEmpty()).toList();
   }
 
   ZonedNode leader(long group) {
-    calls.await(() -> calls.region().leader(group) != null);
-    return Objects.requireNonNull(calls.region().leader(group));
+    calls.await(() -> calls.region.leader(group) != null);
+    return Objects.requireNonNull(calls.region.leader(group));
   }
 
   List<ZonedNode> followers(long group) {
@@ -152,8 +149,8 @@ final class ScrubbedRegion {
 
   /// Requests a run, and returns the status once it has ended.
   String run(String operation, String body) {
-    call(operation, body);
-    calls.until("DescribeScrub", "{}", status -> request(status).contains("\"running\":false"));
+    calls.ok(operation, body);
+    calls.untilOk("DescribeScrub", "{}", status -> request(status).contains("\"running\":false"));
     return status();
   }
 
@@ -166,7 +163,7 @@ final class ScrubbedRegion {
   }
 
   String status() {
-    return call("DescribeScrub", "{}").body();
+    return calls.ok("DescribeScrub", "{}").body();
   }
 
   static String request(String status) {
@@ -185,9 +182,9 @@ final class ScrubbedRegion {
   /// Checks that all copies are equal, both by a new run and independently of scrub.
   void assertAllEqual() {
     assertThat(request(scrub())).contains("\"different\":0,\"notCompared\":0");
-    ReplicasAgree agreement = new ReplicasAgree(calls.region());
+    ReplicasAgree agreement = new ReplicasAgree(calls.region);
     calls.await(agreement::isQuiescent);
     agreement.check();
-    assertThat(new IndexesMatch(calls.region(), false).problem()).isEmpty();
+    assertThat(new IndexesMatch(calls.region, false).problem()).isEmpty();
   }
 }

@@ -1,5 +1,6 @@
 package dev.evenkeel.simulation.campaign;
 
+import static dev.evenkeel.simulation.control.Calls.MILLI;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,7 +20,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(Silence.class)
 @Tag("extended")
 class ShrinkingTest {
-  private static final long MILLI = 1_000_000;
   private static final Shrinking.FaultSchedule FAILING =
       new Shrinking.FaultSchedule(Set.of("A", "B", "C", "D"), 8_000);
 

@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation.campaign;
 
-import static dev.evenkeel.simulation.campaign.RegionCalls.SECOND;
+import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,6 +10,7 @@ import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.Wire;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
+import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.simulation.global.World;
 import java.time.Duration;
 import java.util.List;
@@ -31,7 +32,7 @@ class SlowElectionTest {
   /// Each large message takes longer than a connection may be silent.
   @Test
   void lastWriteIsReadableAfterAPowerFailure() {
-    RegionCalls calls = restartOnNarrowLinks(1);
+    Calls calls = restartOnNarrowLinks(1);
     calls.sleep(60 * SECOND);
     requireItems(calls);
   }
@@ -40,31 +41,30 @@ class SlowElectionTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4})
   void aLostChunkOfAPromiseIsSoonReplaced(int seed) {
-    RegionCalls calls = restartOnNarrowLinks(seed);
+    Calls calls = restartOnNarrowLinks(seed);
     calls.sleep(6 * SECOND);
-    calls.region().network().everyWire(wire -> wire.breaks(1));
+    calls.region.network().everyWire(wire -> wire.breaks(1));
     calls.sleep(SECOND / 2);
-    calls.region().network().everyWire(Wire::heal);
+    calls.region.network().everyWire(Wire::heal);
     calls.sleep(5 * SECOND);
     requireItems(calls);
   }
 
-  private static RegionCalls restartOnNarrowLinks(int seed) {
+  private static Calls restartOnNarrowLinks(int seed) {
     ZonedRegion region = new ZonedRegion(new Simulator(seed), 3, World.LOG, new Telemetry());
-    RegionCalls calls =
-        RegionCalls.start(
-            region, 1, _ -> region.storage(new StorageOptions(Duration.ofMinutes(1), 100)));
+    Calls calls =
+        Calls.start(region, 1, _ -> region.storage(new StorageOptions(Duration.ofMinutes(1), 100)));
     List<ZonedNode> nodes = List.copyOf(region.nodes());
-    calls.createTable("large");
+    calls.create("large");
     String puts = IntStream.range(0, ITEMS).mapToObj(SlowElectionTest::put).collect(joining(","));
-    calls.call("BatchWriteItem", "{\"RequestItems\":{\"large\":[" + puts + "]}}");
+    calls.ok("BatchWriteItem", "{\"RequestItems\":{\"large\":[" + puts + "]}}");
     nodes.forEach(ZonedNode::stop);
     region.network().everyWire(wire -> wire.fairBandwidth(BYTES_PER_SECOND));
     nodes.forEach(node -> node.resume(false));
     return calls;
   }
 
-  private static void requireItems(RegionCalls calls) {
+  private static void requireItems(Calls calls) {
     for (int i = 0; i < ITEMS; i++) {
       assertThat(calls.once("GetItem", get(i)).string("p")).isEqualTo("" + i);
     }

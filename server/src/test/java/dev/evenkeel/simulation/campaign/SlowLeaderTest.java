@@ -26,14 +26,14 @@ class SlowLeaderTest {
   void nodeWithASlowDiskLosesLeadershipAndKeepsItsReplica() {
     group.start(1);
     // Leadership is transferred only to nodes that have been up for a while.
-    group.advance(2 * OneGroup.SECOND);
+    group.calls.sleep(2 * OneGroup.SECOND);
     ZonedNode slow = Objects.requireNonNull(group.leader());
     slow.machine().slow(true);
     for (int sort = 2; group.leader() == slow; sort++) {
       assertThat(sort).isLessThan(500);
       OneGroup.assertOk(group.put(slow, sort));
     }
-    group.await(() -> group.leader() != null);
+    group.calls.await(() -> group.leader() != null);
     ZonedNode next = Objects.requireNonNull(group.leader());
     assertThat(standing(slow, next).disks().slow()).isTrue();
     StorageNode storage = Objects.requireNonNull(slow.storage());
@@ -41,11 +41,11 @@ class SlowLeaderTest {
         .anyMatch(member -> member.node() == storage.self());
 
     // Rebalancing must not move leadership back to the slow node.
-    group.advance(3 * OneGroup.SECOND);
+    group.calls.sleep(3 * OneGroup.SECOND);
     assertThat(group.leader()).isNotNull().isNotSameAs(slow);
 
     slow.machine().slow(false);
-    group.await(() -> {
+    group.calls.await(() -> {
       OneGroup.assertOk(group.put(next, 1));
       return !standing(slow, next).disks().slow();
     });

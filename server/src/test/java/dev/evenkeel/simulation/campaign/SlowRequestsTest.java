@@ -8,6 +8,7 @@ import dev.evenkeel.cluster.message.HealthVerdict;
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.ZonedNode;
+import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.tools.client.Responses;
 import java.util.List;
 import java.util.Map;
@@ -23,8 +24,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class SlowRequestsTest {
   private static final String PUT = "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"S\":\"secret\"}}}";
 
-  private final RegionCalls calls =
-      RegionCalls.start(
+  private final Calls calls =
+      Calls.start(
           1,
           3,
           1,
@@ -32,17 +33,17 @@ class SlowRequestsTest {
             region.addRouter();
             region.addRouter();
           });
-  private final List<ZonedNode> all = List.copyOf(calls.region().nodes());
+  private final List<ZonedNode> all = List.copyOf(calls.region.nodes());
   private final ZonedNode leader = createTable();
   private final List<ZonedNode> followers =
       all.stream().limit(3).filter(node -> !node.equals(leader)).toList();
 
   private ZonedNode createTable() {
-    calls.createTable("tab");
+    calls.create("tab");
     calls.sleep(20 * SECOND);
     var partition =
         Responses.objects(
-                calls.call("ListPartitions", "{\"TableName\":\"tab\"}").json().get("Partitions"))
+                calls.ok("ListPartitions", "{\"TableName\":\"tab\"}").json().get("Partitions"))
             .getFirst();
     return all.get((int) Responses.number(partition.get("leader")) - 1);
   }
@@ -91,7 +92,7 @@ class SlowRequestsTest {
 
   @Test
   void slowLinksAreBlamedOnTheirCommonEnd() {
-    calls.region().network().slow(leader.number(), 200 * MILLI);
+    calls.region.network().slow(leader.number(), 200 * MILLI);
     write(30);
 
     assertThat(mainCause()).isEqualTo("slow-link " + leader.number());
@@ -116,7 +117,7 @@ class SlowRequestsTest {
 
   @Test
   void aLostQuorumIsNotBlamedOnTheSurvivor() {
-    calls.createTable("other");
+    calls.create("other");
     // The router must know the table before the catalogue becomes unavailable.
     calls.once(all.get(3), "Scan", "{\"TableName\":\"other\"}");
     calls.sleep(2 * SECOND);

@@ -1,5 +1,6 @@
 package dev.evenkeel.simulation.campaign;
 
+import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.cluster.message.ReplicaMessage;
@@ -14,7 +15,6 @@ import dev.evenkeel.simulation.invariant.ReplicasAgree;
 import dev.evenkeel.simulation.workload.Session;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -23,7 +23,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(Silence.class)
 @Tag("extended")
 class SnapshotTest {
-  private static final long SECOND = 1_000_000_000;
   private static final long GROUP = 2;
   private static final int ITEMS = 100;
   private static final int ITEM_BYTES = 60_000;
@@ -46,10 +45,6 @@ class SnapshotTest {
     boolean isSameChunk(Arrival other) {
       return java.util.Arrays.equals(chunk.next(), other.chunk.next());
     }
-  }
-
-  private void await(BooleanSupplier condition) {
-    simulator.runUntil(condition, 60 * SECOND);
   }
 
   private static boolean leads(ZonedNode node) {
@@ -79,13 +74,14 @@ class SnapshotTest {
   /// Fills the table and wipes the disk of one of its followers.
   private void loseDisk() {
     region.start();
-    await(region::serves);
+    simulator.await(region::serves);
     region.call("CreateTable", Session.creation(Session.TABLE), _ -> {});
-    await(() -> region.nodes().stream().anyMatch(SnapshotTest::leads) && agreement.isQuiescent());
+    simulator.await(
+        () -> region.nodes().stream().anyMatch(SnapshotTest::leads) && agreement.isQuiescent());
     ZonedNode leader =
         region.nodes().stream().filter(SnapshotTest::leads).findFirst().orElseThrow();
     write(leader);
-    await(() -> written == ITEMS && agreement.isQuiescent());
+    simulator.await(() -> written == ITEMS && agreement.isQuiescent());
     region.nodes().stream().filter(node -> node != leader).findFirst().orElseThrow().loseDisk();
   }
 
@@ -102,7 +98,7 @@ class SnapshotTest {
       arrivals.add(new Arrival(received, simulator.nowNanos()));
       return received;
     });
-    await(agreement::isQuiescent);
+    simulator.await(agreement::isQuiescent);
     agreement.check();
     assertThat(arrivals).hasSizeGreaterThan(ITEMS * ITEM_BYTES / (600 << 10));
   }

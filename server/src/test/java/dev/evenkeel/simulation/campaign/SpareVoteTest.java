@@ -24,7 +24,7 @@ class SpareVoteTest {
   @BeforeEach
   void start() {
     group.start(0);
-    group.advance(2 * OneGroup.SECOND);
+    group.calls.sleep(2 * OneGroup.SECOND);
     leader = Objects.requireNonNull(group.leader());
     followers = group.region.nodes().stream().filter(node -> node != leader).toList();
     group.region.network().everyWire(wire -> wire.hiccups(0, 0));
@@ -56,7 +56,7 @@ class SpareVoteTest {
       lost.stop();
       assertThat(write(20)).isLessThan(15 * MILLI);
       lost.resume(false);
-      group.advance(2 * OneGroup.SECOND);
+      group.calls.sleep(2 * OneGroup.SECOND);
       leader = Objects.requireNonNull(group.leader());
     }
     OneGroup.assertOk(group.put(leader, WRITES + 1));
@@ -64,7 +64,7 @@ class SpareVoteTest {
     List<ZonedNode> others = group.region.nodes().stream().filter(node -> node != leader).toList();
     leader.resume(false);
     others.getFirst().resume(false);
-    group.await(() -> group.leader() != null && group.leader().serves());
+    group.calls.await(() -> group.leader() != null && group.leader().serves());
     ClientResponse read = group.get(Objects.requireNonNull(group.leader()), WRITES + 1);
     assertThat(read.body()).contains("\"" + (WRITES + 1) + "\"");
   }

@@ -39,13 +39,14 @@ class SplitMeetsChangesTest {
 
   private void start(String creation) {
     group.region.start();
-    group.await(group.region::serves);
+    group.calls.await(group.region::serves);
     ZonedNode node = node(0);
-    OneGroup.assertOk(group.call(node, "CreateTable", creation));
+    OneGroup.assertOk(group.calls.once(node, "CreateTable", creation));
     for (int i = 0; i < ITEMS; i++) {
       String item = ",\"Item\":{\"pk\":{\"S\":\"%d\"},\"sk\":{\"S\":\"s\"},\"v\":{\"S\":\"%d\"}}}";
-      group.await(() -> group.call(node, "PutItem", TABLE + item.formatted(0, 0)).isOk());
-      OneGroup.assertOk(group.call(node, "PutItem", TABLE + item.formatted(i, i)));
+      group.calls.await(
+          () -> group.calls.once(node, "PutItem", TABLE + item.formatted(0, 0)).isOk());
+      OneGroup.assertOk(group.calls.once(node, "PutItem", TABLE + item.formatted(i, i)));
     }
   }
 
@@ -59,14 +60,14 @@ class SplitMeetsChangesTest {
     Runnable begin = () -> group.region.call(node(0), "SplitPartition", split, splits::add);
     Runnable change = () -> group.region.call(node(1), operation, body, others::add);
     (lead < 0 ? change : begin).run();
-    group.advance(Math.abs(lead) * MILLISECOND);
+    group.calls.sleep(Math.abs(lead) * MILLISECOND);
     (lead < 0 ? begin : change).run();
-    group.await(() -> !splits.isEmpty() && !others.isEmpty());
+    group.calls.await(() -> !splits.isEmpty() && !others.isEmpty());
     return List.of(splits.getFirst(), others.getFirst());
   }
 
   private ClientResponse call(String operation, String body) {
-    return group.call(node(2), operation, body);
+    return group.calls.once(node(2), operation, body);
   }
 
   /// Whether any replica of the table or index with this ID remains.
@@ -81,7 +82,7 @@ class SplitMeetsChangesTest {
   }
 
   private void assertHasAll(String from) {
-    group.await(() -> call("Scan", from).body().contains("\"Count\":" + ITEMS + ","));
+    group.calls.await(() -> call("Scan", from).body().contains("\"Count\":" + ITEMS + ","));
   }
 
   @ParameterizedTest
@@ -90,8 +91,8 @@ class SplitMeetsChangesTest {
     start(Session.creation(Session.TABLE));
     ClientResponse deleted = race(SPLIT, lead, "DeleteTable", SPLIT).getLast();
     OneGroup.assertOk(deleted);
-    group.await(() -> !call("DescribeTable", SPLIT).isOk());
-    group.await(() -> !hasReplicas(OneGroup.GROUP));
+    group.calls.await(() -> !call("DescribeTable", SPLIT).isOk());
+    group.calls.await(() -> !hasReplicas(OneGroup.GROUP));
     OneGroup.assertOk(call("CreateTable", Session.creation(Session.TABLE)));
   }
 
@@ -107,7 +108,7 @@ class SplitMeetsChangesTest {
         "Projection":{"ProjectionType":"ALL"}}}]}\
         """;
     OneGroup.assertOk(race(SPLIT, lead, "UpdateTable", TABLE + index).getLast());
-    group.await(() -> call("DescribeTable", SPLIT).body().contains(INDEX_ACTIVE));
+    group.calls.await(() -> call("DescribeTable", SPLIT).body().contains(INDEX_ACTIVE));
     assertHasAll(SPLIT_INDEX);
     assertHasAll(SPLIT);
   }
@@ -118,8 +119,8 @@ class SplitMeetsChangesTest {
     start(Session.indexedCreation(Session.TABLE));
     assertHasAll(SPLIT_INDEX);
     OneGroup.assertOk(race(SPLIT_INDEX, lead, "UpdateTable", DELETE_INDEX).getLast());
-    group.await(() -> !call("DescribeTable", SPLIT).body().contains("global"));
-    group.await(() -> !hasReplicas(OneGroup.GROUP + 1));
+    group.calls.await(() -> !call("DescribeTable", SPLIT).body().contains("global"));
+    group.calls.await(() -> !hasReplicas(OneGroup.GROUP + 1));
     assertHasAll(SPLIT);
   }
 
@@ -129,11 +130,11 @@ class SplitMeetsChangesTest {
     start(Session.indexedCreation(Session.TABLE));
     assertHasAll(SPLIT_INDEX);
     OneGroup.assertOk(call("SplitPartition", SPLIT));
-    group.advance(5 * OneGroup.SECOND);
+    group.calls.sleep(5 * OneGroup.SECOND);
     assertThat(statuses()).contains("\"backlog\"");
 
     OneGroup.assertOk(call("UpdateTable", DELETE_INDEX));
-    group.advance(10 * OneGroup.SECOND);
+    group.calls.sleep(10 * OneGroup.SECOND);
 
     assertThat(statuses()).doesNotContain("\"backlog\"");
     assertThat(Objects.requireNonNull(node(0).storage()).replica(OneGroup.GROUP))

@@ -3,6 +3,7 @@ package dev.evenkeel.simulation.campaign;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.data.model.CapacityMode;
+import dev.evenkeel.simulation.control.Calls;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -12,12 +13,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(Silence.class)
 @Tag("extended")
 class SplitsForThroughputTest {
-  private final RegionCalls calls =
-      RegionCalls.start(1, 3, 1, region -> region.capacity(CapacityMode.ENFORCE));
+  private final Calls calls = Calls.start(1, 3, 1, region -> region.capacity(CapacityMode.ENFORCE));
 
   private int partitions(String more) {
     return calls
-            .call("ListPartitions", "{\"TableName\":\"tab\"" + more + "}")
+            .ok("ListPartitions", "{\"TableName\":\"tab\"" + more + "}")
             .body()
             .split("\"from\"", -1)
             .length
@@ -26,20 +26,20 @@ class SplitsForThroughputTest {
 
   @Test
   void raisingWarmThroughputSplitsInAdvance() {
-    calls.createTable("tab");
-    calls.sleep(5 * RegionCalls.SECOND);
+    calls.create("tab");
+    calls.sleep(5 * Calls.SECOND);
     assertThat(partitions("")).isEqualTo(1);
 
-    calls.call(
+    calls.ok(
         "UpdateTable", "{\"TableName\":\"tab\",\"WarmThroughput\":{\"WriteUnitsPerSecond\":8000}}");
-    calls.sleep(20 * RegionCalls.SECOND);
+    calls.sleep(20 * Calls.SECOND);
 
     assertThat(partitions("")).isEqualTo(8);
   }
 
   @Test
   void anIndexIsSplitForTheWritesOfItsTable() {
-    calls.call(
+    calls.ok(
         "CreateTable",
         """
         {"TableName":"tab","BillingMode":"PAY_PER_REQUEST",
@@ -51,14 +51,12 @@ class SplitsForThroughputTest {
     calls.awaitActive("tab");
 
     for (int i = 0; i < 1_500; i++) {
-      calls
-          .region()
-          .call(
-              "PutItem",
-              "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"N\":\"%d\"},\"v\":{\"S\":\"%s\"}}}"
-                  .formatted(i, "x".repeat(9_000)),
-              _ -> {});
-      calls.sleep(RegionCalls.SECOND / 100);
+      calls.region.call(
+          "PutItem",
+          "{\"TableName\":\"tab\",\"Item\":{\"p\":{\"N\":\"%d\"},\"v\":{\"S\":\"%s\"}}}"
+              .formatted(i, "x".repeat(9_000)),
+          _ -> {});
+      calls.sleep(Calls.SECOND / 100);
     }
 
     assertThat(partitions(",\"IndexName\":\"again\"")).isEqualTo(2);

@@ -9,6 +9,7 @@ import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
+import dev.evenkeel.simulation.control.Calls;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -26,9 +27,9 @@ class StaleRouterTest {
   private static final String QUERY =
       "'KeyConditionExpression':'g = :g','ExpressionAttributeValues':{':g':{'N':'1'}}";
 
-  private final RegionCalls calls = RegionCalls.start(1, 3, 1, ZonedRegion::addRouter);
-  private final ZonedNode node = List.copyOf(calls.region().nodes()).getFirst();
-  private final ZonedNode router = List.copyOf(calls.region().nodes()).getLast();
+  private final Calls calls = Calls.start(1, 3, 1, ZonedRegion::addRouter);
+  private final ZonedNode node = List.copyOf(calls.region.nodes()).getFirst();
+  private final ZonedNode router = List.copyOf(calls.region.nodes()).getLast();
 
   @ParameterizedTest
   @CsvSource(
@@ -60,7 +61,7 @@ class StaleRouterTest {
   private void requireIndexIsReadable(String update, String request, boolean seesBackfill) {
     create("p", "S");
     refreshRouter();
-    calls.region().call(node, "UpdateTable", json(TABLE + "," + update), _ -> {});
+    calls.region.call(node, "UpdateTable", json(TABLE + "," + update), _ -> {});
     if (seesBackfill) {
       awaitDescription(body -> body.contains("extra"));
       refreshRouter();
@@ -128,7 +129,7 @@ class StaleRouterTest {
 
     send(router, recovery.formatted(true));
 
-    calls.sleep(2 * RegionCalls.SECOND);
+    calls.sleep(2 * Calls.SECOND);
     assertThat(once(node, "DescribeContinuousBackups " + TABLE).body()).doesNotContain("DISABLED");
   }
 
@@ -173,13 +174,11 @@ class StaleRouterTest {
     create("g", "N");
     refreshRouter();
     // The reads of the system group go to a group that nobody leads.
-    calls
-        .region()
-        .whenReceived(message ->
-            message instanceof ReplicaMessage.ReplicaRequest(Request.ReadUpdates read)
-                    && read.group() == 1
-                ? new ReplicaMessage.ReplicaRequest(new Request.ReadUpdates(999, read.since()))
-                : message);
+    calls.region.whenReceived(message ->
+        message instanceof ReplicaMessage.ReplicaRequest(Request.ReadUpdates read)
+                && read.group() == 1
+            ? new ReplicaMessage.ReplicaRequest(new Request.ReadUpdates(999, read.since()))
+            : message);
 
     ClientResponse response =
         calls.once(
@@ -219,7 +218,7 @@ class StaleRouterTest {
       send(node, "SplitPartition " + TABLE + ",'At':'" + at + "'");
     }
     calls.await(() ->
-        calls.region().nodes().stream()
+        calls.region.nodes().stream()
             .flatMap(each -> Objects.requireNonNull(each.storage()).replicas().stream())
             .noneMatch(replica -> replica.state().isSplit()));
     router.whenReceived(message -> message);

@@ -1,5 +1,6 @@
 package dev.evenkeel.simulation.campaign;
 
+import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.replication.replica.StorageReplica;
@@ -12,7 +13,6 @@ import dev.evenkeel.simulation.workload.Session;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
@@ -24,7 +24,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(Silence.class)
 @Tag("extended")
 class SuspendedLeaderTest {
-  private static final long SECOND = 1_000_000_000;
   private static final long GROUP = 2;
   private static final int LEASES = 20;
   private static final String READ =
@@ -45,7 +44,7 @@ class SuspendedLeaderTest {
     ZonedNode leader = Objects.requireNonNull(region.leader(GROUP));
     put(simulator, region, leader, "old");
     leader.machine().pause(LEASES * ZonedRegion.leaseNanos());
-    await(simulator, () -> region.leader(GROUP) != null && region.leader(GROUP) != leader);
+    simulator.await(() -> region.leader(GROUP) != null && region.leader(GROUP) != leader);
     put(simulator, region, Objects.requireNonNull(region.leader(GROUP)), "new");
     requireNew(read(simulator, region, leader));
   }
@@ -76,7 +75,7 @@ class SuspendedLeaderTest {
       region.nodes().stream()
           .filter(node -> node != suspended)
           .forEach(node -> node.machine().suspend(nanos));
-      await(simulator, () -> simulator.nowNanos() - awake > 0 && region.leader(GROUP) == suspended);
+      simulator.await(() -> simulator.nowNanos() - awake > 0 && region.leader(GROUP) == suspended);
     }
     put(simulator, region, suspended, "old");
     suspended.machine().suspend(LEASES * ZonedRegion.leaseNanos());
@@ -84,7 +83,7 @@ class SuspendedLeaderTest {
     putAtAnother(simulator, region, suspended);
     region.network().heal();
     long healed = simulator.nowNanos();
-    await(simulator, () -> simulator.nowNanos() - healed > 2 * SECOND);
+    simulator.await(() -> simulator.nowNanos() - healed > 2 * SECOND);
     requireNew(read(simulator, region, suspended));
   }
 
@@ -107,13 +106,13 @@ class SuspendedLeaderTest {
     suspended.machine().jumpClock(nanos / 1_000);
     region.network().isolate(suspended.number());
     putAtAnother(simulator, region, suspended);
-    await(simulator, () -> simulator.nowNanos() - wakes > ZonedRegion.leaseNanos() / 4);
+    simulator.await(() -> simulator.nowNanos() - wakes > ZonedRegion.leaseNanos() / 4);
     assertThat(read(simulator, region, suspended))
         .allSatisfy(response -> assertThat(response.isOk()).isFalse());
   }
 
   private static void putAtAnother(Simulator simulator, ZonedRegion region, ZonedNode suspended) {
-    await(simulator, () -> otherLeader(region, suspended) != null);
+    simulator.await(() -> otherLeader(region, suspended) != null);
     put(simulator, region, Objects.requireNonNull(otherLeader(region, suspended)), "new");
   }
 
@@ -134,7 +133,7 @@ class SuspendedLeaderTest {
     for (int i = 0; i < READS; i++) {
       region.call(node, "GetItem", READ, responses::add);
     }
-    await(simulator, () -> responses.size() == READS);
+    simulator.await(() -> responses.size() == READS);
     return responses;
   }
 
@@ -149,18 +148,18 @@ class SuspendedLeaderTest {
   private static ZonedRegion region(Simulator simulator) {
     ZonedRegion region = new ZonedRegion(simulator, 4);
     region.start();
-    await(simulator, region::serves);
+    simulator.await(region::serves);
     ZonedNode first = region.nodes().iterator().next();
     boolean[] created = new boolean[1];
     region.call(first, "CreateTable", Session.creation(Session.TABLE), _ -> created[0] = true);
-    await(simulator, () -> created[0] && region.leader(GROUP) != null);
+    simulator.await(() -> created[0] && region.leader(GROUP) != null);
     return region;
   }
 
   private static void put(Simulator simulator, ZonedRegion region, ZonedNode node, String value) {
     boolean[] done = new boolean[1];
     put(region, node, value, done);
-    await(simulator, () -> done[0]);
+    simulator.await(() -> done[0]);
   }
 
   /// Retries the write until it is acknowledged.
@@ -178,9 +177,5 @@ class SuspendedLeaderTest {
             put(region, node, value, done);
           }
         });
-  }
-
-  private static void await(Simulator simulator, BooleanSupplier condition) {
-    simulator.runUntil(condition, 60 * SECOND);
   }
 }

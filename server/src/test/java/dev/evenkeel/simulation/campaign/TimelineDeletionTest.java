@@ -21,7 +21,7 @@ class TimelineDeletionTest {
   private final String timeline;
 
   TimelineDeletionTest() {
-    lost.create("one", "");
+    lost.create("one");
     lost.ok("PutItem", "{'TableName':'one','Item':{'p':{'S':'k'}}}");
     lost.ok("CreateBackup", "{'TableName':'one','BackupName':'monday'}");
     lost.sleep(10 * SECOND);
@@ -30,7 +30,7 @@ class TimelineDeletionTest {
 
   private Calls start(long seed, long clockError) {
     return new Calls(
-        RegionCalls.start(
+        Calls.start(
                 seed,
                 3,
                 1,
@@ -38,7 +38,7 @@ class TimelineDeletionTest {
                   region.archiveAll(archive);
                   region.clockError(clockError);
                 })
-            .region());
+            .region);
   }
 
   private ClientResponse delete(Calls calls, String id, String code) {

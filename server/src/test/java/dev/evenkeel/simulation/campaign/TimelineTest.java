@@ -1,8 +1,9 @@
 package dev.evenkeel.simulation.campaign;
 
-import static dev.evenkeel.simulation.campaign.RegionCalls.SECOND;
+import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.simulation.control.Calls;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -21,7 +22,7 @@ class TimelineTest {
     copy.start();
     copy.stop();
     copy.calls.sleep(
-        original.calls.simulator().nowNanos() - copy.calls.simulator().nowNanos() + SECOND);
+        original.calls.simulator.nowNanos() - copy.calls.simulator.nowNanos() + SECOND);
     copy.archive.isUnreachable = false;
     copy.start();
   }
@@ -35,11 +36,11 @@ class TimelineTest {
     // The latest restorable time trails the archive by the ledger's lookahead and the clock skew.
     original.calls.sleep(2 * SECOND);
     long undone = original.now();
-    String abandoned = original.calls.scan("tab");
+    String abandoned = original.calls.items("tab");
     String timeline =
         original
             .calls
-            .call("DescribeArchive", "{}")
+            .ok("DescribeArchive", "{}")
             .body()
             .replaceAll(".*\"timeline\":\"(\\w+)\".*", "$1");
     original.stop();
@@ -51,17 +52,16 @@ class TimelineTest {
     copy.awaitStatus("history that this cluster did not write");
     assertThat(
             copy.calls
-                .once("RestoreTableToPointInTime", RegionCalls.asOf("tab", "undone", undone))
+                .once("RestoreTableToPointInTime", Calls.asOf("tab", "undone", undone))
                 .error())
         .isEqualTo("InvalidRestoreTimeException");
     assertThat(copy.faults("timeline")).isEqualTo(1);
     assertThat(copy.faults("mismatch")).isZero();
     assertThat(copy.verify()).contains("\"findings\":[]");
-    RegionCalls other =
-        RegionCalls.start(2, 3, 2, region -> region.archiveAll(copy.archive.objects));
-    other.call("RestoreRegion", "{\"Region\":\"%s\"}".formatted(timeline));
+    Calls other = Calls.start(2, 3, 2, region -> region.archiveAll(copy.archive.objects));
+    other.ok("RestoreRegion", "{\"Region\":\"%s\"}".formatted(timeline));
     other.awaitActive("tab");
-    assertThat(other.scan("tab")).isEqualTo(abandoned);
+    assertThat(other.items("tab")).isEqualTo(abandoned);
   }
 
   @Test
@@ -87,7 +87,7 @@ class TimelineTest {
     original.put("abandoned", 50);
     original.stop();
     // Until the new timeline begins, the archive does differ from the copy's data.
-    copy.calls.region().expectFindings();
+    copy.calls.region.expectFindings();
 
     startCopy();
     copy.put("kept", 80);
@@ -99,18 +99,18 @@ class TimelineTest {
   @Test
   void restartsAndLostDisksKeepTheTimeline() {
     long before = original.now();
-    String items = original.calls.scan("tab");
+    String items = original.calls.items("tab");
     for (int i = 0; i < 6; i++) {
       original.stop();
       original.start();
       original.calls.sleep(SECOND);
     }
-    original.calls.region().nodes().iterator().next().loseDisk();
+    original.calls.region.nodes().iterator().next().loseDisk();
     original.put("later", 5);
 
     original.calls.restore("tab", "restored", before);
 
-    assertThat(original.calls.scan("restored")).isEqualTo(items);
+    assertThat(original.calls.items("restored")).isEqualTo(items);
     assertThat(original.faults("timeline")).isZero();
   }
 }

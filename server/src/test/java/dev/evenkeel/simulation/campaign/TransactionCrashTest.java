@@ -1,5 +1,7 @@
 package dev.evenkeel.simulation.campaign;
 
+import static dev.evenkeel.simulation.control.Calls.MILLI;
+import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.cluster.catalogue.ReservedGroups;
@@ -32,8 +34,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 @ExtendWith(Silence.class)
 @Tag("extended")
 class TransactionCrashTest {
-  private static final long MILLI = 1_000_000;
-  private static final long SECOND = 1_000 * MILLI;
   private static final long TIMEOUT_NANOS = 40 * SECOND;
 
   /// Covers the two-second lock timeout on a slow clock, one polling interval and a leader change.
@@ -265,7 +265,7 @@ class TransactionCrashTest {
 
   private void await(String what, BooleanSupplier condition, long limitNanos) {
     try {
-      simulator.runUntil(condition, limitNanos);
+      simulator.await(condition, limitNanos);
     } catch (AssertionError e) {
       throw new AssertionError(what + ": " + e.getMessage() + "\n" + simulator.tail(), e);
     }

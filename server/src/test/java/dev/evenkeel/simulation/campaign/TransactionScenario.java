@@ -1,5 +1,8 @@
 package dev.evenkeel.simulation.campaign;
 
+import static dev.evenkeel.simulation.control.Calls.MILLI;
+import static dev.evenkeel.simulation.control.Calls.SECOND;
+
 import dev.evenkeel.node.TestPartitions;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.simulation.Simulator;
@@ -24,8 +27,6 @@ import java.util.random.RandomGenerator;
 /// coordinators and leaders crash. Every third seed has five nodes instead of three, so its ledger
 /// is split during the run.
 final class TransactionScenario {
-  private static final long MILLI = 1_000_000;
-  private static final long SECOND = 1_000 * MILLI;
   private static final int QUIET_ONE_IN = 10;
   private static final long TIMEOUT_NANOS = 40 * SECOND;
   private static final int SPLITS_MAX = 4;
@@ -113,7 +114,7 @@ final class TransactionScenario {
       activeFaults = faults.begin(region, random);
     }
     long deadline = simulator.nowNanos() + 2 * SECOND + random.nextLong(4 * SECOND);
-    simulator.runUntil(() -> simulator.nowNanos() >= deadline, 20 * SECOND);
+    simulator.await(() -> simulator.nowNanos() >= deadline, 20 * SECOND);
     region.heal();
     await("all nodes serve again", region::serves);
     session.stop();
@@ -163,6 +164,6 @@ final class TransactionScenario {
 
   private void await(String what, BooleanSupplier condition) {
     stage = what;
-    simulator.runUntil(condition, TIMEOUT_NANOS);
+    simulator.await(condition, TIMEOUT_NANOS);
   }
 }

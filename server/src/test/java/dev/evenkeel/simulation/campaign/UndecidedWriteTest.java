@@ -36,7 +36,7 @@ class UndecidedWriteTest {
 
   private void insertThrough(ZonedNode node) {
     region.call(node, "PutItem", INSERT, responses::add);
-    group.advance(ZonedRegion.leaseNanos() / 8);
+    group.calls.sleep(ZonedRegion.leaseNanos() / 8);
   }
 
   @Test
@@ -66,7 +66,7 @@ class UndecidedWriteTest {
 
   private void assertOutcomeIsUnknown() {
     region.network().heal();
-    group.await(() -> !responses.isEmpty());
+    group.calls.await(() -> !responses.isEmpty());
     assertThat(responses).as("the outcome is unknown").allMatch(ClientResponse::isUnknown);
   }
 }

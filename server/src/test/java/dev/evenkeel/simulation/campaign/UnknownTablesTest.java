@@ -41,7 +41,7 @@ class UnknownTablesTest {
 
   /// Returns a node whose catalogue refreshes cross the network, where the test can count them.
   private ZonedNode settledFollower() {
-    group.advance(10 * OneGroup.SECOND);
+    group.calls.sleep(10 * OneGroup.SECOND);
     return group.region.nodes().stream()
         .filter(each -> each != group.region.leader(SYSTEM))
         .findFirst()
@@ -56,7 +56,7 @@ class UnknownTablesTest {
   void burstOfUnknownTablesCausesFewCatalogueReads() {
     group.start();
     for (int i = 0; i < TABLES; i++) {
-      OneGroup.assertOk(group.call("CreateTable", Session.creation("tab" + i)));
+      OneGroup.assertOk(group.calls.once("CreateTable", Session.creation("tab" + i)));
     }
     ZonedNode node = settledFollower();
     group.region.whenReceived(this::note);
@@ -64,15 +64,15 @@ class UnknownTablesTest {
     for (int i = 0; i < REQUESTS; i++) {
       group.region.call(node, "DescribeTable", described("none" + i), responses::add);
     }
-    group.await(() -> responses.size() == REQUESTS);
+    group.calls.await(() -> responses.size() == REQUESTS);
     assertThat(responses)
         .allMatch(response -> response.error().equals("ResourceNotFoundException"));
     assertThat(requests).noneMatch(Request.ReadPage.class::isInstance);
     assertThat(requests).hasSizeBetween(1, 9);
 
     // A table just created through another node must still be found.
-    OneGroup.assertOk(group.call("CreateTable", Session.creation("last")));
-    OneGroup.assertOk(group.call(node, "DescribeTable", described("last")));
+    OneGroup.assertOk(group.calls.once("CreateTable", Session.creation("last")));
+    OneGroup.assertOk(group.calls.once(node, "DescribeTable", described("last")));
   }
 
   /// A sustained flood causes only a bounded number of catalogue refreshes per second.
@@ -85,7 +85,7 @@ class UnknownTablesTest {
     for (int client = 0; client < CLIENTS; client++) {
       flood(node, responses);
     }
-    group.advance(OneGroup.SECOND);
+    group.calls.sleep(OneGroup.SECOND);
     assertThat(responses[0]).isGreaterThan(3 * REFRESHES_PER_SECOND);
     assertThat(requests)
         .filteredOn(Request.ReadUpdates.class::isInstance)

@@ -23,16 +23,16 @@ class WarmUpTest {
   @Test
   void leadershipReturnsOnlyAfterTheWarmUp() {
     restart(1);
-    observed.sleep(15 * SECOND);
+    observed.calls.sleep(15 * SECOND);
     assertThat(observed.leaders(1)).isZero();
-    observed.sleep(MINUTE);
+    observed.calls.sleep(MINUTE);
     assertThat(observed.leaders(1)).isPositive();
   }
 
   @Test
   void theNextNodeOfARollingRestartHandsOverToTheWarmNode() {
     restart(1);
-    observed.sleep(5 * SECOND);
+    observed.calls.sleep(5 * SECOND);
     assertThat(observed.leaders(2)).isGreaterThan(1);
     restart(2);
     assertThat(observed.leaders(1)).isZero();

@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation.campaign;
 
-import static dev.evenkeel.simulation.campaign.RegionCalls.SECOND;
+import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.data.model.Feature;
@@ -30,12 +30,12 @@ class WrongArchiveTest {
   private final ObservedObjects other = new ObservedObjects();
   private ArchivedRegion region = new ArchivedRegion(1);
 
-  private RegionCalls calls() {
+  private Calls calls() {
     return region.calls;
   }
 
   private List<ZonedNode> processes() {
-    return List.copyOf(calls().region().nodes());
+    return List.copyOf(calls().region.nodes());
   }
 
   private void restart(ZonedNode node, String setting, @Nullable ObjectStore archive) {
@@ -43,7 +43,7 @@ class WrongArchiveTest {
     calls().await(() -> !node.machine().isUp());
     node.guards().useArchive(setting, archive);
     node.resume(false);
-    calls().await(calls().region()::serves);
+    calls().await(calls().region::serves);
     calls().sleep(2 * SECOND);
   }
 
@@ -57,40 +57,40 @@ class WrongArchiveTest {
   private void writeThrough(ZonedNode node, String prefix) {
     String request = "{\"Partition\":\"%s\",\"To\":" + node.number() + "}";
     calls().once("TransferPartition", request.formatted("1"));
-    Calls.members(calls().call("ListPartitions", "{\"TableName\":\"tab\"}"), "partition")
+    Calls.members(calls().ok("ListPartitions", "{\"TableName\":\"tab\"}"), "partition")
         .forEach(partition -> calls().once("TransferPartition", request.formatted(partition)));
     region.put(prefix, 30);
   }
 
   private String timeline() {
-    return Calls.member(calls().call("DescribeArchive", "{}"), "timeline");
+    return Calls.member(calls().ok("DescribeArchive", "{}"), "timeline");
   }
 
   /// A state of the table, and a time at which it had that state.
   private record State(long seconds, String items) {}
 
   private State state() {
-    return new State(region.now(), calls().scan("tab"));
+    return new State(region.now(), calls().items("tab"));
   }
 
   private void assertRestores(State state) {
     calls().restore("tab", "at-" + state.seconds, state.seconds);
-    assertThat(calls().scan("at-" + state.seconds)).isEqualTo(state.items);
+    assertThat(calls().items("at-" + state.seconds)).isEqualTo(state.items);
   }
 
   private void assertRestores(String backup, State state) {
-    calls().call("RestoreTableFromBackup", "{" + backup + ",\"TargetTableName\":\"saved\"}");
+    calls().ok("RestoreTableFromBackup", "{" + backup + ",\"TargetTableName\":\"saved\"}");
     calls().awaitActive("saved");
-    assertThat(calls().scan("saved")).isEqualTo(state.items);
+    assertThat(calls().items("saved")).isEqualTo(state.items);
   }
 
   private void assertRestoresRegion(ObjectStore archive) {
-    String items = calls().scan("tab");
+    String items = calls().items("tab");
     region.stop();
-    RegionCalls restored = RegionCalls.start(2, 3, 2, each -> each.archiveAll(archive));
-    restored.call("RestoreRegion", "{}");
+    Calls restored = Calls.start(2, 3, 2, each -> each.archiveAll(archive));
+    restored.ok("RestoreRegion", "{}");
     restored.awaitActive("tab");
-    assertThat(restored.scan("tab")).isEqualTo(items);
+    assertThat(restored.items("tab")).isEqualTo(items);
   }
 
   private void assertNothingWasLost() {
@@ -114,9 +114,9 @@ class WrongArchiveTest {
     restart(node, mistake.equals("empty mount point") ? "" : "typo", other);
     writeThrough(node, "during");
     State during = state();
-    calls().call("VerifyArchive", "{}");
+    calls().ok("VerifyArchive", "{}");
     calls().sleep(20 * SECOND);
-    String status = calls().call("DescribeArchive", "{}").body();
+    String status = calls().ok("DescribeArchive", "{}").body();
     restart(node, "", null);
     region.put("after", 5);
 
@@ -138,12 +138,12 @@ class WrongArchiveTest {
         "\"BackupArn\":\"%s\""
             .formatted(
                 Calls.member(
-                    calls().call("CreateBackup", "{\"TableName\":\"tab\",\"BackupName\":\"one\"}"),
+                    calls().ok("CreateBackup", "{\"TableName\":\"tab\",\"BackupName\":\"one\"}"),
                     "BackupArn"));
     calls().sleep(5 * SECOND);
     restart(node, "", null);
 
-    calls().until("DescribeBackup", "{" + backup + "}", body -> body.contains("AVAILABLE"));
+    calls().untilOk("DescribeBackup", "{" + backup + "}", "AVAILABLE");
     assertRestores(backup, during);
   }
 
@@ -196,7 +196,7 @@ class WrongArchiveTest {
     MemoryObjectStore mounted = region.archive.objects;
 
     region.archive.objects = new MemoryObjectStore();
-    calls().call("VerifyArchive", "{}");
+    calls().ok("VerifyArchive", "{}");
     region.put("running", 30);
     State running = state();
     region.stop();
@@ -259,7 +259,7 @@ class WrongArchiveTest {
     region.awaitStatus(COPY);
     region.archive.copyTo(other.objects);
     region.archive.isUnreachable = true;
-    calls().call("AdoptArchive", "{}");
+    calls().ok("AdoptArchive", "{}");
     region.put("after", 5);
 
     assertThat(timeline()).isEqualTo(timeline);
@@ -278,7 +278,7 @@ class WrongArchiveTest {
     String timeline = timeline();
     processes().forEach(node -> restart(node, "new", other));
 
-    calls().call("AdoptArchive", "{}");
+    calls().ok("AdoptArchive", "{}");
     region.put("after", 5);
 
     assertThat(timeline()).isNotEqualTo(timeline);
@@ -295,7 +295,7 @@ class WrongArchiveTest {
     restartAllAtOnce("new", other);
     region.put("after", 5);
 
-    calls().until("DescribeBackup", "{" + backup + "}", body -> body.contains("DAMAGED"));
+    calls().untilOk("DescribeBackup", "{" + backup + "}", "DAMAGED");
     region.assertRestoresLatest("restored");
     assertRestoresRegion(other.objects);
   }
@@ -320,17 +320,17 @@ class WrongArchiveTest {
   void holeIsReportedBeforeTheUpgradeIsFinalized() {
     int version = Feature.ARCHIVE_IDENTITY.version() - 1;
     region = new ArchivedRegion(1, each -> each.nodes().forEach(node -> node.runVersion(version)));
-    calls().region().expectFindings();
+    calls().region.expectFindings();
     ZonedNode node = processes().getFirst();
     restart(node, "typo", other);
     writeThrough(node, "during");
     region.awaitStatus("are not in this node's archive");
-    long audits = calls().call("DescribeArchive", "{}").integer("auditsUpTo");
+    long audits = calls().ok("DescribeArchive", "{}").integer("auditsUpTo");
 
     restart(node, "", null);
 
     calls()
-        .until("DescribeArchive", "{}", body -> !body.contains("\"auditsUpTo\":" + audits + ","));
+        .untilOk("DescribeArchive", "{}", body -> !body.contains("\"auditsUpTo\":" + audits + ","));
     region.put("after", 5);
     assertRestoresRegion(region.archive.objects);
   }

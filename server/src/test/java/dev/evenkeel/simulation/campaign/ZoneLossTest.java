@@ -63,18 +63,18 @@ class ZoneLossTest {
   @Test
   void writesContinueAfterLosingAZoneThatCoveredForAnother() {
     group.start();
-    group.advance(OneGroup.SECOND);
+    group.calls.sleep(OneGroup.SECOND);
     for (int i = 0; i < ITEMS; i++) {
       OneGroup.assertOk(group.put(node(2), i));
     }
     node(3).losePower(CrashLoss.NOTHING, OUTAGE);
-    group.await(() -> configurations().stream().anyMatch(each -> zones(each) == 2));
-    group.await(this::areSpread);
+    group.calls.await(() -> configurations().stream().anyMatch(each -> zones(each) == 2));
+    group.calls.await(this::areSpread);
     group.agreement.check();
 
     node(1).losePower(CrashLoss.NOTHING, HOURS);
     node(4).losePower(CrashLoss.NOTHING, HOURS);
-    group.advance(10 * ZonedRegion.leaseNanos());
+    group.calls.sleep(10 * ZonedRegion.leaseNanos());
     ClientResponse written = group.put(node(2), ITEMS);
     assertThat(written.isOk()).as("a write without zone a: " + written).isTrue();
     for (int i = 0; i <= ITEMS; i++) {
@@ -88,9 +88,9 @@ class ZoneLossTest {
   void replacedMemberDeletesItsReplica() {
     group.start();
     node(3).losePower(CrashLoss.NOTHING, OUTAGE);
-    group.await(() -> configurations().stream().anyMatch(each -> zones(each) == 2));
-    group.await(this::areSpread);
-    group.await(() -> {
+    group.calls.await(() -> configurations().stream().anyMatch(each -> zones(each) == 2));
+    group.calls.await(this::areSpread);
+    group.calls.await(() -> {
       StorageNode four = Objects.requireNonNull(node(4).storage());
       return four.replicas().stream()
           .allMatch(replica -> replica.configuration().contains(four.self()));

@@ -1,5 +1,8 @@
 package dev.evenkeel.simulation.campaign;
 
+import static dev.evenkeel.simulation.control.Calls.MILLI;
+import static dev.evenkeel.simulation.control.Calls.SECOND;
+
 import dev.evenkeel.node.TestPartitions;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.simulation.Simulator;
@@ -36,8 +39,6 @@ import org.jspecify.annotations.Nullable;
 /// One run of the multi-node simulation, from the first start to the final check. The seed selects
 /// the cluster size, workloads and faults.
 final class ZonedScenario {
-  private static final long MILLI = 1_000_000;
-  private static final long SECOND = 1_000 * MILLI;
 
   /// One in this many seeds injects no faults, and then no request may fail.
   private static final int QUIET_ONE_IN = 10;
@@ -192,7 +193,7 @@ final class ZonedScenario {
       activeFaults = faults.begin(region, random);
     }
     long end = simulator.nowNanos() + 2 * SECOND + random.nextLong(6 * SECOND);
-    simulator.runUntil(
+    simulator.await(
         () -> simulator.nowNanos() >= end && splitting.done() >= splits,
         (20 + 5L * splits) * SECOND);
     heal(workloads);
@@ -386,7 +387,7 @@ final class ZonedScenario {
     stage = what;
     long[] next = new long[1];
     try {
-      simulator.runUntil(
+      simulator.await(
           () -> {
             if (simulator.nowNanos() < next[0]) {
               return false;
@@ -402,6 +403,6 @@ final class ZonedScenario {
 
   private void await(String what, BooleanSupplier condition) {
     stage = what;
-    simulator.runUntil(condition, RECOVERY_NANOS_MAX);
+    simulator.await(condition, RECOVERY_NANOS_MAX);
   }
 }

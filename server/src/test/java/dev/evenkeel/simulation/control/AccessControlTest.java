@@ -49,7 +49,7 @@ class AccessControlTest {
     region.start();
     ZonedNode router = region.join("");
     calls.await("all processes serve", region::serves);
-    calls.create(Tenant.TABLE, "");
+    calls.create(Tenant.TABLE);
     return router;
   }
 
@@ -133,14 +133,13 @@ class AccessControlTest {
     region.nodes().forEach(node -> node.runVersion(Feature.OLDEST));
     region.start();
     calls.await("all processes serve", region::serves);
-    calls.create(Tenant.TABLE, "");
+    calls.create(Tenant.TABLE);
     String deny =
         policy("{'Effect':'Deny','Principal':'*','Action':'*','Resource':'*'}")
             .replace("\"", "\\\"");
     String put = "{'ResourceArn':'%s','Policy':'%s'}".formatted(Calls.arn(Tenant.TABLE), deny);
     calls.ok("PutResourcePolicy", put);
-    assertThat(
-            calls.once(calls.anyProcess(), "iam:CreateUser", form("", "UserName", "early")).body())
+    assertThat(calls.once("iam:CreateUser", form("", "UserName", "early")).body())
         .contains("evenkeel upgrade finalize");
 
     for (ZonedNode node : region.nodes()) {
@@ -199,7 +198,7 @@ class AccessControlTest {
     region.nodes().forEach(node -> node.runVersion(3));
     region.start();
     calls.await("all processes serve", region::serves);
-    calls.create(Tenant.TABLE, "");
+    calls.create(Tenant.TABLE);
     String trust = policy("{'Effect':'Allow','Principal':'*','Action':'sts:*'}");
     calls.ok("iam:CreateRole", form("", "RoleName", "app", "AssumeRolePolicyDocument", trust));
     String statement =

@@ -110,7 +110,7 @@ public record Administration(Calls calls, RandomGenerator random) {
   }
 
   void tryOnce(String operation, String body) {
-    calls.once(calls.anyProcess(), operation, body);
+    calls.once(operation, body);
   }
 
   private static String number(ZonedNode node) {

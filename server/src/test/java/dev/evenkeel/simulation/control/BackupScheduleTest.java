@@ -25,9 +25,9 @@ class BackupScheduleTest {
 
   BackupScheduleTest() {
     calls.startRegion();
-    calls.create("orders", "");
+    calls.create("orders");
     calls.ok("PutItem", "{'TableName':'orders','Item':{'p':{'S':'a'}}}");
-    calls.create("other", "");
+    calls.create("other");
     calls.ok(
         "PutBackupSchedule",
         "{'Name':'often','Prefix':'ord','Cron':'* * * * ? *','KeepSeconds':1}");
@@ -63,7 +63,7 @@ class BackupScheduleTest {
     calls.sleep(40 * SECOND);
     awaitBackups(calls, "often-1", "often-2");
     calls.delete("orders");
-    calls.create("orders", "");
+    calls.create("orders");
     calls.sleep(40 * SECOND);
     awaitBackups(calls, "often-1", "often-2", "often-3");
     calls.sleep(40 * SECOND);

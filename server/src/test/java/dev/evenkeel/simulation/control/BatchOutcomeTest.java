@@ -32,7 +32,7 @@ class BatchOutcomeTest {
             .mapToObj("{'PutRequest':{'Item':{'p':{'S':'%d'}}}}"::formatted)
             .toList();
     for (int micros = 200; micros < 3_000; micros += micros / 2) {
-      calls.create("tab", "");
+      calls.create("tab");
       calls.until(
           nodes::getFirst,
           "Scan",

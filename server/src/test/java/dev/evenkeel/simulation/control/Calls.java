@@ -9,6 +9,7 @@ import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
@@ -38,6 +39,31 @@ public final class Calls {
     this.region = region;
     this.simulator = region.simulator();
     this.random = simulator.stream("calls");
+  }
+
+  /// Starts a region with the given number of nodes, and waits until it serves requests.
+  public static Calls start(long seed, int nodes, int partitions) {
+    return start(seed, nodes, partitions, _ -> {});
+  }
+
+  /// @param before configures the region before its first start
+  public static Calls start(long seed, int nodes, int partitions, Consumer<ZonedRegion> before) {
+    return start(new ZonedRegion(new Simulator(seed), nodes), partitions, before);
+  }
+
+  /// Like [#start], for a region that further nodes can join.
+  public static Calls startGrowing(
+      long seed, int nodes, int partitions, Consumer<ZonedRegion> before) {
+    return start(
+        ZonedRegion.growing(new Simulator(seed), nodes, ZonedRegion.LOG), partitions, before);
+  }
+
+  public static Calls start(ZonedRegion region, int partitions, Consumer<ZonedRegion> before) {
+    region.partitions(partitions);
+    before.accept(region);
+    region.start();
+    region.simulator().await("all processes serve", region::serves);
+    return new Calls(region);
   }
 
   /// Returns the names of the operations called so far.
@@ -106,6 +132,11 @@ public final class Calls {
     return response[0];
   }
 
+  /// Sends one request to a random process.
+  public ClientResponse once(String operation, String body) {
+    return once(anyProcess(), operation, body);
+  }
+
   /// Retries on random processes until the request succeeds.
   public ClientResponse ok(String operation, String body) {
     return until(operation, body, ClientResponse::isOk);
@@ -114,6 +145,16 @@ public final class Calls {
   /// Like [#ok], but also accepts an error that indicates an earlier attempt succeeded.
   public ClientResponse okOr(String error, String operation, String body) {
     return until(operation, body, response -> response.isOk() || response.error().equals(error));
+  }
+
+  /// Retries until the request succeeds with a body that satisfies the predicate.
+  public ClientResponse untilOk(String operation, String body, Predicate<String> wanted) {
+    return until(operation, body, response -> response.isOk() && wanted.test(response.body()));
+  }
+
+  /// Retries until the request succeeds with a body that contains the text.
+  public ClientResponse untilOk(String operation, String body, String text) {
+    return untilOk(operation, body, response -> response.contains(text));
   }
 
   /// Retries on random processes until the response satisfies the predicate.
@@ -141,6 +182,10 @@ public final class Calls {
     }
   }
 
+  public void create(String table) {
+    create(table, "");
+  }
+
   public void create(String table, String more) {
     okOr("ResourceInUseException", "CreateTable", creation(table, more));
     awaitActive(table);
@@ -163,8 +208,54 @@ public final class Calls {
 
   /// Returns the keys of a table's items.
   public Set<String> scan(String table) {
-    return new TreeSet<>(
-        ok("Scan", "{'TableName':'%s','ConsistentRead':true}".formatted(table)).strings("p"));
+    return new TreeSet<>(firstPage(table).strings("p"));
+  }
+
+  /// Returns a table's items as JSON.
+  public String items(String table) {
+    return firstPage(table).body();
+  }
+
+  private ClientResponse firstPage(String table) {
+    return ok("Scan", "{'TableName':'%s','ConsistentRead':true}".formatted(table));
+  }
+
+  /// Turns point-in-time recovery on or off.
+  public void recovery(String table, boolean isOn) {
+    ok(
+        "UpdateContinuousBackups",
+        "{'TableName':'%s','PointInTimeRecoverySpecification':{'PointInTimeRecoveryEnabled':%s}}"
+            .formatted(table, isOn));
+  }
+
+  /// Returns the body of a RestoreTableToPointInTime request.
+  public static String asOf(String table, String copy, long seconds) {
+    return "{'SourceTableName':'%s','TargetTableName':'%s','RestoreDateTime':%d}"
+        .formatted(table, copy, seconds);
+  }
+
+  public void restore(String table, String copy, long seconds) {
+    okOr("TableAlreadyExistsException", "RestoreTableToPointInTime", asOf(table, copy, seconds));
+    awaitActive(copy);
+  }
+
+  /// Returns the median of the nodes' clocks, in seconds since the epoch.
+  public long seconds() {
+    await(region::serves);
+    return Math.round(millis() / 1e3);
+  }
+
+  /// Returns the median of the running nodes' clocks in ms since the epoch, or 0 if none is
+  /// running.
+  public long millis() {
+    long[] all =
+        region.nodes().stream()
+            .map(ZonedNode::storage)
+            .filter(Objects::nonNull)
+            .mapToLong(storage -> storage.peers().time().wallMillis())
+            .sorted()
+            .toArray();
+    return all.length == 0 ? 0 : all[all.length / 2];
   }
 
   /// Returns all pages of a stream, with those of parent shards first.
@@ -216,21 +307,15 @@ public final class Calls {
     await("all processes serve", region::serves);
   }
 
+  public void await(BooleanSupplier condition) {
+    simulator.await(condition);
+  }
+
   public void await(String what, BooleanSupplier condition) {
-    long deadline = simulator.nowNanos() + TIMEOUT;
-    simulator.runUntil(
-        () -> {
-          if (simulator.nowNanos() > deadline) {
-            throw new AssertionError("timed out waiting until " + what);
-          }
-          return condition.getAsBoolean();
-        },
-        2 * TIMEOUT);
+    simulator.await(what, condition);
   }
 
   public void sleep(long nanos) {
-    boolean[] isOver = new boolean[1];
-    simulator.after(nanos, "sleep", () -> isOver[0] = true);
-    simulator.runUntil(() -> isOver[0], nanos + TIMEOUT);
+    simulator.sleep(nanos);
   }
 }

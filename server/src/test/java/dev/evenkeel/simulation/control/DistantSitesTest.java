@@ -45,8 +45,8 @@ class DistantSitesTest {
     region.scrubOptions(ZonedRegion.DAILY_SCRUB);
     region.spread(Duration.ofNanos(ROUND_TRIP), "b", "c");
     calls.startRegion();
-    calls.create("one", "");
-    calls.create("two", "");
+    calls.create("one");
+    calls.create("two");
     awaitLeader(near);
   }
 
@@ -135,7 +135,7 @@ class DistantSitesTest {
     calls.stopRegion();
     calls.startRegion();
     calls.sleep(25 * SECOND);
-    calls.create("new", "");
+    calls.create("new");
     calls.sleep(5 * SECOND);
 
     for (int i = 0; i < 40; i++) {

@@ -63,7 +63,7 @@ class ExpiredDataTest {
   @BeforeEach
   void start() {
     calls.startRegion();
-    calls.create("orders", "");
+    calls.create("orders");
     put("a");
   }
 
@@ -180,7 +180,7 @@ class ExpiredDataTest {
   void aStartWithAClockThatIsFarAheadDeletesNothing() {
     setRecovery(true, 35);
     long between = writeHistory();
-    calls.create("gone", "");
+    calls.create("gone");
     calls.ok(
         "UpdateContinuousBackups",
         "{'TableName':'gone','PointInTimeRecoverySpecification':{'PointInTimeRecoveryEnabled':true}}");
@@ -210,7 +210,7 @@ class ExpiredDataTest {
   void aKeptBackupSurvivesAPruneAndARestoreOfTheRegion() {
     setRecovery(true, 35);
     calls.delete("orders");
-    calls.create("other", "");
+    calls.create("other");
     calls.region.clockError(36 * DAY_MICROS);
     String id = ExpiredData.ids(expired.list(), "the final backup").getFirst();
     calls.ok("KeepExpiredData", "{'Id':'%s'}".formatted(id));

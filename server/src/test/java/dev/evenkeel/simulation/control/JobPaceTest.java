@@ -34,7 +34,7 @@ class JobPaceTest {
     region.storage(
         region.storage().withLimits(Pace.Limit.always(200_000), region.storage().logSegmentsMax()));
     calls.startRegion();
-    calls.create("tab", "");
+    calls.create("tab");
     calls.ok(
         "UpdateContinuousBackups",
         "{'TableName':'tab','PointInTimeRecoverySpecification':{'PointInTimeRecoveryEnabled':true}}");

@@ -39,7 +39,7 @@ class JobRetryTest {
     region.archiveAll(archive);
     region.scrubOptions(ZonedRegion.DAILY_SCRUB);
     calls.startRegion();
-    calls.create("tab", "");
+    calls.create("tab");
     for (int i = 0; i < ITEMS; i++) {
       calls.ok(
           "PutItem",

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.guarantees.Guarantee;
 import dev.evenkeel.simulation.SimulatedRecovery;
 import dev.evenkeel.simulation.ZonedNode;
-import dev.evenkeel.simulation.campaign.RegionCalls;
 import dev.evenkeel.simulation.campaign.Silence;
 import java.io.IOException;
 import java.util.List;
@@ -97,8 +96,6 @@ class MistakenRecoveryTest {
 
   private String call(ZonedNode node, String operation, String body) {
     calls.await("the node serves", node::serves);
-    return new RegionCalls(calls.simulator, calls.region)
-        .once(node, operation, body.replace('\'', '"'))
-        .body();
+    return calls.once(node, operation, body.replace('\'', '"')).body();
   }
 }

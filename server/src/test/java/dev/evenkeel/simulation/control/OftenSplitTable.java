@@ -16,7 +16,7 @@ final class OftenSplitTable {
 
   OftenSplitTable(Calls calls) {
     this.calls = calls;
-    calls.create(TABLE, "");
+    calls.create(TABLE);
   }
 
   /// Adds items, and splits at each of them through any process.

@@ -62,7 +62,7 @@ final class Operator {
   /// Splits, backs up and moves replicas while the releases are mixed. No zone is stopped, because
   /// the health of older nodes is only an estimate.
   void actAmidUpgrade() {
-    calls.once(calls.anyProcess(), "SetLogLevel", "{'Level':'warn'}");
+    calls.once("SetLogLevel", "{'Level':'warn'}");
     new SizeLimits(calls).checkOldImages();
     witness.split();
     witness.checkBackup();

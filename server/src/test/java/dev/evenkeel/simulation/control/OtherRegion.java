@@ -26,7 +26,7 @@ final class OtherRegion {
     own.pairWith(other);
     calls.ok("InvitePeer", "{'Url':'https://local'}");
     assertThat(calls.ok("ListPeers", "{}").body()).contains("\"region\":\"other\"");
-    calls.create(Site.TABLE, "");
+    calls.create(Site.TABLE);
     own.put("k", "before");
     own.addReplica(other);
     other.put("k", "amid a fault");

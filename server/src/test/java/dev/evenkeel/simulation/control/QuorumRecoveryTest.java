@@ -9,7 +9,6 @@ import dev.evenkeel.control.recovery.Recovery;
 import dev.evenkeel.engine.paxos.Value;
 import dev.evenkeel.node.DatabaseBuilder;
 import dev.evenkeel.simulation.Canaries;
-import dev.evenkeel.simulation.campaign.RegionCalls;
 import dev.evenkeel.simulation.campaign.Silence;
 import java.io.IOException;
 import java.time.Duration;
@@ -60,8 +59,7 @@ public class QuorumRecoveryTest {
     run.calls.ok("iam:DeleteUser", alice);
     run.calls.ok("iam:CreateUser", "Action=&UserName=bob");
     run.calls.sleep(10 * SECOND);
-    Calls restored =
-        new Calls(RegionCalls.start(2, 3, 1, it -> it.archiveAll(run.archive)).region());
+    Calls restored = new Calls(Calls.start(2, 3, 1, it -> it.archiveAll(run.archive)).region);
 
     restored.ok("RestoreRegion", "{'Region':'%s'}".formatted(timeline));
 

@@ -61,7 +61,7 @@ class RestoreSourceTest {
             1 << 20));
     source.region.encryption = _ -> () -> TestKeys.upTo(1);
     source.startRegion();
-    source.create("orders", "");
+    source.create("orders");
     source.sleep(6 * SECOND);
     for (int i = 0; i < 30; i++) {
       source.ok(
@@ -101,9 +101,7 @@ class RestoreSourceTest {
 
   private ClientResponse restore(String more) {
     return target.once(
-        target.anyProcess(),
-        "RestoreFromSource",
-        "{'Source':'copy','Tables':{'orders':'drill'}%s}".formatted(more));
+        "RestoreFromSource", "{'Source':'copy','Tables':{'orders':'drill'}%s}".formatted(more));
   }
 
   private Set<String> take() {
@@ -167,7 +165,7 @@ class RestoreSourceTest {
     assertThat(message).contains("from backup noon", "the latest as of");
     assertThat(Instant.parse(message.replaceAll(".*as of (\\S+Z).*", "$1")).toEpochMilli())
         .isBetween(written.get(22), endMillis);
-    assertThat(target.once(target.anyProcess(), "RestoreFromSource", "{'Source':'copy'}").body())
+    assertThat(target.once("RestoreFromSource", "{'Source':'copy'}").body())
         .contains("table orders", "listed " + message.replaceAll(".*(as of \\S+Z).*", "$1"));
   }
 

@@ -15,7 +15,7 @@ final class ScheduledCopy {
   }
 
   void check(Runnable procedure) {
-    calls.create("scheduled", "");
+    calls.create("scheduled");
     calls.ok("PutItem", "{'TableName':'scheduled','Item':{'p':{'S':'k'}}}");
     calls.ok(
         "PutBackupSchedule",

@@ -28,7 +28,7 @@ final class SizeLimits {
 
   /// Every process must reject transactions that would return more than the limit.
   void checkTransactions() {
-    calls.create(TABLE, "");
+    calls.create(TABLE);
     List<String> gets = new ArrayList<>();
     List<String> checks = new ArrayList<>();
     for (int i = 0; i <= Network.FRAME_BYTES_MAX / ITEM_BYTES; i++) {

@@ -28,7 +28,7 @@ final class Tenant {
 
   /// Grants access, keeps it through a fault, revokes it, and grants it to a namesake.
   void run(Runnable fault) {
-    calls.create(TABLE, "");
+    calls.create(TABLE);
     Credentials first = create();
     expectEverywhere(first, "");
     fault.run();
@@ -55,8 +55,7 @@ final class Tenant {
         "iam:PutUserPolicy",
         form("", "UserName", NAME, "PolicyName", "own", "PolicyDocument", POLICY));
     while (true) {
-      ClientResponse created =
-          calls.once(calls.anyProcess(), "iam:CreateAccessKey", form("", "UserName", NAME));
+      ClientResponse created = calls.once("iam:CreateAccessKey", form("", "UserName", NAME));
       if (created.isOk()) {
         return credentials(created);
       }

@@ -29,7 +29,7 @@ class BackgroundFailureTest {
   @BeforeEach
   void createTable() {
     world.pairAll();
-    east.calls.create(Site.TABLE, "");
+    east.calls.create(Site.TABLE);
     east.put("old", "original");
   }
 

@@ -89,7 +89,7 @@ class GlobalTableRulesTest extends ThreeRegions {
   @Test
   void aReplicatedWriteWaitsForATransactionThatHasCheckedTheItem() {
     east.jumpClock(60 * SECOND_MICROS);
-    west.calls.create("other", "");
+    west.calls.create("other");
     // The replicated write meets the lock only in some rounds.
     for (int round = 0; round < 60; round++) {
       String key = "k" + round;

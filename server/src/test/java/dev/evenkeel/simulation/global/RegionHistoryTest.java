@@ -49,7 +49,7 @@ class RegionHistoryTest {
     world.sites().forEach(site -> site.calls.region.start());
     world.sites().forEach(RegionHistoryTest::awaitServing);
     world.pairAll();
-    east.calls.create(Site.TABLE, "");
+    east.calls.create(Site.TABLE);
     put(east, "from before", "old");
     List.of(others).forEach(east::addReplica);
     List.of("kept", "changed", "deleted 1").forEach(key -> put(east, key, "old"));
@@ -154,7 +154,7 @@ class RegionHistoryTest {
     List<ZonedNode> nodes = List.copyOf(north.calls.region.nodes());
     world.sites().forEach(site -> site.calls.startRegion());
     world.pairAll();
-    north.calls.create(Site.TABLE, "");
+    north.calls.create(Site.TABLE);
     put(north, "deleted", "old");
     sleep(1);
     north.addReplica(west);

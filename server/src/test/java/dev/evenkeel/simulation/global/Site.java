@@ -64,7 +64,7 @@ public final class Site {
   }
 
   public ClientResponse once(String operation, String body) {
-    return calls.once(calls.anyProcess(), operation, body);
+    return calls.once(operation, body);
   }
 
   void jumpClock(long micros) {

@@ -20,7 +20,7 @@ abstract class ThreeRegions {
 
   ThreeRegions() {
     world.pairAll();
-    east.calls.create(Site.TABLE, "");
+    east.calls.create(Site.TABLE);
     east.put("old", "original");
     east.addReplica(west);
   }

@@ -1,13 +1,13 @@
 package dev.evenkeel.simulation.scale;
 
-import static dev.evenkeel.simulation.campaign.RegionCalls.SECOND;
+import static dev.evenkeel.simulation.control.Calls.SECOND;
 
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.runtime.FileObjectStore;
 import dev.evenkeel.replication.storagenode.StorageOptions;
 import dev.evenkeel.service.archive.ArchiveOptions;
 import dev.evenkeel.simulation.ZonedRegion;
-import dev.evenkeel.simulation.campaign.RegionCalls;
+import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.simulation.fault.ObservedObjects;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -45,8 +45,8 @@ final class ArchiveAtScale {
   }
 
   private void write() {
-    RegionCalls calls =
-        RegionCalls.start(
+    Calls calls =
+        Calls.start(
             1,
             3,
             PARTITIONS,
@@ -57,7 +57,7 @@ final class ArchiveAtScale {
               region.archiveOptions(ArchiveOptions.DEFAULT);
             });
     for (int table = 0; table < tables; table++) {
-      calls.createTable("table-" + table);
+      calls.create("table-" + table);
     }
     put(calls);
     minutes(calls, 5);
@@ -81,28 +81,26 @@ final class ArchiveAtScale {
         writes);
   }
 
-  private static void minutes(RegionCalls calls, int count) {
+  private static void minutes(Calls calls, int count) {
     for (int minute = 0; minute < count; minute++) {
       calls.sleep(60 * SECOND);
     }
   }
 
-  private void put(RegionCalls calls) {
+  private void put(Calls calls) {
     String item =
         "{\"TableName\":\"table-%d\",\"Item\":{\"p\":{\"S\":\"%d\"},\"v\":{\"S\":\"%s\"}}}"
             .formatted(writes % tables, writes / tables, "x".repeat(100));
     writes++;
-    calls
-        .region()
-        .call(
-            "PutItem",
-            item,
-            response -> {
-              if (!response.isOk()) {
-                throw new AssertionError(response);
-              }
-            });
-    calls.simulator().after(WRITE_INTERVAL / tables, "put", () -> put(calls));
+    calls.region.call(
+        "PutItem",
+        item,
+        response -> {
+          if (!response.isOk()) {
+            throw new AssertionError(response);
+          }
+        });
+    calls.simulator.after(WRITE_INTERVAL / tables, "put", () -> put(calls));
   }
 
   private void save(ObjectStore target) throws IOException {

@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation.scale;
 
-import static dev.evenkeel.simulation.campaign.RegionCalls.SECOND;
+import static dev.evenkeel.simulation.control.Calls.SECOND;
 
 import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.engine.paxos.Member;
@@ -10,7 +10,7 @@ import dev.evenkeel.service.archive.ArchiveOptions;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
-import dev.evenkeel.simulation.campaign.RegionCalls;
+import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.simulation.scale.WorkMeter.Work;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -30,7 +30,7 @@ final class ClusterAtScale {
   private static final int SPLIT_SECONDS = 10;
   private static final int HEALING_SECONDS_MAX = 3_600;
 
-  private final RegionCalls calls;
+  private final Calls calls;
   private final ZonedRegion region;
   private final WorkMeter meter;
   private final int tables;
@@ -51,7 +51,7 @@ final class ClusterAtScale {
 
   ClusterAtScale(int nodes) {
     calls =
-        RegionCalls.start(
+        Calls.start(
             1,
             nodes,
             PARTITIONS_PER_TABLE,
@@ -61,14 +61,14 @@ final class ClusterAtScale {
               each.scrubOptions(ZonedRegion.DAILY_SCRUB);
               each.archiveOptions(ArchiveOptions.DEFAULT.recoverableTablesOnly());
             });
-    region = calls.region();
-    meter = new WorkMeter(calls.simulator());
+    region = calls.region;
+    meter = new WorkMeter(calls.simulator);
     tables = nodes * REPLICAS_PER_NODE / ZONES / PARTITIONS_PER_TABLE;
   }
 
   Result measure() {
     for (int table = 0; table < tables; table++) {
-      calls.createTable("table-" + table);
+      calls.create("table-" + table);
     }
     calls.sleep(IDLE_SECONDS * SECOND / 2);
     Work idle = meter.during(() -> calls.sleep(IDLE_SECONDS * SECOND)).dividedBy(IDLE_SECONDS);
@@ -97,7 +97,7 @@ final class ClusterAtScale {
   }
 
   private void split() {
-    long end = calls.simulator().nowNanos() + SPLIT_SECONDS * SECOND;
+    long end = calls.simulator.nowNanos() + SPLIT_SECONDS * SECOND;
     for (int i = 0; i < SPLITS; i++) {
       String split = "{\"TableName\":\"table-%d\",\"At\":\"%02x01\"}".formatted(i % tables, i);
       ClientResponse response =
@@ -107,10 +107,10 @@ final class ClusterAtScale {
         throw new AssertionError(response);
       }
     }
-    if (calls.simulator().nowNanos() > end) {
+    if (calls.simulator.nowNanos() > end) {
       throw new AssertionError("the splits took more than " + SPLIT_SECONDS + " s");
     }
-    calls.sleep(end - calls.simulator().nowNanos());
+    calls.sleep(end - calls.simulator.nowNanos());
   }
 
   private boolean leadsHealedGroup(StorageReplica replica) {

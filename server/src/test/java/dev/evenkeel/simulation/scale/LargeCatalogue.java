@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation.scale;
 
-import static dev.evenkeel.simulation.campaign.RegionCalls.SECOND;
+import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static java.util.Objects.requireNonNull;
 
 import dev.evenkeel.cluster.catalogue.Catalogue;
@@ -24,7 +24,7 @@ import dev.evenkeel.service.archive.ArchiveOptions;
 import dev.evenkeel.simulation.SimulatedNode;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
-import dev.evenkeel.simulation.campaign.RegionCalls;
+import dev.evenkeel.simulation.control.Calls;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,8 +46,8 @@ final class LargeCatalogue {
   private static final int INITIAL_PARTITIONS = 500;
   private static final int IDLE_SECONDS = 60;
 
-  private final RegionCalls calls =
-      RegionCalls.startGrowing(
+  private final Calls calls =
+      Calls.startGrowing(
           1,
           REAL_NODES,
           1,
@@ -57,7 +57,7 @@ final class LargeCatalogue {
             each.scrubOptions(ZonedRegion.DAILY_SCRUB);
             each.archiveOptions(ArchiveOptions.DEFAULT.recoverableTablesOnly());
           });
-  private final ZonedRegion region = calls.region();
+  private final ZonedRegion region = calls.region;
   private final List<ZonedNode> real = List.copyOf(region.nodes());
   private final Layout layout;
   private final int nodes;
@@ -78,14 +78,14 @@ final class LargeCatalogue {
 
   private void measure(int tables) {
     fill(tables);
-    long joined = calls.simulator().nowNanos();
+    long joined = calls.simulator.nowNanos();
     ZonedNode router = region.joinAs(nodes + 1, "", Feature.NEWEST);
     await("the router", router::serves);
-    double readySeconds = (calls.simulator().nowNanos() - joined) / 1e9;
+    double readySeconds = (calls.simulator.nowNanos() - joined) / 1e9;
     calls.sleep(IDLE_SECONDS * SECOND / 2);
     HealthVerdict.State state = verdict(router).state();
 
-    WorkMeter meter = new WorkMeter(calls.simulator());
+    WorkMeter meter = new WorkMeter(calls.simulator);
     Map<String, Double> idle = meter.byActor(() -> calls.sleep(IDLE_SECONDS * SECOND));
     ZonedNode leader = requireNonNull(region.leader(SystemPartition.ID));
     ZonedNode plain = real.getLast();
@@ -106,7 +106,7 @@ final class LargeCatalogue {
   }
 
   private void fill(int count) {
-    calls.createTable("template");
+    calls.create("template");
     ZonedNode leader = requireNonNull(region.leader(SystemPartition.ID));
     Catalogue catalogue =
         Internals.field(requireNonNull(leader.machine().service()), "catalogue", Catalogue.class);
@@ -173,7 +173,7 @@ final class LargeCatalogue {
     for (int node = REAL_NODES + 1; node <= nodes; node++) {
       int number = node;
       new SimulatedNode<>(
-              calls.simulator(),
+              calls.simulator,
               region.network(),
               number,
               "stand-in-" + number,

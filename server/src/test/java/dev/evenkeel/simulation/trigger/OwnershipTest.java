@@ -10,7 +10,6 @@ import dev.evenkeel.simulation.RegionCopy;
 import dev.evenkeel.simulation.SimulatedFunctions;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
-import dev.evenkeel.simulation.campaign.RegionCalls;
 import dev.evenkeel.simulation.campaign.Silence;
 import dev.evenkeel.simulation.control.Calls;
 import java.time.Duration;
@@ -165,10 +164,9 @@ class OwnershipTest {
 
   @Test
   void triggersWaitForTheFinalizedUpgrade() {
-    RegionCalls old =
-        RegionCalls.start(3, 3, 1, it -> it.nodes().forEach(node -> node.runVersion(3)));
-    old.region().functions().define("audit", _ -> OK);
-    Calls calls = new Calls(old.region());
+    Calls old = Calls.start(3, 3, 1, it -> it.nodes().forEach(node -> node.runVersion(3)));
+    old.region.functions().define("audit", _ -> OK);
+    Calls calls = new Calls(old.region);
     calls.create(
         "orders", ",'StreamSpecification':{'StreamEnabled':true,'StreamViewType':'KEYS_ONLY'}");
     String stream =
@@ -176,7 +174,6 @@ class OwnershipTest {
 
     ClientResponse response =
         calls.once(
-            calls.anyProcess(),
             "Lambda.CreateEventSourceMapping",
             "{'FunctionName':'audit','EventSourceArn':'%s','StartingPosition':'LATEST'}"
                 .formatted(stream));

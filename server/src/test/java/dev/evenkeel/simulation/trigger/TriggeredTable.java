@@ -9,7 +9,6 @@ import dev.evenkeel.platform.runtime.MemoryBucket;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.SimulatedFunctions;
 import dev.evenkeel.simulation.ZonedRegion;
-import dev.evenkeel.simulation.campaign.RegionCalls;
 import dev.evenkeel.simulation.control.Calls;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,7 +34,7 @@ final class TriggeredTable {
   SimulatedFunctions.Handler handler = _ -> OK;
 
   TriggeredTable(long seed, int partitions) {
-    region = RegionCalls.start(seed, 3, partitions, it -> it.clockError(0)).region();
+    region = Calls.start(seed, 3, partitions, it -> it.clockError(0)).region;
     calls = new Calls(region);
     region
         .functions()

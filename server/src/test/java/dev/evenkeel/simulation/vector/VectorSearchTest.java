@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.replication.vector.VectorMemory;
 import dev.evenkeel.simulation.ZonedNode;
-import dev.evenkeel.simulation.campaign.RegionCalls;
 import dev.evenkeel.simulation.campaign.Silence;
 import dev.evenkeel.simulation.control.Calls;
 import java.util.List;
@@ -170,9 +169,8 @@ class VectorSearchTest {
   void vectorIndexesWaitForTheFinalizedUpgrade() {
     Calls calls =
         new Calls(
-            RegionCalls.start(3, 3, 1, it -> it.nodes().forEach(node -> node.runVersion(3)))
-                .region());
-    calls.create("old", "");
+            Calls.start(3, 3, 1, it -> it.nodes().forEach(node -> node.runVersion(3))).region);
+    calls.create("old");
     String index =
         "{'IndexName':'near','VectorAttribute':{'AttributeName':'e'},'Dimensions':2,'DistanceFunction':'COSINE','Projection':{'ProjectionType':'ALL'}}";
     Map.of(
@@ -181,7 +179,7 @@ class VectorSearchTest {
             "UpdateTable",
             "{'TableName':'old','VectorIndexUpdates':[{'Create':" + index + "}]}")
         .forEach((operation, body) ->
-            assertThat(calls.once(calls.anyProcess(), operation, body).body())
+            assertThat(calls.once(operation, body).body())
                 .contains("Cluster version 4 is required for vector indexes"));
   }
 }

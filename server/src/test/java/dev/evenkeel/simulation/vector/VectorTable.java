@@ -7,7 +7,6 @@ import dev.evenkeel.replication.vector.VectorMemory;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
-import dev.evenkeel.simulation.campaign.RegionCalls;
 import dev.evenkeel.simulation.control.Calls;
 import java.util.Map;
 import java.util.Set;
@@ -32,11 +31,11 @@ final class VectorTable {
   Supplier<float[]> vectors = this::gaussian;
 
   VectorTable(String function, String schema, VectorMemory.Limits limits) {
-    region = RegionCalls.start(1, 3, 1, it -> it.vectorLimits(limits)).region();
+    region = Calls.start(1, 3, 1, it -> it.vectorLimits(limits)).region;
     calls = new Calls(region);
     written = new Neighbours(function);
     random = calls.simulator.stream("vectors");
-    calls.create(name, "");
+    calls.create(name);
     calls.ok(
         "UpdateTable",
         """
