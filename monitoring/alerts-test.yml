@@ -133,6 +133,28 @@ tests:
         exp_alerts:
           - exp_labels: {instance: b, task: rebalancer}
 
+  # Process b has restarted during an archive outage, and a has not.
+  - interval: 1m
+    input_series:
+      - series: 'evenkeel_disaster_loss_seconds{instance="a"}'
+        values: '5x10 65+60x20'
+      - series: 'evenkeel_disaster_loss_seconds{instance="b"}'
+        values: 'Inf+0x30'
+      - series: 'evenkeel_backup_age_seconds{instance="a", table="orders"}'
+        values: '0+60x1500'
+      - series: 'evenkeel_backup_age_seconds{instance="a", table="users"}'
+        values: 'Inf+0x1500'
+    alert_rule_test:
+      - {eval_time: 10m, alertname: EvenkeelDisasterWouldLoseData}
+      - eval_time: 30m
+        alertname: EvenkeelDisasterWouldLoseData
+        exp_alerts:
+          - exp_labels: {}
+      - eval_time: 25h
+        alertname: EvenkeelTableHasNoBackup
+        exp_alerts:
+          - exp_labels: {table: users}
+
   # 1% of the server's writes fail from minute 60 to 90. Retried attempts and one stray canary failure raise nothing.
   - interval: 1m
     input_series:

@@ -24,6 +24,12 @@ groups:
         for: 10m
       - alert: EvenkeelArchiveLags # the archive is unreachable or too slow
         expr: evenkeel_archive_lag_seconds > 300
+      - alert: EvenkeelDisasterWouldLoseData # see evenkeel status; also fires without --archive
+        expr: min(evenkeel_disaster_loss_seconds) > 300
+        for: 2m
+      - alert: EvenkeelTableHasNoBackup # a scheduled table has had no good backup for a day
+        expr: max by (table) (evenkeel_backup_age_seconds) == +Inf
+        for: 1d
       - alert: EvenkeelArchiveIsWrong # check the server log for details
         expr: increase(evenkeel_archive_faults_total[1d]) > 0
       - alert: EvenkeelScrubFoundAFault # see evenkeel scrub --status

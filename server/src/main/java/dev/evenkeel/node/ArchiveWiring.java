@@ -18,6 +18,7 @@ import dev.evenkeel.control.backups.ScheduleRunner;
 import dev.evenkeel.control.fleet.RegionRestorer;
 import dev.evenkeel.control.membership.RegionView;
 import dev.evenkeel.control.status.ArchiveStatus;
+import dev.evenkeel.control.status.RecoveryPoint;
 import dev.evenkeel.control.trigger.Triggers;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.RetentionLimits;
@@ -380,7 +381,8 @@ final class ArchiveWiring {
       Autoadmin autoadmin,
       TransferStore transfers,
       ScheduleRunner schedules,
-      Supplier<String> keyProblem) {
+      Supplier<String> keyProblem,
+      RecoveryPoint point) {
     ArchiveContext context =
         new ArchiveContext(
             environment,
@@ -403,7 +405,7 @@ final class ArchiveWiring {
             this::isFull,
             region.catalogue().select(options.log::covers),
             region.catalogue().select(Table::isLoading));
-    LogArchiver archiver = lifecycle.add(new LogArchiver(context, guard));
+    LogArchiver archiver = lifecycle.add(new LogArchiver(context, guard, point));
     archiver.start(runner);
     references = new ReferenceReplicas(context, archiver);
     HeldSnapshots held = lifecycle.add(new HeldSnapshots());

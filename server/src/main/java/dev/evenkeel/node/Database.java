@@ -9,6 +9,7 @@ import dev.evenkeel.control.health.VerdictService;
 import dev.evenkeel.control.monitor.Monitoring;
 import dev.evenkeel.control.monitor.MonitoringOptions;
 import dev.evenkeel.control.status.ArchiveStatus;
+import dev.evenkeel.control.status.DisasterStatus;
 import dev.evenkeel.control.status.EncryptionStatus;
 import dev.evenkeel.control.status.LimitWarnings;
 import dev.evenkeel.control.status.Readiness;
@@ -52,7 +53,7 @@ public final class Database implements AutoCloseable {
   private final TableSweep sweep;
   private final Propagator propagator;
   private final RegionFleet fleet;
-  private final ArchiveStatus archive;
+  private final DisasterStatus disaster;
   private final @Nullable ArchiveGuard archiveGuard;
   private final ScrubStatus scrub;
   private final Readiness readiness;
@@ -113,7 +114,7 @@ public final class Database implements AutoCloseable {
       TableSweep sweep,
       Propagator propagator,
       RegionFleet fleet,
-      ArchiveStatus archive,
+      DisasterStatus disaster,
       @Nullable ArchiveGuard archiveGuard,
       ScrubStatus scrub,
       Readiness readiness,
@@ -134,7 +135,7 @@ public final class Database implements AutoCloseable {
     this.upgrades = upgrades;
     this.catalogue = catalogue;
     this.readiness = readiness;
-    this.archive = archive;
+    this.disaster = disaster;
     this.archiveGuard = archiveGuard;
     this.scrub = scrub;
     this.fleet = fleet;
@@ -222,7 +223,7 @@ public final class Database implements AutoCloseable {
   }
 
   ArchiveStatus archive() {
-    return archive;
+    return disaster.archive();
   }
 
   /// Creates the source of the `/status` report.
@@ -233,7 +234,7 @@ public final class Database implements AutoCloseable {
         nodes,
         this::indexes,
         fleet,
-        archive,
+        disaster,
         scrub,
         new ReplicationStatus(globalTables),
         limits,

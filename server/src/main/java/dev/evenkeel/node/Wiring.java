@@ -10,6 +10,7 @@ import dev.evenkeel.cluster.catalogue.JobPaceStore;
 import dev.evenkeel.cluster.catalogue.ScrubStore;
 import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.cluster.catalogue.TransferStore;
+import dev.evenkeel.cluster.message.ArchiveProgress;
 import dev.evenkeel.cluster.message.ArchiveReport;
 import dev.evenkeel.cluster.message.JobMessage;
 import dev.evenkeel.cluster.message.KeyUsage;
@@ -33,9 +34,12 @@ import dev.evenkeel.control.membership.RegionView;
 import dev.evenkeel.control.monitor.Monitoring;
 import dev.evenkeel.control.status.ArchiveAdmin;
 import dev.evenkeel.control.status.ArchiveStatus;
+import dev.evenkeel.control.status.BackupAges;
+import dev.evenkeel.control.status.DisasterStatus;
 import dev.evenkeel.control.status.EncryptionStatus;
 import dev.evenkeel.control.status.LimitWarnings;
 import dev.evenkeel.control.status.Readiness;
+import dev.evenkeel.control.status.RecoveryPoint;
 import dev.evenkeel.control.status.ScrubStatus;
 import dev.evenkeel.control.trigger.TriggerContext;
 import dev.evenkeel.control.trigger.TriggerMeters;
@@ -95,6 +99,7 @@ import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.replication.storagenode.StreamRetention;
 import dev.evenkeel.replication.vector.VectorMemory;
 import dev.evenkeel.service.archive.ArchiveGuard;
+import dev.evenkeel.service.archive.ArchiveOptions;
 import dev.evenkeel.service.backup.RestoreJobs;
 import dev.evenkeel.service.expiry.ExpiryBackfiller;
 import dev.evenkeel.service.expiry.ExpirySweeper;
@@ -108,8 +113,10 @@ import dev.evenkeel.service.scrub.ScrubContext;
 import dev.evenkeel.service.stream.StreamReader;
 import dev.evenkeel.service.transaction.TransactionService;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
@@ -285,7 +292,7 @@ final class Wiring {
             admission,
             (table, index) -> readBarrier.barrier(table.partitioning(), index.partitioning()),
             startupState.version());
-    ArchiveStatus archive = startArchive(schedules);
+    DisasterStatus disaster = startArchive(schedules);
     lifecycle.add(triggers).start(runner);
     startScrub(propagator, fleet);
 
@@ -296,11 +303,11 @@ final class Wiring {
             new OperationalRules(
                 region,
                 scrub::problems,
-                archive::problems,
+                disaster.archive()::problems,
                 List.of(global.status()::symptoms, triggers::symptoms, schedules::symptoms)));
     List<Operation> admin =
         adminOperations(
-            fleet, upgrades, archive, propagator, monitoring, global, tables, schedules);
+            fleet, upgrades, disaster, propagator, monitoring, global, tables, schedules);
     Dispatcher dispatcher =
         operations(tables, global, items, transactions, admin, admission, monitoring);
     return new Database(
@@ -310,7 +317,7 @@ final class Wiring {
         new TableSweep(catalogue, router, environment),
         propagator,
         fleet,
-        archive,
+        disaster,
         archiving == null ? null : archiving.guard(),
         scrub,
         new Readiness(environment, catalogue, router),
@@ -542,7 +549,7 @@ final class Wiring {
   private List<Operation> adminOperations(
       RegionFleet fleet,
       Upgrades upgrades,
-      ArchiveStatus archive,
+      DisasterStatus disaster,
       Propagator propagator,
       Monitoring monitoring,
       GlobalWiring global,
@@ -565,7 +572,7 @@ final class Wiring {
             archiving == null ? null : archiving.guard(),
             startupState.archiveRecords(),
             version,
-            archive),
+            disaster),
         new ScrubOperations(scrubs, catalogue, version, zones, time),
         Stream.of(
                 new JobOperations(fleet, progress, paces, autoadmin.backups(), replicas, version)
@@ -628,7 +635,15 @@ final class Wiring {
     return collector::collect;
   }
 
-  private ArchiveStatus startArchive(ScheduleRunner schedules) {
+  private DisasterStatus startArchive(ScheduleRunner schedules) {
+    @Nullable ArchiveOptions log = options.archive() == null ? null : options.archive().log();
+    Clock time = nodes.peers().time();
+    Duration interval =
+        Objects.requireNonNullElse(log, ArchiveOptions.DEFAULT).timing().archiveInterval();
+    RecoveryPoint point = new RecoveryPoint(catalogue, time, interval);
+    nodes.first().dispatcher().register(ArchiveProgress.class, point);
+    BackupAges backups = new BackupAges(catalogue, autoadmin.backups(), schedules::known, time);
+    runner.start(backups.task());
     Optional.ofNullable(options.encryption().archive())
         .ifPresent(
             archive -> archive.beginWhen(() -> startupState.version().allows(Feature.ENCRYPTION)));
@@ -645,13 +660,15 @@ final class Wiring {
                     autoadmin,
                     transfers,
                     schedules,
-                    options.encryption()::problem);
+                    options.encryption()::problem,
+                    point);
     if (archiving != null) {
       runner.start(archiving.guard().task());
     }
     Supplier<@Nullable ArchiveReport> sent = () -> isMultiProcess ? report.get() : null;
     nodes.forEach(node -> node.peers().setArchiveReportSource(sent));
-    return new ArchiveStatus(nodes, report);
+    return new DisasterStatus(
+        new ArchiveStatus(nodes, report), point, backups, zones, startupState.version(), log);
   }
 
   private void startScrub(Propagator propagator, RegionFleet fleet) {

@@ -40,10 +40,11 @@ class DocumentedMetricsTest {
   private static final Pattern FULL_NAME = Pattern.compile("\\bevenkeel_[a-z_]+\\b");
   private static final Pattern QUOTED = Pattern.compile("`([a-z]+(?:_[a-z]+)+)[`{]");
 
-  /// These exist only while an alarm fires, a canary or a trigger runs, or traces are sent.
+  /// These exist only while an alarm fires, a canary, trigger or schedule runs, or traces are sent.
   private static final Set<String> CONDITIONAL =
       Set.of(
           "evenkeel_alarm_firing",
+          "evenkeel_backup_age_seconds",
           "evenkeel_canary_success_ratio",
           "evenkeel_traces_dropped_total",
           "evenkeel_trigger_failing",

@@ -85,6 +85,7 @@ class ObservedNodeTest {
         SettingsFixture.of(
             directory.resolve("node"),
             "alarm-webhook=http://user:secret@" + receiver + "/hook",
+            "archive=file:" + directory.resolve("archive"),
             "otlp-endpoint=http://" + receiver);
     AccessKey key = new NodeLauncher().accessKeys(settings).add();
     int port = lifecycle.add(new NodeLauncher().start(settings, _ -> {})).address().getPort();
@@ -110,6 +111,9 @@ class ObservedNodeTest {
     lifecycle.add(stopCanary);
     DynamoClient client = new DynamoClient(target, LIMIT);
     client.call("CreateTable", TABLE);
+    client.call(
+        "EvenkeelAdmin_1.PutBackupSchedule",
+        json("{'Name':'daily','Prefix':'','Cron':'0 3 * * ? *','KeepSeconds':86400}"));
     client.call(
         "EvenkeelAdmin_1.ReportObservations",
         json(

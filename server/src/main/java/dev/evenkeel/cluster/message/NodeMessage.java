@@ -15,6 +15,7 @@ public sealed interface NodeMessage
         MonitoringMessage,
         UpgradeMessage,
         ArchiveMessage,
+        ArchiveProgress,
         ScrubMessage,
         SlowRequestMessage,
         JobMessage,

@@ -33,6 +33,7 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
       case MonitoringMessage monitoring -> MonitoringMessageCodec.encode(monitoring, out);
       case UpgradeMessage upgrade -> UpgradeMessageCodec.encode(upgrade, out);
       case ArchiveMessage archive -> ArchiveMessageCodec.encode(archive, out);
+      case ArchiveProgress progress -> progress.encode(out);
       case SlowRequestMessage slow -> SlowRequestMessageCodec.encode(slow, out);
       case JobMessage job -> JobMessageCodec.encode(job, out);
       case ScrubMessage scrub -> ScrubMessageCodec.encode(scrub, out);
@@ -103,6 +104,7 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
           ArchiveMessageCodec.FIND_PROBE,
           ArchiveMessageCodec.PROBE_RESULT ->
           ArchiveMessageCodec.decode(kind, in);
+      case ArchiveProgress.KIND -> ArchiveProgress.decode(in);
       case ScrubMessageCodec.POLL,
           ScrubMessageCodec.PENDING,
           ScrubMessageCodec.WRONG_REPLICA,

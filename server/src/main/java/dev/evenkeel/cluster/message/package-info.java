@@ -99,6 +99,7 @@
 /// 72 HoldsEntry       body: group (8) ‖ slot (8)
 /// 110 FindProbe       body: archive (text) ‖ probe (text)
 /// 111 ProbeResult     body: standing (1) ‖ found (bool)
+/// 115 ArchiveProgress body: timeline (text) ‖ interval (8) ‖ time (8) ‖ 2 × (count ‖ group (8)*)
 /// 52 Poll             body: ID (8) ‖ group (8) ‖ task kind (1) ‖ the task's components in order
 /// 53 Pending          54 WrongReplica
 /// 55 Fingerprints     body: count ‖ fingerprint (8)*

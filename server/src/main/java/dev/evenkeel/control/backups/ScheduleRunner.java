@@ -83,6 +83,11 @@ public final class ScheduleRunner {
     return task;
   }
 
+  /// Returns the schedules as of the last poll. Does not block.
+  public List<BackupSchedule> known() {
+    return known;
+  }
+
   ScheduleStore store() {
     return store;
   }

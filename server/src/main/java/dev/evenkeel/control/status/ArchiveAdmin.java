@@ -9,6 +9,7 @@ import dev.evenkeel.service.archive.ArchiveGuard;
 import dev.evenkeel.service.archive.ArchiveRecords;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.Status;
 
 /// Passes an operator's requests to the archive's background tasks, through the system table.
 ///
@@ -17,7 +18,7 @@ public record ArchiveAdmin(
     @Nullable ArchiveGuard guard,
     ArchiveRecords records,
     ClusterVersion version,
-    ArchiveStatus reports)
+    DisasterStatus disaster)
     implements Archives {
   private ArchiveGuard requireArchive() {
     if (guard == null) {
@@ -59,6 +60,7 @@ public record ArchiveAdmin(
   @Override
   public Status status() {
     ArchiveRecords.Audit audit = require().audit();
+    ArchiveStatus reports = disaster.archive();
     long snapshotsUpTo =
         reports.all().values().stream().mapToLong(ArchiveReport::snapshotsUpTo).min().orElse(0);
     return new Status(
@@ -67,6 +69,7 @@ public record ArchiveAdmin(
         audit.objects(),
         audit.findings(),
         snapshotsUpTo,
-        reports.problem());
+        reports.problem(),
+        disaster.warnings());
   }
 }

@@ -2,13 +2,19 @@ package dev.evenkeel.control.status;
 
 import dev.evenkeel.cluster.message.ArchiveReport;
 import dev.evenkeel.cluster.message.HealthVerdict.Problem;
+import dev.evenkeel.cluster.message.NodeReport;
+import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.replication.storagenode.LocalNodes;
+import dev.evenkeel.replication.storagenode.Peers;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +51,32 @@ public record ArchiveStatus(LocalNodes nodes, Supplier<@Nullable ArchiveReport> 
                 "the archive has no known problem"));
   }
 
+  /// Reports nodes without an archive when other nodes have one, because the groups they lead
+  /// cannot be restored.
+  List<Problem> nodesWithout(Zones zones) {
+    SortedMap<Long, Peers.NodeStatus> steady = nodes.peers().stable();
+    List<Problem> problems = new ArrayList<>();
+    if (steady.values().stream().anyMatch(each -> each.report().archiveReport() != null)) {
+      steady.forEach((identity, status) -> {
+        NodeReport report = status.report();
+        if (report.isReported()
+            && report.archiveReport() == null
+            && !zones.of(identity).isEmpty()) {
+          String node = "node " + NodeIdentity.node(identity);
+          problems.add(
+              new Problem(
+                  "archive of " + node,
+                  "missing",
+                  node
+                      + " has no archive, so the groups it leads cannot be backed up or restored:"
+                      + " give all nodes the same --archive",
+                  node + " has an archive like the others"));
+        }
+      });
+    }
+    return problems;
+  }
+
   /// Writes the status into the current object. Writes nothing if no node archives.
   void write(JsonOut out) {
     SortedMap<Long, ArchiveReport> all = all();
@@ -73,10 +105,19 @@ public record ArchiveStatus(LocalNodes nodes, Supplier<@Nullable ArchiveReport> 
   /// Returns the first problem reported by any node, or an empty string. A full archive comes
   /// first.
   String problem() {
-    return all().entrySet().stream()
+    return nodeProblems().stream().findFirst().orElse("");
+  }
+
+  /// Returns each distinct problem, with the first node that reports it.
+  List<String> nodeProblems() {
+    Map<String, Integer> first = new LinkedHashMap<>();
+    all().entrySet().stream()
         .filter(each -> !each.getValue().problem().isEmpty())
-        .min(Comparator.comparing(each -> !each.getValue().isFull()))
-        .map(each -> each.getValue().problem() + " (node " + NodeIdentity.node(each.getKey()) + ")")
-        .orElse("");
+        .sorted(Comparator.comparing(each -> !each.getValue().isFull()))
+        .forEach(
+            each -> first.putIfAbsent(each.getValue().problem(), NodeIdentity.node(each.getKey())));
+    return first.entrySet().stream()
+        .map(each -> each.getKey() + " (node " + each.getValue() + ")")
+        .toList();
   }
 }

@@ -3,7 +3,6 @@ package dev.evenkeel.control.status;
 import dev.evenkeel.cluster.message.HealthVerdict;
 import dev.evenkeel.cluster.message.HealthVerdict.Problem;
 import dev.evenkeel.cluster.message.HealthVerdict.State;
-import dev.evenkeel.cluster.message.NodeReport;
 import dev.evenkeel.cluster.message.Roster;
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.control.alarm.OperationalRules;
@@ -38,7 +37,7 @@ public final class RegionHealth {
   private final LocalNodes nodes;
   private final RegionFleet fleet;
   private final LimitWarnings limits;
-  private final ArchiveStatus archive;
+  private final DisasterStatus disaster;
   private final ScrubStatus scrub;
   private final ReplicationStatus replication;
 
@@ -71,12 +70,12 @@ public final class RegionHealth {
       LocalNodes nodes,
       RegionFleet fleet,
       LimitWarnings limits,
-      ArchiveStatus archive,
+      DisasterStatus disaster,
       ScrubStatus scrub,
       ReplicationStatus replication) {
     this.replication = replication;
     this.scrub = scrub;
-    this.archive = archive;
+    this.disaster = disaster;
     this.limits = limits;
     this.fleet = fleet;
     this.zones = zones;
@@ -97,7 +96,8 @@ public final class RegionHealth {
       }
     }
     problems.addAll(scrub.problems());
-    problems.addAll(archive.problems());
+    problems.addAll(disaster.archive().problems());
+    problems.addAll(disaster.problems());
     problems.addAll(replication.problems());
     problems.addAll(limits.problems());
     boolean serves = !fleet.isRouterOnly() || reachesMostLeaders(problems);
@@ -144,7 +144,7 @@ public final class RegionHealth {
     SortedMap<Long, Peers.NodeStatus> steady = nodes.peers().stable();
     steady.forEach((node, status) -> addNodeProblems(node, status, problems));
     problems.addAll(SlowHardware.links(steady));
-    problems.addAll(withoutArchive(steady));
+    problems.addAll(disaster.archive().nodesWithout(zones));
     problems.addAll(zoneMismatches());
     return problems;
   }
@@ -194,31 +194,6 @@ public final class RegionHealth {
                   + " the other nodes: synchronize it",
               "the clock of node " + number + " is synchronized again"));
     }
-  }
-
-  /// Reports nodes without an archive when other nodes have one, because the groups they lead
-  /// cannot be restored.
-  private List<Problem> withoutArchive(SortedMap<Long, Peers.NodeStatus> steady) {
-    List<Problem> problems = new ArrayList<>();
-    if (steady.values().stream().anyMatch(each -> each.report().archiveReport() != null)) {
-      steady.forEach((identity, status) -> {
-        NodeReport report = status.report();
-        if (report.isReported()
-            && report.archiveReport() == null
-            && !zones.of(identity).isEmpty()) {
-          String node = "node " + NodeIdentity.node(identity);
-          problems.add(
-              new Problem(
-                  "archive of " + node,
-                  "missing",
-                  node
-                      + " has no archive, so the groups it leads cannot be backed up or restored:"
-                      + " give all nodes the same --archive",
-                  node + " has an archive like the others"));
-        }
-      });
-    }
-    return problems;
   }
 
   /// Reports nodes whose zone in this process's configuration differs from their registered zone.

@@ -40,6 +40,9 @@ import java.util.stream.Stream;
 ///  "jobs":[{"job":5,"kind":"drain","table":"","partition":0,"from":1,"to":0,"state":"running",
 ///    "done":2,"total":9,"since":"2026-05-01T12:00:00Z","reason":"requested by operator"}],
 ///  "indexes":[{"group":12,"table":7,"filled":0.43,"backlog":12}],
+///  "disaster":{"loss":"bounded","lossSeconds":4,"archiveImpaired":false},
+///  "backups":{"scheduled":2,"missing":1,"tables":[{"table":"users"},
+///    {"table":"orders","created":"2026-05-01T03:00:00Z","ageSeconds":32400}]},
 ///  "archive":{"behindSeconds":3,"rehearsed":"2026-05-01T12:00:00Z","compared":9,"problem":"",
 ///   "full":false},
 ///  "scrub":{"schedule":"on","verified":"2026-04-30T12:00:00Z","ageSeconds":90000,"cycle":{"number":2},
@@ -73,7 +76,7 @@ public final class RegionStatus {
   private final RegionHealth health;
   private final Supplier<List<Propagator.IndexProgress>> indexes;
   private final RegionFleet fleet;
-  private final ArchiveStatus archive;
+  private final DisasterStatus disaster;
   private final ScrubStatus scrub;
   private final EncryptionStatus encryption;
   private final ReplicationStatus replication;
@@ -84,7 +87,7 @@ public final class RegionStatus {
       LocalNodes nodes,
       Supplier<List<Propagator.IndexProgress>> indexes,
       RegionFleet fleet,
-      ArchiveStatus archive,
+      DisasterStatus disaster,
       ScrubStatus scrub,
       ReplicationStatus replication,
       LimitWarnings limits,
@@ -97,8 +100,8 @@ public final class RegionStatus {
     this.nodes = nodes;
     this.indexes = indexes;
     this.fleet = fleet;
-    this.archive = archive;
-    this.health = new RegionHealth(zones, nodes, fleet, limits, archive, scrub, replication);
+    this.disaster = disaster;
+    this.health = new RegionHealth(zones, nodes, fleet, limits, disaster, scrub, replication);
   }
 
   public RegionHealth health() {
@@ -108,6 +111,7 @@ public final class RegionStatus {
   public void registerGauges(Telemetry telemetry) {
     registerGauges(telemetry, nodes, zones);
     scrub.registerGauges(telemetry);
+    disaster.registerGauges(telemetry);
   }
 
   public static void registerGauges(Telemetry telemetry, LocalNodes nodes, Zones zones) {
@@ -178,7 +182,8 @@ public final class RegionStatus {
     objects(out, "fleet", fleet.nodes().stream(), RegionStatus::fleetNode);
     objects(out, "jobs", fleet.cachedJobs().stream(), RegionStatus::job);
     objects(out, "indexes", indexes.get().stream(), RegionStatus::index);
-    archive.write(out.object("archive"));
+    disaster.write(out);
+    disaster.archive().write(out.object("archive"));
     encryption.write(out.end().object("encryption"));
     scrub.write(out.end().object("scrub"));
     replication.write(out.end().array("globalTables"));

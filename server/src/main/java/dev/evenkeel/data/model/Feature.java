@@ -50,6 +50,7 @@ public enum Feature {
   RESTORE_SOURCES(5, "restores from other archives"),
   WHOLE_EVENT_IDS(5, "IDs of stream records that depend on the whole change"),
   ARCHIVE_IDENTITY(6, "adopting an archive"),
+  ARCHIVE_PROGRESS(6, "reporting what a disaster would lose"),
   DELETION_MARKS(6, "listing, keeping and restoring expired data");
 
   /// The version of a cluster that has never been finalized, and the oldest that this release

@@ -2,10 +2,13 @@ package dev.evenkeel.service.archive;
 
 import dev.evenkeel.cluster.message.ArchiveMessage;
 import dev.evenkeel.cluster.message.ArchivePosition;
+import dev.evenkeel.cluster.message.ArchiveProgress;
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Backup;
+import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.RecoveryWindow;
+import dev.evenkeel.data.model.Split;
 import dev.evenkeel.engine.rpc.CallOutcome;
 import dev.evenkeel.platform.task.Parallel;
 import dev.evenkeel.replication.replica.StorageReplica;
@@ -26,6 +29,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A process's archiving in one timeline and format. Methods block unless noted otherwise.
@@ -64,6 +68,11 @@ final class ArchiveSession {
 
   /// When each of those groups was found to have left this process, on the monotonic clock.
   private final Map<Long, Long> leftAt = new HashMap<>();
+
+  /// The time that the current pass archives at least, and the groups that it has archived so far.
+  private volatile long passMicros;
+
+  private final Set<Long> passed = new ConcurrentSkipListSet<>();
 
   /// When this process last could not write to the archive, on the monotonic clock.
   private volatile long failedAt;
@@ -191,6 +200,8 @@ final class ArchiveSession {
       boolean follows)
       throws IOException {
     passAt = context.environment().clock().monotonicNanos();
+    passMicros = context.time().wallMicros() - Coverage.CLOCK_SKEW_MAX;
+    passed.clear();
     ended = null;
     recordClockGaps(replicas.values());
     groups.keySet().retainAll(replicas.keySet());
@@ -223,6 +234,37 @@ final class ArchiveSession {
       }
     }
     return isCaughtUp.get();
+  }
+
+  /// Returns the result of the pass that has just succeeded. Does not block.
+  ArchiveProgress progress(Collection<StorageReplica> replicas) {
+    List<Long> complete = new ArrayList<>();
+    List<Long> broken = new ArrayList<>();
+    for (StorageReplica replica : replicas) {
+      @Nullable GroupArchiver group = groups.get(replica.group());
+      if (group != null && leads(replica) && group.isBroken()) {
+        broken.add(replica.group());
+      } else if (passed.contains(replica.group())) {
+        complete.add(replica.group());
+      }
+    }
+    long interval = context.options().timing().archiveInterval().toMillis();
+    return new ArchiveProgress(archive.region(), interval, passMicros, complete, broken);
+  }
+
+  /// Until a split's child has a snapshot, its log is of use only with the end of its parent's,
+  /// which another node may have to archive.
+  private boolean awaitsParent(GroupArchiver group, StorageReplica replica, Partitioning table) {
+    @Nullable ArchivePosition position = group.durable();
+    if (replica.progress().archived().startSlot() == 0
+        || (position != null && position.snapshotSlot() >= 0)) {
+      return false;
+    }
+    @Nullable Split origin = table.origin(replica.group());
+    return origin == null
+        || context.localNodes().stream()
+            .flatMap(node -> Stream.ofNullable(node.replica(origin.parent())))
+            .anyMatch(parent -> parent.progress().archived().isBehind());
   }
 
   /// Must precede the entries and watermarks that follow the clock's step.
@@ -285,6 +327,9 @@ final class ArchiveSession {
         unended.remove(replica.group());
       } else {
         unended.add(replica.group());
+      }
+      if (!awaitsParent(group, replica, table.table())) {
+        passed.add(replica.group());
       }
     }
     return slot >= 0 || !serves;

@@ -78,6 +78,14 @@ final class GroupArchiver {
     return !hasEnd && (snapshotReason != SnapshotReason.NONE || repair != null);
   }
 
+  /// Whether a restore cannot reach the group's latest state before its next snapshot. Does not
+  /// block.
+  boolean isBroken() {
+    ArchiveMessage.@Nullable Repair damage = repair;
+    return snapshotReason == SnapshotReason.TO_RESUME
+        || (damage != null && damage.micros() != Gap.OPEN);
+  }
+
   /// Does not block.
   void requestRepair(ArchiveMessage.Repair request) {
     repair = request;

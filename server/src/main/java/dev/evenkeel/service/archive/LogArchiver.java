@@ -2,6 +2,7 @@ package dev.evenkeel.service.archive;
 
 import dev.evenkeel.cluster.message.ArchiveMessage;
 import dev.evenkeel.cluster.message.ArchivePosition;
+import dev.evenkeel.cluster.message.ArchiveProgress;
 import dev.evenkeel.cluster.message.MessageHandler;
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.PlacementMessage;
@@ -15,6 +16,7 @@ import dev.evenkeel.platform.task.Parallel;
 import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.platform.telemetry.Bugs;
 import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.storagenode.LocalNodes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -60,6 +62,7 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage>, AutoCl
 
   private final ArchiveContext context;
   private final ArchiveGuard guard;
+  private final MessageHandler<ArchiveProgress> progressHandler;
   private final Clock clock;
   private final RandomGenerator random;
   private final ArchiveFaults faults;
@@ -105,7 +108,10 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage>, AutoCl
   private long followedAt;
   private long archivedAt;
 
-  public LogArchiver(ArchiveContext context, ArchiveGuard guard) {
+  /// @param progressHandler receives the progress that the other processes receive as a message
+  public LogArchiver(
+      ArchiveContext context, ArchiveGuard guard, MessageHandler<ArchiveProgress> progressHandler) {
+    this.progressHandler = progressHandler;
     this.context = context;
     this.guard = guard;
     this.clock = context.time();
@@ -307,6 +313,7 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage>, AutoCl
       } finally {
         release(current);
       }
+      announce(current.progress(replicas.values()));
     }
     if (!dueSnapshots(_ -> true).isEmpty()) {
       snapshots.wake();
@@ -318,6 +325,23 @@ public final class LogArchiver implements MessageHandler<ArchiveMessage>, AutoCl
     compaction.wake();
     faults.raisePending();
     caughtUpAt = isCaughtUp ? startedAt : caughtUpAt;
+  }
+
+  /// Before the archive has an identity, a node cannot verify that its uploads have reached the
+  /// cluster's archive, so it confirms nothing.
+  private void announce(ArchiveProgress progress) {
+    if (!context.options().archivesAll()
+        || !context.version().allows(Feature.ARCHIVE_PROGRESS)
+        || (progress.complete().isEmpty() && progress.broken().isEmpty())) {
+      return;
+    }
+    LocalNodes nodes = context.localNodes();
+    progressHandler.onMessage(nodes.self(), progress);
+    for (long peer : nodes.messenger().connected()) {
+      if (nodes.messenger().supports(peer, Feature.ARCHIVE_PROGRESS)) {
+        nodes.messenger().send(peer, progress);
+      }
+    }
   }
 
   /// Returns the session, replacing it if the timeline or the cluster version has changed.

@@ -3,6 +3,7 @@
 import { html, useState } from './vendor/preact.js';
 import { useActions } from './action.js';
 import { admin, call, listAll } from './api.js';
+import { LastBackups } from './cluster/disaster.js';
 import { count, moment, size, words } from './format.js';
 import { Badge, Card, Table, usePage } from './parts.js';
 import { permissionsOn } from './permissions.js';
@@ -92,8 +93,8 @@ function Schedules() {
   </${Card}>`;
 }
 
-/** @param {{ query: { find?: string }, onTables: () => void }} props */
-export function AllBackups({ query, onTables }) {
+/** @param {{ query: { find?: string }, onTables: () => void, status: import('./poll.js').Polled }} props */
+export function AllBackups({ query, onTables, status }) {
   const { backups, action, dialog } = useBackups(onTables);
   const [typed, setTyped] = useState({ query: {}, value: '' });
   const wanted = typed.query === query ? typed.value : String(query.find ?? '');
@@ -106,6 +107,7 @@ export function AllBackups({ query, onTables }) {
   return html`<h1>Backups</h1>
     <p class="muted">Backups remain after their table is deleted. Deleting a table with point-in-time recovery also creates a final backup.</p>
     <${Schedules} />
+    ${status.result?.backups.scheduled > 0 && html`<${LastBackups} status=${status} />`}
     <input type="search" class="finder" placeholder="Find by table or backup name" aria-label="Find by table or backup name"
       value=${wanted} onInput=${find} />
     ${whenKnown(backups, (all) => html`<${BackupList} backups=${all.filter(matches)} action=${action}

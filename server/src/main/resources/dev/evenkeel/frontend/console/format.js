@@ -20,6 +20,12 @@ export const amount = (number) => (Number.isNaN(number) ? '?' : (number >= 100 ?
 /** @param {number} number @param {string} one @param {string} [many] */
 export const count = (number, one, many = `${one}s`) => `${amount(number)} ${number === 1 ? one : many}`;
 
+/** Rounds up in the largest unit that gives at least two. @param {number} seconds */
+export function duration(seconds) {
+  const [unit, length] = Object.entries({ day: 86_400, hour: 3_600, minute: 60 }).find(([, each]) => seconds >= 2 * each) ?? ['second', 1];
+  return count(Math.ceil(seconds / length), unit);
+}
+
 /** @param {string} text */
 export const capitalized = (text) => text.charAt(0).toUpperCase() + text.slice(1);
 

@@ -40,6 +40,7 @@ final class ArchiveOperations {
         .number("objects", status.objects())
         .strings("findings", status.findings())
         .number("snapshotsUpTo", status.snapshotsUpTo())
-        .string("problem", status.problem());
+        .string("problem", status.problem())
+        .strings("warnings", status.warnings());
   }
 }

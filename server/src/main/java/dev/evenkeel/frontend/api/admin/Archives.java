@@ -28,11 +28,13 @@ public interface Archives {
   /// @param findings what this audit found
   /// @param snapshotsUpTo the latest snapshot request that has been fulfilled
   /// @param problem what the operator must attend to, or an empty string
+  /// @param warnings that problem, those of other nodes, and anything else that impairs archiving
   record Status(
       String timeline,
       long auditsUpTo,
       long objects,
       List<String> findings,
       long snapshotsUpTo,
-      String problem) {}
+      String problem,
+      List<String> warnings) {}
 }

@@ -12,12 +12,17 @@ import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.cluster.ClusterClient;
 import dev.evenkeel.tools.cluster.Timing;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /// `evenkeel archive`: checks, snapshots and adopts the archive, and manages its expired data.
 @Command(
@@ -28,6 +33,9 @@ import picocli.CommandLine.Command;
 public final class ArchiveCommand {
   private static final Timing TIMING = CommandClock.pollingEvery(Duration.ofMillis(500));
   private static final String CONTINUES = "The work continues if you interrupt the command.";
+
+  /// How long the nodes may take to notice that the alarm has been cleared.
+  private static final Duration ALARM_CLEARING = Duration.ofSeconds(10);
 
   private ArchiveCommand() {}
 
@@ -46,9 +54,14 @@ public final class ArchiveCommand {
   /// meantime.
   ///
   /// @param progress the member of the status that holds the latest fulfilled request
-  /// @return the archive's status
-  private static Map<String, AttributeValue> await(
-      DynamoClient client, CommandContext context, String operation, String progress)
+  /// @param isStrict whether a warning ends the wait, which could otherwise last as long as an
+  ///   outage
+  private static Result await(
+      DynamoClient client,
+      CommandContext context,
+      String operation,
+      String progress,
+      boolean isStrict)
       throws ClientException, InterruptedException {
     ClusterClient cluster = ClusterClient.of(client);
     Fields response = cluster.read(operation);
@@ -58,21 +71,39 @@ public final class ArchiveCommand {
       context.err().println("evenkeel: cleared the earlier alarm: " + cleared);
       context.err().flush();
     }
-    AtomicReference<String> reported = new AtomicReference<>("");
+    Set<String> reported = new HashSet<>();
+    BooleanSupplier isClearingOver = TIMING.timer(ALARM_CLEARING);
     return TIMING.await(() -> {
       Map<String, AttributeValue> status = cluster.admin("DescribeArchive");
-      if (Responses.number(status.get(progress)) >= request) {
-        return Optional.of(status);
-      }
-      String problem = Responses.text(status.get("problem"));
-      // The nodes keep reporting a cleared alarm for a few seconds.
-      boolean isCleared = !cleared.isEmpty() && problem.startsWith(cleared);
-      if (!problem.equals(reported.getAndSet(problem)) && !problem.isEmpty() && !isCleared) {
-        context.err().println("evenkeel: " + problem);
-        context.err().flush();
-      }
-      return Optional.empty();
+      List<String> warnings = new ArrayList<>(warnings(status));
+      // The nodes keep reporting a cleared alarm for a few seconds, and it hides their other
+      // problems meanwhile.
+      boolean isClearing =
+          !cleared.isEmpty()
+              && !isClearingOver.getAsBoolean()
+              && warnings.removeIf(each -> each.startsWith(cleared));
+      warnings.stream()
+          .filter(reported::add)
+          .forEach(each -> context.err().println("evenkeel: " + each));
+      context.err().flush();
+      boolean isDone = Responses.number(status.get(progress)) >= request && !isClearing;
+      return isDone || (isStrict && !warnings.isEmpty())
+          ? Optional.of(new Result(status, isDone, !warnings.isEmpty()))
+          : Optional.empty();
     });
+  }
+
+  /// @param status the archive's status
+  /// @param isDone whether the request has been fulfilled
+  private record Result(Map<String, AttributeValue> status, boolean isDone, boolean hasWarnings) {}
+
+  /// Releases before 0.6.0 report only one problem.
+  private static List<String> warnings(Map<String, AttributeValue> status) {
+    return (status.containsKey("warnings")
+            ? Responses.elements(status.get("warnings")).stream().map(Responses::text)
+            : Stream.of(Responses.text(status.get("problem"))))
+        .filter(each -> !each.isEmpty())
+        .toList();
   }
 
   @Command(
@@ -82,13 +113,24 @@ public final class ArchiveCommand {
       sortOptions = false,
       footer = {"", "The exit status is 1 if there is a finding. " + CONTINUES})
   private static final class Verify extends ClientCommand {
+    @Option(
+        names = "--strict",
+        description =
+            "Also exit with status 1, without waiting, if there is a warning, such as a node that cannot archive.")
+    private boolean strict;
+
     Verify(CommandContext context) {
       super(context);
     }
 
     @Override
     protected int run(DynamoClient client) throws ClientException, InterruptedException {
-      Map<String, AttributeValue> status = await(client, context(), "VerifyArchive", "auditsUpTo");
+      Result result = await(client, context(), "VerifyArchive", "auditsUpTo", strict);
+      if (!result.isDone) {
+        print("the archive needs attention; the audit continues in the background");
+        return ExitCodes.FAILURE;
+      }
+      Map<String, AttributeValue> status = result.status;
       List<AttributeValue> findings = Responses.elements(status.get("findings"));
       findings.forEach(finding -> print(Responses.text(finding)));
       print(
@@ -97,7 +139,13 @@ public final class ArchiveCommand {
               + " objects of timeline "
               + Responses.text(status.get("timeline"))
               + (findings.isEmpty() ? ": no new damage" : ": the archive is damaged or has gaps"));
-      return findings.isEmpty() ? ExitCodes.OK : ExitCodes.FAILURE;
+      if (findings.isEmpty() && result.hasWarnings) {
+        print(
+            "WARNING: the archive needs attention, and may be missing recent writes; see 'evenkeel status'");
+      }
+      return findings.isEmpty() && !(strict && result.hasWarnings)
+          ? ExitCodes.OK
+          : ExitCodes.FAILURE;
     }
   }
 
@@ -114,7 +162,7 @@ public final class ArchiveCommand {
 
     @Override
     protected int run(DynamoClient client) throws ClientException, InterruptedException {
-      await(client, context(), "SnapshotArchive", "snapshotsUpTo");
+      await(client, context(), "SnapshotArchive", "snapshotsUpTo", false);
       print("every archived partition has a new snapshot");
       return ExitCodes.OK;
     }

@@ -38,6 +38,7 @@ import picocli.CommandLine.Option;
       "",
       "With --wait, the exit status is 0 only if the cluster is healthy.",
       "In JSON, that state is 'sound'.",
+      "That state does not cover the archive or backups, but --strict does.",
     })
 public final class StatusCommand implements Callable<Integer> {
   static final String HEALTHY = "sound";
@@ -68,6 +69,12 @@ public final class StatusCommand implements Callable<Integer> {
       description = "With --wait: exit with status 1 after this time (default: no limit).")
   private @Nullable Integer timeout;
 
+  @Option(
+      names = "--strict",
+      description =
+          "Exit with status 1 if the cluster has any problem, a disaster could lose whole tables, or a scheduled table has no good backup. With --wait, wait for these too.")
+  private boolean strict;
+
   public StatusCommand(CommandContext context) {
     this.context = context;
   }
@@ -79,7 +86,12 @@ public final class StatusCommand implements Callable<Integer> {
     }
     StatusClient node = server.statusClient(context.variables());
     try {
-      show(waits ? awaitHealthy(node) : node.get("/status", TIMEOUT));
+      String status = waits ? awaitHealthy(node) : node.get("/status", TIMEOUT);
+      show(status);
+      Optional<String> objection = objection(parse(status));
+      if (objection.isPresent()) {
+        throw CommandException.failure("--strict: " + objection.get());
+      }
     } catch (ClientException e) {
       throw CommandException.failure(e.reason());
     }
@@ -105,6 +117,18 @@ public final class StatusCommand implements Callable<Integer> {
     return Responses.elements(status.get("problems")).stream().map(Responses::text);
   }
 
+  /// Returns the first reason for which `--strict` fails.
+  private Optional<String> objection(Map<String, AttributeValue> status) {
+    if (!strict) {
+      return Optional.empty();
+    }
+    String state = Responses.text(status.get("state"));
+    return problems(status)
+        .findFirst()
+        .or(() -> state.equals(HEALTHY) ? Optional.empty() : Optional.of("the cluster is " + state))
+        .or(() -> new DisasterSummary(status).objection());
+  }
+
   /// Polls until the cluster is healthy. A node that does not respond yet is retried, so that a
   /// script can call this right after starting it.
   private String awaitHealthy(StatusClient node)
@@ -124,10 +148,13 @@ public final class StatusCommand implements Callable<Integer> {
               node.endpoint()
                   + " runs an earlier release that cannot check the whole cluster; pass the"
                   + " --endpoint of an upgraded process";
-        } else if (state.equals(HEALTHY)) {
+        } else if (state.equals(HEALTHY) && objection(members).isEmpty()) {
           return Optional.of(status);
         } else {
-          obstacle = problems(members).findFirst().orElse("the cluster is " + state);
+          obstacle =
+              objection(members)
+                  .or(() -> problems(members).findFirst())
+                  .orElse("the cluster is " + state);
         }
       } catch (CommandException error) {
         if (error.exitCode() == ExitCodes.USAGE) {

@@ -46,11 +46,14 @@ final class StatusScreen {
 
   private void write() throws ClientException {
     String state = Responses.text(status.get("state"));
+    DisasterSummary disaster = new DisasterSummary(status);
+    String healthy =
+        disaster.isArchiveImpaired() ? "available, but its archive needs attention" : "healthy";
     lines.add(
         "region "
             + Responses.text(status.get("region"))
             + " is "
-            + (state.equals(StatusCommand.HEALTHY) ? "healthy" : state));
+            + (state.equals(StatusCommand.HEALTHY) ? healthy : state));
     List<AttributeValue> problems = Responses.elements(status.get("problems"));
     problems.stream()
         .limit(PROBLEMS_MAX)
@@ -62,6 +65,7 @@ final class StatusScreen {
     if (nodes.stream().anyMatch(node -> !node.isRouter() && !node.isUnreachable())) {
       archive();
     }
+    disaster.lines().forEach(line -> lines.add("  " + line));
     encryption();
     scrub();
     globalTables();

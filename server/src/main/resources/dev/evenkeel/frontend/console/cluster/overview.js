@@ -1,4 +1,4 @@
-// The Overview page: health, availability, alarms and traffic.
+// The Overview page: health, availability, disaster recovery, alarms and traffic.
 
 import { html } from '../vendor/preact.js';
 import { admin } from '../api.js';
@@ -9,6 +9,7 @@ import { amount, count } from '../format.js';
 import { Badge, Card } from '../parts.js';
 import { usePoll, whenKnown } from '../poll.js';
 import { Alarms } from './alarms.js';
+import { DisasterLoss, OldestBackup } from './disaster.js';
 import { Health } from './health.js';
 
 /** @type {Record<string, string>} */
@@ -41,6 +42,7 @@ export function Overview({ status, may, query }) {
     <div class="title"><h1>Overview</h1><span class="space"></span>
       <${Periods} path=${['overview']} query=${query} minutes=${minutes} /></div>
     <div class="halves"><${Health} status=${status} /><${Availability} /></div>
+    <div class="halves"><${DisasterLoss} status=${status} /><${OldestBackup} status=${status} /></div>
     <${Alarms} may=${may} />
     ${whenKnown(traffic, (series) => html`
       <div class="halves">${CHARTS.map((chart) => html`<${LineChart} ...${chart} series=${series} />`)}</div>

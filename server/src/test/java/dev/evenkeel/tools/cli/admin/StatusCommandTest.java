@@ -20,6 +20,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests the output and exit status of `evenkeel status`.
 class StatusCommandTest {
@@ -97,6 +99,33 @@ class StatusCommandTest {
           .contains(
               "LEADERS", " up ", "unreachable", "draining", "disk full", "disk slow", "router");
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          'disaster':{'loss':'bounded','lossSeconds':4} | healthy | at most 4 seconds | 0
+          'disaster':{'archiveImpaired':true},'problems':['it is full'] | available, but | it is full | 1
+          'disaster':{'loss':'everything'} | healthy | lose all data | 1
+          'disaster':{'loss':'unknown'} | healthy | lose whole tables | 1
+          'backups':{'tables':[{'table':'a','ageSeconds':3725}]} | healthy | 1 hour 2 minutes ago | 0
+          'backups':{'tables':[{'table':'a'}]} | healthy | a has no good backup | 1
+          """)
+  void onlyStrictFailsBecauseOfTheArchiveOrBackups(
+      String members, String verdict, String line, int strictStatus) throws Exception {
+    List<String> status =
+        List.of(
+            ("{'region':'r','tolerates':'zone','state':'sound'," + members + "}")
+                .replace('\'', '"'));
+
+    assertThat(run(status, "--text")).isZero();
+    assertThat(out.toString(UTF_8)).startsWith("region r is " + verdict).contains(line);
+    assertThat(run(status, "--wait")).isZero();
+    assertThat(run(status, "--strict")).isEqualTo(strictStatus);
+    assertThat(run(status, "--strict", "--wait", "--timeout", "0")).isEqualTo(strictStatus);
   }
 
   @Test
