@@ -59,6 +59,7 @@ test('shows the traffic of a healthy cluster', { skip }, async () => {
   await inspect(page, 'tables');
   await visit('overview?minutes=5');
   await verdict('Healthy');
+  await card('Loss in a disaster').getByText(/^At most \d+ seconds/).waitFor();
   await card('Events').getByText('was split into 7 partitions').waitFor();
   await card('Requests').getByText(/Writes [1-9]/).waitFor();
 });

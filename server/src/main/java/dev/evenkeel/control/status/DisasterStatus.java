@@ -31,8 +31,8 @@ public record DisasterStatus(
     BOUNDED,
     /// Some group has no confirmation, or cannot be restored.
     UNKNOWN,
-    /// There is no archive, or only the default one. That is lost with the data directory, and
-    /// lacks the catalogue.
+    /// There is no archive, or only the default one. That is lost with the data directory, and does
+    /// not hold the catalogue.
     EVERYTHING,
     /// Before cluster version 6, a node cannot verify that it writes to the cluster's archive.
     AWAITING_FINALIZATION

@@ -23,6 +23,11 @@ record DisasterSummary(Map<String, AttributeValue> status) {
     return Responses.text(member("disaster").get("loss"));
   }
 
+  /// Whether the cluster measures the loss, which then replaces the nodes' archive lag.
+  boolean isMeasured() {
+    return extent().equals("bounded") || extent().equals("unknown");
+  }
+
   boolean isArchiveImpaired() {
     return Responses.isTrue(member("disaster").get("archiveImpaired"))
         || !Responses.text(member("archive").get("problem")).isEmpty();

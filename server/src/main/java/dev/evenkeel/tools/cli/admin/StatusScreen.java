@@ -63,7 +63,7 @@ final class StatusScreen {
     layout();
     // Only a storage node knows whether there is an archive.
     if (nodes.stream().anyMatch(node -> !node.isRouter() && !node.isUnreachable())) {
-      archive();
+      archive(disaster);
     }
     disaster.lines().forEach(line -> lines.add("  " + line));
     encryption();
@@ -108,7 +108,7 @@ final class StatusScreen {
   }
 
   /// Adds the archive's status. Earlier releases do not report it.
-  private void archive() {
+  private void archive(DisasterSummary disaster) {
     @Nullable AttributeValue reported = status.get("archive");
     if (reported == null) {
       return;
@@ -120,15 +120,17 @@ final class StatusScreen {
     }
     String problem = Responses.text(archive.get("problem"));
     String rehearsed = Responses.text(archive.get("rehearsed"));
+    String state = disaster.isArchiveImpaired() ? "is impaired" : "is in use";
     lines.add(
         "  archive "
-            + Responses.number(archive.get("behindSeconds"))
-            + " s behind"
+            + (disaster.isMeasured()
+                ? state
+                : Responses.number(archive.get("behindSeconds")) + " s behind")
             + (Responses.isTrue(archive.get("full")) ? " and full" : "")
             + (rehearsed.isEmpty() || !problem.isEmpty()
                 ? ""
                 : "; last verified " + rehearsed + ": no differences")
-            + (problem.isEmpty() ? "" : "; needs attention"));
+            + (problem.isEmpty() || disaster.isMeasured() ? "" : "; needs attention"));
   }
 
   /// Adds scrub's status. Earlier releases do not report it.

@@ -22,7 +22,7 @@ const SHOWN = 3;
 const list = (problems) => html`<ul class="problems">${problems.map((text) => html`<li><${Message} text=${text} /></li>`)}</ul>`;
 
 /** @param {Polled} status */
-const stateOf = ({ result }) => (result?.state === 'sound' && result.disaster.archiveImpaired ? ['Archive impaired', 'warn']
+const stateOf = ({ result }) => (result?.state === 'sound' && result.disaster?.archiveImpaired ? ['Archive impaired', 'warn']
   : STATES[result?.state] ?? ['Unknown', 'unknown']);
 
 /** @param {{ status: Polled }} props */

@@ -40,7 +40,7 @@ export function Verification({ status, tables, may }) {
       <${Card} title="Scrub" actions=${may('StartScrub') && action('Scrub all', scrub())}>
         ${whenKnown(status, (known) => html`<${Scrub} ...${known.scrub} />`)}</${Card}>
       <${Card} title="Archive">${whenKnown(status, (known) => (known.state === 'unknown'
-        ? html`<p class="figure">Unknown</p>` : html`<${Archive} ...${known.archive} impaired=${known.disaster.archiveImpaired} />`))}</${Card}>
+        ? html`<p class="figure">Unknown</p>` : html`<${Archive} ...${known.archive} disaster=${known.disaster} />`))}</${Card}>
     </div>
     <${Card} title="Findings">${whenKnown(status, (known) => html`<${Table} label="Findings" empty="Scrub has recorded no findings."
       headings=${['Table', 'Kind', 'State', 'Found', 'Details']} rows=${known.scrub.findings.map((/** @type {any} */ finding) => [
@@ -70,12 +70,14 @@ function Scrub({ schedule, verified, cycle, request, findings }) {
 }
 
 /** @param {any} props the member `archive` of `/status` */
-function Archive({ behindSeconds, rehearsed, compared, problem, full, impaired }) {
+function Archive({ behindSeconds, rehearsed, compared, problem, full, disaster }) {
   if (behindSeconds === undefined) {
     return html`<p class="muted">No reachable node reports an archive. Backups and point-in-time recovery need one.</p>`;
   }
+  const behind = disaster?.lossSeconds ?? behindSeconds;
+  const lag = disaster?.loss === 'unknown' ? 'Incomplete' : behind === 0 ? 'Up to date' : `${count(behind, 'second')} behind`;
   return html`
-    <p class="figure">${impaired ? full ? 'Full' : 'Impaired' : behindSeconds === 0 ? 'Up to date' : `${count(behindSeconds, 'second')} behind`}</p>
+    <p class="figure">${problem || disaster?.archiveImpaired ? full ? 'Full' : 'Impaired' : lag}</p>
     ${problem && html`<p class="problem"><${Message} text=${problem} /></p>`}
     <p class="muted">${rehearsed ? `Last compared with the replicas at ${moment(rehearsed)}, in ${count(compared, 'partition')}.`
       : 'No reachable node reports a comparison with the replicas.'}</p>`;
