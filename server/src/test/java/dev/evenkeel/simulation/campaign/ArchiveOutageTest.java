@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(Silence.class)
 @Tag("extended")
 class ArchiveOutageTest {
-  private final RecoverableRegion region = new RecoverableRegion(1);
+  private final RecoverableRegion region = new RecoverableRegion(2);
   private final Calls calls = region.calls;
 
   private void drain(int node) {
