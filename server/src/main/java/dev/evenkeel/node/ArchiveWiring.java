@@ -19,6 +19,7 @@ import dev.evenkeel.control.fleet.RegionRestorer;
 import dev.evenkeel.control.fleet.RestoredKeys;
 import dev.evenkeel.control.membership.RegionView;
 import dev.evenkeel.control.status.ArchiveStatus;
+import dev.evenkeel.control.status.RecoveryPoint;
 import dev.evenkeel.control.trigger.Triggers;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.RetentionLimits;
@@ -388,7 +389,8 @@ final class ArchiveWiring {
       Autoadmin autoadmin,
       TransferStore transfers,
       ScheduleRunner schedules,
-      Supplier<String> keyProblem) {
+      Supplier<String> keyProblem,
+      RecoveryPoint point) {
     ArchiveContext context =
         new ArchiveContext(
             environment,
@@ -411,7 +413,7 @@ final class ArchiveWiring {
             this::isFull,
             region.catalogue().select(options.log::covers),
             region.catalogue().select(Table::isLoading));
-    LogArchiver archiver = lifecycle.add(new LogArchiver(context, guard));
+    LogArchiver archiver = lifecycle.add(new LogArchiver(context, guard, point));
     archiver.start(runner);
     references = new ReferenceReplicas(context, archiver);
     HeldSnapshots held = lifecycle.add(new HeldSnapshots());
