@@ -258,7 +258,7 @@ class DisasterLossTest {
   @Test
   void archiveThatCoversOnlyRecoverableTablesSavesNothing() {
     start(region -> region.archiveOptions(ArchiveOptions.DEFAULT.recoverableTablesOnly()));
-    new RegionCalls(calls.simulator, calls.region).recovery("tab", true);
+    calls.recovery("tab", true);
     write(12);
 
     assertThat(statuses()).hasSize(4).allMatch(each -> each.contains("\"loss\":\"everything\""));
