@@ -1,12 +1,13 @@
 package dev.evenkeel.node;
 
+import dev.evenkeel.cluster.message.Roster;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.MemberSettings;
 import dev.evenkeel.config.ServerTls;
 import dev.evenkeel.config.SettingKeys;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.control.fleet.RegionFleet;
-import dev.evenkeel.control.startup.RecoveryFence;
+import dev.evenkeel.control.startup.StartSequence;
 import dev.evenkeel.control.status.EncryptionStatus;
 import dev.evenkeel.control.status.HealthMonitor;
 import dev.evenkeel.control.status.RegionStatus;
@@ -173,22 +174,35 @@ final class Node implements Launcher.Running {
     return stopped.isDone() ? stopped.join().orElse(STOPPED_EARLY) : otherwise;
   }
 
+  /// Opens the components in an order on which the following depends:
+  ///
+  /// 1. The directory may be a copy that must stay unchanged. Its lock and the decision of the
+  ///    [StartSequence] therefore come before the first write, including that of the key file.
+  /// 2. A recovery may have replaced this node's cluster. The archive is fenced before its first
+  ///    use, and the affiliation is watched before the first peer connects.
+  /// 3. Opening the database waits for a quorum, and gives a new cluster its identity. Only before
+  ///    that can the node tell whether the cluster is new, and only after it has it been accepted.
+  /// 4. A node without access keys accepts any credentials. Keys come from the peers and from a
+  ///    pending restore, and the catalogue may remove some, so the last check follows all three.
+  /// 5. Clients must find the restored and initial tables, so the endpoint serves only after them.
+  /// 6. A rollout stops the next node once this one counts as healthy. The node therefore announces
+  ///    that it serves only when its endpoint does.
   private void openComponents(InetSocketAddress bind) throws IOException, CommandException {
-
     boolean isNew = DataDirectory.isNew(settings.dataDirectory());
     @Nullable DataDirectory locked =
         settings.usesDisk() ? lifecycle.add(DataDirectory.open(settings.dataDirectory())) : null;
     Path directory = locked == null ? settings.dataDirectory().toAbsolutePath() : locked.path();
-    @Nullable DirectoryStart start = locked == null ? null : new DirectoryStart(locked, settings);
-    @Nullable PendingRestore pending = start == null ? null : start.begin();
+    @Nullable DirectoryStart files = locked == null ? null : new DirectoryStart(locked, settings);
+    StartSequence start =
+        files == null
+            ? new StartSequence(null, null, Roster.NONE, Thread::startVirtualThread, this::mustStop)
+            : files.begin(this::mustStop);
+    @Nullable PendingRestore pending = files == null ? null : files.prepare();
     MemberSettings member = settings.member();
     AccessRules access = checkAccess(bind, directory, pending != null);
     tls = openTls();
-    RecoveryFence fence =
-        new RecoveryFence(
-            start == null ? null : start.disk(), Thread::startVirtualThread, this::mustStop);
     AccessKeys accessKeys = openKeys();
-    Topology topology = topology(directory);
+    Topology topology = topology(directory, start);
     StartupWatch watch = lifecycle.add(new StartupWatch(settings, topology, telemetry));
     watch.start();
     Diagnostics diagnostics = new Diagnostics(settings, telemetry, topology.zones(), accessKeys);
@@ -200,13 +214,13 @@ final class Node implements Launcher.Running {
             : openStarting(bind, access.starting(accessKeys, topology, diagnostics));
     // Opened before all its users, so that it is closed after them.
     @Nullable ObjectStore objects = ArchiveWiring.open(settings, lifecycle);
-    @Nullable ObjectStore archive = objects == null ? null : protect(objects, fence);
+    @Nullable ObjectStore archive = objects == null ? null : protect(objects, start);
     @Nullable ArchivedKeys archivedKeys = KeyTasks.archived(settings, accessKeys, archive, isNew);
     Iam.Options iam = AccessWiring.options(settings, directory, accessKeys, topology, neighbours);
     Rejoin rejoin = lifecycle.add(new Rejoin(topology));
     Topology.Opened opened =
         topology.open(hasData ->
-            fence.watch(locked == null ? Affiliation.inMemory() : locked.affiliation(hasData)));
+            start.watch(locked == null ? Affiliation.inMemory() : locked.affiliation(hasData)));
     // By now, a node with join addresses has the identity of any existing cluster.
     boolean isNewCluster =
         member != null && !member.joins().isEmpty() && opened.affiliation().identity().isEmpty();
@@ -222,9 +236,7 @@ final class Node implements Launcher.Running {
     topology.shareKeys(accessKeys, environment.tasks(), runner);
     access.provideKeys(accessKeys, topology, environment.tasks(), isNewCluster);
     topology.ready();
-    if (start != null) {
-      start.onAccepted();
-    }
+    start.onAccepted();
     NodeState state = startHealthMonitor(database, topology, environment, runner);
     tuneProcess(database, runner);
     Backend started = newBackend(database, opened, diagnostics, access, state);
@@ -237,7 +249,7 @@ final class Node implements Launcher.Running {
     loadInitialTables(database);
     serve(started, early, bind, locked == null ? null : directory);
     database.announceServing();
-    fence.onServing(database.nodes()::replicas);
+    start.onServing(database.nodes()::replicas);
     watch.started();
     keyTasks.start(runner, archivedKeys, encrypted);
     finishStart(database, opened, runner, objects, warmsUp);
@@ -249,9 +261,11 @@ final class Node implements Launcher.Running {
         settings, bind.getAddress(), keyDirectory(directory), encryption.current(), isRestoring);
   }
 
-  private ObjectStore protect(ObjectStore objects, RecoveryFence fence) {
+  private ObjectStore protect(ObjectStore objects, StartSequence start) {
     encrypted = encryption.wrap(objects);
-    return settings.member() == null ? encrypted : fence.guard(encrypted, RealEnvironment.CLOCK);
+    return settings.member() == null
+        ? encrypted
+        : start.guardArchive(encrypted, RealEnvironment.CLOCK);
   }
 
   private void watchForOwnCluster(
@@ -442,7 +456,7 @@ final class Node implements Launcher.Running {
     }
   }
 
-  private Topology topology(Path directory) throws IOException {
+  private Topology topology(Path directory, StartSequence start) throws IOException {
     MemberSettings member = settings.member();
     Topology.StopHandlers stopHandlers = new Topology.StopHandlers(this::fatal, this::mustStop);
     return member == null
@@ -461,7 +475,8 @@ final class Node implements Launcher.Running {
                 directory,
                 telemetry,
                 ArchiveWiring.log(settings),
-                ArchiveWiring.storage(settings)),
+                ArchiveWiring.storage(settings),
+                start),
             stopHandlers,
             lifecycle);
   }

@@ -6,11 +6,11 @@ import dev.evenkeel.cluster.message.HealthVerdict;
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.Roster;
 import dev.evenkeel.cluster.routing.Zones;
+import dev.evenkeel.control.startup.StartSequence;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.rpc.Affiliation;
 import dev.evenkeel.engine.rpc.ClusterIdentity;
-import dev.evenkeel.engine.rpc.Hello;
 import dev.evenkeel.engine.rpc.NetworkMessenger;
 import dev.evenkeel.engine.rpc.RpcLimits;
 import dev.evenkeel.engine.storage.ItemStore;
@@ -24,6 +24,7 @@ import dev.evenkeel.node.Database;
 import dev.evenkeel.node.DatabaseBuilder;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.ObjectStore;
+import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.platform.telemetry.MeteredRequest;
 import dev.evenkeel.replication.storagenode.NodeFile;
 import dev.evenkeel.replication.storagenode.StorageNode;
@@ -234,23 +235,28 @@ public final class ZonedNode {
 
   private Database open(Environment environment, ItemStore store) throws IOException {
     region.setClock((SimulatedClock) environment.clock());
-    guards.decide(environment.disk());
+    StartSequence start = guards.begin(environment);
+    ObjectStore archive = guards.archive(start, environment.clock());
+    Affiliation affiliation = start.watch(affiliation());
     NodeFile file = NodeFile.open(environment, region.name(), number, false);
-    Hello.Sender hello = file.sender(zone().isEmpty());
-    Affiliation affiliation = affiliation();
-    ObjectStore archive = guards.watch(environment, affiliation);
     NetworkMessenger<NodeMessage> messenger =
         new NetworkMessenger<>(
             environment,
             region.telemetry(),
             new ReceivedMessages(message -> received.apply(region.received(message))),
             RpcLimits.DEFAULT,
-            hello,
+            file.sender(zone().isEmpty()),
             affiliation);
-    guards.watch(environment, file, messenger);
     // A shared instance would keep every former incarnation in memory through its listeners.
     Zones zones = membership == null ? new Zones(region.zones().zones()) : membership.open();
     knownZones = zones;
+    if (region.hasStartGuards) {
+      TaskRunner runner = new TaskRunner(environment, region.telemetry());
+      var observer = start.guardConnections(environment, file, messenger, zones, runner);
+      // The observer may block, which only a task can do in a simulation.
+      messenger.onRejection(
+          each -> environment.tasks().fork("rejected", () -> observer.accept(each)));
+    }
     StorageNode opened =
         StorageNode.open(
             new StorageNode.Setup(
@@ -274,42 +280,43 @@ public final class ZonedNode {
     try {
       Database database =
           Database.over(
-              environment,
-              List.of(opened),
-              zones,
-              new DatabaseBuilder(
-                      region.name(),
-                      new TableOperations.Endpoint(() -> "localhost", () -> false),
-                      region.telemetry(),
-                      region.log(),
-                      region.storage(),
-                      Duration.ZERO,
-                      region.partitions(),
-                      region.partitionBytesMax())
-                  .withCapacity(region.capacity())
-                  .withScrub(region.scrub())
-                  .withCrashPauses(region.crashPauses)
-                  .withVectors(region.vectorLimits())
-                  .withKeys(region.keys())
-                  .withMonitoring(region.monitoring())
-                  .withAffiliation(affiliation)
-                  .withTriggers(
-                      region
-                          .functions()
-                          .options(
-                              number, environment.tasks(), fingerprint + guards.archiveSetting()))
-                  .withGlobal(region.global(environment))
-                  .withProtection(
-                      region.encryption.apply(number), environment.clock(), region.restoreSources)
-                  .withArchive(archive, region.archived(), ScratchStore::inMemory)
-                  .options());
-      guards.onServing(environment.disk(), database);
+              environment, List.of(opened), zones, options(environment, affiliation, archive));
+      start.onAccepted();
       started.accept(database);
+      start.onServing(database.nodes()::replicas);
       region.opened(this, environment, database);
       return database;
     } catch (ApiException e) {
       throw new IOException(e.getMessage(), e);
     }
+  }
+
+  private Database.Options options(
+      Environment environment, Affiliation affiliation, ObjectStore archive) {
+    return new DatabaseBuilder(
+            region.name(),
+            new TableOperations.Endpoint(() -> "localhost", () -> false),
+            region.telemetry(),
+            region.log(),
+            region.storage(),
+            Duration.ZERO,
+            region.partitions(),
+            region.partitionBytesMax())
+        .withCapacity(region.capacity())
+        .withScrub(region.scrub())
+        .withCrashPauses(region.crashPauses)
+        .withVectors(region.vectorLimits())
+        .withKeys(region.keys())
+        .withMonitoring(region.monitoring())
+        .withAffiliation(affiliation)
+        .withTriggers(
+            region
+                .functions()
+                .options(number, environment.tasks(), fingerprint + guards.archiveSetting()))
+        .withGlobal(region.global(environment))
+        .withProtection(region.encryption.apply(number), environment.clock(), region.restoreSources)
+        .withArchive(archive, region.archived(), ScratchStore::inMemory)
+        .options();
   }
 
   /// Like [ZonedRegion#whenReceived], but for this node only. Stays in effect until it is called

@@ -135,6 +135,9 @@ public final class ZonedRegion implements FaultTarget {
   /// Takes effect when a node next starts.
   public Backoff crashPauses = DatabaseBuilder.CRASH_PAUSES;
 
+  /// Whether processes run all [StartGuards]. Takes effect when a node next starts.
+  public boolean hasStartGuards;
+
   public final Map<String, ObjectStore> restoreSources = new TreeMap<>();
 
   /// Returns the cluster secrets, which all processes share without a delay.

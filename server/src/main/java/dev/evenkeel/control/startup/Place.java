@@ -8,8 +8,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Where a node of a multi-node cluster runs. A clone would find the original cluster in its
-/// roster, and be taken there for a node that has moved. But such a node keeps its archive.
+/// Where a node of a multi-node cluster runs. Detects a cloned data directory before its node
+/// contacts the original cluster.
+///
+/// A directory remembers its peers' addresses. A clone would dial them, and they would accept it as
+/// a member that has moved. A moved node keeps its archive, but a clone needs a new one. The start
+/// therefore fails if both the address and the archive have changed, unless the settings replace
+/// every remembered address.
 ///
 /// ```
 /// place = the node's address ‖ " " ‖ its archive, as of its last successful start
@@ -21,9 +26,8 @@ public record Place(int node, Roster.Location location, String archive, Set<Inte
 
   static final String FILE = "place";
 
-  /// Call only once the cluster has accepted the node, so that a start in the wrong place leaves no
-  /// trace. Blocks.
-  public void record(Disk disk) {
+  /// Blocks.
+  void record(Disk disk) {
     String text = location.address() + " " + archive;
     try {
       if (!recorded(disk).equals(text)) {

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// replaced   a recovery has replaced the node's cluster; has the time of its last write, if it was serving
 /// rival      the cluster was recovered twice; has the ID of the other result
 /// ```
-public final class RecoveryFence {
+final class RecoveryFence {
   private static final System.Logger LOGGER = System.getLogger(RecoveryFence.class.getName());
 
   private static final String REPLACED = "replaced";
@@ -41,10 +41,7 @@ public final class RecoveryFence {
   private volatile @Nullable FencedArchive fenced;
   private volatile Supplier<Collection<StorageReplica>> serving = List::of;
 
-  /// @param disk null if the process has no data directory
-  /// @param threads runs work that blocks
-  /// @param stop ends the process with a reason
-  public RecoveryFence(@Nullable Disk disk, Executor threads, Consumer<String> stop) {
+  RecoveryFence(@Nullable Disk disk, Executor threads, Consumer<String> stop) {
     this.disk = disk;
     this.threads = threads;
     this.stop = stop;
@@ -76,16 +73,15 @@ public final class RecoveryFence {
         + " Do not delete its data directory: rescue the tables with 'evenkeel dump', then move the directory away and start the node with an empty one. If the recovery was a mistake, stop all nodes and run 'evenkeel unblock' here instead";
   }
 
-  /// Returns the view of the archive that the process must use. Call it before [#watch].
-  public ObjectStore guard(ObjectStore archive, Clock clock) {
+  ObjectStore guard(ObjectStore archive, Clock clock) {
     FencedArchive guarded =
         new FencedArchive(archive, () -> affiliation.identity(), clock, this::onReplaced);
     fenced = guarded;
     return guarded;
   }
 
-  /// Call this before the process meets its peers. Blocks.
-  public Affiliation watch(Affiliation loaded) throws IOException {
+  /// Blocks.
+  Affiliation watch(Affiliation loaded) throws IOException {
     if (disk != null && disk.exists(RIVAL)) {
       loaded.meetRival(ClusterId.parse(disk.readText(RIVAL).strip()));
     }
@@ -97,8 +93,12 @@ public final class RecoveryFence {
   }
 
   /// Notes that the node has found a quorum, and serves clients from now on.
-  public void onServing(Supplier<Collection<StorageReplica>> replicas) {
+  void onServing(Supplier<Collection<StorageReplica>> replicas) {
     serving = replicas;
+  }
+
+  boolean isRecovered() {
+    return affiliation.identity().isRecovered();
   }
 
   private void onReplaced() {

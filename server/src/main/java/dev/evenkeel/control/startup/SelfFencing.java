@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 /// same node number until they detect that its connection is dead.
 ///
 /// Another cluster never stops a node that has reached its own, and never by connecting to it.
-public final class SelfFencing {
+final class SelfFencing {
   private static final System.Logger LOGGER = System.getLogger(SelfFencing.class.getName());
 
   /// Longer than it takes to detect that a silent node is gone.
@@ -40,7 +40,7 @@ public final class SelfFencing {
   /// @param connected supplies the currently connected peers
   /// @param isEstablished whether this is a storage node that has reached its cluster
   /// @param stop called with the reason if this node must not run
-  public SelfFencing(
+  SelfFencing(
       Clock clock,
       Supplier<Collection<Long>> connected,
       BooleanSupplier isEstablished,
@@ -52,7 +52,7 @@ public final class SelfFencing {
   }
 
   /// Handles a rejected connection. Thread-safe.
-  public void onRejected(HandshakeRejection rejection) {
+  void onRejected(HandshakeRejection rejection) {
     long now = clock.monotonicNanos();
     lock.lock();
     try {

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 
 /// Keeps a storage node's [KnownStarts], so that an old copy stays rejected when processes restart.
-public final class StaleCopyGuard {
+final class StaleCopyGuard {
   private static final System.Logger LOGGER = System.getLogger(StaleCopyGuard.class.getName());
   private static final Duration SAVE_INTERVAL = Duration.ofSeconds(1);
 
@@ -28,7 +28,7 @@ public final class StaleCopyGuard {
   private List<Hello.Sender> saved;
 
   /// Must be called before the messenger starts.
-  public StaleCopyGuard(Disk disk, NodeFile self, NetworkMessenger<?> messenger) {
+  StaleCopyGuard(Disk disk, NodeFile self, NetworkMessenger<?> messenger) {
     this.files = new KnownStarts(disk);
     this.self = self;
     this.messenger = messenger;
@@ -37,7 +37,7 @@ public final class StaleCopyGuard {
     messenger.remember(saved);
   }
 
-  public BackgroundTask task() {
+  BackgroundTask task() {
     return BackgroundTask.every("start-recorder", SAVE_INTERVAL, this::save);
   }
 
@@ -50,7 +50,7 @@ public final class StaleCopyGuard {
   }
 
   /// Blocks, but only when the node is about to stop.
-  public void onRejected(HandshakeRejection rejection) {
+  void onRejected(HandshakeRejection rejection) {
     if (rejection.isOldCopy()) {
       marking.lock();
       try {

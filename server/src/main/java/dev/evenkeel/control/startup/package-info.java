@@ -1,7 +1,7 @@
 /// Decides whether a process may run on its data directory, which may have been moved, cloned, put
 /// back or replaced by a recovery.
 ///
-/// A start has three steps:
+/// [StartSequence] takes a start through three steps:
 ///
 /// 1. [StartDecision] reads what the directory itself shows. Nothing is written before its verdict.
 /// 2. The node meets its peers and the archive, which know what a copy cannot. [StaleCopyGuard],

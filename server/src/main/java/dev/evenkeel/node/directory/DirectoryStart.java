@@ -7,39 +7,37 @@ import dev.evenkeel.config.MemberSettings;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.control.startup.Place;
 import dev.evenkeel.control.startup.StartDecision;
+import dev.evenkeel.control.startup.StartSequence;
 import dev.evenkeel.platform.environment.Disk;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import java.io.IOException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Applies the [StartDecision] to a real data directory, with the node's settings.
+/// Begins the [StartSequence] on a real data directory, with the node's settings.
 public record DirectoryStart(DataDirectory directory, Settings settings) {
   public StartDecision decide() throws IOException {
-    @Nullable Place place = place();
-    return StartDecision.read(
-        disk(), place, place == null ? Roster.NONE : new RosterFile(directory.path()).read());
+    return StartDecision.read(disk(), place(), roster());
   }
 
-  /// Fails without a change if the node must not start. Otherwise, prepares its files.
-  ///
-  /// @return the restore that the node must begin, or null
-  public @Nullable PendingRestore begin() throws IOException, CommandException {
-    decide().requireStartable();
+  /// Fails without a change if the node must not start.
+  public StartSequence begin(Consumer<String> stop) throws IOException {
+    return new StartSequence(disk(), place(), roster(), Thread::startVirtualThread, stop);
+  }
+
+  /// Prepares the files after [#begin], and returns the restore that the node must begin, or null.
+  public @Nullable PendingRestore prepare() throws IOException, CommandException {
     @Nullable PendingRestore restore = PendingRestore.read(directory);
     new RecoveryFiles(directory).prepareStart();
     return restore;
   }
 
-  /// Call this once the node's cluster has accepted it.
-  public void onAccepted() throws IOException {
-    @Nullable Place place = place();
-    if (place != null) {
-      place.record(disk());
-    }
+  private Disk disk() throws IOException {
+    return RealEnvironment.diskAt(directory.path());
   }
 
-  public Disk disk() throws IOException {
-    return RealEnvironment.diskAt(directory.path());
+  private Roster roster() throws IOException {
+    return settings.member() == null ? Roster.NONE : new RosterFile(directory.path()).read();
   }
 
   private @Nullable Place place() {

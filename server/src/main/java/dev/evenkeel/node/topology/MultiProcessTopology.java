@@ -7,10 +7,8 @@ import dev.evenkeel.cluster.message.Roster;
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.MemberSettings;
-import dev.evenkeel.control.startup.SelfFencing;
-import dev.evenkeel.control.startup.StaleCopyGuard;
+import dev.evenkeel.control.startup.StartSequence;
 import dev.evenkeel.engine.rpc.Affiliation;
-import dev.evenkeel.engine.rpc.HandshakeRejection;
 import dev.evenkeel.engine.rpc.NetworkMessenger;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.engine.rpc.RpcLimits;
@@ -46,7 +44,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// One node of a multi-node cluster. A router-only node uses no directory, and gets a new identity
@@ -93,7 +90,8 @@ public final class MultiProcessTopology implements Topology {
       Path directory,
       Telemetry telemetry,
       LogOptions log,
-      StorageOptions storage) {}
+      StorageOptions storage,
+      StartSequence start) {}
 
   /// Creates the topology without opening the node.
   ///
@@ -194,21 +192,9 @@ public final class MultiProcessTopology implements Topology {
       throws IOException {
     NodeFile file = NodeFile.open(environment, setup.region, member.number(), false);
     NetworkMessenger<NodeMessage> messenger = messenger(environment, file, affiliation);
-    SelfFencing fencing =
-        new SelfFencing(
-            environment.clock(),
-            messenger::connected,
-            () ->
-                isEstablished() || (!member.isRouterOnly() && affiliation.identity().isRecovered()),
-            stopHandlers.stop());
-    if (member.isRouterOnly()) {
-      messenger.onRejection(fencing::onRejected);
-    } else {
-      StaleCopyGuard guard = new StaleCopyGuard(environment.disk(), file, messenger);
-      lifecycle.add(new TaskRunner(environment, setup.telemetry)).start(guard.task());
-      Consumer<HandshakeRejection> mark = guard::onRejected;
-      messenger.onRejection(mark.andThen(fencing::onRejected));
-    }
+    TaskRunner runner = lifecycle.add(new TaskRunner(environment, setup.telemetry));
+    messenger.onRejection(
+        setup.start.guardConnections(environment, file, messenger, zones, runner));
     LogThrottle logThrottle = new LogThrottle();
     messenger.onUnidentifiedFailure(failure -> {
       if (logThrottle.isNew(failure.message(), environment.clock().monotonicNanos())) {
@@ -229,15 +215,6 @@ public final class MultiProcessTopology implements Topology {
             zones,
             log,
             setup.storage.withRoles(member.hasMemdsRole(), member.hasAdmissionRole())));
-  }
-
-  /// Whether this is a storage node that has reached the cluster that it was configured for. The
-  /// directory of a one-node cluster becomes ready without peers, which proves nothing if `--nodes`
-  /// lists others.
-  private boolean isEstablished() {
-    return isReady
-        && !member.isRouterOnly()
-        && (zones.published().nodes().size() > 1 || zones.places().size() == 1);
   }
 
   private Opened opened(

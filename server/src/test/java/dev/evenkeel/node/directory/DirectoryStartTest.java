@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.evenkeel.cluster.message.Roster;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.config.SettingsFixture;
+import dev.evenkeel.control.startup.StartSequence;
+import dev.evenkeel.engine.rpc.Affiliation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -28,10 +30,9 @@ class DirectoryStartTest {
       String settings, boolean isRejected, @TempDir Path data) throws Exception {
     try (DataDirectory directory = DataDirectory.open(data)) {
 
-      new DirectoryStart(
-              directory,
-              node(data, "zone=a join=127.0.0.1:9002 listen=127.0.0.1:9001 archive=file:/original"))
-          .onAccepted();
+      accept(
+          directory,
+          node(data, "zone=a join=127.0.0.1:9002 listen=127.0.0.1:9001 archive=file:/original"));
       new RosterFile(data)
           .write(
               Roster.NONE
@@ -39,7 +40,9 @@ class DirectoryStartTest {
                   .with(2, new Roster.Location("b", "127.0.0.1", 9_002)));
       Settings next = node(data, settings);
 
-      assertThat(String.valueOf(catchThrowable(() -> new DirectoryStart(directory, next).begin())))
+      assertThat(
+              String.valueOf(
+                  catchThrowable(() -> new DirectoryStart(directory, next).begin(_ -> {}))))
           .contains(isRejected ? "would join the original cluster at 127.0.0.1:9002" : "null");
       assertThat(data.resolve("place")).hasContent("127.0.0.1:9001 file:/original");
     }
@@ -49,10 +52,9 @@ class DirectoryStartTest {
   void acceptsAMoveThatAnEarlierReleaseHasRecorded(@TempDir Path data) throws Exception {
     try (DataDirectory directory = DataDirectory.open(data)) {
 
-      new DirectoryStart(
-              directory,
-              node(data, "zone=a join=127.0.0.1:9002 listen=127.0.0.1:9001 archive=file:/a"))
-          .onAccepted();
+      accept(
+          directory,
+          node(data, "zone=a join=127.0.0.1:9002 listen=127.0.0.1:9001 archive=file:/a"));
       new RosterFile(data)
           .write(
               Roster.NONE
@@ -61,8 +63,7 @@ class DirectoryStartTest {
 
       Settings moved =
           node(data, "zone=a join=127.0.0.1:9002 listen=127.0.0.1:8001 archive=file:/b");
-      new DirectoryStart(directory, moved).begin();
-      new DirectoryStart(directory, moved).onAccepted();
+      accept(directory, moved);
 
       assertThat(data.resolve("place")).content().startsWith("127.0.0.1:8001 ");
     }
@@ -73,11 +74,16 @@ class DirectoryStartTest {
     try (DataDirectory directory = DataDirectory.open(data)) {
       Files.createDirectories(data.resolve("place.new/obstacle"));
 
-      new DirectoryStart(directory, node(data, "zone=a join=127.0.0.1:9002 listen=127.0.0.1:1"))
-          .onAccepted();
+      accept(directory, node(data, "zone=a join=127.0.0.1:9002 listen=127.0.0.1:1"));
 
       assertThat(data.resolve("place")).doesNotExist();
     }
+  }
+
+  private static void accept(DataDirectory directory, Settings settings) throws Exception {
+    StartSequence start = new DirectoryStart(directory, settings).begin(_ -> {});
+    var _ = start.watch(Affiliation.inMemory());
+    start.onAccepted();
   }
 
   private static Settings node(Path data, String settings) throws Exception {

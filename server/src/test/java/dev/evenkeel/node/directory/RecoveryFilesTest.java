@@ -49,7 +49,8 @@ class RecoveryFilesTest {
       for (String attempt : List.of("withdrawn", "new")) {
         write(files.begin(), attempt, "store/file", "node");
         files.hold();
-        assertThatThrownBy(new DirectoryStart(directory, SettingsFixture.of(home))::begin)
+        assertThatThrownBy(
+                () -> new DirectoryStart(directory, SettingsFixture.of(home)).begin(_ -> {}))
             .hasMessageContaining("a recovery is in progress");
         files.confirm(RECOVERED);
       }

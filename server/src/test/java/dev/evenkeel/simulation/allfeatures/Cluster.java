@@ -106,6 +106,7 @@ final class Cluster {
     this.triggers = new CheckedTriggers(this);
     this.housekeeping = new Housekeeping(this);
     region.clockError(deployment.advancedMicros());
+    region.hasStartGuards = true;
     region.retention(deployment.retention);
     region.archiveAll(bucket.link);
     region.encryption = bucket.keys::of;

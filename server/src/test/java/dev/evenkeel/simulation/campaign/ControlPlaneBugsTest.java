@@ -23,6 +23,13 @@ class ControlPlaneBugsTest extends MutantSuite {
         mutant("an old copy catches up with its start count")
             .patch("engine/rpc/Handshake.java", "theirs.hasMissed(known)", "false")
             .caughtBy("MisplacedDirectoryTest.anOldCopyNeverServes", "after a power loss"),
+        mutant("records the place before the cluster has accepted the node")
+            .patch(
+                "control/startup/StartSequence.java",
+                "return fence.watch(loaded);",
+                "if (place != null) { place.record(disk); } return fence.watch(loaded);")
+            .caughtBy(
+                "MisplacedDirectoryTest.aForeignDirectoryStillWorksAtHome", "the owner serves"),
         mutant("rival recoveries accept writes")
             .patch("replication/replica/Writes.java", "host.hasRival()", "false")
             .caughtBy(
