@@ -2,6 +2,7 @@ package dev.evenkeel.simulation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.evenkeel.cluster.catalogue.RegionId;
 import dev.evenkeel.cluster.message.HealthVerdict;
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.Roster;
@@ -202,11 +203,14 @@ public final class ZonedNode {
   }
 
   /// Runs a release that supports cluster versions up to the given one, from the next start on.
+  ///
+  /// No release below [Feature#PEER_MIN] can join a cluster. Such a version stands for the previous
+  /// release in a cluster that the older one has bootstrapped, and that nobody has finalized since.
   public void runVersion(int version) {
     nextVersion = version;
   }
 
-  /// Returns the highest cluster version that the latest incarnation supports.
+  /// Returns the version with which the latest incarnation runs; see [#runVersion].
   public int version() {
     return version;
   }
@@ -221,15 +225,26 @@ public final class ZonedNode {
     if (zone().isEmpty()) {
       cluster = ClusterIdentity.NEW;
     }
-    if (cluster.versionMin() > version) {
+    int supported = Math.max(version, Feature.PEER_MIN);
+    if (cluster.versionMin() > supported) {
       throw new AssertionError("node %d cannot open its data directory".formatted(number));
     }
-    if (Feature.CLUSTER_IDENTITY.isIn(version)) {
-      return new Affiliation(cluster, version, saved -> cluster = saved);
+    if (version < supported && !zone().isEmpty() && cluster.equals(ClusterIdentity.NEW)) {
+      cluster = leftByOldRelease();
     }
-    // Such a release neither reads nor writes the identity.
-    cluster = cluster.hasId() ? cluster : ClusterIdentity.UNIDENTIFIED;
-    return new Affiliation(ClusterIdentity.UNIDENTIFIED, version, _ -> {});
+    return new Affiliation(cluster, supported, saved -> cluster = saved);
+  }
+
+  /// Returns the identity that an old release saves just before it bootstraps the cluster.
+  private ClusterIdentity leftByOldRelease() {
+    if (!Feature.CLUSTER_IDENTITY.isIn(version)) {
+      return ClusterIdentity.UNIDENTIFIED;
+    }
+    if (number != 1 || machine.incarnations() > 1) {
+      return ClusterIdentity.NEW;
+    }
+    String id = RegionId.random(region.random());
+    return new ClusterIdentity(ClusterIdentity.Stage.BOOTSTRAPPING, id, version);
   }
 
   private Database open(Environment environment, ItemStore store) throws IOException {

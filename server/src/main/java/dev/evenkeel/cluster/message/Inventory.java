@@ -10,9 +10,6 @@ import java.util.SortedSet;
 /// @param peers the nodes that it is connected to and receives heartbeats from
 /// @param replicas by group; failed replicas are omitted
 public record Inventory(PeerDisks.State disks, SortedSet<Long> peers, Map<Long, Replica> replicas) {
-  /// The applied slot of a replica whose node runs a release that does not report it.
-  public static final long SLOT_UNKNOWN = -1;
-
   /// The state of one replica.
   ///
   /// @param configuration the latest configuration that the replica knows to be chosen

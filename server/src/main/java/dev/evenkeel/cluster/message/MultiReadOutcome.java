@@ -32,8 +32,7 @@ public sealed interface MultiReadOutcome extends Outcome
     /// A message ends with the item that reaches this size.
     public static final long PAGE_BYTES = 4 << 20;
 
-    /// Whether this is one page and more changes follow its slot. Releases without paging see only
-    /// an incomplete result and read the whole partition instead.
+    /// Whether this is one page and more changes follow its slot.
     public boolean hasMore() {
       return !isComplete && !keys.isEmpty();
     }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// @param lossy whether other nodes should lead, because the node is shutting down, its network is
 ///   slow or losing packets, or clients' failures point to it
 /// @param spareBytes the free disk space beyond the node's reserve; negative while the reserve is
-///   in use, and 0 if the node's release does not report it
+///   in use
 /// @param delays longest first
 /// @param leaderRank a node with a lower rank should lead instead. Each node reports its own, so
 ///   leaders settle even while the settings differ.
@@ -38,8 +38,7 @@ public record NodeReport(
     long spareBytes,
     List<NodeDelay> delays,
     int leaderRank) {
-  /// The message version that release 0.2.0 expects from its peers. Later messages are negotiated
-  /// in the handshake instead; see [dev.evenkeel.data.model.Feature].
+  /// Distinguishes a report from the placeholder. The handshake negotiates the actual versions.
   public static final int VERSION = 3;
 
   /// The value in `shed` that represents 100 %.
@@ -73,8 +72,7 @@ public record NodeReport(
 
   /// How a node learns where partitions are. The numbers are the wire values.
   public enum MapRole {
-    /// Receives routes from leaders but cannot be queried. Nodes of releases before MemDS work this
-    /// way.
+    /// The role of a node that has not reported yet. It receives routes but cannot be queried.
     LEGACY(0),
     /// Receives routes from leaders and serves queries from other nodes.
     SERVER(1),

@@ -45,8 +45,7 @@ final class ReplicaMessageCodec {
         kind(PROTOCOL, group, out);
         out.bytes(BODY, MessageFormat.encode(inner));
       }
-      case ReplicaRequest(var request) ->
-          kind(REPLICA_REQUEST, RequestCodec.encode(request, out.receiverVersion()), out);
+      case ReplicaRequest(var request) -> kind(REPLICA_REQUEST, RequestCodec.encode(request), out);
       case ReplicaResponse(var outcome, var work) -> {
         kind(REPLICA_RESPONSE, OutcomeCodec.encode(outcome), out);
         if (work != null) {

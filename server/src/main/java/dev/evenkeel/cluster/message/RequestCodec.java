@@ -9,7 +9,6 @@ import dev.evenkeel.data.expression.ExpressionDecoder;
 import dev.evenkeel.data.expression.ExpressionEncoder;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.AttributeValue.Bytes;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.KeySchema.KeyAttribute;
 import dev.evenkeel.data.model.TableSchema;
 import java.io.IOException;
@@ -60,22 +59,11 @@ public final class RequestCodec {
   /// The typical encoded size of a request, excluding its items.
   private static final int BYTES_TYPICAL = 256;
 
-  /// A request for an earlier release repeats this much of its expressions. Beyond that it has
-  /// references, which that release rejects, because the copies could exhaust the heap of both
-  /// nodes.
-  public static final long REPEATED_BYTES_MAX = 2 << 20;
-
   private RequestCodec() {}
 
   public static byte[] encode(Request request) {
-    return encode(request, Feature.OLDEST);
-  }
-
-  /// @param version the highest cluster version that the receiver supports
-  static byte[] encode(Request request, int version) {
     WireWriter out = new WireWriter(BYTES_TYPICAL + itemBytes(request));
-    out.repeating(Feature.EXPRESSION_REFERENCES.isIn(version) ? 0 : REPEATED_BYTES_MAX)
-        .int8(VERSION);
+    out.int8(VERSION);
     switch (request) {
       case Request.Write(long group, ItemWrite write) -> {
         out.int8(WRITE).int64(group);

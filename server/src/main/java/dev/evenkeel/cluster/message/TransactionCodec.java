@@ -15,11 +15,15 @@ import java.util.List;
 public final class TransactionCodec {
   private static final int BYTES_TYPICAL = 256;
 
+  /// A digest repeats this much of its expressions, and uses references beyond that. Digests are
+  /// stored, so the value must not change.
+  private static final long REPEATED_BYTES_MAX = 2 << 20;
+
   private TransactionCodec() {}
 
   /// Returns a digest of just the writes. Transactions with equal digests request the same changes.
   public static Bytes digest(List<TransactionAction> actions) {
-    return digest(actions, RequestCodec.REPEATED_BYTES_MAX);
+    return digest(actions, REPEATED_BYTES_MAX);
   }
 
   /// Returns the digest that release 0.4.0 stored. It differs only if expressions repeat large

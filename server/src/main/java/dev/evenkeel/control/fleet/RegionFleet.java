@@ -22,7 +22,6 @@ import dev.evenkeel.control.membership.RegionView;
 import dev.evenkeel.control.membership.Survey;
 import dev.evenkeel.control.membership.Surveyor;
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.paxos.Configuration;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.frontend.api.admin.Fleet;
@@ -240,16 +239,8 @@ public final class RegionFleet implements Fleet {
       return new Plan(0, message);
     }
     nodeRegistry.change(roster -> roster.leaving(node, true));
-    if (region.connected().stream().anyMatch(this::isOlder)) {
-      // An older system leader cancels the job unless it has polled the node list first.
-      pause(NodeRegistry.POLL_INTERVAL.multipliedBy(2));
-    }
     return new Plan(
         jobs.add(Kind.DRAIN, Subject.node(node), remaining, OPERATOR_REASON).number(), message);
-  }
-
-  private boolean isOlder(long node) {
-    return !region.localNodes().messenger().supports(node, Feature.CLUSTER_IDENTITY);
   }
 
   @Override

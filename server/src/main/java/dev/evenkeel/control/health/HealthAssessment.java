@@ -124,8 +124,7 @@ final class HealthAssessment {
         || replica.state() == Inventory.State.INCOMPLETE) {
       return false;
     }
-    boolean lags =
-        replica.appliedSlot() != Inventory.SLOT_UNKNOWN && replica.appliedSlot() < target;
+    boolean lags = replica.appliedSlot() < target;
     isTransient |= lags;
     return !lags;
   }

@@ -9,7 +9,6 @@ import dev.evenkeel.control.membership.RegionView;
 import dev.evenkeel.control.membership.Survey;
 import dev.evenkeel.control.membership.Surveyor;
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.rpc.CallOutcome;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Environment;
@@ -28,8 +27,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Obtains the region's health verdict. The system leader computes it, and every other process
-/// requests it from the leader, through a peer if necessary. If the leader runs a release without
-/// verdicts, the requesting process computes the verdict itself.
+/// requests it from the leader, through a peer if necessary.
 ///
 /// Thread-safe. All methods block.
 public final class VerdictService {
@@ -125,15 +123,13 @@ public final class VerdictService {
     Optional<Long> likelyLeader =
         replicas.nodes(SystemPartition.ID, true).stream()
             .filter(node -> node != self.self() && self.isReachable(node))
+            .filter(self.messenger()::isConnected)
             .filter(node -> !region.zones().of(node).isEmpty())
             .findFirst();
     if (likelyLeader.isEmpty() || hopsLeft == 0) {
       return noLeader();
     }
     long node = likelyLeader.get();
-    if (!self.messenger().supports(node, Feature.HEALTH_SURVEYS)) {
-      return computed(isFresh);
-    }
     CompletableFuture<CallOutcome<NodeMessage>> outcome = new CompletableFuture<>();
     self.messenger()
         .call(

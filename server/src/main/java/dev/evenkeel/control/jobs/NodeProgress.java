@@ -5,7 +5,6 @@ import dev.evenkeel.cluster.message.JobMessage;
 import dev.evenkeel.cluster.message.MessageHandler;
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.control.membership.RegionView;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.engine.rpc.CallOutcome;
 import dev.evenkeel.engine.rpc.NodeIdentity;
@@ -57,8 +56,7 @@ public record NodeProgress(
     for (long peer : nodes.messenger().connected()) {
       if (nodes.size() == 1
           && !region.zones().of(peer).isEmpty()
-          && nodes.first().isReachable(peer)
-          && nodes.messenger().supports(peer, Feature.JOB_CONTROL)) {
+          && nodes.first().isReachable(peer)) {
         calls.add(new CompletableFuture<>());
         nodes
             .messenger()

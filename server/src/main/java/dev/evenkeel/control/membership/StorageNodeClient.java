@@ -10,9 +10,7 @@ import dev.evenkeel.replication.storagenode.StorageNode;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -49,11 +47,6 @@ public record StorageNodeClient(LocalNodes localNodes) {
       }
     });
     return responses;
-  }
-
-  /// Sends a request to a single node.
-  CompletableFuture<NodeMessage> send(long node, NodeMessage request) {
-    return Objects.requireNonNull(send(List.of(node), request).get(node));
   }
 
   /// Returns the error in a response, unless the operation succeeded or is in progress.

@@ -5,7 +5,6 @@ import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.cluster.catalogue.Tombstones;
 import dev.evenkeel.cluster.message.Inventory;
 import dev.evenkeel.cluster.message.MonitoringMessage;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Split;
@@ -41,7 +40,7 @@ public final class Surveyor {
   /// @throws dev.evenkeel.data.model.ApiException if the catalogue cannot be read
   public Survey survey() {
     List<Listed> listed = listed();
-    Map<Long, Inventory> nodes = inventories(listed);
+    Map<Long, Inventory> nodes = inventories();
     Map<Long, Survey.Group> groups = new TreeMap<>();
     for (Listed each : listed) {
       Partitioning partitioning = each.partitioning;
@@ -84,29 +83,23 @@ public final class Surveyor {
     return listed;
   }
 
-  private Map<Long, Inventory> inventories(List<Listed> listed) {
+  private Map<Long, Inventory> inventories() {
     StorageNode self = region.localNodes().first();
-    List<Long> current = new ArrayList<>();
-    List<Long> older = new ArrayList<>();
+    List<Long> reachable = new ArrayList<>();
     for (long node : new TreeSet<>(region.connected())) {
       boolean isLocal = region.localNodes().stream().anyMatch(each -> each.self() == node);
       if (!region.zones().of(node).isEmpty() && (isLocal || self.isReachable(node))) {
-        (isLocal || self.messenger().supports(node, Feature.HEALTH_SURVEYS) ? current : older)
-            .add(node);
+        reachable.add(node);
       }
     }
     Map<Long, Inventory> nodes = new TreeMap<>();
     client
-        .send(current, new MonitoringMessage.GetInventory())
+        .send(reachable, new MonitoringMessage.GetInventory())
         .forEach((node, response) -> {
           if (response.join() instanceof MonitoringMessage.InventoryReport(var inventory)) {
             nodes.put(node, inventory);
           }
         });
-    if (!older.isEmpty()) {
-      List<Partitioning> tables = listed.stream().map(Listed::partitioning).toList();
-      nodes.putAll(new LegacyInventories(region, tables).of(older));
-    }
     return nodes;
   }
 

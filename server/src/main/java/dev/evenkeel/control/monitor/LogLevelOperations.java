@@ -3,7 +3,6 @@ package dev.evenkeel.control.monitor;
 import dev.evenkeel.cluster.message.AvailabilityMessage;
 import dev.evenkeel.control.membership.RegionView;
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.frontend.api.admin.JsonOperation;
 import dev.evenkeel.frontend.api.wire.JsonOut;
@@ -61,7 +60,6 @@ record LogLevelOperations(RegionView region, Monitors monitors) {
             : region.connected().stream()
                 .sorted()
                 .filter(node -> numbers.contains(NodeIdentity.node(node)))
-                .filter(node -> local.messenger().supports(node, Feature.LOG_LEVELS))
                 .toList();
     Map<Integer, String> levels = new TreeMap<>();
     for (AvailabilityMessage response :
@@ -75,7 +73,7 @@ record LogLevelOperations(RegionView region, Monitors monitors) {
       boolean isNode = region.zones().zones().containsKey(number);
       String current = levels.getOrDefault(isShared ? NodeIdentity.node(local.self()) : number, "");
       String error =
-          "it is unreachable, is starting or runs an earlier release"
+          "it is unreachable or is starting"
               + (isNode ? "" : "; only a storage node's endpoint reaches all routers");
       out.object()
           .number("node", (long) number)

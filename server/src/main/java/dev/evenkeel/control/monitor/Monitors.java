@@ -4,7 +4,6 @@ import dev.evenkeel.cluster.message.AvailabilityMessage;
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.monitoring.ActivityView;
 import dev.evenkeel.data.monitoring.AlarmState;
 import dev.evenkeel.data.monitoring.MonitorView;
@@ -39,17 +38,13 @@ final class Monitors {
     this.local = local;
   }
 
-  /// Returns the reachable storage nodes that support monitoring, including this one, by ID. A
-  /// single-process region has only one, because its nodes share the process.
+  /// Returns the reachable storage nodes, including this one, by ID. A single-process region has
+  /// only one, because its nodes share the process.
   NavigableSet<Long> candidates() {
     NavigableSet<Long> all = new TreeSet<>(Comparator.comparingInt(NodeIdentity::node));
     all.add(nodes.self());
     if (nodes.size() == 1) {
-      nodes.messenger().connected().stream()
-          .filter(node ->
-              nodes.first().isReachable(node)
-                  && nodes.messenger().supports(node, Feature.AVAILABILITY))
-          .forEach(all::add);
+      nodes.messenger().connected().stream().filter(nodes.first()::isReachable).forEach(all::add);
     }
     all.removeIf(node -> zones.of(node).isEmpty());
     return all;

@@ -2,7 +2,6 @@ package dev.evenkeel.control.monitor;
 
 import dev.evenkeel.cluster.message.AvailabilityMessage;
 import dev.evenkeel.control.membership.RegionView;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.monitoring.TestDelivery;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.frontend.api.admin.JsonOperation;
@@ -38,14 +37,13 @@ record TestAlarms(RegionView region, Monitors monitors) {
             ? region.zones().zones().keySet()
             : Collections.singleton(NodeIdentity.node(local.self()));
     for (int node : nodes) {
-      results.put(node, failure("the node is unreachable, is starting or runs an earlier release"));
+      results.put(node, failure("the node is unreachable or is starting"));
     }
     // This node comes last, because its own deliveries would delay the requests to the others.
     List<Long> senders =
         region.connected().stream()
             .sorted()
             .filter(node -> results.containsKey(NodeIdentity.node(node)))
-            .filter(node -> local.messenger().supports(node, Feature.ALARM_TESTS))
             .sorted(Comparator.comparing(node -> node == local.self()))
             .toList();
     for (AvailabilityMessage response :

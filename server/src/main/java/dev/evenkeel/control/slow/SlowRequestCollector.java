@@ -8,7 +8,6 @@ import dev.evenkeel.cluster.message.SlowRequestMessage.Find;
 import dev.evenkeel.cluster.message.SlowRequestMessage.Found;
 import dev.evenkeel.cluster.message.SlowRequestMessage.Listed;
 import dev.evenkeel.control.membership.RegionView;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.rpc.CallOutcome;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.platform.environment.Tasks;
@@ -56,9 +55,7 @@ public record SlowRequestCollector(RegionView region, RequestRecorder recorder, 
   }
 
   private boolean canQuery(long peer) {
-    LocalNodes nodes = region.localNodes();
-    return nodes.first().isReachable(peer)
-        && nodes.messenger().supports(peer, Feature.SLOW_REQUESTS);
+    return region.localNodes().first().isReachable(peer);
   }
 
   private Found gather(Find query) {

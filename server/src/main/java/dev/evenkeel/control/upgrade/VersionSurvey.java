@@ -5,7 +5,6 @@ import dev.evenkeel.cluster.message.PlacementMessage;
 import dev.evenkeel.cluster.message.UpgradeMessage;
 import dev.evenkeel.control.membership.RegionView;
 import dev.evenkeel.control.membership.StorageNodeClient;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.rpc.Messenger;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.frontend.api.admin.Upgrades;
@@ -38,10 +37,7 @@ record VersionSurvey(List<Upgrades.Node> nodes, int required) {
     Map<Long, CompletableFuture<NodeMessage>> responses =
         new StorageNodeClient(local)
             .send(
-                remote.stream()
-                    .filter(node -> !region.zones().of(node).isEmpty())
-                    .filter(node -> messenger.supports(node, Feature.CLUSTER_IDENTITY))
-                    .toList(),
+                remote.stream().filter(node -> !region.zones().of(node).isEmpty()).toList(),
                 new UpgradeMessage.GetVersions());
 
     List<Upgrades.Node> nodes = new ArrayList<>();

@@ -9,8 +9,6 @@ public enum Feature {
   /// Everything that release 0.2.0 stores and sends.
   BASELINE(2, "partitions, splits and the archive"),
 
-  RELAYS(3, "relaying around partial network failures"),
-  HEALTH_SURVEYS(3, "health surveys"),
   CLUSTER_IDENTITY(3, "cluster IDs and cluster versions"),
   INDEX_CHECKPOINTS(3, "global index checkpoints"),
   UNBOUNDED_RECORDS(3, "tables and backups with this many partitions"),
@@ -26,24 +24,16 @@ public enum Feature {
   STREAM_METADATA(3, "tags and policies on streams"),
   REGION_HISTORY(4, "detecting clones and refilling a region that was put back"),
   SECRET_ROTATION(4, "rotating the cluster secret"),
-  ALARM_TESTS(4, "testing the delivery of alarms"),
-  SLOW_REQUESTS(4, "collecting slow requests"),
   QUORUM_RECOVERY(4, "recovery from the loss of a quorum"),
-  BACKUP_POSITIONS(4, "backups at fixed log positions"),
   LOG_CUTS(4, "restores and exports up to a log position"),
   EXTENDED_POLICIES(4, "the condition keys and AWS managed policies that release 0.4.0 adds"),
-  LOG_LEVELS(4, "changing the log level"),
   ITEM_DELTAS(4, "storing old images as deltas"),
   SESSION_TAGS(4, "session tags"),
-  LANES(4, "several connections between two nodes"),
   APPLIED_BOUNDS(4, "capacity outside the bounds of a scalable target"),
   TRIGGERS(4, "triggers"),
   VECTOR_INDEXES(4, "vector indexes"),
   DATED_EVENT_IDS(4, "IDs of stream records that stay unique after a copy is put back"),
   REMOVED_KEYS(4, "recording the removal of access keys in the catalogue"),
-  EXPRESSION_REFERENCES(5, "sending a repeated value of an expression once"),
-  START_HISTORY(5, "naming a node's earlier starts to its peers"),
-  DEFERRED_MATCHES(5, "reading large results of a vector search after the merge"),
   JOB_CONTROL(5, "the progress and pace of jobs"),
   ENCRYPTION(5, "encryption"),
   BACKUP_SCHEDULES(5, "backup schedules"),
@@ -56,6 +46,10 @@ public enum Feature {
   /// The version of a cluster that has never been finalized, and the oldest that this release
   /// supports.
   public static final int OLDEST = 2;
+
+  /// The version that every process of a cluster must support, which is that of the previous
+  /// release. The cluster version may be lower, but all messages up to this version need no check.
+  public static final int PEER_MIN = 5;
 
   /// The highest version that this release supports. New formats belong to this version.
   public static final int NEWEST = 6;

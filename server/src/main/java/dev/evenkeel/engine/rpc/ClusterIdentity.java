@@ -15,7 +15,7 @@ public record ClusterIdentity(Stage stage, String id, int versionMin) {
 
   /// How far a process has got in joining a cluster.
   public enum Stage {
-    /// The process runs a release without cluster IDs, or on data that such a release wrote.
+    /// The process runs on data that a release without cluster IDs wrote.
     UNIDENTIFIED(0),
 
     /// The process has no data and joins the first cluster that addresses it.

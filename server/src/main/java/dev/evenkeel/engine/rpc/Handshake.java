@@ -16,8 +16,12 @@ final class Handshake {
   /// Numbers from this value up denote seed addresses whose node is not known yet.
   static final int FIRST_SEED = NodeIdentity.NODES_MAX;
 
-  private static final String VERSION_MISMATCH_ADVICE =
-      ": run the newer release on both; see Upgrades in the manual";
+  /// Releases 0.3.0 and 0.4.0 replace everything after the last colon with their own advice, so
+  /// this message has no colon.
+  private static final String TOO_OLD =
+      "%s runs a release before 0.5.0, which cannot share a cluster with the release of %s;"
+          + " upgrade one release at a time, or stop all processes and start them with the new"
+          + " release (see Upgrades in the manual)";
 
   private static final String FOREIGN_ADVICE = ": check --data-dir, --nodes and --join";
 
@@ -33,16 +37,21 @@ final class Handshake {
     @Nullable String foreign = whyForeign(theirs);
     if (foreign != null) {
       return ours.cluster().replaces(theirs.cluster())
-              && Feature.QUORUM_RECOVERY.isIn(theirs.versionMax())
           ? rejection(Reason.REPLACED, belongs(theirs) + ", which 'evenkeel recover' has replaced")
           : rejection(Reason.OTHER_REGION, foreign);
+    }
+    if (isTooOld(theirs)) {
+      return rejection(
+          Reason.UNKNOWN_VERSION,
+          String.format(Locale.ROOT, TOO_OLD, describe(theirs), describe(ours)));
     }
     if (!sharesVersion(theirs)) {
       return rejection(
           Reason.UNKNOWN_VERSION,
           String.format(
               Locale.ROOT,
-              "%s supports %s, but %s supports %s" + VERSION_MISMATCH_ADVICE,
+              "%s supports %s, but %s supports %s: run the newer release on both; see Upgrades"
+                  + " in the manual",
               describe(theirs),
               versions(theirs),
               describe(ours),
@@ -94,7 +103,7 @@ final class Handshake {
   /// one is therefore from another cluster, or an outdated copy.
   private static @Nullable String whyUnidentified(Hello node, Hello member) {
     return node.cluster().stage() == Stage.UNIDENTIFIED
-            && Feature.CLUSTER_IDENTITY.isIn(node.versionMax())
+            && !isTooOld(node)
             && Feature.CLUSTER_IDENTITY.isIn(member.cluster().versionMin())
         ? describe(node)
             + " has data of an earlier release without a cluster ID, but "
@@ -108,6 +117,10 @@ final class Handshake {
     return theirs.cluster().hasId()
         && !theirs.sender().isRouter()
         && theirs.target() == ours.node();
+  }
+
+  private static boolean isTooOld(Hello hello) {
+    return hello.versionMax() < Feature.PEER_MIN;
   }
 
   boolean sharesVersion(Hello theirs) {
@@ -252,16 +265,6 @@ final class Handshake {
         default -> {}
       }
     }
-    return new HandshakeRejection(
-        Reason.of(reason), true, withCurrentAdvice(Reason.of(reason), message));
-  }
-
-  /// Replaces the advice in a version mismatch message, because earlier releases give different
-  /// advice.
-  private static String withCurrentAdvice(Reason reason, String message) {
-    int advice = message.lastIndexOf(": ");
-    return reason == Reason.UNKNOWN_VERSION && advice >= 0
-        ? message.substring(0, advice) + VERSION_MISMATCH_ADVICE
-        : message;
+    return new HandshakeRejection(Reason.of(reason), true, message);
   }
 }

@@ -25,11 +25,11 @@ public record HandshakeRejection(Reason reason, boolean byPeer, String message) 
     STALE_START_COUNT(4),
     /// Another data directory is connected under the same node number.
     NUMBER_TAKEN(5),
-    /// The nodes have no cluster version in common.
+    /// The nodes have no cluster version in common, or their releases are too far apart.
     UNKNOWN_VERSION(6),
     /// The address or the certificate belongs to a different node.
     OTHER_NODE(7),
-    /// A recovery has replaced the cluster of the rejected node. Since cluster version 4.
+    /// A recovery has replaced the cluster of the rejected node.
     REPLACED(8);
 
     private final int number;

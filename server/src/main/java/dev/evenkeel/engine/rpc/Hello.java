@@ -1,6 +1,5 @@
 package dev.evenkeel.engine.rpc;
 
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.rpc.ClusterIdentity.Stage;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -20,9 +19,8 @@ public record Hello(Sender sender, ClusterIdentity cluster, int versionMax, int 
   /// @param startCount the number of times this data directory has been started
   /// @param process a random number chosen at each start, which distinguishes processes running on
   ///   copies of one directory
-  /// @param isRouter whether the process stores nothing; always false before cluster version 3
-  /// @param earlier the values of `process` at the directory's previous starts, the latest first;
-  ///   empty before release 0.5.0
+  /// @param isRouter whether the process stores nothing
+  /// @param earlier the values of `process` at the directory's previous starts, the latest first
   public record Sender(
       String region,
       long identity,
@@ -68,15 +66,11 @@ public record Hello(Sender sender, ClusterIdentity cluster, int versionMax, int 
     out.fixed64(4, sender.process);
     out.varint(5, cluster.versionMin());
     out.varint(6, versionMax);
-    if (Feature.CLUSTER_IDENTITY.isIn(versionMax)) {
-      out.flag(8, sender.isRouter);
-      out.varint(9, cluster.stage().number());
-      out.text(10, cluster.id());
-      out.varint(11, target);
-    }
-    if (Feature.START_HISTORY.isIn(versionMax)) {
-      sender.earlier.forEach(process -> out.fixed64(12, process));
-    }
+    out.flag(8, sender.isRouter);
+    out.varint(9, cluster.stage().number());
+    out.text(10, cluster.id());
+    out.varint(11, target);
+    sender.earlier.forEach(process -> out.fixed64(12, process));
   }
 
   static Hello decode(MessageInput in) throws IOException {

@@ -194,7 +194,6 @@ final class Lane<M> {
 
   private MessageOutput body(M message) {
     MessageOutput out = Frame.begin();
-    out.setReceiverVersion(link.version());
     messenger.codec().encode(message, out);
     return out;
   }

@@ -1,6 +1,5 @@
 package dev.evenkeel.engine.rpc;
 
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.platform.environment.ConnectionFailure;
 import dev.evenkeel.platform.environment.ConnectionFailure.Kind;
 import dev.evenkeel.platform.environment.Network;
@@ -139,17 +138,7 @@ final class Link<M> implements Network.ConnectionListener {
 
   /// Whether tunnels may run over this link.
   boolean mayCarry() {
-    return supports(Feature.RELAYS) && !isRelayed() && !ended && !isSilent();
-  }
-
-  private boolean supports(Feature feature) {
-    return feature.isIn(version());
-  }
-
-  /// Returns the highest cluster version that both sides support, or 0 before the handshake.
-  int version() {
-    Hello hello = theirs;
-    return hello == null ? 0 : Math.min(messenger.versionMax(messenger.self()), hello.versionMax());
+    return !isRelayed() && !ended && !isSilent();
   }
 
   boolean isOpen() {
@@ -276,7 +265,7 @@ final class Link<M> implements Network.ConnectionListener {
 
   /// Invites the peer to open further connections, if this side accepted the first.
   void offerLanes() {
-    if (isIncoming() && !isRelayed() && supports(Feature.LANES)) {
+    if (isIncoming() && !isRelayed()) {
       lanes.offer(messenger.newOffer());
     }
   }

@@ -24,7 +24,6 @@ public final class MessageOutput {
 
   private byte[] buffer = new byte[INITIAL_BYTES];
   private int position;
-  private int receiverVersion;
 
   /// Creates an output that reserves `reservedBytes` at the start for a frame header.
   MessageOutput(int reservedBytes) {
@@ -33,15 +32,6 @@ public final class MessageOutput {
 
   public MessageOutput() {
     this(0);
-  }
-
-  /// Returns the highest cluster version that the receiver is known to support, or 0.
-  public int receiverVersion() {
-    return receiverVersion;
-  }
-
-  void setReceiverVersion(int version) {
-    receiverVersion = version;
   }
 
   /// Writes a number that is usually small and non-negative. A negative number takes ten bytes.

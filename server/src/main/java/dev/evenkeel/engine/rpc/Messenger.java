@@ -62,7 +62,13 @@ public interface Messenger<M> extends AutoCloseable {
     return -1;
   }
 
-  /// Whether the node is connected, and both it and this process support the feature.
+  /// Whether the node is connected or is this node.
+  default boolean isConnected(long node) {
+    return versionMax(node) > 0;
+  }
+
+  /// Whether the node is connected, and both it and this process support the feature. Only a
+  /// feature above [Feature#PEER_MIN] needs this check.
   default boolean supports(long node, Feature feature) {
     return feature.isIn(Math.min(versionMax(self()), versionMax(node)));
   }

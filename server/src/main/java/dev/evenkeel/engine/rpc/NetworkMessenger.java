@@ -2,7 +2,6 @@ package dev.evenkeel.engine.rpc;
 
 import static java.util.stream.Collectors.toCollection;
 
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.rpc.CallOutcome.Failed;
 import dev.evenkeel.engine.rpc.CallOutcome.Reason;
 import dev.evenkeel.engine.rpc.RpcMetrics.Drop;
@@ -284,9 +283,7 @@ public final class NetworkMessenger<M> implements Messenger<M> {
 
   /// Returns the links that can carry a tunnel.
   List<Link<M>> carriers() {
-    return Feature.RELAYS.isIn(affiliation.versionMax())
-        ? links().filter(Link::mayCarry).toList()
-        : List.of();
+    return links().filter(Link::mayCarry).toList();
   }
 
   boolean isWanted(int node) {

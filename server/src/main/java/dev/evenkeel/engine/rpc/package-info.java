@@ -59,7 +59,7 @@
 ///   while the earlier process is still responsive;
 /// - has a lower start count than is already known;
 /// - has a node number that another data directory uses;
-/// - has no protocol version in common with this node; or
+/// - runs a release before the previous one, or does not support the cluster version; or
 /// - is not the node that the address or certificate names.
 ///
 /// The node decides whether a rejection makes it shut down. Each side sends a ping every second,
@@ -74,10 +74,9 @@
 /// - The *bulk* lane carries large background transfers.
 /// - Up to eight *keyed* lanes carry the rest, spread by key.
 ///
-/// The side that accepted the link sends a [LaneOffer] if both nodes support cluster version 4. The
-/// other side opens the connections, and starts each with a join instead of a hello. Until a lane
-/// is open, its messages use the control lane. If an open lane breaks or falls silent, the link
-/// ends.
+/// The side that accepted the link sends a [LaneOffer]. The other side opens the connections, and
+/// starts each with a join instead of a hello. Until a lane is open, its messages use the control
+/// lane. If an open lane breaks or falls silent, the link ends.
 ///
 /// ## Relaying
 ///
@@ -85,9 +84,8 @@
 /// tunnel through a third node that has a direct link to both ([Tunnels]). The tunnel carries an
 /// ordinary link, handshake included, so every guarantee above holds and the layers above see only
 /// a reconnection. A frame is forwarded at most once. Direct attempts continue, and a direct link
-/// replaces the tunnel. Calls in flight on a replaced link may still complete. Only nodes that
-/// support cluster version 3 take part. A node that is reached through a tunnel is reported as both
-/// connected and unreachable.
+/// replaces the tunnel. Calls in flight on a replaced link may still complete. A node that is
+/// reached through a tunnel is reported as both connected and unreachable.
 ///
 /// For a node that should be connected but is not, [UnreachablePeer] reports the start time and the
 /// cause: a [dev.evenkeel.platform.environment.ConnectionFailure] from the network, or a rejection.

@@ -23,7 +23,6 @@ import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue.Bytes;
 import dev.evenkeel.data.model.Capacity;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.paxos.Lease;
 import dev.evenkeel.engine.paxos.Member;
 import dev.evenkeel.engine.rpc.NodeIdentity;
@@ -297,7 +296,7 @@ final class Reads {
     } else if (limiter.mayRead()) {
       recordUsage(0, false);
       SearchRun run = node.vectors().search(replica.group(), request.search(), request.mayScan());
-      run.reserveFrom(memory(), node.host().allows(Feature.DEFERRED_MATCHES));
+      run.reserveFrom(memory());
       searches.incrementAndGet();
       submit(run, deadline, timer, done);
     } else {

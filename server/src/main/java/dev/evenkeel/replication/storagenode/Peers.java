@@ -9,7 +9,6 @@ import dev.evenkeel.cluster.message.NodeDelay;
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.NodeReport;
 import dev.evenkeel.cluster.message.PlacementMessage;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.paxos.PeerDisks;
 import dev.evenkeel.engine.rpc.CallOutcome;
 import dev.evenkeel.engine.rpc.NodeIdentity;
@@ -253,19 +252,17 @@ public final class Peers {
 
   /// Requests the access keys from one peer after another. Blocks.
   ///
-  /// @return false if a peer that supports this request failed to respond, and no other did
+  /// @return false if a peer failed to respond, and no other did
   public boolean fetchKeys() throws IOException {
     boolean isComplete = true;
     for (long peer : node.messenger().connected()) {
-      if (node.messenger().supports(peer, Feature.CLUSTER_IDENTITY)) {
-        CompletableFuture<CallOutcome<NodeMessage>> outcome = new CompletableFuture<>();
-        node.messenger().call(peer, new GossipMessage.Keys(""), KEYS_TIMEOUT, outcome::complete);
-        if (outcome.join() instanceof CallOutcome.Responded<NodeMessage>(GossipMessage.Keys all)) {
-          Objects.requireNonNull(keys).join(all.ring());
-          return true;
-        }
-        isComplete = false;
+      CompletableFuture<CallOutcome<NodeMessage>> outcome = new CompletableFuture<>();
+      node.messenger().call(peer, new GossipMessage.Keys(""), KEYS_TIMEOUT, outcome::complete);
+      if (outcome.join() instanceof CallOutcome.Responded<NodeMessage>(GossipMessage.Keys all)) {
+        Objects.requireNonNull(keys).join(all.ring());
+        return true;
       }
+      isComplete = false;
     }
     return isComplete;
   }

@@ -76,7 +76,6 @@ public final class SearchRun implements AutoCloseable {
 
   private final Ranking matches;
   private Reservation memory = MemoryPool.UNLIMITED.open();
-  private boolean mayDefer;
 
   private Source source = Source.STORE;
   private int proposedMax;
@@ -125,11 +124,8 @@ public final class SearchRun implements AutoCloseable {
   }
 
   /// Makes the search reserve the memory of its results. [#close] releases it.
-  ///
-  /// @param deferring whether the result may be partial; otherwise a shortage ends the search
-  public void reserveFrom(MemoryPool pool, boolean deferring) {
+  public void reserveFrom(MemoryPool pool) {
     memory = pool.open();
-    mayDefer = deferring;
   }
 
   /// Runs the next slice. May block on disk I/O.
@@ -346,10 +342,9 @@ public final class SearchRun implements AutoCloseable {
   private void add(Bytes key, SearchOutcome.Match match) {
     int bytes = match.entry().bytes().length;
     long total = matches.entryBytes() + bytes;
-    if (mayDefer && (total > ENTRY_BYTES_MAX || !memory.tryResize(ENTRY_COPIES * total))) {
+    if (total > ENTRY_BYTES_MAX || !memory.tryResize(ENTRY_COPIES * total)) {
       matches.add(new SearchOutcome.Deferred(match.similarity(), key, bytes));
     } else {
-      memory.add(ENTRY_COPIES * total - memory.bytes());
       matches.add(match);
     }
   }

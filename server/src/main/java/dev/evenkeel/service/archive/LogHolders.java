@@ -3,7 +3,6 @@ package dev.evenkeel.service.archive;
 import dev.evenkeel.cluster.message.ArchiveMessage;
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.PlacementMessage;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.rpc.CallOutcome;
 import dev.evenkeel.engine.rpc.Messenger;
 import dev.evenkeel.replication.replica.StorageReplica;
@@ -22,7 +21,7 @@ final class LogHolders {
   enum Held {
     YES,
     NO,
-    /// A member is unreachable, or runs an earlier release.
+    /// A member is unreachable.
     UNKNOWN
   }
 
@@ -70,9 +69,6 @@ final class LogHolders {
   }
 
   private static Held request(Messenger<NodeMessage> messenger, long node, long group, long slot) {
-    if (!messenger.supports(node, Feature.LOG_CUTS)) {
-      return Held.UNKNOWN;
-    }
     CompletableFuture<CallOutcome<NodeMessage>> call = new CompletableFuture<>();
     messenger.call(node, new ArchiveMessage.HoldsEntry(group, slot), TIMEOUT, call::complete);
     if (call.join() instanceof CallOutcome.Responded<NodeMessage>(var response)) {

@@ -9,7 +9,6 @@ import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.BackupPositions;
 import dev.evenkeel.data.model.BackupPositions.Loss;
 import dev.evenkeel.data.model.BackupPositions.Position;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.PartitionSet;
 import dev.evenkeel.engine.storage.Cursor;
@@ -276,7 +275,7 @@ public final class BackupWriter {
 
   private boolean isUp(long node) {
     return context.localNodes().first().isReachable(node)
-        && context.localNodes().messenger().supports(node, Feature.BACKUP_POSITIONS);
+        && context.localNodes().messenger().isConnected(node);
   }
 
   /// Writes a partition from its leader if it has not changed since the position, and otherwise

@@ -3,7 +3,6 @@ package dev.evenkeel.service.scrub;
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.PlacementMessage;
 import dev.evenkeel.cluster.message.ScrubMessage;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.rpc.CallOutcome;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.replication.storagenode.StorageNode;
@@ -72,7 +71,7 @@ final class ScrubClient {
   boolean isReachable(long node) {
     return localNode(node) != null
         || (context.nodes().first().isReachable(node)
-            && context.nodes().messenger().supports(node, Feature.SCRUB));
+            && context.nodes().messenger().isConnected(node));
   }
 
   private @Nullable StorageNode localNode(long node) {

@@ -376,7 +376,8 @@ public final class Rollout {
       if (e.isServerFailure() && progress.phase() != Phase.ROLLING_BACK) {
         return Optional.of("cannot check whether " + member + " is safe to stop: " + e.reason());
       }
-      // Release 0.3.0 and its policies lack the operation, and a rollback must not depend on the
+      // A policy from release 0.3.0 may not allow the operation, and a rollback must not depend on
+      // the
       // new version.
       Optional<String> reason = context.reasonUnsafeToStop(member);
       if (reason.isEmpty()) {

@@ -30,8 +30,8 @@ class ClusterIdentityTest {
 
   @Test
   void twoClustersRejectEachOther() throws IOException {
-    Started one = start(1, RED, 3, false);
-    Started two = start(2, BLUE, 3, false);
+    Started one = start(1, RED, 6, false);
+    Started two = start(2, BLUE, 6, false);
     boolean[] isClaimed = new boolean[1];
     one.affiliation.onClaimed(() -> isClaimed[0] = true);
     world.advance(SETTLE_NANOS);
@@ -45,9 +45,9 @@ class ClusterIdentityTest {
 
   @Test
   void aNewNodeJoinsOnlyOneOfTwoClusters() throws IOException {
-    Started fresh = start(1, ClusterIdentity.NEW, 3, false);
-    start(2, RED, 3, false);
-    start(3, BLUE, 3, false);
+    Started fresh = start(1, ClusterIdentity.NEW, 6, false);
+    start(2, RED, 6, false);
+    start(3, BLUE, 6, false);
     world.advance(SETTLE_NANOS);
     assertThat(saved).containsExactly(fresh.affiliation.identity()).isSubsetOf(RED, BLUE);
     assertThat(fresh.peers()).containsExactly(saved.contains(RED) ? 2 : 3);
@@ -55,8 +55,8 @@ class ClusterIdentityTest {
 
   @Test
   void aRouterNeverMakesANewNodeJoin() throws IOException {
-    Started fresh = start(1, ClusterIdentity.NEW, 3, false);
-    Started router = start(4, RED, 3, true);
+    Started fresh = start(1, ClusterIdentity.NEW, 6, false);
+    Started router = start(4, RED, 6, true);
     world.advance(SETTLE_NANOS);
     assertThat(fresh.affiliation.identity()).isEqualTo(ClusterIdentity.NEW);
     assertThat(router.rejections()).singleElement().asString().contains("has not joined");
@@ -64,9 +64,9 @@ class ClusterIdentityTest {
 
   @Test
   void connectedNewNodesLearnTheIdWhenOneOfThemBootstraps() throws IOException {
-    Started founder = start(1, ClusterIdentity.NEW, 3, false);
-    Started other = start(2, ClusterIdentity.NEW, 3, false);
-    Started router = start(4, ClusterIdentity.NEW, 3, true);
+    Started founder = start(1, ClusterIdentity.NEW, 6, false);
+    Started other = start(2, ClusterIdentity.NEW, 6, false);
+    Started router = start(4, ClusterIdentity.NEW, 6, true);
     world.advance(SETTLE_NANOS);
     ClusterIdentity cluster = new ClusterIdentity(Stage.BOOTSTRAPPING, "red", 3);
     founder.affiliation.join(cluster);
@@ -79,22 +79,22 @@ class ClusterIdentityTest {
 
   @Test
   void requiringAVersionDisconnectsOnlyOlderPeers() throws IOException {
-    Started one = start(1, new ClusterIdentity(Stage.MEMBER, "red", 2), 3, false);
-    start(2, ClusterIdentity.UNIDENTIFIED, 3, false);
-    Started older = start(3, ClusterIdentity.UNIDENTIFIED, 2, false);
+    Started one = start(1, new ClusterIdentity(Stage.MEMBER, "red", 2), 6, false);
+    start(2, ClusterIdentity.UNIDENTIFIED, 6, false);
+    Started older = start(3, ClusterIdentity.UNIDENTIFIED, 5, false);
     world.advance(SETTLE_NANOS);
     assertThat(one.peers()).containsExactly(2, 3);
-    one.affiliation.require(3);
+    one.affiliation.require(6);
     assertThat(one.peers()).containsExactly(2);
     world.advance(SETTLE_NANOS);
     assertThat(one.peers()).containsExactly(2);
-    assertThat(older.rejections()).anyMatch(message -> message.contains("cluster version 3"));
+    assertThat(older.rejections()).anyMatch(message -> message.contains("cluster version 6"));
   }
 
   @Test
   void aFinalizedClusterRejectsDataWithoutAnId() throws IOException {
-    Started member = start(1, RED, 3, false);
-    Started foreign = start(2, ClusterIdentity.UNIDENTIFIED, 3, false);
+    Started member = start(1, RED, 6, false);
+    Started foreign = start(2, ClusterIdentity.UNIDENTIFIED, 6, false);
     world.advance(SETTLE_NANOS);
     assertThat(member.peers()).isEmpty();
     assertThat(foreign.rejections()).anyMatch(message -> message.contains("without a cluster ID"));
@@ -102,8 +102,8 @@ class ClusterIdentityTest {
 
   @Test
   void aRouterCannotTakeTheNumberOfAStorageNode() throws IOException {
-    Started member = start(1, RED, 3, false);
-    Started router = start(2, RED, 3, true);
+    Started member = start(1, RED, 6, false);
+    Started router = start(2, RED, 6, true);
     world.advance(SETTLE_NANOS);
     assertThat(member.peers()).isEmpty();
     assertThat(router.rejections()).anyMatch(message -> message.contains("of a storage node"));

@@ -1,6 +1,7 @@
 package dev.evenkeel.engine.rpc;
 
 import dev.evenkeel.cluster.message.NodeMessageCodec;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.formats.Decoded;
 import dev.evenkeel.formats.Sample;
 import java.io.IOException;
@@ -19,7 +20,10 @@ public final class FrameSamples {
     return switch (frame.kind()) {
       case HELLO -> {
         Hello hello = Hello.decode(in);
-        yield decoded(frame, bytes, hello, hello::encode);
+        // The short hello of release 0.2.0 is only read, in order to reject its sender.
+        yield hello.versionMax() == Feature.OLDEST
+            ? new Decoded(List.of(frame.kind(), frame.id(), hello))
+            : decoded(frame, bytes, hello, hello::encode);
       }
       case REJECTION -> {
         HandshakeRejection rejection = Handshake.decode(in);

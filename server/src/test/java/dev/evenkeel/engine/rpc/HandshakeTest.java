@@ -9,6 +9,8 @@ import dev.evenkeel.platform.environment.Environment;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests which peers the handshake rejects, and that both sides learn the reason.
 class HandshakeTest {
@@ -33,14 +35,30 @@ class HandshakeTest {
 
   @Test
   void rejectsPeerWithoutCommonVersion() throws IOException {
-    TestNode one = start(1, Hellos.ofRelease(ONE, 1, 1, 1, 1));
+    TestNode one = start(1, Hellos.ofRelease(ONE, 1, 1, 98, 99));
     TestNode two = start(2, hello("here", TWO, 1, 2));
     assertBothReport(
         one,
         two,
         Reason.UNKNOWN_VERSION,
-        "cluster version 1",
+        "cluster versions 98 to 99",
         "cluster versions 2 to " + Feature.NEWEST);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 1", "1, 4", "2, 2", "2, 4"})
+  void rejectsReleaseBeforeThePreviousOne(int oldNode, int version) throws IOException {
+    long[] identities = {ONE, TWO};
+    TestNode old = start(oldNode, Hellos.ofRelease(identities[oldNode - 1], 1, 1, 1, version));
+    TestNode current = start(3 - oldNode, hello("here", identities[2 - oldNode], 1, 2));
+    assertBothReport(
+        old, current, Reason.UNKNOWN_VERSION, "release before 0.5.0", "one release at a time");
+    world.await(() ->
+        current.messenger.unreachablePeers().stream()
+            .anyMatch(peer -> peer.cause().message().contains("one release at a time")));
+    assertThat(current.events).isEmpty();
+    // The old releases would replace what follows a colon.
+    assertThat(old.rejections).noneMatch(rejection -> rejection.message().contains(": "));
   }
 
   @Test

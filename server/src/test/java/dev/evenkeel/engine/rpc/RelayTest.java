@@ -7,13 +7,10 @@ import dev.evenkeel.engine.rpc.CallOutcome.Reason;
 import dev.evenkeel.engine.rpc.CallOutcome.Responded;
 import dev.evenkeel.platform.environment.Network;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests relaying when nodes 1 and 2 cannot reach each other but both can reach node 3.
 class RelayTest {
@@ -181,23 +178,5 @@ class RelayTest {
     RelayFrame wrapped =
         new RelayFrame(-1, RelayFrame.Step.DATA, true, NodeIdentity.NODES_MAX - 1, frame.buffer());
     assertThat(wrapped.encode().remaining()).isLessThanOrEqualTo(Network.FRAME_BYTES_MAX);
-  }
-
-  @ParameterizedTest
-  @ValueSource(ints = {2, 3})
-  void aNodeOfAnOlderReleaseReceivesNoRelayFrames(int older) throws Exception {
-    long identity = NodeIdentity.of(older, older);
-    restart(older, Hellos.ofRelease(identity, 9, 90, 2, 2));
-    world.advance(5 * SECOND);
-    List<Integer> receivers = new ArrayList<>();
-    world.network.observe((_, to, _, frame) -> {
-      if (frame.get(frame.position() + 1) == 8) {
-        receivers.add(to);
-      }
-    });
-    cutBothWays(1, 2);
-    world.advance(30 * SECOND);
-    assertThat(receivers).doesNotContain(older);
-    assertThat(one.messenger.connected()).containsExactly(THREE);
   }
 }

@@ -32,8 +32,7 @@ class RepeatedValuesTest {
         new Request.Transact(TransactionFixture.A.id(), null, check(100, () -> SHARED));
     byte[] encoded = RequestCodec.encode(request);
 
-    assertThat((long) encoded.length)
-        .isLessThan(RequestCodec.REPEATED_BYTES_MAX + 2L * TEXT.length());
+    assertThat(encoded.length).isLessThan(2 * TEXT.length());
     assertThat(RequestCodec.decode(encoded).equals(request)).isTrue();
   }
 

@@ -124,17 +124,10 @@ class ControlPlaneBugsTest extends MutantSuite {
 
   private static List<Mutant> ungatedFormats() {
     return List.of(
-        mutant("requests inventories from an older node")
-            .patch(
-                "control/membership/Surveyor.java",
-                "self.messenger().supports(node, Feature.HEALTH_SURVEYS)",
-                "self.messenger().supports(self.self(), Feature.HEALTH_SURVEYS)")
-            .caughtBy("MixedVersionsTest.usesOnlyTheFormatsOfTheOldestVersion", "message kind 43"),
-        mutant("relays through an older node")
-            .patch("engine/rpc/Link.java", "hello.versionMax()", "Feature.NEWEST")
+        mutant("sends a new version of requests to an older node")
+            .patch("cluster/message/RequestCodec.java", "VERSION = 0x01;", "VERSION = 0x02;")
             .caughtBy(
-                "MixedVersionsTest.usesOnlyTheFormatsOfTheOldestVersion",
-                "cannot read: [Frame.Kind."),
+                "MixedVersionsTest.usesOnlyTheFormatsOfTheOldestVersion", "receives a format"),
         mutant("stores the cluster version before finalization")
             .patch(
                 "cluster/catalogue/ClusterVersion.java",

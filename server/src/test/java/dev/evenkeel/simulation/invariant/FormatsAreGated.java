@@ -2,6 +2,7 @@ package dev.evenkeel.simulation.invariant;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.rpc.FrameSamples;
 import dev.evenkeel.formats.Sample;
 import dev.evenkeel.formats.Terms;
@@ -17,14 +18,16 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// Checks that every node can still be rolled back: until the upgrade is finalized, no format of a
-/// later cluster version reaches a disk, a store or the archive, or a node of the earlier release.
+/// later cluster version reaches a disk, a store or the archive. A node of the previous release
+/// never receives a format that it does not support.
 ///
 /// The vocabulary of the earlier version comes from the golden files, not from the production
 /// gates.
 public final class FormatsAreGated {
   private final ZonedRegion region;
   private final int version;
-  private final Terms vocabulary;
+  private final Terms storable;
+  private final Terms receivable = Terms.upTo(Feature.PEER_MIN);
   private final Set<String> checkedFormats = new TreeSet<>();
   private boolean isFinalizing;
 
@@ -32,7 +35,7 @@ public final class FormatsAreGated {
   public FormatsAreGated(ZonedRegion region, int version) {
     this.region = region;
     this.version = version;
-    this.vocabulary = Terms.upTo(version);
+    this.storable = Terms.upTo(version);
     region.network().observe(this::onFrame);
     region.archiveAll(new CheckedArchive());
     region.beforeStart(machine -> {
@@ -50,24 +53,22 @@ public final class FormatsAreGated {
   private void onFrame(int from, int to, NetworkObserver.Fate fate, ByteBuffer frame) {
     if (fate == NetworkObserver.Fate.DELIVERED
         && region.nodes().stream().anyMatch(it -> it.number() == to && it.version() == version)) {
-      check(new Sample("frame", FrameSamples.bytes(frame)), "node " + to + " receives");
+      Sample sample = new Sample("frame", FrameSamples.bytes(frame));
+      check(sample, receivable, "node " + to + " receives a format that its release");
     }
   }
 
   private void onWrite(Sample sample) {
     if (!isFinalizing) {
-      check(sample, "a node stores");
+      check(sample, storable, "a node stores a format that cluster version " + version);
     }
   }
 
-  private void check(Sample sample, String action) {
+  private void check(Sample sample, Terms vocabulary, String action) {
     checkedFormats.add(sample.format());
     List<String> missing = vocabulary.missingFor(sample);
     if (!missing.isEmpty()) {
-      AssertionError error =
-          new AssertionError(
-              "%s a format that cluster version %d cannot read: %s"
-                  .formatted(action, version, missing));
+      AssertionError error = new AssertionError(action + " cannot read: " + missing);
       // Fail in a step of its own, where the node's error handling cannot interfere.
       region
           .simulator()

@@ -4,7 +4,6 @@ import dev.evenkeel.cluster.catalogue.RegionId;
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.PlacementMessage;
 import dev.evenkeel.cluster.routing.Zones;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.engine.paxos.Configuration;
 import dev.evenkeel.engine.paxos.Member;
@@ -31,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /// have lost, a replica of it. Nodes that join an existing region are added by healing.
 ///
 /// Every node learns the cluster's ID before the group exists, so no node of another cluster can
-/// meet the group. With a node of an earlier release, the ID is drawn only afterwards.
+/// meet the group. If a directory is from a release without IDs, the ID may be drawn afterwards.
 public final class Bootstrap {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
   private static final Duration RPC_TIMEOUT = Duration.ofSeconds(2);
@@ -80,7 +79,7 @@ public final class Bootstrap {
   /// Draws the cluster's ID if it has none, and returns whether the group may be created now.
   private boolean identify() throws IOException {
     int version = nodes().stream().mapToInt(node.messenger()::versionMax).min().orElseThrow();
-    if (Feature.CLUSTER_IDENTITY.isIn(version)) {
+    if (version > 0) {
       String id = RegionId.random(environment.entropy().stream("region-id"));
       affiliation.join(new ClusterIdentity(ClusterIdentity.Stage.BOOTSTRAPPING, id, version));
     }

@@ -102,7 +102,7 @@ public final class SlowCommand extends ClientCommand {
           .println(
               "evenkeel: the requests that node "
                   + number(node)
-                  + " received are missing: it is unreachable or runs an older release");
+                  + " received are missing: it is unreachable");
     }
     if (requests.isEmpty() && !id.isEmpty()) {
       throw CommandException.withExitCode(

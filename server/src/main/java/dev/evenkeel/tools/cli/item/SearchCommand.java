@@ -110,7 +110,7 @@ public final class SearchCommand extends ClientCommand {
     }
     conditions.addTo(request);
     try {
-      print(client.call("SearchVectors", request), chosen);
+      print(client.call("SearchVectors", request));
     } catch (ClientException failure) {
       throw failure.code().equals("ValidationException")
           ? new ClientException(
@@ -154,23 +154,14 @@ public final class SearchCommand extends ClientCommand {
     return Responses.text(index.get("IndexName"));
   }
 
-  private void print(Map<String, AttributeValue> response, Map<String, AttributeValue> chosen)
-      throws ClientException {
-    String attribute =
-        Responses.text(Responses.members(chosen.get("VectorAttribute")).get("AttributeName"));
+  private void print(Map<String, AttributeValue> response) throws ClientException {
     for (Map<String, AttributeValue> result : Responses.objects(response.get("SearchResults"))) {
-      Map<String, AttributeValue> item =
-          new LinkedHashMap<>(Responses.item(Objects.requireNonNull(result.get("Item"))).values());
-      // Release 0.4.0 returns the vector unasked.
-      if (selected.isEmpty()) {
-        item.remove(attribute);
-      }
       printer.next(
           JsonText.object(
               "score",
               Objects.requireNonNull(result.get("Score")),
               "item",
-              AttributeValue.M.of(item)),
+              Responses.item(Objects.requireNonNull(result.get("Item")))),
           COLUMNS,
           context().isOutTerminal(),
           this::print);

@@ -121,8 +121,6 @@ final class Discovery {
                   + " is node "
                   + other.node()
                   + advice(node));
-      case Failed(var cause) when cause.code().equals("UnknownOperationException") ->
-          known.put(node, "it runs a release without support bundles");
       case Failed(var cause) ->
           known.put(node, cause.reason() + (cause.code().isEmpty() ? advice(node) : ""));
     }

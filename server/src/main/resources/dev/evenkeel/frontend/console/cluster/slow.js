@@ -31,7 +31,7 @@ export function SlowRequests() {
     </div>
     ${whenKnown(polled, ({ thresholdMillis, causes, requests, missing }) => html`
       ${missing.length > 0 && html`<p class="not-known" role="status">The requests that these nodes received are missing,
-        ${' '}because they are unreachable or run an older release: ${missing.join(', ')}.</p>`}
+        ${' '}because they are unreachable: ${missing.join(', ')}.</p>`}
       <${Card} title="Causes">
         <${Table} label="Causes" headings=${['Cause', '#Requests', '#Longest']}
           empty=${`No matching request failed, was throttled or took ${thresholdMillis} ms.`}
