@@ -244,7 +244,7 @@ public final class ZonedNode {
     if (number != 1 || machine.incarnations() > 1) {
       return ClusterIdentity.NEW;
     }
-    String id = RegionId.random(region.random());
+    String id = RegionId.random(region.simulator().stream("ID of " + region.name()));
     return new ClusterIdentity(ClusterIdentity.Stage.BOOTSTRAPPING, id, version);
   }
 

@@ -138,7 +138,7 @@ final class Link<M> implements Network.ConnectionListener {
 
   /// Whether tunnels may run over this link.
   boolean mayCarry() {
-    return !isRelayed() && !ended && !isSilent();
+    return theirs != null && !isRelayed() && !ended && !isSilent();
   }
 
   boolean isOpen() {
@@ -265,7 +265,7 @@ final class Link<M> implements Network.ConnectionListener {
 
   /// Invites the peer to open further connections, if this side accepted the first.
   void offerLanes() {
-    if (isIncoming() && !isRelayed()) {
+    if (theirs != null && isIncoming() && !isRelayed()) {
       lanes.offer(messenger.newOffer());
     }
   }

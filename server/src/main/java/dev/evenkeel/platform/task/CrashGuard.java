@@ -132,7 +132,7 @@ public final class CrashGuard {
         account.crashes = Math.min(CRASHES_MAX, crashes + (last == State.RUNNING ? 1 : 0));
         if (last != State.IDLE && account.crashes >= CRASHES_TO_PAUSE) {
           Duration pause = pauses.delay(account.crashes - CRASHES_TO_PAUSE);
-          account.resumesAt += pause.toNanos();
+          account.resumesAt = clock.monotonicNanos() + pause.toNanos();
           account.state = State.PAUSED;
           LOGGER.log(
               System.Logger.Level.WARNING,

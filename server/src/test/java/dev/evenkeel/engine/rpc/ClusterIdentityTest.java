@@ -80,8 +80,8 @@ class ClusterIdentityTest {
   @Test
   void requiringAVersionDisconnectsOnlyOlderPeers() throws IOException {
     Started one = start(1, new ClusterIdentity(Stage.MEMBER, "red", 2), 6, false);
-    start(2, ClusterIdentity.UNIDENTIFIED, 6, false);
-    Started older = start(3, ClusterIdentity.UNIDENTIFIED, 5, false);
+    start(2, new ClusterIdentity(Stage.MEMBER, "red", 2), 6, false);
+    Started older = start(3, new ClusterIdentity(Stage.MEMBER, "red", 2), 5, false);
     world.advance(SETTLE_NANOS);
     assertThat(one.peers()).containsExactly(2, 3);
     one.affiliation.require(6);

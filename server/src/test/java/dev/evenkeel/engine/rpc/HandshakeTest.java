@@ -46,7 +46,7 @@ class HandshakeTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, 1", "1, 4", "2, 2", "2, 4"})
+  @CsvSource({"1, 2", "1, 4", "2, 2", "2, 4"})
   void rejectsReleaseBeforeThePreviousOne(int oldNode, int version) throws IOException {
     long[] identities = {ONE, TWO};
     TestNode old = start(oldNode, Hellos.ofRelease(identities[oldNode - 1], 1, 1, 1, version));

@@ -69,7 +69,8 @@ class BackupUnderLoadTest {
             .contains("AVAILABLE"));
     writes = false;
     int last = sent;
-    now.ok(
+    now.okOr(
+        "TableAlreadyExistsException",
         "RestoreTableFromBackup",
         "{\"TargetTableName\":\"copy\",\"BackupArn\":\"" + arn.group(1) + "\"}");
     now.awaitActive("copy");

@@ -89,9 +89,14 @@ class ReadableLogsTest {
     observed.calls.sleep(20 * SECOND);
     archive.isDown = true;
     observed.calls.ok("CreateBackup", "{\"TableName\":\"orders\",\"BackupName\":\"nightly\"}");
+    List<String> outage = during(observed, 6 * MINUTE);
+    assertThat(outage)
+        .filteredOn(line -> line.startsWith("a disaster would lose"))
+        .hasSameSizeAs(region.nodes());
     // The simulated clocks drift apart during such a long run.
-    assertThat(during(observed, 6 * MINUTE))
-        .filteredOn(line -> !line.contains("the clock of node"))
+    assertThat(outage)
+        .filteredOn(line ->
+            !line.contains("the clock of node") && !line.startsWith("a disaster would lose"))
         .hasSizeLessThan(40)
         .anyMatch(
             line -> line.matches("task log-archiver has failed \\d+ times in .*Input/output error"))

@@ -160,8 +160,8 @@ class StaleRouterTest {
             router,
             "BatchExecuteStatement",
             """
-            {"Statements":[{"Statement":"INSERT INTO tab VALUE {'g':1}"},
-                           {"Statement":"INSERT INTO nosuch VALUE {'g':1}"}]}
+            {"Statements":[{"Statement":"INSERT INTO tab VALUE {\\u0027g\\u0027:1}"},
+                           {"Statement":"INSERT INTO nosuch VALUE {\\u0027g\\u0027:1}"}]}
             """);
 
     assertThat(response.body())
@@ -185,8 +185,8 @@ class StaleRouterTest {
             router,
             "BatchExecuteStatement",
             """
-            {"Statements":[{"Statement":"INSERT INTO tab VALUE {'g':1}"},
-             {"Statement":"INSERT INTO nosuch VALUE {'g':1}"}]}
+            {"Statements":[{"Statement":"INSERT INTO tab VALUE {\\u0027g\\u0027:1}"},
+             {"Statement":"INSERT INTO nosuch VALUE {\\u0027g\\u0027:1}"}]}
             """);
 
     assertThat(response.body())

@@ -50,13 +50,17 @@ public final class Site {
 
   /// Starts again with a new token after a failure, which may have used up the old one.
   public void pairWith(Site other) {
+    String failure = "";
     for (int attempt = 0; attempt < 60; attempt++) {
-      if (once("AddPeer", "{'Url':'%s','Token':'%s'}".formatted(url(), other.invite())).isOk()) {
+      ClientResponse response =
+          once("AddPeer", "{'Url':'%s','Token':'%s'}".formatted(url(), other.invite()));
+      if (response.isOk()) {
         return;
       }
+      failure = response.body();
       calls.sleep(Calls.SECOND / 2);
     }
-    throw new AssertionError("cannot pair " + this + " with " + other);
+    throw new AssertionError("cannot pair " + this + " with " + other + ": " + failure);
   }
 
   String invite() {
