@@ -66,6 +66,7 @@ final class Blueprint {
     allowOnly("data.model", "platform.telemetry", "platform.memory");
     allowOnly("data.codec", "platform.memory", "data.model");
     allowOnly("data.text", "data.model");
+    allow("data.admin", "data.text");
     allowOnly("data.stream", "data.model");
     allowOnly("data.expression", "data.codec", "data.model");
     allowOnly("data.monitoring", "data.codec", "data.model", "platform.telemetry");
@@ -122,7 +123,7 @@ final class Blueprint {
     allow("service.globaltable.send", "service.globaltable.peer", "replication.storagenode");
     allow("service.globaltable", "service.globaltable.peer");
 
-    allow("frontend.api.wire", "data.expression");
+    allow("frontend.api.wire", "data.expression", "data.admin");
     allow("frontend.api.capacity", "cluster.admission");
     allow("frontend.policy", "frontend.api.wire");
     allow("frontend.api", "frontend.policy", "cluster.catalogue");
@@ -195,7 +196,7 @@ final class Blueprint {
     allow("config", "platform.encryption");
 
     // The client works with any DynamoDB endpoint and knows nothing about the server.
-    allow("tools.client", "platform.pem", "data.text");
+    allow("tools.client", "platform.pem", "data.admin");
     allow("tools.template", "tools.client");
     allow("tools.transfer", "tools.template", "platform.file");
     allow("tools.migrate", "tools.transfer", "data.stream", "platform.runtime");
@@ -245,6 +246,7 @@ final class Blueprint {
     LIBRARIES.put(
         "tools.jackson",
         Set.of(
+            "data.admin",
             "control.trigger",
             "frontend.http",
             "frontend.api",

@@ -140,7 +140,8 @@ class DatabaseTest {
         .startsWith("{\"region\":\"local\",\"nodes\":[{\"node\":1,")
         .contains("\"zone\":\"a\",\"peers\":[],\"groups\":", "\"repairs\":[],\"restores\":[]}")
         .contains(
-            "\"indexes\":[],\"archive\":{},\"encryption\":{\"archiveKey\":\"\"",
+            "\"indexes\":[]",
+            "\"archive\":{},\"encryption\":{\"archiveKey\":\"\"",
             "\"scrub\":{\"schedule\":\"on\"")
         .endsWith(
             "\"findings\":[]},\"globalTables\":[],\"tolerates\":\"nothing\",\"state\":\"sound\",\"problems\":[]}");
@@ -150,7 +151,7 @@ class DatabaseTest {
     awaitDescribed("'IndexStatus':'ACTIVE'");
     assertThat(status.json(database.verdicts().fresh()))
         .containsPattern(
-            "\"indexes\":\\[\\{\"group\":\\d+,\"table\":\\d+,\"filled\":1.000,\"backlog\":0}],\"archive\"");
+            "\"indexes\":\\[\\{\"group\":\\d+,\"table\":\\d+,\"filled\":1.000,\"backlog\":0}]");
   }
 
   private void createMusic() throws Exception {

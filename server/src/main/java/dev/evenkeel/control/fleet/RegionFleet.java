@@ -21,6 +21,7 @@ import dev.evenkeel.control.membership.RegionReplicas;
 import dev.evenkeel.control.membership.RegionView;
 import dev.evenkeel.control.membership.Survey;
 import dev.evenkeel.control.membership.Surveyor;
+import dev.evenkeel.data.admin.NodeList;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.engine.paxos.Configuration;
 import dev.evenkeel.engine.rpc.NodeIdentity;
@@ -157,28 +158,28 @@ public final class RegionFleet implements Fleet {
   }
 
   @Override
-  public List<Fleet.Node> nodes() {
+  public List<NodeList.Node> nodes() {
     Map<Integer, Long> connected = new TreeMap<>();
     region.connected().forEach(identity -> connected.put(NodeIdentity.node(identity), identity));
     ReplicaDistribution distribution = region.localNodes().routeService().distribution();
-    List<Fleet.Node> nodes = new ArrayList<>();
+    List<NodeList.Node> nodes = new ArrayList<>();
     SortedMap<Integer, Roster.Location> places = region.zones().places();
     places.forEach((number, place) -> {
       @Nullable Long identity = connected.get(number);
       nodes.add(
-          new Fleet.Node(
+          new NodeList.Node(
               number,
               place.zone(),
-              place.address(),
               state(number, identity),
               distribution.of(number).replicas(),
               distribution.of(number).leaders(),
-              identity == null ? 0 : region.peers().status(identity).report().bytes()));
+              identity == null ? 0 : region.peers().status(identity).report().bytes(),
+              place.address()));
     });
     connected.forEach((number, identity) -> {
       if (!places.containsKey(number)) {
         String zone = region.peers().status(identity).report().zone();
-        nodes.add(new Fleet.Node(number, zone, "", "routes", 0, 0, 0));
+        nodes.add(new NodeList.Node(number, zone, "routes", 0, 0, 0, ""));
       }
     });
     return nodes;

@@ -7,6 +7,7 @@ import dev.evenkeel.cluster.catalogue.Job;
 import dev.evenkeel.cluster.catalogue.JobPaceStore;
 import dev.evenkeel.cluster.catalogue.JobStatus;
 import dev.evenkeel.cluster.catalogue.TableStatistics;
+import dev.evenkeel.data.admin.JobList;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.RestoreState;
@@ -74,29 +75,26 @@ public final class JobOperations {
 
   public List<JsonOperation> all() {
     return List.of(
-        new JsonOperation("ListJobs", LIST_INPUT, _ -> list()),
+        new JsonOperation("ListJobs", LIST_INPUT, _ -> JsonOut.of(list())),
         new JsonOperation("SetJobPace", SET_INPUT, this::setPace));
   }
 
   private JsonOut setPace(Members request) {
     version.require(Feature.JOB_CONTROL);
-    return describe(
+    JobPaceStore.Setting setting =
         paces.set(
             JobPace.of(request.need(PACE)),
-            Duration.ofSeconds(request.get(SECONDS, SECONDS_DEFAULT))));
+            Duration.ofSeconds(request.get(SECONDS, SECONDS_DEFAULT)));
+    return JsonOut.of(new JobList.Pace(setting.pace().label(), until(setting)));
   }
 
-  private static JsonOut describe(JobPaceStore.Setting setting) {
-    return JsonOut.start()
-        .string("pace", setting.pace().label())
-        .string(
-            "paceUntil",
-            setting.pace() == JobPace.NORMAL
-                ? ""
-                : Instant.ofEpochMilli(setting.untilMillis()).toString());
+  private static String until(JobPaceStore.Setting setting) {
+    return setting.pace() == JobPace.NORMAL
+        ? ""
+        : Instant.ofEpochMilli(setting.untilMillis()).toString();
   }
 
-  private JsonOut list() {
+  private JobList list() {
     List<JobStatus> jobs = new ArrayList<>(fleet.jobs());
     Map<String, Reading> readings = nodes.collect();
     jobs.addAll(rebuilds(readings));
@@ -110,7 +108,7 @@ public final class JobOperations {
             time.monotonicNanos());
     JobPaceStore.Setting pace = paces.read();
     CrashPauses crashes = new CrashPauses(readings, nodes.region().zones().zones().keySet());
-    JsonOut out = describe(pace).array("Jobs");
+    List<JobList.Job> listed = new ArrayList<>();
     for (int i = 0; i < jobs.size(); i++) {
       JobStatus job = jobs.get(i);
       Reading bytes = progress.get(i);
@@ -120,46 +118,39 @@ public final class JobOperations {
               || (pace.pace() == JobPace.PAUSED
                   && job.state().isOpen()
                   && !CrashPauses.workOf(job.kind()).isEmpty());
-      write(
+      long next =
+          crash
+              .map(CrashPauses.Pause::untilMillis)
+              .orElseGet(() -> job.state() == Job.State.WAITING ? retryMillis(job, readings) : 0);
+      // A retry that is due waits for the next poll, or for the end of an operator's pause.
+      long earliest =
+          isPaused && pace.pace() == JobPace.PAUSED ? pace.untilMillis() : time.wallMillis();
+      boolean isMoving = job.state() == Job.State.RUNNING && !isPaused;
+      @Nullable Long rate = isMoving ? perSecond.get(bytes.job()) : null;
+      listed.add(
+          describe(
               job,
               Math.max(job.sinceMillis(), bytes.sinceMillis()),
               crash.map(CrashPauses.Pause::reason).orElse(job.reason()),
-              out)
-          .bool("paused", isPaused);
-      if (crash.isPresent() || job.state() == Job.State.WAITING) {
-        long next =
-            crash.map(CrashPauses.Pause::untilMillis).orElseGet(() -> retryMillis(job, readings));
-        // A retry that is due waits for the next poll, or for the end of an operator's pause.
-        writeNextAttempt(
-            next == 0
-                ? 0
-                : Math.max(
-                    next,
-                    isPaused && pace.pace() == JobPace.PAUSED
-                        ? pace.untilMillis()
-                        : time.wallMillis()),
-            out);
-      }
-      if (bytes.totalBytes() > 0) {
-        out.number("doneBytes", bytes.doneBytes()).number("totalBytes", bytes.totalBytes());
-      }
-      if (job.state() == Job.State.RUNNING && !isPaused) {
-        @Nullable Long rate = perSecond.get(bytes.job());
-        out.number("bytesPerSecond", rate)
-            .number("secondsLeft", secondsLeft(job, bytes, rate, time.wallMillis()));
-      }
-      out.end();
+              new Activity(
+                  isPaused,
+                  next == 0 ? 0 : Math.max(next, earliest),
+                  bytes,
+                  rate,
+                  isMoving ? secondsLeft(job, bytes, rate, time.wallMillis()) : null)));
     }
     for (CrashPauses.Pause pause : crashes.without(jobs)) {
       JobStatus job =
           JobStatus.running(0, "pause", new Job.Subject("", 0, 0, pause.node()), 0, "")
               .withProblem(pause.reason());
-      writeNextAttempt(
-          pause.untilMillis(),
-          write(job, time.wallMillis(), job.reason(), out).bool("paused", true));
-      out.end();
+      listed.add(
+          describe(
+              job,
+              time.wallMillis(),
+              job.reason(),
+              new Activity(true, pause.untilMillis(), new Reading("", 0), null, null)));
     }
-    return out.endArray();
+    return new JobList(pace.pace().label(), until(pace), listed);
   }
 
   /// Returns the time of a failed job's next attempt, or 0 if it is unknown.
@@ -168,12 +159,6 @@ public final class JobOperations {
     @Nullable Reading retry =
         amount == null ? null : readings.get(JobMeters.retryMeter(amount.meter()));
     return retry == null ? job.retryMillis() : retry.sinceMillis();
-  }
-
-  private static void writeNextAttempt(long millis, JsonOut out) {
-    if (millis > 0) {
-      out.string("nextAttempt", Instant.ofEpochMilli(millis).toString());
-    }
   }
 
   private List<JobStatus> rebuilds(Map<String, Reading> readings) {
@@ -251,19 +236,37 @@ public final class JobOperations {
         : Long.valueOf(Math.round(seconds * (job.total() - job.done()) / job.done()));
   }
 
-  private static JsonOut write(JobStatus job, long sinceMillis, String reason, JsonOut out) {
-    long partition = job.subject().partition();
-    return out.object()
-        .number("job", job.number())
-        .string("kind", job.kind())
-        .string("table", job.subject().table())
-        .string("partition", partition == 0 ? "" : Long.toString(partition))
-        .number("from", job.subject().from())
-        .number("to", job.subject().to())
-        .string("state", job.state().label())
-        .number("done", job.done())
-        .number("total", job.total())
-        .string("since", Instant.ofEpochMilli(sinceMillis).toString())
-        .string("reason", reason);
+  /// What the nodes report about a job.
+  ///
+  /// @param nextMillis the time of its next attempt, or 0
+  private record Activity(
+      boolean isPaused,
+      long nextMillis,
+      Reading bytes,
+      @Nullable Long bytesPerSecond,
+      @Nullable Long secondsLeft) {}
+
+  private static JobList.Job describe(
+      JobStatus job, long sinceMillis, String reason, Activity activity) {
+    Job.Subject subject = job.subject();
+    boolean hasSize = activity.bytes.totalBytes() > 0;
+    return new JobList.Job(
+        job.number(),
+        job.kind(),
+        subject.table(),
+        subject.partition() == 0 ? "" : Long.toString(subject.partition()),
+        subject.from(),
+        subject.to(),
+        job.state().label(),
+        job.done(),
+        job.total(),
+        Instant.ofEpochMilli(sinceMillis).toString(),
+        reason,
+        activity.isPaused,
+        activity.nextMillis > 0 ? Instant.ofEpochMilli(activity.nextMillis).toString() : null,
+        hasSize ? activity.bytes.doneBytes() : null,
+        hasSize ? activity.bytes.totalBytes() : null,
+        activity.bytesPerSecond,
+        activity.secondsLeft);
   }
 }

@@ -7,12 +7,14 @@ import dev.evenkeel.control.availability.AvailabilityReport;
 import dev.evenkeel.control.availability.History;
 import dev.evenkeel.control.availability.WindowRecord;
 import dev.evenkeel.control.membership.RegionView;
+import dev.evenkeel.data.admin.AdminJson;
+import dev.evenkeel.data.admin.CanaryPlan;
+import dev.evenkeel.data.admin.CanaryResults;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.data.monitoring.Alarm;
-import dev.evenkeel.data.monitoring.CanaryStatus;
 import dev.evenkeel.data.monitoring.ClientEndpoint;
 import dev.evenkeel.data.monitoring.MonitorView;
 import dev.evenkeel.data.monitoring.PathCounts;
@@ -25,6 +27,7 @@ import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
@@ -109,35 +112,29 @@ record AvailabilityOperations(
 
   private JsonOut canaries(Members request) {
     MonitorView view = monitors.view(List.of());
-    JsonOut out = JsonOut.start().array("endpoints");
-    for (ClientEndpoint each : view.endpoints()) {
-      out.object()
-          .number("node", each.node())
-          .string("url", each.url())
-          .bool("shared", each.isShared())
-          .string("certificate", each.certificate())
-          .end();
-    }
-    out.endArray();
-    writeTargets(out);
-    return request.get(PLAN, false) ? out : writeResults(view, out);
+    JsonOut out = JsonOut.of(plan(view));
+    return request.get(PLAN, false) ? out : out.members(results(view));
   }
 
-  private void writeTargets(JsonOut out) {
+  private CanaryPlan plan(MonitorView view) {
+    List<CanaryPlan.Endpoint> endpoints =
+        view.endpoints().stream()
+            .map(each ->
+                new CanaryPlan.Endpoint(
+                    each.node(), each.url(), each.isShared(), each.certificate()))
+            .toList();
     @Nullable Table table = canaryTable.find();
     if (table == null) {
-      out.string(
-          "problem",
+      String problem =
           version.allows(Feature.AVAILABILITY)
               ? "the canary table is created when the first canary reports"
-              : "canaries wait for 'evenkeel upgrade finalize'");
-      return;
+              : "canaries wait for 'evenkeel upgrade finalize'";
+      return new CanaryPlan(endpoints, problem, null, null, null);
     }
-    out.string("table", table.name()).number("tableId", table.id()).array("targets");
-    canaryTable
-        .keys(table)
-        .forEach((node, key) -> out.object().number("leader", node).string("key", key).end());
-    out.endArray();
+
+    List<CanaryPlan.Key> keys = new ArrayList<>();
+    canaryTable.keys(table).forEach((node, key) -> keys.add(new CanaryPlan.Key(node, key)));
+    return new CanaryPlan(endpoints, null, table.name(), table.id(), keys);
   }
 
   /// Some SDKs report an endpoint without its scheme.
@@ -151,30 +148,23 @@ record AvailabilityOperations(
     return new PathCounts.Key(key.canary(), key.zone(), url, 0);
   }
 
-  private JsonOut writeResults(MonitorView view, JsonOut out) {
-    out.array("canaries");
-    for (CanaryStatus canary : view.canaries()) {
-      if (!canary.hasStopped()) {
-        out.object()
-            .string("name", canary.name())
-            .string("zone", canary.zone())
-            .string("reported", Alarm.time(canary.millis()))
-            .end();
-      }
-    }
-    out.endArray().array("paths");
-    for (PathCounts path :
-        PathCounts.sum(view.paths().stream(), key -> cell(key, view.endpoints()))) {
-      out.object()
-          .string("canary", path.key().canary())
-          .string("zone", path.key().zone())
-          .string("endpoint", path.key().endpoint())
-          .number("requests", path.requests())
-          .number("failures", path.failures())
-          .string("cause", path.cause())
-          .decimal("meanMillis", path.nanos() / 1e6 / path.requests(), 1)
-          .end();
-    }
-    return out.endArray();
+  private static CanaryResults results(MonitorView view) {
+    return new CanaryResults(
+        view.canaries().stream()
+            .filter(each -> !each.hasStopped())
+            .map(each ->
+                new CanaryResults.Canary(each.name(), each.zone(), Alarm.time(each.millis())))
+            .toList(),
+        PathCounts.sum(view.paths().stream(), key -> cell(key, view.endpoints())).stream()
+            .map(path ->
+                new CanaryResults.Path(
+                    path.key().canary(),
+                    path.key().zone(),
+                    path.key().endpoint(),
+                    path.requests(),
+                    path.failures(),
+                    path.cause(),
+                    AdminJson.decimal(path.nanos() / 1e6 / path.requests(), 1)))
+            .toList());
   }
 }

@@ -4,6 +4,7 @@ import dev.evenkeel.cluster.message.ArchiveReport;
 import dev.evenkeel.cluster.message.HealthVerdict.Problem;
 import dev.evenkeel.cluster.message.NodeReport;
 import dev.evenkeel.cluster.routing.Zones;
+import dev.evenkeel.data.admin.StatusReport;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.replication.storagenode.LocalNodes;
@@ -78,18 +79,17 @@ public record ArchiveStatus(LocalNodes nodes, Supplier<@Nullable ArchiveReport> 
   }
 
   /// Writes the status into the current object. Writes nothing if no node archives.
-  void write(JsonOut out) {
+  StatusReport.Archive describe() {
     SortedMap<Long, ArchiveReport> all = all();
     if (all.isEmpty()) {
-      return;
+      return StatusReport.Archive.NONE;
     }
-    out.number(
-            "behindSeconds",
-            all.values().stream().mapToLong(ArchiveReport::lagSeconds).max().orElseThrow())
-        .string("rehearsed", lastVerified(all.values()))
-        .number("compared", all.values().stream().mapToInt(ArchiveReport::compared).sum())
-        .string("problem", JsonOut.singleLine(problem()))
-        .bool("full", isFull());
+    return new StatusReport.Archive(
+        all.values().stream().mapToLong(ArchiveReport::lagSeconds).max().orElseThrow(),
+        lastVerified(all.values()),
+        all.values().stream().mapToInt(ArchiveReport::compared).sum(),
+        JsonOut.singleLine(problem()),
+        isFull());
   }
 
   /// Returns the time of the latest archive verification on any node, or an empty string.

@@ -2,11 +2,11 @@ package dev.evenkeel.control.status;
 
 import dev.evenkeel.cluster.catalogue.BackupStore;
 import dev.evenkeel.cluster.catalogue.Catalogue;
+import dev.evenkeel.data.admin.StatusReport;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.BackupSchedule;
 import dev.evenkeel.data.model.Table;
-import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.telemetry.Metric;
@@ -104,20 +104,21 @@ public final class BackupAges {
   }
 
   /// Writes the status into the current object.
-  void write(JsonOut out) {
+  StatusReport.Backups describe() {
     List<Latest> all = tables;
-    out.number("scheduled", all.size())
-        .number("missing", all.stream().filter(each -> each.millis == 0).count())
-        .array("tables");
-    for (Latest each : all.stream().limit(RegionStatus.LISTED_MAX).toList()) {
-      out.object().string("table", each.table);
-      if (each.millis > 0) {
-        out.string("created", Instant.ofEpochSecond(each.millis / 1_000).toString())
-            .number("ageSeconds", ageSeconds(each));
-      }
-      out.end();
-    }
-    out.endArray();
+    return new StatusReport.Backups(
+        all.size(),
+        all.stream().filter(each -> each.millis == 0).count(),
+        all.stream().limit(RegionStatus.LISTED_MAX).map(this::describe).toList());
+  }
+
+  private StatusReport.LastBackup describe(Latest latest) {
+    return latest.millis == 0
+        ? new StatusReport.LastBackup(latest.table, null, null)
+        : new StatusReport.LastBackup(
+            latest.table,
+            Instant.ofEpochSecond(latest.millis / 1_000).toString(),
+            ageSeconds(latest));
   }
 
   List<Metric> metrics() {

@@ -3,9 +3,9 @@ package dev.evenkeel.control.status;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.message.HealthVerdict.Problem;
 import dev.evenkeel.cluster.routing.Zones;
+import dev.evenkeel.data.admin.StatusReport;
 import dev.evenkeel.data.model.Durations;
 import dev.evenkeel.data.model.Feature;
-import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.service.archive.ArchiveOptions;
@@ -85,14 +85,12 @@ public record DisasterStatus(
     return warnings;
   }
 
-  /// Writes the members `disaster` and `backups`.
-  void write(JsonOut out) {
+  StatusReport.Disaster describe() {
     RecoveryPoint.Loss loss = point.loss();
-    out.object("disaster")
-        .string("loss", extent(loss).name().toLowerCase(Locale.ROOT).replace('_', '-'));
-    loss.seconds().ifPresent(seconds -> out.number("lossSeconds", seconds));
-    backups.write(out.bool("archiveImpaired", !warnings().isEmpty()).end().object("backups"));
-    out.end();
+    return new StatusReport.Disaster(
+        extent(loss).name().toLowerCase(Locale.ROOT).replace('_', '-'),
+        loss.seconds().isPresent() ? loss.seconds().getAsLong() : null,
+        !warnings().isEmpty());
   }
 
   void registerGauges(Telemetry telemetry) {

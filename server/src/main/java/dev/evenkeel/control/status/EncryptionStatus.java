@@ -2,7 +2,7 @@ package dev.evenkeel.control.status;
 
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.TableSelection;
-import dev.evenkeel.frontend.api.wire.JsonOut;
+import dev.evenkeel.data.admin.StatusReport;
 import dev.evenkeel.platform.encryption.EncryptedStore;
 import dev.evenkeel.platform.encryption.EncryptionKey;
 import java.util.ArrayList;
@@ -38,16 +38,15 @@ public final class EncryptionStatus {
   }
 
   /// Writes the status into the current object.
-  void write(JsonOut out) {
+  StatusReport.Encryption describe() {
     @Nullable EncryptedStore archive = options.archive;
     String key = options.writingKey();
-    out.string("archiveKey", key)
-        .bool("volumesDeclared", options.hasEncryptedVolumes)
-        .string(
-            "warning",
-            archive != null && archive.isPending()
-                ? "encryption begins after 'evenkeel upgrade finalize'"
-                : warning(archive != null && key.isEmpty()));
+    return new StatusReport.Encryption(
+        key,
+        options.hasEncryptedVolumes,
+        archive != null && archive.isPending()
+            ? "encryption begins after 'evenkeel upgrade finalize'"
+            : warning(archive != null && key.isEmpty()));
   }
 
   private String warning(boolean isArchivePlain) {

@@ -1,10 +1,10 @@
 package dev.evenkeel.control.status;
 
 import dev.evenkeel.cluster.message.HealthVerdict.Problem;
+import dev.evenkeel.data.admin.GlobalTableReport;
 import dev.evenkeel.data.model.GlobalDefinition;
 import dev.evenkeel.data.monitoring.Symptom;
 import dev.evenkeel.frontend.api.replica.HealthJson;
-import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.platform.telemetry.Metric;
 import dev.evenkeel.service.globaltable.GlobalTables;
 import dev.evenkeel.service.globaltable.ReplicaHealth;
@@ -52,10 +52,8 @@ public record ReplicationStatus(GlobalTables tables) {
   }
 
   /// Writes one element for each table into the current array.
-  void write(JsonOut out) {
-    all()
-        .limit(RegionStatus.LISTED_MAX)
-        .forEach(health -> HealthJson.write(health, out.object()).end());
+  List<GlobalTableReport> describe() {
+    return all().limit(RegionStatus.LISTED_MAX).map(HealthJson::describe).toList();
   }
 
   /// Returns the worst value of any table for each peer, so that the number of series stays small.

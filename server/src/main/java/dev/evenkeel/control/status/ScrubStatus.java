@@ -9,6 +9,7 @@ import dev.evenkeel.cluster.catalogue.ScrubRun;
 import dev.evenkeel.cluster.catalogue.ScrubStore;
 import dev.evenkeel.cluster.message.HealthVerdict.Problem;
 import dev.evenkeel.cluster.routing.Zones;
+import dev.evenkeel.data.admin.StatusReport;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.frontend.api.admin.ScrubOperations;
@@ -78,30 +79,19 @@ public record ScrubStatus(
   }
 
   /// Writes the status into the current object.
-  void write(JsonOut out) {
-    out.string(
-            "schedule",
-            !version.allows(Feature.SCRUB)
-                ? "awaiting-finalization"
-                : interval.isZero() ? "off" : "on")
-        .string("verified", ScrubOperations.time(verifiedMillis()))
-        .number("ageSeconds", ageSeconds());
-    out.string(
-        "partitionsVerified", ScrubOperations.time(store.verified().cached().partitionsMillis()));
-    ScrubOperations.write(store.cycle().cached(), out.object("cycle")).end();
+  StatusReport.Scrub describe() {
     ScrubRun request = store.request().cached();
-    ScrubOperations.write(request, out.object("request"))
-        .string("table", request.scope().group() == 0 ? name(request.scope().table()) : "")
-        .end();
-    out.array("findings");
-    store
-        .findings()
-        .cached()
-        .forEach(finding ->
-            ScrubOperations.write(finding, out.object())
-                .string("table", name(finding.table()))
-                .end());
-    out.endArray();
+    return new StatusReport.Scrub(
+        !version.allows(Feature.SCRUB) ? "awaiting-finalization" : interval.isZero() ? "off" : "on",
+        ScrubOperations.time(verifiedMillis()),
+        ageSeconds(),
+        ScrubOperations.time(store.verified().cached().partitionsMillis()),
+        ScrubOperations.describe(store.cycle().cached(), null, null),
+        ScrubOperations.describe(
+            request, request.scope().group() == 0 ? name(request.scope().table()) : "", null),
+        store.findings().cached().stream()
+            .map(finding -> ScrubOperations.describe(finding, name(finding.table()), null, null))
+            .toList());
   }
 
   /// Returns an empty string if there is no table with this ID.

@@ -1,5 +1,6 @@
 package dev.evenkeel.tools.canary;
 
+import dev.evenkeel.data.admin.CanaryPlan;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.tools.client.ClientException;
@@ -101,9 +102,10 @@ public final class Canary {
     Map<String, Transport.Endpoint> byUrl = new LinkedHashMap<>();
     setup.fixed.get().forEach(each -> byUrl.put(each.url(), each));
     plan.nodes().stream()
-        .filter(Plan.Node::isShared)
-        .forEach(node -> byUrl.putIfAbsent(node.endpoint().url(), node.endpoint()));
-    plan.nodes().forEach(node -> downRounds.putIfAbsent(node.endpoint().url(), 0));
+        .filter(CanaryPlan.Endpoint::shared)
+        .forEach(node ->
+            byUrl.putIfAbsent(node.url(), new Transport.Endpoint(node.url(), node.certificate())));
+    plan.nodes().forEach(node -> downRounds.putIfAbsent(node.url(), 0));
     downRounds.keySet().retainAll(byUrl.keySet());
     probes.keySet().retainAll(byUrl.keySet());
     return List.copyOf(byUrl.values());
@@ -174,7 +176,7 @@ public final class Canary {
   }
 
   private boolean isListed(Transport.Endpoint endpoint) {
-    return plan.nodes().stream().anyMatch(node -> node.endpoint().url().equals(endpoint.url()));
+    return plan.nodes().stream().anyMatch(node -> node.url().equals(endpoint.url()));
   }
 
   private @Nullable ClientException report(Transport.Endpoint endpoint, boolean isLast)

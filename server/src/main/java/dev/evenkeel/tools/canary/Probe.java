@@ -5,6 +5,7 @@ import static dev.evenkeel.data.model.InternalTable.PARTITION_KEY;
 import static dev.evenkeel.data.model.InternalTable.SORT_KEY;
 import static dev.evenkeel.tools.client.JsonText.object;
 
+import dev.evenkeel.data.admin.CanaryPlan;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.tools.client.ClientException;
@@ -76,13 +77,13 @@ final class Probe {
       tableId = plan.tableId();
       written.clear();
     }
-    Plan.Key key = plan.targets().get(turn % plan.targets().size());
-    Plan.Key other = plan.targets().get((turn + 1) % plan.targets().size());
+    CanaryPlan.Key key = plan.targets().get(turn % plan.targets().size());
+    CanaryPlan.Key other = plan.targets().get((turn + 1) % plan.targets().size());
     Steps steps = new Steps(endpoint, plan.table(), ++sequence);
     long start = clock.monotonicNanos();
-    boolean isLeaderWorking = steps.writeAndRead(key.value());
+    boolean isLeaderWorking = steps.writeAndRead(key.key());
     if (isLeaderWorking) {
-      steps.transact(key.value(), other.value());
+      steps.transact(key.key(), other.key());
     }
     Observation last = steps.calls.getLast();
     // A failed transaction involves several leaders.
@@ -97,9 +98,9 @@ final class Probe {
   }
 
   /// Sends only the requests for a single partition, and ignores their results.
-  void writeAndRead(Transport.Endpoint endpoint, Plan plan, Plan.Key key)
+  void writeAndRead(Transport.Endpoint endpoint, Plan plan, CanaryPlan.Key key)
       throws InterruptedException {
-    new Steps(endpoint, plan.table(), ++sequence).writeAndRead(key.value());
+    new Steps(endpoint, plan.table(), ++sequence).writeAndRead(key.key());
   }
 
   /// Each step returns whether it succeeded.

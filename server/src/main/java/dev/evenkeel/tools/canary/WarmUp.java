@@ -1,5 +1,6 @@
 package dev.evenkeel.tools.canary;
 
+import dev.evenkeel.data.admin.CanaryPlan;
 import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.Transport;
@@ -61,10 +62,10 @@ public final class WarmUp implements AutoCloseable {
   private void probe(Transport.Endpoint own) throws ClientException, InterruptedException {
     Probe probe = new Probe(setup.transport(), setup.clock(), "warm-up/" + setup.run() + "/");
     Plan plan = Plan.NONE;
-    List<Plan.Key> led = List.of();
+    List<CanaryPlan.Key> led = List.of();
     for (int i = 0; i < PROBES && !isClosed; i++) {
       if (i % PROBES_PER_PLAN != 0) {
-        List<Plan.Key> keys = i % 2 == 0 || led.isEmpty() ? plan.targets() : led;
+        List<CanaryPlan.Key> keys = i % 2 == 0 || led.isEmpty() ? plan.targets() : led;
         probe.writeAndRead(own, plan, keys.get(i / 2 % keys.size()));
         continue;
       }

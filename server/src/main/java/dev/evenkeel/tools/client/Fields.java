@@ -1,6 +1,8 @@
 package dev.evenkeel.tools.client;
 
+import dev.evenkeel.data.admin.AdminJson;
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.text.SyntaxException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +17,15 @@ public record Fields(String source, Map<String, AttributeValue> members) {
   @FunctionalInterface
   public interface Parser<T> {
     T parse(Fields fields) throws ClientException;
+  }
+
+  /// Converts the object to a record of [dev.evenkeel.data.admin].
+  public <T> T as(Class<T> type) throws ClientException {
+    try {
+      return AdminJson.read(type, members);
+    } catch (SyntaxException e) {
+      throw invalid(e.reason());
+    }
   }
 
   /// Returns the whole object, including unknown members.
@@ -71,15 +82,18 @@ public record Fields(String source, Map<String, AttributeValue> members) {
       String name, @Nullable AttributeValue value, Class<? extends AttributeValue> type)
       throws ClientException {
     if (value == null || !type.isInstance(value)) {
-      throw new ClientException(
-          "InvalidResponse",
-          "invalid response to "
-              + source
-              + ": member '"
-              + name
-              + (value == null ? "' is missing" : "' has the wrong type")
-              + "; check that the server runs this version of Evenkeel");
+      throw invalid("member '" + name + (value == null ? "' is missing" : "' has the wrong type"));
     }
     return value;
+  }
+
+  private ClientException invalid(String problem) {
+    return new ClientException(
+        "InvalidResponse",
+        "invalid response to "
+            + source
+            + ": "
+            + problem
+            + "; check that the server runs this version of Evenkeel");
   }
 }

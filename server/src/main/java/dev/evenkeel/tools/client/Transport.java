@@ -17,4 +17,11 @@ public interface Transport {
       this(url, "");
     }
   }
+
+  /// Calls an admin operation, and returns a reader of its response.
+  default Fields read(Endpoint endpoint, String operation, Object... namesAndValues)
+      throws ClientException, InterruptedException {
+    return new Fields(
+        operation, call(endpoint, DynamoClient.ADMIN + operation, JsonText.object(namesAndValues)));
+  }
 }

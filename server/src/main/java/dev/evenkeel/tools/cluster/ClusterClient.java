@@ -2,11 +2,15 @@ package dev.evenkeel.tools.cluster;
 
 import static dev.evenkeel.tools.client.JsonText.object;
 
+import dev.evenkeel.data.admin.CanaryPlan;
+import dev.evenkeel.data.admin.JobList;
+import dev.evenkeel.data.admin.NodeList;
+import dev.evenkeel.data.admin.PartitionList;
+import dev.evenkeel.data.admin.ScrubReport;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.Fields;
-import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.client.Transport;
 import java.net.URI;
 import java.util.ArrayList;
@@ -120,19 +124,17 @@ public final class ClusterClient {
     return new Fields(operation, admin(operation, namesAndValues));
   }
 
-  public List<NodeStatus> listNodes() throws ClientException, InterruptedException {
-    return read("ListNodes").list("Nodes", NodeStatus::parse);
+  public List<NodeList.Node> listNodes() throws ClientException, InterruptedException {
+    return read("ListNodes").as(NodeList.class).nodes();
   }
 
-  public List<JobStatus> listJobs() throws ClientException, InterruptedException {
-    return read("ListJobs").list("Jobs", JobStatus::parse);
+  public List<JobList.Job> listJobs() throws ClientException, InterruptedException {
+    return read("ListJobs").as(JobList.class).jobs();
   }
 
-  /// Returns the partitions of the table or index that the request names.
-  public List<PartitionStatus> listPartitions(AttributeValue.M request)
+  public List<PartitionList.Partition> listPartitions(String table)
       throws ClientException, InterruptedException {
-    return new Fields("ListPartitions", call(DynamoClient.ADMIN + "ListPartitions", request))
-        .list("Partitions", PartitionStatus::parse);
+    return read("ListPartitions", "TableName", table).as(PartitionList.class).partitions();
   }
 
   public Alarms listAlarms() throws ClientException, InterruptedException {
@@ -145,8 +147,8 @@ public final class ClusterClient {
         .number("request");
   }
 
-  public ScrubStatus describeScrub() throws ClientException, InterruptedException {
-    return ScrubStatus.parse(read("DescribeScrub"));
+  public ScrubReport describeScrub() throws ClientException, InterruptedException {
+    return read("DescribeScrub").as(ScrubReport.class);
   }
 
   public Identity identity() throws ClientException, InterruptedException {
@@ -231,7 +233,7 @@ public final class ClusterClient {
     known.putAll(given);
     URI like = URI.create(urls.getFirst());
     List<Member> members = new ArrayList<>();
-    for (NodeStatus node : listNodes()) {
+    for (NodeList.Node node : listNodes()) {
       int number = node.node();
       String host = node.address().replaceFirst(":[0-9]+$", "");
       if (!host.isEmpty() && !node.isRouter()) {
@@ -250,14 +252,11 @@ public final class ClusterClient {
 
   private Map<Integer, String> announced() throws InterruptedException {
     try {
-      return Responses.objects(admin("DescribeCanaries", "Plan", true).get("endpoints")).stream()
-          .filter(each -> Responses.isTrue(each.get("shared")))
-          .collect(
-              Collectors.toMap(
-                  each -> (int) Responses.number(each.get("node")),
-                  each -> Responses.text(each.get("url"))));
+      return read("DescribeCanaries", "Plan", true).as(CanaryPlan.class).endpoints().stream()
+          .filter(CanaryPlan.Endpoint::shared)
+          .collect(Collectors.toMap(CanaryPlan.Endpoint::node, CanaryPlan.Endpoint::url));
     } catch (ClientException _) {
-      // No storage node runs a release that collects the announcements.
+      // No storage node is collecting the announcements.
       return Map.of();
     }
   }

@@ -3,10 +3,6 @@
 /// ([Member]), and tables that a tool creates for its own traffic ([OwnTables]). A [Sample] holds
 /// the outcomes and latencies of requests.
 ///
-/// The responses that several tools read have typed results: [NodeStatus], [JobStatus],
-/// [PartitionStatus], [ScrubStatus], [Alarms] and [ClusterClient.Health]. They require only members
-/// that the previous release also sends.
-///
 /// Nothing here uses the machine's clock or threads, so the tools can run in the simulator.
 @NullMarked
 package dev.evenkeel.tools.cluster;

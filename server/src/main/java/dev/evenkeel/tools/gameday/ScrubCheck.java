@@ -1,8 +1,8 @@
 package dev.evenkeel.tools.gameday;
 
+import dev.evenkeel.data.admin.ScrubReport;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.cluster.ClusterClient;
-import dev.evenkeel.tools.cluster.ScrubStatus;
 import dev.evenkeel.tools.cluster.Timing;
 import java.time.Duration;
 import java.util.List;
@@ -22,14 +22,14 @@ record ScrubCheck(ClusterClient cluster, Timing timing, Duration timeout) {
     long equal = 0;
     long withArchive = 0;
     for (String table : tables.isEmpty() ? List.of("") : tables) {
-      ScrubStatus status;
+      ScrubReport status;
       try {
         status = scrubConclusively(table);
       } catch (ClientException e) {
         return new Result.Check(
             NAME, Result.Verdict.INCOMPLETE, "the scrub did not run: " + e.reason());
       }
-      ScrubStatus.Run run = status.request();
+      ScrubReport.Run run = status.request();
       Optional<String> finding = finding(status, tables.isEmpty());
       if (finding.isPresent() || run.different() > 0) {
         return new Result.Check(
@@ -56,32 +56,32 @@ record ScrubCheck(ClusterClient cluster, Timing timing, Duration timeout) {
   }
 
   /// @param includesEarlier whether findings of the scheduled scrub count too
-  private static Optional<String> finding(ScrubStatus status, boolean includesEarlier) {
+  private static Optional<String> finding(ScrubReport status, boolean includesEarlier) {
     return status.findings().stream()
         .filter(each -> includesEarlier || each.isInRequest())
-        .map(ScrubStatus.Finding::message)
+        .map(ScrubReport.Finding::message)
         .findFirst();
   }
 
-  private ScrubStatus scrubConclusively(String table) throws ClientException, InterruptedException {
+  private ScrubReport scrubConclusively(String table) throws ClientException, InterruptedException {
     for (int attempt = 1; ; attempt++) {
-      ScrubStatus status = scrub(table);
+      ScrubReport status = scrub(table);
       if (attempt == ATTEMPTS || status.isConclusive() || finding(status, false).isPresent()) {
         return status;
       }
     }
   }
 
-  private ScrubStatus scrub(String table) throws ClientException, InterruptedException {
+  private ScrubReport scrub(String table) throws ClientException, InterruptedException {
     long number = cluster.startScrub(table.isEmpty() ? null : table);
     BooleanSupplier isLate = timing.timer(timeout);
     while (!isLate.getAsBoolean()) {
-      ScrubStatus status = cluster.describeScrub();
-      ScrubStatus.Run run = status.request();
+      ScrubReport status = cluster.describeScrub();
+      ScrubReport.Run run = status.request();
       if (run.number() > number) {
         throw new ClientException("Replaced", "a later scrub request has replaced it");
       }
-      if (run.number() == number && !run.isRunning()) {
+      if (run.number() == number && !run.running()) {
         return status;
       }
       timing.sleep(POLL_INTERVAL);

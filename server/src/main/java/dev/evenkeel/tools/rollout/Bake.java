@@ -1,5 +1,6 @@
 package dev.evenkeel.tools.rollout;
 
+import dev.evenkeel.data.admin.CanaryResults;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.Fields;
 import dev.evenkeel.tools.cluster.Member;
@@ -291,7 +292,7 @@ final class Bake {
   private void compareClientReports() throws RolloutException, InterruptedException {
     Fields response;
     try {
-      response = new Fields("DescribeCanaries", context.cluster().admin("DescribeCanaries"));
+      response = context.cluster().read("DescribeCanaries");
     } catch (ClientException _) {
       return;
     }
@@ -308,15 +309,9 @@ final class Bake {
 
   private static Sample sum(Fields canaries, Side side) throws ClientException {
     Set<String> urls = side.members.stream().map(Member::url).collect(Collectors.toSet());
-    return canaries
-        .list(
-            "paths",
-            path ->
-                urls.contains(path.text("endpoint"))
-                    ? new Sample(
-                        path.number("requests"), path.number("failures"), Sample.NONE.latencies())
-                    : Sample.NONE)
-        .stream()
+    return canaries.as(CanaryResults.class).paths().stream()
+        .filter(path -> urls.contains(path.endpoint()))
+        .map(path -> new Sample(path.requests(), path.failures(), Sample.NONE.latencies()))
         .reduce(Sample.NONE, Sample::plus);
   }
 

@@ -2,6 +2,7 @@ package dev.evenkeel.tools.rollout;
 
 import static dev.evenkeel.tools.client.JsonText.object;
 
+import dev.evenkeel.data.admin.PartitionList;
 import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.AttributeValue;
@@ -9,7 +10,6 @@ import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.cluster.ClusterClient;
 import dev.evenkeel.tools.cluster.Member;
 import dev.evenkeel.tools.cluster.OwnTables;
-import dev.evenkeel.tools.cluster.PartitionStatus;
 import dev.evenkeel.tools.cluster.Sample;
 import dev.evenkeel.tools.cluster.Timing;
 import java.time.Duration;
@@ -79,31 +79,29 @@ final class Probes {
   }
 
   List<Target> targets() throws ClientException, InterruptedException {
-    NavigableMap<String, PartitionStatus> byStart = new TreeMap<>();
-    cluster
-        .listPartitions(object("TableName", table))
-        .forEach(each -> byStart.put(each.from(), each));
+    NavigableMap<String, PartitionList.Partition> byStart = new TreeMap<>();
+    cluster.listPartitions(table).forEach(each -> byStart.put(each.from(), each));
     SortedMap<String, Target> targets = new TreeMap<>();
     for (int i = 0; targets.size() < byStart.size() && i < KEYS_TRIED_MAX; i++) {
       String key = "key-" + i;
       // The position of a key does not depend on the table.
       String position =
           PartitionKeys.hash(StoredKeys.item(1, new AttributeValue.S(key), null)).toString();
-      Map.Entry<String, PartitionStatus> partition =
+      Map.Entry<String, PartitionList.Partition> partition =
           Objects.requireNonNull(byStart.floorEntry(position));
       targets.computeIfAbsent(partition.getKey(), _ -> target(partition.getValue(), key));
     }
     return List.copyOf(targets.values());
   }
 
-  private static Target target(PartitionStatus partition, String key) {
+  private static Target target(PartitionList.Partition partition, String key) {
     return new Target(
         partition.partition(),
         key,
         partition.leader(),
-        partition.replicas().stream()
+        partition.members().stream()
             .filter(each -> each.kind().equals("storage"))
-            .map(PartitionStatus.Replica::node)
+            .map(PartitionList.Member::node)
             .toList());
   }
 

@@ -1,12 +1,12 @@
 package dev.evenkeel.tools.rollout;
 
+import dev.evenkeel.data.admin.NodeList;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.Fields;
 import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.cluster.ClusterClient;
 import dev.evenkeel.tools.cluster.Member;
-import dev.evenkeel.tools.cluster.NodeStatus;
 import dev.evenkeel.tools.cluster.OwnTables;
 import dev.evenkeel.tools.cluster.Sample;
 import dev.evenkeel.tools.cluster.Timing;
@@ -334,7 +334,7 @@ public final class Rollout {
     try {
       return context.cluster.listNodes().stream()
           .filter(node -> node.node() == member.node())
-          .allMatch(NodeStatus::isUnreachable);
+          .allMatch(NodeList.Node::isUnreachable);
     } catch (ClientException e) {
       return e.isServerFailure() && !mayBeCutOff();
     }
@@ -377,8 +377,7 @@ public final class Rollout {
         return Optional.of("cannot check whether " + member + " is safe to stop: " + e.reason());
       }
       // A policy from release 0.3.0 may not allow the operation, and a rollback must not depend on
-      // the
-      // new version.
+      // the new version.
       Optional<String> reason = context.reasonUnsafeToStop(member);
       if (reason.isEmpty()) {
         log(

@@ -158,7 +158,7 @@ class CanaryTest implements Transport, Clock {
 
   @Test
   void aProcessThatRefusesConnectionsIsReportedOnlyIfItStaysListed() throws InterruptedException {
-    nodes = List.of(object("node", 1, "url", "http://node", "shared", true));
+    nodes = List.of(object("node", 1, "url", "http://node", "certificate", "", "shared", true));
     run(3);
     refusedUrl = "http://node";
 

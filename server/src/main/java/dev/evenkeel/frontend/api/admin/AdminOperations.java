@@ -3,10 +3,13 @@ package dev.evenkeel.frontend.api.admin;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.cluster.routing.ReplicaLocations;
+import dev.evenkeel.data.admin.NodeList;
 import dev.evenkeel.data.model.AttributeValue.Bytes;
 import dev.evenkeel.data.model.Split;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.frontend.api.Operation;
+import dev.evenkeel.frontend.api.wire.JsonOut;
+import dev.evenkeel.frontend.api.wire.Structure;
 import dev.evenkeel.platform.environment.Environment;
 import java.util.ArrayList;
 import java.util.List;
@@ -119,7 +122,11 @@ public final class AdminOperations {
     all.add(new DescribeUpgrade(upgrades));
     all.add(new ListPartitions(catalogue, router, replicaLookup));
     all.add(new SplitPartition(environment, catalogue, router, planner));
-    all.add(new ListNodes(fleet));
+    all.add(
+        new JsonOperation(
+            "ListNodes",
+            Structure.of("ListNodesInput").build(),
+            _ -> JsonOut.of(new NodeList(fleet.nodes()))));
 
     all.add(new DescribeSafeToStop(fleet));
     all.add(new ReserveStop(fleet));

@@ -2,6 +2,7 @@ package dev.evenkeel.frontend.api.admin;
 
 import dev.evenkeel.cluster.catalogue.JobStatus;
 import dev.evenkeel.cluster.message.HealthVerdict;
+import dev.evenkeel.data.admin.NodeList;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// Operator actions on the cluster's nodes and replicas, based on this process's view. All methods
 /// block. If an action is not possible, they throw a ValidationException with the reason.
 public interface Fleet {
-  List<Node> nodes();
+  List<NodeList.Node> nodes();
 
   /// Returns the running and recently finished jobs.
   List<JobStatus> jobs();
@@ -57,15 +58,6 @@ public interface Fleet {
 
   /// Transfers leadership of a partition to another node.
   Plan transferLeadership(long partition, int to, boolean isDryRun);
-
-  /// @param address the node's peer address; empty if all nodes run in one process
-  /// @param state `here` (up), `away` (unreachable), `leaving` (draining), `full` or `slow` (disk
-  ///   condition), or `routes` (no replicas)
-  /// @param replicas the number of replicas on the node
-  /// @param leads the number of groups that the node leads
-  /// @param bytes the total size of the items in its replicas
-  record Node(
-      int number, String zone, String address, String state, int replicas, int leads, long bytes) {}
 
   /// The action taken, or the action that a dry run would take.
   ///

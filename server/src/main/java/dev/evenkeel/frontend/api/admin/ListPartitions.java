@@ -5,6 +5,7 @@ import dev.evenkeel.cluster.message.DescriptionOutcome;
 import dev.evenkeel.cluster.message.Total;
 import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.cluster.routing.ReplicaLocations;
+import dev.evenkeel.data.admin.PartitionList;
 import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue.Bytes;
@@ -55,24 +56,25 @@ final class ListPartitions implements AdminOperation.Filtered {
     } catch (ApiException _) {
       // The partitions can be described even while the catalogue is unavailable.
     }
-    JsonOut out = JsonOut.start().array("Partitions");
+
     TableOrIndex target = NAMES.of(request, catalogue);
     // After its hash, a bound may contain the key of an item.
     UnaryOperator<Bytes> shown =
         permissions.allowsKeysOf(target.table().name())
             ? bound -> bound
             : PartitionKeys::betweenKeys;
-    target
-        .partitioning()
-        .all()
-        .forEach(each -> write(each, hasSizes && !target.table().isLoading(), shown, out));
-    return out.endArray();
+    boolean isMeasured = hasSizes && !target.table().isLoading();
+    return JsonOut.of(
+        new PartitionList(
+            target.partitioning().all().stream()
+                .map(each -> describe(each, isMeasured, shown))
+                .toList()));
   }
 
   /// @param hasSize false while the table is loading, because the partition may then have no leader
   ///   for a long time
-  private void write(
-      Partition partition, boolean hasSize, UnaryOperator<Bytes> shown, JsonOut out) {
+  private PartitionList.Partition describe(
+      Partition partition, boolean hasSize, UnaryOperator<Bytes> shown) {
     Total items =
         hasSize
                 && router.describe(partition.group())
@@ -80,21 +82,15 @@ final class ListPartitions implements AdminOperation.Filtered {
             ? described.items()
             : Total.NONE;
     ReplicaLocations locations = replicaLookup.of(partition.group());
-    out.object()
-        .string("partition", Long.toString(partition.group()))
-        .string("from", shown.apply(partition.from()).toString())
-        .string("to", shown.apply(partition.to()).toString())
-        .number("items", items.count())
-        .number("bytes", items.bytes())
-        .number("leader", locations.leader())
-        .array("members");
-    for (ReplicaLocations.Member member : locations.members()) {
-      out.object()
-          .number("node", member.node())
-          .string("zone", member.zone())
-          .string("kind", member.kind())
-          .end();
-    }
-    out.endArray().end();
+    return new PartitionList.Partition(
+        Long.toString(partition.group()),
+        shown.apply(partition.from()).toString(),
+        shown.apply(partition.to()).toString(),
+        items.count(),
+        items.bytes(),
+        locations.leader(),
+        locations.members().stream()
+            .map(each -> new PartitionList.Member(each.node(), each.zone(), each.kind()))
+            .toList());
   }
 }

@@ -7,6 +7,7 @@ import dev.evenkeel.cluster.catalogue.ScrubRun;
 import dev.evenkeel.cluster.catalogue.ScrubStore;
 import dev.evenkeel.cluster.message.ScrubMessage;
 import dev.evenkeel.cluster.routing.Zones;
+import dev.evenkeel.data.admin.ScrubReport;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.Table;
@@ -117,22 +118,19 @@ public record ScrubOperations(
     ScrubRun cycle = store.cycle().read();
     store.files().read();
     store.verified().read();
-    JsonOut out =
-        JsonOut.start()
-            .string("verified", time(store.oldestVerifiedMillis(zones.zones().keySet())));
-    write(cycle, out.object("cycle")).end();
-    write(request, out.object("request"))
-        .strings("unverifiedFiles", unverifiedFiles(request))
-        .end();
-    out.array("findings");
-    for (ScrubFinding finding : store.findings().read()) {
-      write(finding, out.object())
-          .strings(
-              "keys", permissions.allowsKeysOf(tableName(finding)) ? finding.keys() : List.of())
-          .bool("inRequest", isPartOf(request, finding))
-          .end();
-    }
-    return out.endArray();
+    return JsonOut.of(
+        new ScrubReport(
+            time(store.oldestVerifiedMillis(zones.zones().keySet())),
+            describe(cycle, null, null),
+            describe(request, null, unverifiedFiles(request)),
+            store.findings().read().stream()
+                .map(finding ->
+                    describe(
+                        finding,
+                        null,
+                        permissions.allowsKeysOf(tableName(finding)) ? finding.keys() : List.of(),
+                        isPartOf(request, finding)))
+                .toList()));
   }
 
   private @Nullable String tableName(ScrubFinding finding) {
@@ -169,30 +167,39 @@ public record ScrubOperations(
     return reasons;
   }
 
-  /// Writes the members of a run into the current object.
-  public static JsonOut write(ScrubRun run, JsonOut out) {
+  public static ScrubReport.Run describe(
+      ScrubRun run, @Nullable String table, @Nullable List<String> unverifiedFiles) {
     ScrubRun.Counts counts = run.counts();
-    return out.number("number", run.number())
-        .bool("running", run.isRunning())
-        .string("started", time(run.startedMillis()))
-        .number("total", run.total())
-        .number("equal", counts.equal())
-        .number("singleCopy", counts.singleCopy())
-        .number("different", counts.different())
-        .number("notCompared", run.notCompared())
-        .number("withArchive", counts.withArchive())
-        .string("reason", JsonOut.singleLine(run.reason()));
+    return new ScrubReport.Run(
+        run.number(),
+        run.isRunning(),
+        time(run.startedMillis()),
+        run.total(),
+        counts.equal(),
+        counts.singleCopy(),
+        counts.different(),
+        run.notCompared(),
+        counts.withArchive(),
+        JsonOut.singleLine(run.reason()),
+        table,
+        unverifiedFiles);
   }
 
-  /// Writes the members of a finding into the current object, without its keys, which are user
-  /// data.
-  public static JsonOut write(ScrubFinding finding, JsonOut out) {
-    return out.string("kind", finding.kind().label())
-        .string("state", finding.state().label())
-        .number("partition", finding.group())
-        .number("node", finding.node())
-        .string("found", time(finding.millis()))
-        .string("message", JsonOut.singleLine(finding.message()));
+  public static ScrubReport.Finding describe(
+      ScrubFinding finding,
+      @Nullable String table,
+      @Nullable List<String> keys,
+      @Nullable Boolean isInRequest) {
+    return new ScrubReport.Finding(
+        finding.kind().label(),
+        finding.state().label(),
+        finding.group(),
+        finding.node(),
+        time(finding.millis()),
+        JsonOut.singleLine(finding.message()),
+        table,
+        keys,
+        isInRequest);
   }
 
   /// Formats a time to the second, or returns an empty string for 0.

@@ -1,5 +1,7 @@
 package dev.evenkeel.frontend.api.replica;
 
+import dev.evenkeel.data.admin.AdminJson;
+import dev.evenkeel.data.admin.GlobalTableReport;
 import dev.evenkeel.data.model.GlobalDefinition;
 import dev.evenkeel.data.model.GlobalTable;
 import dev.evenkeel.frontend.api.admin.ScrubOperations;
@@ -11,41 +13,41 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Writes the state of a global table for operators.
+/// Describes the state of a global table for operators.
 public final class HealthJson {
   private HealthJson() {}
 
-  /// Writes into the current object. It omits the keys of damaged items, which are user data.
-  public static JsonOut write(ReplicaHealth health, JsonOut out) {
+  /// Omits the keys of damaged items, which are user data.
+  public static GlobalTableReport describe(ReplicaHealth health) {
     GlobalTable global = health.global();
     ReplicaStatus status = health.status();
-    out.string("table", health.table().name())
-        .string("status", global.isMember() ? health.table().visibleStatus().name() : "REMOVED")
-        .string("coordinator", global.definition().coordinator().region())
-        .string("checked", ScrubOperations.time(status.updatedMillis()))
-        .string("floor", time(status.report().lowestFloor()))
-        .string("problem", JsonOut.singleLine(status.problem()))
-        .number("verification", status.verification())
-        .bool("verifying", !global.isSettled() || !status.hasVerified(status.verification()))
-        .array("replicas");
-    global.peers().forEach(peer -> write(health, peer, out));
-    return out.endArray().number("damaged", health.findings().size());
+    return new GlobalTableReport(
+        health.table().name(),
+        global.isMember() ? health.table().visibleStatus().name() : "REMOVED",
+        global.definition().coordinator().region(),
+        ScrubOperations.time(status.updatedMillis()),
+        time(status.report().lowestFloor()),
+        JsonOut.singleLine(status.problem()),
+        status.verification(),
+        !global.isSettled() || !status.hasVerified(status.verification()),
+        global.peers().stream().map(peer -> describe(health, peer)).toList(),
+        health.findings().size());
   }
 
-  private static void write(ReplicaHealth health, GlobalDefinition.Replica peer, JsonOut out) {
+  private static GlobalTableReport.Replica describe(
+      ReplicaHealth health, GlobalDefinition.Replica peer) {
     ReplicaStatus.Contact contact = health.status().contact(peer.number());
     RegionReport.@Nullable Link link = health.status().report().link(peer.number());
     @Nullable Duration lag = health.lag(peer);
-    out.object()
-        .string("region", peer.region())
-        .string("status", health.global().status(peer).name())
-        .string("contact", ScrubOperations.time(contact.contactMillis()))
-        .string("problem", JsonOut.singleLine(contact.problem()))
-        .number("lagMillis", lag == null ? null : Long.valueOf(lag.toMillis()))
-        .string("receivedUpTo", time(contact.receivedUpToMicros()))
-        .decimal("compared", link == null ? 0 : (double) link.passed() / RegionReport.COMPLETE, 3)
-        .string("verified", ScrubOperations.time(contact.verifiedMillis()))
-        .end();
+    return new GlobalTableReport.Replica(
+        peer.region(),
+        health.global().status(peer).name(),
+        ScrubOperations.time(contact.contactMillis()),
+        JsonOut.singleLine(contact.problem()),
+        lag == null ? null : lag.toMillis(),
+        time(contact.receivedUpToMicros()),
+        AdminJson.decimal(link == null ? 0 : (double) link.passed() / RegionReport.COMPLETE, 3),
+        ScrubOperations.time(contact.verifiedMillis()));
   }
 
   private static String time(long micros) {

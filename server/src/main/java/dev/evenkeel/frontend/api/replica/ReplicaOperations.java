@@ -74,7 +74,7 @@ public record ReplicaOperations(GlobalTables tables) {
             .array("tables");
     for (Table table : name == null ? tables.tables() : List.of(table(name))) {
       ReplicaHealth health = ReplicaHealth.of(table, tables.statuses().read(table));
-      HealthJson.write(health, out.object());
+      out.object().members(HealthJson.describe(health));
       if (name != null) {
         writeFindings(health, permissions.allowsKeysOf(name), out);
       }

@@ -1,9 +1,9 @@
 package dev.evenkeel.frontend.api.wire;
 
+import dev.evenkeel.data.admin.AdminJson;
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.model.AttributeValue;
 import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +38,11 @@ public final class JsonOut {
   /// Starts a response and opens its top-level object.
   public static JsonOut start() {
     return start(BYTES_TYPICAL);
+  }
+
+  /// Starts a response with the components of a record of [dev.evenkeel.data.admin].
+  public static JsonOut of(Record response) {
+    return start().members(response);
   }
 
   /// Starts a response of about this size and opens its top-level object.
@@ -98,7 +103,7 @@ public final class JsonOut {
   /// Writes a number with a fixed count of decimal places.
   public JsonOut decimal(String name, double value, int places) {
     generator.writeName(name);
-    generator.writeNumber(BigDecimal.valueOf(value).setScale(places, RoundingMode.HALF_UP));
+    generator.writeNumber(AdminJson.decimal(value, places));
     return this;
   }
 
@@ -179,6 +184,12 @@ public final class JsonOut {
   /// Closes the current array.
   public JsonOut endArray() {
     generator.writeEndArray();
+    return this;
+  }
+
+  /// Writes the components of a record into the current object.
+  public JsonOut members(Record record) {
+    AdminJson.writeMembers(record, generator);
     return this;
   }
 

@@ -1,10 +1,9 @@
 package dev.evenkeel.tools.cli.admin;
 
-import static dev.evenkeel.tools.cli.admin.AvailabilityCommand.text;
-
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
-import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.admin.CanaryPlan;
+import dev.evenkeel.data.admin.CanaryResults;
 import dev.evenkeel.data.monitoring.AlarmKind;
 import dev.evenkeel.data.monitoring.PathCounts;
 import dev.evenkeel.data.monitoring.Symptom;
@@ -15,10 +14,11 @@ import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.cli.shell.TextTable;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
+import dev.evenkeel.tools.client.Fields;
 import dev.evenkeel.tools.client.HttpTransport;
 import dev.evenkeel.tools.client.JsonText;
-import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.client.Transport;
+import dev.evenkeel.tools.cluster.ClusterClient;
 import dev.evenkeel.tools.push.OutageAlarm;
 import java.util.HashMap;
 import java.util.List;
@@ -143,58 +143,59 @@ public final class CanaryCommand extends ObserverCommand {
 
     @Override
     protected int run(DynamoClient client) throws ClientException, InterruptedException {
-      Map<String, AttributeValue> status =
-          client.call(DynamoClient.ADMIN + "DescribeCanaries", Map.of());
-      List<Map<String, AttributeValue>> paths = Responses.objects(status.get("paths"));
-      List<Map<String, AttributeValue>> canaries = Responses.objects(status.get("canaries"));
-      List<Map<String, AttributeValue>> silent =
-          canaries.stream()
-              .filter(canary ->
-                  paths.stream()
-                      .noneMatch(path -> text(path, "canary").equals(text(canary, "name"))))
+      Fields response = ClusterClient.of(client).read("DescribeCanaries");
+      CanaryPlan plan = response.as(CanaryPlan.class);
+      CanaryResults results = response.as(CanaryResults.class);
+      List<CanaryResults.Path> paths = results.paths();
+      List<CanaryResults.Canary> silent =
+          results.canaries().stream()
+              .filter(
+                  canary -> paths.stream().noneMatch(path -> path.canary().equals(canary.name())))
               .toList();
+
       if (json) {
-        print(JsonText.text(AttributeValue.M.of(status)));
+        print(JsonText.text(response.json()));
       } else {
         if (!paths.isEmpty()) {
-          matrix(paths, Responses.objects(status.get("endpoints"))).lines().forEach(this::print);
+          matrix(paths, plan.endpoints()).lines().forEach(this::print);
         }
         silent.forEach(each ->
             print(
                 "Canary "
-                    + text(each, "name")
+                    + each.name()
                     + " has no recent result; it last reported at "
-                    + text(each, "reported")
+                    + each.reported()
                     + "."));
-        if (canaries.isEmpty()) {
+        if (results.canaries().isEmpty()) {
           print("No canary has reported. Start one with 'evenkeel canary'.");
-        } else if (status.containsKey("problem")) {
-          print("Nothing is probed yet: " + text(status, "problem") + ".");
+        } else if (plan.problem() != null) {
+          print("Nothing is probed yet: " + plan.problem() + ".");
         }
       }
+
       boolean isHealthy =
-          !canaries.isEmpty()
+          !results.canaries().isEmpty()
               && silent.isEmpty()
-              && paths.stream().allMatch(path -> Responses.number(path.get("failures")) == 0);
+              && paths.stream().allMatch(path -> path.failures() == 0);
       return isHealthy ? ExitCodes.OK : ExitCodes.FAILURE;
     }
 
     /// Returns a row for each endpoint, and a column for each sender.
     private static TextTable matrix(
-        List<Map<String, AttributeValue>> paths, List<Map<String, AttributeValue>> endpoints) {
+        List<CanaryResults.Path> paths, List<CanaryPlan.Endpoint> endpoints) {
       SortedSet<String> senders = new TreeSet<>(paths.stream().map(Status::sender).toList());
       SortedMap<String, Map<String, String>> cells = new TreeMap<>();
-      endpoints.forEach(each -> cells.put(text(each, "url"), new HashMap<>()));
-      for (Map<String, AttributeValue> path : paths) {
-        String failures = text(path, "failures");
+      endpoints.forEach(each -> cells.put(each.url(), new HashMap<>()));
+      for (CanaryResults.Path path : paths) {
         cells
-            .computeIfAbsent(text(path, "endpoint"), _ -> new HashMap<>())
+            .computeIfAbsent(path.endpoint(), _ -> new HashMap<>())
             .put(
                 sender(path),
-                failures.equals("0")
-                    ? "ok, " + text(path, "meanMillis") + " ms"
-                    : failures + "/" + text(path, "requests") + " " + text(path, "cause"));
+                path.failures() == 0
+                    ? "ok, " + path.meanMillis().toPlainString() + " ms"
+                    : path.failures() + "/" + path.requests() + " " + path.cause());
       }
+
       TextTable table = new TextTable(200);
       table.add(Stream.concat(Stream.of("ENDPOINT"), senders.stream()).toList());
       cells.forEach((endpoint, row) ->
@@ -206,8 +207,8 @@ public final class CanaryCommand extends ObserverCommand {
       return table;
     }
 
-    private static String sender(Map<String, AttributeValue> path) {
-      return new PathCounts.Key(text(path, "canary"), text(path, "zone"), "", 0).sender();
+    private static String sender(CanaryResults.Path path) {
+      return new PathCounts.Key(path.canary(), path.zone(), "", 0).sender();
     }
   }
 }

@@ -1,55 +1,53 @@
 package dev.evenkeel.tools.cli.admin;
 
-import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.admin.StatusReport;
 import dev.evenkeel.data.model.Durations;
-import dev.evenkeel.tools.client.Responses;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// Describes what a disaster would lose, and the backups of the scheduled tables. Releases before
 /// 0.6.0 report neither.
-///
-/// @param status the response to `GET /status`
-record DisasterSummary(Map<String, AttributeValue> status) {
+record DisasterSummary(StatusReport status) {
   private static final int TABLES_MAX = 5;
 
-  private Map<String, AttributeValue> member(String name) {
-    return Responses.members(status.get(name));
+  private StatusReport.Disaster disaster() {
+    return Objects.requireNonNullElse(
+        status.disaster(), new StatusReport.Disaster("", null, false));
   }
 
-  private String extent() {
-    return Responses.text(member("disaster").get("loss"));
+  private StatusReport.Backups backups() {
+    return Objects.requireNonNullElse(status.backups(), new StatusReport.Backups(0, 0, List.of()));
   }
 
   /// Whether the cluster measures the loss, which then replaces the nodes' archive lag.
   boolean isMeasured() {
-    return extent().equals("bounded") || extent().equals("unknown");
+    return disaster().loss().equals("bounded") || disaster().loss().equals("unknown");
   }
 
   boolean isArchiveImpaired() {
-    return Responses.isTrue(member("disaster").get("archiveImpaired"))
-        || !Responses.text(member("archive").get("problem")).isEmpty();
+    return disaster().archiveImpaired() || status.archive().hasProblem();
   }
 
   /// Returns what `--strict` rejects although it is not among the cluster's problems.
   Optional<String> objection() {
-    if (extent().equals("everything") || extent().equals("unknown")) {
+    if (disaster().loss().equals("everything") || disaster().loss().equals("unknown")) {
       return loss();
     }
-    return tables().stream()
-        .filter(DisasterSummary::hasNoBackup)
+    return backups().tables().stream()
+        .filter(table -> table.ageSeconds() == null)
         .findFirst()
         .map(DisasterSummary::describe);
   }
 
   List<String> lines() {
     List<String> lines = new ArrayList<>(loss().stream().toList());
-    tables().stream().limit(TABLES_MAX).forEach(table -> lines.add(describe(table)));
-    if (tables().size() > TABLES_MAX) {
-      long more = Responses.number(member("backups").get("scheduled")) - TABLES_MAX;
-      long missing = Responses.number(member("backups").get("missing")) - TABLES_MAX;
+    backups().tables().stream().limit(TABLES_MAX).forEach(table -> lines.add(describe(table)));
+    if (backups().tables().size() > TABLES_MAX) {
+      long more = backups().scheduled() - TABLES_MAX;
+      long missing = backups().missing() - TABLES_MAX;
       lines.add(
           "and "
               + more
@@ -62,10 +60,10 @@ record DisasterSummary(Map<String, AttributeValue> status) {
 
   private Optional<String> loss() {
     return Optional.ofNullable(
-        switch (extent()) {
+        switch (disaster().loss()) {
           case "bounded" ->
               "a disaster now would lose at most "
-                  + Durations.inWords(Responses.number(member("disaster").get("lossSeconds")))
+                  + Durations.inWords(Objects.requireNonNull(disaster().lossSeconds()))
                   + " of writes";
           case "everything" -> "a disaster now would lose all data, because --archive is not set";
           case "unknown" ->
@@ -76,21 +74,12 @@ record DisasterSummary(Map<String, AttributeValue> status) {
         });
   }
 
-  /// Returns the scheduled tables, starting with those whose backup is missing or oldest.
-  private List<Map<String, AttributeValue>> tables() {
-    return Responses.objects(member("backups").get("tables"));
-  }
-
-  private static boolean hasNoBackup(Map<String, AttributeValue> table) {
-    return !table.containsKey("ageSeconds");
-  }
-
-  private static String describe(Map<String, AttributeValue> table) {
-    String name = "scheduled table " + Responses.text(table.get("table"));
-    if (hasNoBackup(table)) {
+  private static String describe(StatusReport.LastBackup table) {
+    String name = "scheduled table " + table.table();
+    @Nullable Long age = table.ageSeconds();
+    if (age == null) {
       return name + " has no good backup";
     }
-    long age = Responses.number(table.get("ageSeconds"));
     return name
         + ": last good backup "
         + Durations.inWords(age < 60 ? age : age - age % 60)

@@ -1,41 +1,44 @@
 package dev.evenkeel.tools.cli.admin;
 
+import dev.evenkeel.data.admin.JobList;
 import dev.evenkeel.tools.cli.shell.ByteSizes;
 import dev.evenkeel.tools.cli.shell.TextTable;
-import dev.evenkeel.tools.cluster.JobStatus;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /// Formats cluster jobs for display.
 final class JobLines {
 
   private JobLines() {}
 
-  static TextTable table(List<JobStatus> jobs) {
+  static TextTable table(List<JobList.Job> jobs) {
     TextTable table = new TextTable(Integer.MAX_VALUE);
     table.add(
         List.of("JOB", "DESCRIPTION", "STATE", "PROGRESS", "RATE", "LEFT", "SINCE", "REASON"));
-    for (JobStatus job : jobs) {
+    for (JobList.Job job : jobs) {
       table.add(
           List.of(
-              Long.toString(job.number()),
+              Long.toString(job.job()),
               describe(job),
               job.isPaused() ? "paused" : job.state(),
               progress(job),
               rate(job),
-              timeLeft(job.measure("secondsLeft")),
+              timeLeft(job.secondsLeft()),
               job.since().replaceFirst("\\.\\d+", ""),
               reason(job)));
     }
     return table;
   }
 
-  private static String reason(JobStatus job) {
-    String next = job.nextAttempt().replaceFirst("\\.\\d+", "");
-    return job.reason() + (next.isEmpty() ? "" : " (next attempt at " + next + ")");
+  private static String reason(JobList.Job job) {
+    @Nullable String next = job.nextAttempt();
+    return job.reason()
+        + (next == null ? "" : " (next attempt at " + next.replaceFirst("\\.\\d+", "") + ")");
   }
 
   /// Describes a job, for example `move partition 17 of places, node 1 to 4`.
-  private static String describe(JobStatus job) {
+  private static String describe(JobList.Job job) {
     String kind = job.kind();
     String from = "node " + job.from();
     String partition =
@@ -49,7 +52,7 @@ final class JobLines {
           "scrub "
               + (job.table().isEmpty()
                   ? "all tables"
-                  : job.partition().isEmpty() ? job.table() : partition);
+                  : job.hasPartition() ? partition : job.table());
       case "backfill", "restore", "export", "import" -> kind + " " + job.table();
       case "pause" -> "pause work on node " + job.to();
       case "backup" -> "back up " + job.table();
@@ -58,14 +61,13 @@ final class JobLines {
   }
 
   /// Formats a job's progress, for example `41%, 420 MB of 1.0 GB`.
-  static String progress(JobStatus job) {
-    boolean hasSize = job.measure("totalBytes") > 0;
-    long done = hasSize ? job.measure("doneBytes") : job.done();
-    long total = hasSize ? job.measure("totalBytes") : job.total();
+  static String progress(JobList.Job job) {
+    long done = Objects.requireNonNullElse(job.doneBytes(), job.done());
+    long total = Objects.requireNonNullElse(job.totalBytes(), job.total());
     if (total == 0) {
       return "";
     }
-    boolean isBytes = hasSize || job.kind().equals("move");
+    boolean isBytes = job.totalBytes() != null || job.kind().equals("move");
     return 100 * Math.min(done, total) / total
         + "%, "
         + (isBytes ? ByteSizes.format(done) : done)
@@ -73,14 +75,14 @@ final class JobLines {
         + (isBytes ? ByteSizes.format(total) : total);
   }
 
-  private static String rate(JobStatus job) {
-    long rate = job.measure("bytesPerSecond");
-    return rate < 0 ? "" : ByteSizes.format(rate) + "/s";
+  private static String rate(JobList.Job job) {
+    @Nullable Long rate = job.bytesPerSecond();
+    return rate == null ? "" : ByteSizes.format(rate) + "/s";
   }
 
-  private static String timeLeft(long seconds) {
-    if (seconds < 120) {
-      return seconds < 0 ? "" : seconds + " s";
+  private static String timeLeft(@Nullable Long seconds) {
+    if (seconds == null || seconds < 120) {
+      return seconds == null ? "" : seconds + " s";
     }
     long minutes = seconds / 60;
     return minutes < 60 ? minutes + " min" : minutes / 60 + " h " + minutes % 60 + " min";

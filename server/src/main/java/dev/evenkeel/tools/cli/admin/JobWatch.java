@@ -1,12 +1,12 @@
 package dev.evenkeel.tools.cli.admin;
 
 import dev.evenkeel.config.CommandException;
+import dev.evenkeel.data.admin.JobList;
 import dev.evenkeel.tools.cli.shell.CommandClock;
 import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.cli.shell.ProgressLine;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.cluster.ClusterClient;
-import dev.evenkeel.tools.cluster.JobStatus;
 import dev.evenkeel.tools.cluster.Timing;
 import java.time.Duration;
 import java.util.List;
@@ -43,12 +43,12 @@ final class JobWatch {
   }
 
   /// Returns the job once it is done.
-  private Optional<JobStatus> poll()
+  private Optional<JobList.Job> poll()
       throws ClientException, CommandException, InterruptedException {
-    JobStatus job =
+    JobList.Job job =
         cluster.listJobs().stream()
             .filter(each ->
-                each.number() == number && List.of("move", "drain", "repair").contains(each.kind()))
+                each.job() == number && List.of("move", "drain", "repair").contains(each.kind()))
             .findFirst()
             .orElseThrow(() -> failure("no longer exists"));
     if (job.state().equals("failed")) {

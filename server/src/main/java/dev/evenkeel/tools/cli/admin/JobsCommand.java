@@ -3,6 +3,7 @@ package dev.evenkeel.tools.cli.admin;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.config.SettingValue;
+import dev.evenkeel.data.admin.JobList;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.tools.cli.shell.ClientCommand;
 import dev.evenkeel.tools.cli.shell.CommandContext;
@@ -11,7 +12,6 @@ import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.Fields;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.cluster.ClusterClient;
-import dev.evenkeel.tools.cluster.JobStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -53,34 +53,35 @@ public final class JobsCommand extends ClientCommand {
       throws ClientException, CommandException, InterruptedException {
     ClusterClient cluster = ClusterClient.of(client);
     if (pace != null) {
-      print(describePace(setPace(cluster, pace.toLowerCase(Locale.ROOT))));
+      JobList.Pace set = setPace(cluster, pace.toLowerCase(Locale.ROOT));
+      print(describePace(set.pace(), set.paceUntil()));
       return ExitCodes.OK;
     }
     if (duration != null) {
       throw CommandException.usage("--for needs --pace paused or --pace full");
     }
     Fields response = cluster.read("ListJobs");
-    List<JobStatus> jobs = response.list("Jobs", JobStatus::parse);
-    if (response.has("pace") && jobs.stream().anyMatch(JobsCommand::lacksRate)) {
+    if (response.as(JobList.class).jobs().stream().anyMatch(JobsCommand::lacksRate)) {
       Thread.sleep(RATE_INTERVAL);
-      jobs = cluster.listJobs();
+      response = cluster.read("ListJobs");
     }
+    JobList list = response.as(JobList.class);
     if (json) {
-      print(JsonText.text(new AttributeValue.L(jobs.stream().map(JobStatus::json).toList())));
+      print(JsonText.text(new AttributeValue.L(response.elements("Jobs"))));
     } else {
-      JobLines.table(jobs).lines().forEach(this::print);
-      if (response.has("pace") && !response.text("pace").equals("normal")) {
-        print("\n" + describePace(response));
+      JobLines.table(list.jobs()).lines().forEach(this::print);
+      if (!list.pace().equals("normal")) {
+        print("\n" + describePace(list.pace(), list.paceUntil()));
       }
     }
     return ExitCodes.OK;
   }
 
-  private static boolean lacksRate(JobStatus job) {
-    return job.state().equals("running") && !job.isPaused() && job.measure("bytesPerSecond") < 0;
+  private static boolean lacksRate(JobList.Job job) {
+    return job.state().equals("running") && !job.isPaused() && job.bytesPerSecond() == null;
   }
 
-  private Fields setPace(ClusterClient cluster, String next)
+  private JobList.Pace setPace(ClusterClient cluster, String next)
       throws ClientException, CommandException, InterruptedException {
     if (!List.of("paused", "normal", "full").contains(next)) {
       throw CommandException.usage("--pace must be paused, normal or full, not '" + next + "'");
@@ -90,12 +91,14 @@ public final class JobsCommand extends ClientCommand {
     if (time.isZero() || time.compareTo(Duration.ofDays(1)) > 0) {
       throw CommandException.usage("--for must be between 1s and 24h");
     }
-    return cluster.read("SetJobPace", "Pace", next, "Seconds", time.toSeconds());
+    return cluster
+        .read("SetJobPace", "Pace", next, "Seconds", time.toSeconds())
+        .as(JobList.Pace.class);
   }
 
-  private static String describePace(Fields response) throws ClientException {
-    String until = response.text("paceUntil").replaceFirst("\\.\\d+", "");
-    return switch (response.text("pace")) {
+  private static String describePace(String pace, String time) {
+    String until = time.replaceFirst("\\.\\d+", "");
+    return switch (pace) {
       case "paused" ->
           "Jobs are paused until " + until + ". Repairs, moves, splits and log archiving continue.";
       case "full" -> "Jobs run at full speed until " + until + ". Requests may be slower.";

@@ -1,6 +1,7 @@
 package dev.evenkeel.tools.cli.admin;
 
 import dev.evenkeel.config.ExitCodes;
+import dev.evenkeel.data.admin.NodeList;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.tools.cli.shell.ByteSizes;
 import dev.evenkeel.tools.cli.shell.ClientCommand;
@@ -8,9 +9,9 @@ import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.cli.shell.TextTable;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
+import dev.evenkeel.tools.client.Fields;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.cluster.ClusterClient;
-import dev.evenkeel.tools.cluster.NodeStatus;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -29,11 +30,11 @@ public final class NodesCommand extends ClientCommand {
 
   @Override
   protected int run(DynamoClient client) throws ClientException, InterruptedException {
-    List<NodeStatus> nodes = ClusterClient.of(client).listNodes();
+    Fields response = ClusterClient.of(client).read("ListNodes");
     if (json) {
-      print(JsonText.text(new AttributeValue.L(nodes.stream().map(NodeStatus::json).toList())));
+      print(JsonText.text(new AttributeValue.L(response.elements("Nodes"))));
     } else {
-      table(nodes).lines().forEach(this::print);
+      table(response.as(NodeList.class).nodes()).lines().forEach(this::print);
     }
     return ExitCodes.OK;
   }
@@ -51,17 +52,17 @@ public final class NodesCommand extends ClientCommand {
     };
   }
 
-  static TextTable table(List<NodeStatus> nodes) {
+  static TextTable table(List<NodeList.Node> nodes) {
     TextTable table = new TextTable();
     table.add(List.of("NODE", "ZONE", "STATE", "REPLICAS", "LEADERS", "SIZE", "ADDRESS"));
-    for (NodeStatus node : nodes) {
+    for (NodeList.Node node : nodes) {
       table.add(
           List.of(
               Long.toString(node.node()),
               node.zone(),
               stateLabel(node.state()),
               Long.toString(node.replicas()),
-              Long.toString(node.leaders()),
+              Long.toString(node.leads()),
               ByteSizes.format(node.bytes()),
               node.address()));
     }

@@ -1,15 +1,15 @@
 package dev.evenkeel.tools.cli.admin;
 
+import dev.evenkeel.data.admin.PartitionList;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.tools.cli.shell.ByteSizes;
 import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.cli.shell.TextTable;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
+import dev.evenkeel.tools.client.Fields;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.TableShape;
-import dev.evenkeel.tools.cluster.ClusterClient;
-import dev.evenkeel.tools.cluster.PartitionStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,28 +41,26 @@ public final class PartitionsCommand extends AdminCommand {
   @Override
   void run(DynamoClient client, TableShape tableOrIndex, Map<String, AttributeValue> request)
       throws ClientException, InterruptedException {
-    List<PartitionStatus> partitions =
-        ClusterClient.of(client).listPartitions(AttributeValue.M.of(request));
+    Fields response =
+        new Fields("ListPartitions", client.call(DynamoClient.ADMIN + "ListPartitions", request));
     if (json) {
-      print(
-          JsonText.text(
-              new AttributeValue.L(partitions.stream().map(PartitionStatus::json).toList())));
+      print(JsonText.text(new AttributeValue.L(response.elements("Partitions"))));
     } else {
-      table(partitions).lines().forEach(this::print);
+      table(response.as(PartitionList.class).partitions()).lines().forEach(this::print);
     }
   }
 
   /// Formats the partitions as a table with one column per zone.
-  static TextTable table(List<PartitionStatus> partitions) {
+  static TextTable table(List<PartitionList.Partition> partitions) {
     SortedSet<String> zones = new TreeSet<>();
-    for (PartitionStatus partition : partitions) {
-      partition.replicas().forEach(member -> zones.add(member.zone()));
+    for (PartitionList.Partition partition : partitions) {
+      partition.members().forEach(member -> zones.add(member.zone()));
     }
     TextTable table = new TextTable();
     List<String> titles = new ArrayList<>(List.of("PARTITION", "FROM", "ITEMS", "SIZE"));
     zones.forEach(zone -> titles.add("ZONE " + zone));
     table.add(titles);
-    for (PartitionStatus partition : partitions) {
+    for (PartitionList.Partition partition : partitions) {
       String from = partition.from();
       List<String> row = new ArrayList<>();
       row.add(partition.partition());
@@ -76,9 +74,9 @@ public final class PartitionsCommand extends AdminCommand {
   }
 
   /// Lists the nodes in a zone that have a replica of the partition: `1 (leader)`, `2`, `3 (log)`.
-  private static String replicas(PartitionStatus partition, String zone) {
+  private static String replicas(PartitionList.Partition partition, String zone) {
     long leader = partition.leader();
-    return partition.replicas().stream()
+    return partition.members().stream()
         .filter(member -> member.zone().equals(zone))
         .map(member -> {
           long node = member.node();

@@ -1,6 +1,7 @@
 package dev.evenkeel.tools.cli.admin;
 
 import dev.evenkeel.config.CommandException;
+import dev.evenkeel.data.admin.JobList;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.tools.cli.shell.CommandClock;
 import dev.evenkeel.tools.cli.shell.CommandContext;
@@ -9,7 +10,6 @@ import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.cluster.ClusterClient;
-import dev.evenkeel.tools.cluster.JobStatus;
 import dev.evenkeel.tools.cluster.Timing;
 import java.time.Duration;
 import java.util.Map;
@@ -41,10 +41,10 @@ public final class RestoreWatch {
   }
 
   private Optional<String> poll() throws ClientException, CommandException, InterruptedException {
-    for (JobStatus job : ClusterClient.of(client).listJobs()) {
+    for (JobList.Job job : ClusterClient.of(client).listJobs()) {
       if (job.kind().equals("restore") && job.table().equals(table) && job.isActive()) {
         String now =
-            job.isPaused() && job.nextAttempt().isEmpty()
+            job.isPaused() && job.nextAttempt() == null
                 ? "jobs are paused"
                 : job.isPaused() || job.isWaiting() ? job.reason() : "";
         if (!now.isEmpty() && !now.equals(problem)) {

@@ -2,6 +2,7 @@ package dev.evenkeel.tools.cli.admin;
 
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
+import dev.evenkeel.data.admin.ScrubReport;
 import dev.evenkeel.tools.cli.shell.ClientCommand;
 import dev.evenkeel.tools.cli.shell.CommandClock;
 import dev.evenkeel.tools.cli.shell.CommandContext;
@@ -9,10 +10,10 @@ import dev.evenkeel.tools.cli.shell.ProgressLine;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.cluster.ClusterClient;
-import dev.evenkeel.tools.cluster.ScrubStatus;
 import dev.evenkeel.tools.cluster.Timing;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -68,11 +69,11 @@ public final class ScrubCommand extends ClientCommand {
     if (showsStatus) {
       return showStatus(cluster.describeScrub());
     }
-    ScrubStatus status = await(cluster, context(), cluster.startScrub(table));
-    List<ScrubStatus.Finding> findings =
-        status.findings().stream().filter(ScrubStatus.Finding::isInRequest).toList();
+    ScrubReport status = await(cluster, context(), cluster.startScrub(table));
+    List<ScrubReport.Finding> findings =
+        status.findings().stream().filter(ScrubReport.Finding::isInRequest).toList();
     findings.forEach(this::printFinding);
-    ScrubStatus.Run run = status.request();
+    ScrubReport.Run run = status.request();
     List<String> files = status.unverifiedFiles();
     files.forEach(reason -> print("files not verified: " + reason));
     print(summary(run) + (table == null && files.isEmpty() ? "; all files are intact" : ""));
@@ -80,37 +81,37 @@ public final class ScrubCommand extends ClientCommand {
     return isClean ? ExitCodes.OK : ExitCodes.FAILURE;
   }
 
-  private int showStatus(ScrubStatus status) {
+  private int showStatus(ScrubReport status) {
     String verified = status.verified();
     print(
         verified.isEmpty()
             ? "not all data has been verified yet"
             : "all data has been verified since " + verified);
-    ScrubStatus.Run cycle = status.cycle();
+    ScrubReport.Run cycle = status.cycle();
     if (cycle.number() > 0) {
       print("cycle " + cycle.number() + ", started " + cycle.started() + ": " + summary(cycle));
     }
-    List<ScrubStatus.Finding> findings = status.findings();
+    List<ScrubReport.Finding> findings = status.findings();
     findings.forEach(this::printFinding);
     if (findings.isEmpty()) {
       print("no findings");
     }
-    return findings.stream().allMatch(ScrubStatus.Finding::isResolved)
+    return findings.stream().allMatch(ScrubReport.Finding::isResolved)
         ? ExitCodes.OK
         : ExitCodes.FAILURE;
   }
 
   /// Shows the progress of a requested run until it has ended, and returns the final status.
-  private static ScrubStatus await(ClusterClient cluster, CommandContext context, long number)
+  private static ScrubReport await(ClusterClient cluster, CommandContext context, long number)
       throws ClientException, CommandException, InterruptedException {
     try {
       return TIMING.await(() -> {
-        ScrubStatus status = cluster.describeScrub();
-        ScrubStatus.Run run = status.request();
+        ScrubReport status = cluster.describeScrub();
+        ScrubReport.Run run = status.request();
         if (run.number() != number) {
           throw CommandException.failure("a later scrub request has replaced this one");
         }
-        if (!run.isRunning()) {
+        if (!run.running()) {
           return Optional.of(status);
         }
         ProgressLine.show(
@@ -127,7 +128,7 @@ public final class ScrubCommand extends ClientCommand {
     }
   }
 
-  private static String summary(ScrubStatus.Run run) {
+  private static String summary(ScrubReport.Run run) {
     long single = run.singleCopy();
     long withArchive = run.withArchive();
     long notCompared = run.notCompared();
@@ -147,9 +148,9 @@ public final class ScrubCommand extends ClientCommand {
         + (withArchive == 0 ? "" : "; " + withArchive + " included the archive");
   }
 
-  private void printFinding(ScrubStatus.Finding finding) {
+  private void printFinding(ScrubReport.Finding finding) {
     print(finding.found() + " " + finding.state() + ": " + finding.message());
-    finding.keys().forEach(key -> print("  " + key));
+    Objects.requireNonNullElse(finding.keys(), List.<String>of()).forEach(key -> print("  " + key));
   }
 
   @Command(
@@ -182,7 +183,7 @@ public final class ScrubCommand extends ClientCommand {
           cluster
               .read("RepairPartition", "Partition", Long.toString(partition), "From", from)
               .number("request");
-      ScrubStatus.Run run = await(cluster, context(), number).request();
+      ScrubReport.Run run = await(cluster, context(), number).request();
       if (run.different() > 0) {
         throw CommandException.failure(
             "the copies have changed since the finding, so nothing was repaired; run"

@@ -2,6 +2,8 @@ package dev.evenkeel.tools.cli.admin;
 
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
+import dev.evenkeel.data.admin.AdminJson;
+import dev.evenkeel.data.admin.StatusReport;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.tools.cli.shell.CommandClock;
@@ -10,7 +12,6 @@ import dev.evenkeel.tools.cli.shell.ServerOptions;
 import dev.evenkeel.tools.cli.shell.StatusClient;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.JsonText;
-import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.cluster.Timing;
 import java.time.Duration;
 import java.util.Map;
@@ -18,7 +19,6 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,7 +39,6 @@ import picocli.CommandLine.Option;
       "That state does not cover the archive or backups, but --strict does.",
     })
 public final class StatusCommand implements Callable<Integer> {
-  static final String HEALTHY = "sound";
 
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final Timing TIMING = CommandClock.pollingEvery(Duration.ofMillis(500));
@@ -96,35 +95,35 @@ public final class StatusCommand implements Callable<Integer> {
     return ExitCodes.OK;
   }
 
-  private void show(String status) throws ClientException, CommandException {
+  private void show(String status) throws CommandException {
     if (text || (context.isOutTerminal() && !json)) {
       StatusScreen.lines(parse(status)).forEach(context.out()::println);
       context.out().flush();
     } else {
       context.out().print(status);
       context.out().flush();
-      Map<String, AttributeValue> parsed = parse(status);
-      problems(parsed).forEach(problem -> context.err().println("evenkeel: " + problem));
-      if (parsed.get("archive") instanceof AttributeValue.M(var archive) && archive.isEmpty()) {
+      StatusReport report = parse(status);
+      report.problems().forEach(problem -> context.err().println("evenkeel: " + problem));
+      if (report.archive().equals(StatusReport.Archive.NONE)) {
         context.err().println("evenkeel: " + StatusScreen.NO_ARCHIVE);
       }
     }
   }
 
-  private static Stream<String> problems(Map<String, AttributeValue> status) {
-    return Responses.elements(status.get("problems")).stream().map(Responses::text);
+  /// Returns the first reason for which `--strict` fails.
+  private Optional<String> objection(StatusReport status) {
+    return strict
+        ? firstProblem(status).or(() -> new DisasterSummary(status).objection())
+        : Optional.empty();
   }
 
-  /// Returns the first reason for which `--strict` fails.
-  private Optional<String> objection(Map<String, AttributeValue> status) {
-    if (!strict) {
-      return Optional.empty();
-    }
-    String state = Responses.text(status.get("state"));
-    return problems(status)
+  private static Optional<String> firstProblem(StatusReport status) {
+    return status.problems().stream()
         .findFirst()
-        .or(() -> state.equals(HEALTHY) ? Optional.empty() : Optional.of("the cluster is " + state))
-        .or(() -> new DisasterSummary(status).objection());
+        .or(() ->
+            status.isHealthy()
+                ? Optional.empty()
+                : Optional.of("the cluster is " + status.state()));
   }
 
   /// Polls until the cluster is healthy. A node that does not respond yet is retried, so that a
@@ -138,22 +137,12 @@ public final class StatusCommand implements Callable<Integer> {
       String obstacle;
       try {
         String status = node.get("/status", TIMEOUT);
-        Map<String, AttributeValue> members = parse(status);
-        String state = Responses.text(members.get("state"));
-        if (!members.containsKey("tolerates")) {
-          // An earlier release reports "sound" even while replicas are being rebuilt.
-          obstacle =
-              node.endpoint()
-                  + " runs an earlier release that cannot check the whole cluster; pass the"
-                  + " --endpoint of an upgraded process";
-        } else if (state.equals(HEALTHY) && objection(members).isEmpty()) {
+        StatusReport report = parse(status);
+        Optional<String> objection = report.isHealthy() ? objection(report) : firstProblem(report);
+        if (objection.isEmpty()) {
           return Optional.of(status);
-        } else {
-          obstacle =
-              objection(members)
-                  .or(() -> problems(members).findFirst())
-                  .orElse("the cluster is " + state);
         }
+        obstacle = objection.get();
       } catch (CommandException error) {
         if (error.exitCode() == ExitCodes.USAGE) {
           throw error;
@@ -171,11 +160,16 @@ public final class StatusCommand implements Callable<Integer> {
     });
   }
 
-  private static Map<String, AttributeValue> parse(String status) throws CommandException {
+  private static StatusReport parse(String status) throws CommandException {
     try {
-      return Responses.members(JsonText.parse(status));
+      return AdminJson.read(
+          StatusReport.class,
+          JsonText.parse(status) instanceof AttributeValue.M(var members) ? members : Map.of());
     } catch (SyntaxException error) {
-      throw CommandException.failure("unexpected response from the node: " + error.reason());
+      throw CommandException.failure(
+          "unexpected response from the node: "
+              + error.reason()
+              + "; check that it runs this version of Evenkeel");
     }
   }
 }

@@ -1,20 +1,18 @@
 package dev.evenkeel.tools.cli.admin;
 
-import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.admin.GlobalTableReport;
+import dev.evenkeel.data.admin.JobList;
+import dev.evenkeel.data.admin.NodeList;
+import dev.evenkeel.data.admin.StatusReport;
 import dev.evenkeel.tools.cli.shell.ByteSizes;
 import dev.evenkeel.tools.cli.shell.TextTable;
-import dev.evenkeel.tools.client.ClientException;
-import dev.evenkeel.tools.client.Fields;
-import dev.evenkeel.tools.client.Responses;
-import dev.evenkeel.tools.cluster.JobStatus;
-import dev.evenkeel.tools.cluster.NodeStatus;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /// Formats the cluster's status as a one-screen summary, with problems first.
 final class StatusScreen {
@@ -25,41 +23,29 @@ final class StatusScreen {
   private static final int NODES_MAX = 12;
   private static final int JOBS_MAX = 5;
 
-  private final Map<String, AttributeValue> status;
+  private final StatusReport status;
   private final List<String> lines = new ArrayList<>();
 
-  private StatusScreen(Map<String, AttributeValue> status) {
+  private StatusScreen(StatusReport status) {
     this.status = status;
   }
 
-  /// @param status the response to `GET /status`
-  static List<String> lines(Map<String, AttributeValue> status) throws ClientException {
+  static List<String> lines(StatusReport status) {
     StatusScreen screen = new StatusScreen(status);
     screen.write();
     return screen.lines;
   }
 
-  /// Release 0.1.0 reports neither the fleet nor jobs.
-  private <T> List<T> optionalList(String name, Fields.Parser<T> parser) throws ClientException {
-    return status.containsKey(name) ? new Fields("/status", status).list(name, parser) : List.of();
-  }
-
-  private void write() throws ClientException {
-    String state = Responses.text(status.get("state"));
+  private void write() {
     DisasterSummary disaster = new DisasterSummary(status);
     String healthy =
         disaster.isArchiveImpaired() ? "available, but its archive needs attention" : "healthy";
     lines.add(
-        "region "
-            + Responses.text(status.get("region"))
-            + " is "
-            + (state.equals(StatusCommand.HEALTHY) ? healthy : state));
-    List<AttributeValue> problems = Responses.elements(status.get("problems"));
-    problems.stream()
-        .limit(PROBLEMS_MAX)
-        .forEach(problem -> lines.add("  - " + Responses.text(problem)));
-    more(problems.size() - PROBLEMS_MAX, "--json shows all");
-    List<NodeStatus> nodes = optionalList("fleet", NodeStatus::parse);
+        "region " + status.region() + " is " + (status.isHealthy() ? healthy : status.state()));
+    status.problems().stream().limit(PROBLEMS_MAX).forEach(problem -> lines.add("  - " + problem));
+    more(status.problems().size() - PROBLEMS_MAX, "--json shows all");
+
+    List<NodeList.Node> nodes = status.fleet();
     layout();
     // Only a storage node knows whether there is an archive.
     if (nodes.stream().anyMatch(node -> !node.isRouter() && !node.isUnreachable())) {
@@ -71,8 +57,7 @@ final class StatusScreen {
     globalTables();
     lines.add("");
     lines.addAll((nodes.size() > NODES_MAX ? byZone(nodes) : NodesCommand.table(nodes)).lines());
-    List<JobStatus> jobs =
-        optionalList("jobs", JobStatus::parse).stream().filter(JobStatus::isActive).toList();
+    List<JobList.Job> jobs = status.jobs().stream().filter(JobList.Job::isActive).toList();
     if (!jobs.isEmpty()) {
       lines.add("");
       lines.addAll(JobLines.table(jobs.stream().limit(JOBS_MAX).toList()).lines());
@@ -82,10 +67,10 @@ final class StatusScreen {
 
   /// Notes the failures that a healthy cluster with fewer than two zones cannot tolerate.
   private void layout() {
-    if (!Responses.text(status.get("state")).equals(StatusCommand.HEALTHY)) {
+    if (!status.isHealthy()) {
       return;
     }
-    switch (Responses.text(status.get("tolerates"))) {
+    switch (status.tolerates()) {
       case "node" -> lines.add("  one zone: it survives the loss of a node, but not of the zone");
       case "nothing" -> lines.add("  one node: there is no second replica");
       default -> {}
@@ -93,55 +78,44 @@ final class StatusScreen {
   }
 
   private void encryption() {
-    Map<String, AttributeValue> encryption = Responses.members(status.get("encryption"));
-    String key = Responses.text(encryption.get("archiveKey"));
-    if (!key.isEmpty()) {
-      lines.add("  new archive objects are encrypted with key " + key);
+    StatusReport.Encryption encryption = status.encryption();
+    if (!encryption.archiveKey().isEmpty()) {
+      lines.add("  new archive objects are encrypted with key " + encryption.archiveKey());
     }
-    if (Responses.isTrue(encryption.get("volumesDeclared"))) {
+    if (encryption.volumesDeclared()) {
       lines.add("  volume encryption is declared, not verified");
     }
-    String warning = Responses.text(encryption.get("warning"));
-    if (!warning.isEmpty()) {
-      lines.add("  warning: " + warning);
+    if (!encryption.warning().isEmpty()) {
+      lines.add("  warning: " + encryption.warning());
     }
   }
 
-  /// Adds the archive's status. Earlier releases do not report it.
   private void archive(DisasterSummary disaster) {
-    @Nullable AttributeValue reported = status.get("archive");
-    if (reported == null) {
-      return;
-    }
-    Map<String, AttributeValue> archive = Responses.members(reported);
-    if (archive.isEmpty()) {
+    StatusReport.Archive archive = status.archive();
+    if (archive.equals(StatusReport.Archive.NONE)) {
       lines.add("  " + NO_ARCHIVE);
       return;
     }
-    String problem = Responses.text(archive.get("problem"));
-    String rehearsed = Responses.text(archive.get("rehearsed"));
+
+    String verified = Objects.requireNonNullElse(archive.rehearsed(), "");
     String state = disaster.isArchiveImpaired() ? "is impaired" : "is in use";
     lines.add(
         "  archive "
-            + (disaster.isMeasured()
-                ? state
-                : Responses.number(archive.get("behindSeconds")) + " s behind")
-            + (Responses.isTrue(archive.get("full")) ? " and full" : "")
-            + (rehearsed.isEmpty() || !problem.isEmpty()
+            + (disaster.isMeasured() ? state : archive.behindSeconds() + " s behind")
+            + (Boolean.TRUE.equals(archive.full()) ? " and full" : "")
+            + (verified.isEmpty() || archive.hasProblem()
                 ? ""
-                : "; last verified " + rehearsed + ": no differences")
-            + (problem.isEmpty() || disaster.isMeasured() ? "" : "; needs attention"));
+                : "; last verified " + verified + ": no differences")
+            + (!archive.hasProblem() || disaster.isMeasured() ? "" : "; needs attention"));
   }
 
-  /// Adds scrub's status. Earlier releases do not report it.
   private void scrub() {
-    Map<String, AttributeValue> scrub = Responses.members(status.get("scrub"));
-    String schedule = Responses.text(scrub.get("schedule"));
-    String verified = Responses.text(scrub.get("verified"));
-    int findings = Responses.elements(scrub.get("findings")).size();
+    String schedule = status.scrub().schedule();
+    String verified = status.scrub().verified();
+    int findings = status.scrub().findings().size();
     if (schedule.equals("awaiting-finalization")) {
       lines.add("  scrub starts after 'evenkeel upgrade finalize'");
-    } else if (!scrub.isEmpty()) {
+    } else {
       lines.add(
           "  scrub"
               + (schedule.equals("off") ? " is off" : "")
@@ -159,32 +133,28 @@ final class StatusScreen {
   }
 
   private void globalTables() {
-    List<Map<String, AttributeValue>> tables = Responses.objects(status.get("globalTables"));
-    if (!tables.isEmpty()) {
-      List<Map<String, AttributeValue>> replicas =
-          tables.stream()
-              .flatMap(table -> Responses.objects(table.get("replicas")).stream())
-              .toList();
-      long lag =
-          replicas.stream()
-              .mapToLong(replica -> Responses.number(replica.get("lagMillis")))
-              .max()
-              .orElse(0);
-      String verified =
-          replicas.stream()
-              .map(replica -> Responses.text(replica.get("verified")))
-              .min(Comparator.naturalOrder())
-              .orElse("");
-      lines.add(
-          "  global tables: "
-              + (replicas.stream().allMatch(replica -> replica.containsKey("lagMillis"))
-                  ? "highest lag " + lag + " ms"
-                  : "lag unknown")
-              + "; "
-              + (verified.isEmpty()
-                  ? "not all replicas are verified yet"
-                  : "oldest verification " + verified));
+    if (status.globalTables().isEmpty()) {
+      return;
     }
+
+    List<GlobalTableReport.Replica> replicas =
+        status.globalTables().stream().flatMap(table -> table.replicas().stream()).toList();
+    List<Long> lags =
+        replicas.stream().flatMap(replica -> Stream.ofNullable(replica.lagMillis())).toList();
+    String verified =
+        replicas.stream()
+            .map(GlobalTableReport.Replica::verified)
+            .min(Comparator.naturalOrder())
+            .orElse("");
+    lines.add(
+        "  global tables: "
+            + (lags.size() == replicas.size()
+                ? "highest lag " + lags.stream().reduce(0L, Math::max) + " ms"
+                : "lag unknown")
+            + "; "
+            + (verified.isEmpty()
+                ? "not all replicas are verified yet"
+                : "oldest verification " + verified));
   }
 
   private void more(int count, String hint) {
@@ -195,11 +165,11 @@ final class StatusScreen {
 
   /// Summarizes nodes with one row per zone and role, plus one row for each node in an abnormal
   /// state.
-  private static TextTable byZone(List<NodeStatus> nodes) {
+  private static TextTable byZone(List<NodeList.Node> nodes) {
     TextTable table = new TextTable();
     table.add(List.of("ZONE", "NODES", "STATE", "REPLICAS", "LEADERS", "SIZE"));
-    SortedMap<String, List<NodeStatus>> groups = new TreeMap<>();
-    for (NodeStatus node : nodes) {
+    SortedMap<String, List<NodeList.Node>> groups = new TreeMap<>();
+    for (NodeList.Node node : nodes) {
       String state = node.state();
       String name = state.equals("here") || node.isRouter() ? state : state + " " + node.node();
       groups.computeIfAbsent(node.zone() + "\n" + name, _ -> new ArrayList<>()).add(node);
@@ -211,9 +181,9 @@ final class StatusScreen {
               group.getFirst().zone(),
               isOne ? "node " + group.getFirst().node() : group.size() + " nodes",
               NodesCommand.stateLabel(group.getFirst().state()),
-              Long.toString(group.stream().mapToLong(NodeStatus::replicas).sum()),
-              Long.toString(group.stream().mapToLong(NodeStatus::leaders).sum()),
-              ByteSizes.format(group.stream().mapToLong(NodeStatus::bytes).sum())));
+              Long.toString(group.stream().mapToLong(NodeList.Node::replicas).sum()),
+              Long.toString(group.stream().mapToLong(NodeList.Node::leads).sum()),
+              ByteSizes.format(group.stream().mapToLong(NodeList.Node::bytes).sum())));
     });
     return table;
   }

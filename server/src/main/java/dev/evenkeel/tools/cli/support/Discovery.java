@@ -1,5 +1,6 @@
 package dev.evenkeel.tools.cli.support;
 
+import dev.evenkeel.data.admin.CanaryPlan;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
@@ -48,7 +49,7 @@ final class Discovery {
   record Reached(
       Endpoint endpoint,
       Map<String, AttributeValue> index,
-      @Nullable List<Map<String, AttributeValue>> announcements)
+      @Nullable List<CanaryPlan.Endpoint> announcements)
       implements Probe {
     int node() {
       return nodeOf(index);
@@ -138,13 +139,10 @@ final class Discovery {
       }
     }
     if (process.announcements != null) {
-      for (Map<String, AttributeValue> each : process.announcements) {
-        expect(nodeOf(each));
-        if (Responses.isTrue(each.get("shared"))) {
-          announced.putIfAbsent(
-              nodeOf(each),
-              new Endpoint(
-                  Responses.text(each.get("url")), Responses.text(each.get("certificate"))));
+      for (CanaryPlan.Endpoint each : process.announcements) {
+        expect(each.node());
+        if (each.shared()) {
+          announced.putIfAbsent(each.node(), new Endpoint(each.url(), each.certificate()));
         }
       }
     }
@@ -181,14 +179,13 @@ final class Discovery {
     }
   }
 
-  private @Nullable List<Map<String, AttributeValue>> announcements(Endpoint endpoint)
+  private @Nullable List<CanaryPlan.Endpoint> announcements(Endpoint endpoint)
       throws InterruptedException {
     try {
-      return Responses.objects(
-          transport
-              .call(
-                  endpoint, DynamoClient.ADMIN + "DescribeCanaries", JsonText.object("Plan", true))
-              .get("endpoints"));
+      return transport
+          .read(endpoint, "DescribeCanaries", "Plan", true)
+          .as(CanaryPlan.class)
+          .endpoints();
     } catch (ClientException _) {
       // The process is starting, for example.
       return null;

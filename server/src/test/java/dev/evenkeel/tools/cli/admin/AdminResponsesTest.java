@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.evenkeel.data.admin.GoldenResponsesTest;
 import dev.evenkeel.tools.cli.FakeLauncher;
 import dev.evenkeel.tools.cli.RootCommand;
 import dev.evenkeel.tools.cli.shell.CommandContext;
@@ -67,7 +68,7 @@ class AdminResponsesTest {
   }
 
   private static String listJobs(String state) {
-    return "{'Jobs':" + jobs(state) + "}";
+    return "{'pace':'normal','paceUntil':'','Jobs':" + jobs(state) + "}";
   }
 
   @ParameterizedTest
@@ -76,13 +77,14 @@ class AdminResponsesTest {
       value = {
         "nodes | {} | ListNodes: member 'Nodes' is missing",
         "nodes | {'Nodes':[{'node':'1'}]} | member 'node' has the wrong type",
-        "jobs | {'Jobs':[{'job':5}]} | member 'kind' is missing",
+        "jobs | {'pace':'','paceUntil':'','Jobs':[{'job':5}]} | member 'kind' is missing",
         "alarms | {'evaluated':true} | member 'alarms' is missing",
         "scrub --status | {'verified':'','cycle':{}} | member 'number' is missing",
         "replicas | {'tables':[{'table':'t','status':'ACTIVE','problem':''}]} | member 'verifying' is missing",
         "replicas | {'tables':[{'table':'t','status':'ACTIVE','problem':'','verifying':false}]} | member 'damaged' is missing",
         "archive verify | {} | member 'request' is missing",
-        "status --text | {'fleet':[{}]} | /status: member 'node' is missing"
+        "canary status | {'endpoints':[],'canaries':[],'paths':[{'canary':'','zone':'','endpoint':'','requests':1}]} | member 'failures' is missing",
+        "status --text | {'region':'r','fleet':[{}]} | member 'node' is missing"
       })
   void incompleteResponseIsAnError(String command, String response, String error)
       throws IOException {
@@ -116,10 +118,10 @@ class AdminResponsesTest {
   }
 
   @Test
-  void summaryAcceptsAJobWithANumericPartition() throws IOException {
+  void summaryAcceptsAJobWithANumericPartition() throws Exception {
     String move =
         jobs("running").replace("drain", "move").replace("'partition':''", "'partition':7");
-    assertThat(run("status --text", "{'jobs':" + move + "}")).isZero();
+    assertThat(run("status --text", GoldenResponsesTest.status("'jobs':" + move))).isZero();
     assertThat(output.toString(UTF_8)).contains("move partition 7, node 1");
   }
 

@@ -2,9 +2,9 @@ package dev.evenkeel.tools.cli.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.data.admin.PartitionList;
 import dev.evenkeel.tools.client.Fields;
 import dev.evenkeel.tools.client.JsonText;
-import dev.evenkeel.tools.cluster.PartitionStatus;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -14,7 +14,7 @@ class PartitionsCommandTest {
   private static List<String> lines(String json) throws Exception {
     Fields response =
         new Fields("test", Map.of("Partitions", JsonText.parse(json.replace('\'', '"'))));
-    return PartitionsCommand.table(response.list("Partitions", PartitionStatus::parse)).lines();
+    return PartitionsCommand.table(response.as(PartitionList.class).partitions()).lines();
   }
 
   @Test

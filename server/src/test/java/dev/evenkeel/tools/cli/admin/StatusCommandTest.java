@@ -1,5 +1,6 @@
 package dev.evenkeel.tools.cli.admin;
 
+import static dev.evenkeel.data.admin.GoldenResponsesTest.status;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -25,8 +26,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests the output and exit status of `evenkeel status`.
 class StatusCommandTest {
-  private static final String AT_RISK =
-      "{\"tolerates\":\"zone\",\"state\":\"at risk\",\"problems\":[\"node 2 is away\"]}";
+  private static final String AT_RISK = "'state':'at risk','problems':['node 2 is away']";
+  private static final String ARCHIVE = "'archive':{'behindSeconds':0}";
 
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
@@ -67,7 +68,7 @@ class StatusCommandTest {
 
   @Test
   void printsJsonToStdoutAndProblemsToStderr() throws Exception {
-    String status = "{\"nodes\":[],\"state\":\"failing\",\"problems\":[\"2 is away\",\"3 too\"]}\n";
+    String status = status(ARCHIVE + ",'state':'failing','problems':['2 is away','3 too']");
     runSuccessfully(status);
     assertThat(out.toString(UTF_8)).isEqualTo(status);
     assertThat(err.toString(UTF_8).lines())
@@ -76,7 +77,7 @@ class StatusCommandTest {
 
   @Test
   void problemsAreDecodedWhereverTheyAppear() throws Exception {
-    runSuccessfully("{\"problems\":[\"cannot read \\\"a\\\"\"],\"state\":\"failing\"}");
+    runSuccessfully(status(ARCHIVE + ",'problems':['cannot read \\'a\\''],'state':'failing'"));
     assertThat(err.toString(UTF_8).lines()).containsExactly("evenkeel: cannot read \"a\"");
   }
 
@@ -92,7 +93,7 @@ class StatusCommandTest {
     // A larger cluster is summarized by zone.
     for (String nodes : List.of(fleet, String.join(",", fleet, fleet, fleet))) {
       out.reset();
-      String status = "{\"region\":\"local\",\"state\":\"sound\",\"fleet\":[" + nodes + "]}";
+      String status = status("'fleet':[" + nodes + "]");
       assertThat(run(List.of(status), "--text")).isZero();
       assertThat(out.toString(UTF_8))
           .startsWith("region local is healthy")
@@ -107,19 +108,16 @@ class StatusCommandTest {
       quoteCharacter = '"',
       textBlock =
           """
-          'disaster':{'loss':'bounded','lossSeconds':4} | healthy | at most 4 seconds | 0
-          'disaster':{'archiveImpaired':true},'problems':['it is full'] | available, but | it is full | 1
-          'disaster':{'loss':'everything'} | healthy | lose all data | 1
-          'disaster':{'loss':'unknown'} | healthy | lose whole tables | 1
-          'backups':{'tables':[{'table':'a','ageSeconds':3725}]} | healthy | 1 hour 2 minutes ago | 0
-          'backups':{'tables':[{'table':'a'}]} | healthy | a has no good backup | 1
+          'disaster':{'loss':'bounded','lossSeconds':4,'archiveImpaired':false} | healthy | at most 4 seconds | 0
+          'disaster':{'loss':'','archiveImpaired':true},'problems':['it is full'] | available, but | it is full | 1
+          'disaster':{'loss':'everything','archiveImpaired':false} | healthy | lose all data | 1
+          'disaster':{'loss':'unknown','archiveImpaired':false} | healthy | lose whole tables | 1
+          'backups':{'scheduled':1,'missing':0,'tables':[{'table':'a','ageSeconds':3725}]} | healthy | 1 hour 2 minutes ago | 0
+          'backups':{'scheduled':1,'missing':0,'tables':[{'table':'a'}]} | healthy | a has no good backup | 1
           """)
   void onlyStrictFailsBecauseOfTheArchiveOrBackups(
       String members, String verdict, String line, int strictStatus) throws Exception {
-    List<String> status =
-        List.of(
-            ("{'region':'r','tolerates':'zone','state':'sound'," + members + "}")
-                .replace('\'', '"'));
+    List<String> status = List.of(status("'region':'r'," + members));
 
     assertThat(run(status, "--text")).isZero();
     assertThat(out.toString(UTF_8)).startsWith("region r is " + verdict).contains(line);
@@ -130,29 +128,29 @@ class StatusCommandTest {
 
   @Test
   void waitReturnsOnlyWhenHealthy() throws Exception {
-    String healthy = "{\"tolerates\":\"zone\",\"state\":\"sound\",\"problems\":[]}\n";
-    assertThat(run(List.of(AT_RISK, healthy), "--wait")).isZero();
+    String healthy = status(ARCHIVE);
+    assertThat(run(List.of(status(AT_RISK), healthy), "--wait")).isZero();
     assertThat(out.toString(UTF_8)).isEqualTo(healthy);
     assertThat(err.toString(UTF_8).lines()).containsExactly("evenkeel: waiting: node 2 is away");
   }
 
   @Test
   void waitFailsWithTheReasonAfterItsTimeout() throws Exception {
-    assertThat(run(List.of(AT_RISK), "--wait", "--timeout", "0")).isEqualTo(1);
+    assertThat(run(List.of(status(AT_RISK)), "--wait", "--timeout", "0")).isEqualTo(1);
     assertThat(err.toString(UTF_8)).contains("not healthy after 0 s: node 2 is away");
-    assertThat(run(List.of(AT_RISK), "--timeout", "5")).isEqualTo(2);
+    assertThat(run(List.of(status(AT_RISK)), "--timeout", "5")).isEqualTo(2);
   }
 
   @Test
   void waitDoesNotTrustAnEarlierRelease() throws Exception {
     String healthy = "{\"state\":\"sound\",\"problems\":[]}\n";
     assertThat(run(List.of(healthy), "--wait", "--timeout", "0")).isEqualTo(1);
-    assertThat(err.toString(UTF_8)).contains("runs an earlier release");
+    assertThat(err.toString(UTF_8)).contains("is missing; check that it runs this version");
   }
 
   @Test
   void healthyClusterPrintsNothingToStderr() throws Exception {
-    runSuccessfully("{\"nodes\":[],\"state\":\"sound\",\"problems\":[]}\n");
+    runSuccessfully(status(ARCHIVE));
     assertThat(err.size()).isZero();
   }
 }

@@ -1,0 +1,53 @@
+package dev.evenkeel.data.admin;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The response to `ListJobs`.
+///
+/// @param paceUntil when the pace returns to normal, or empty if it is normal
+
+public record JobList(String pace, String paceUntil, @AdminJson.Named("Jobs") List<Job> jobs) {
+  /// The response to `SetJobPace`.
+  public record Pace(String pace, String paceUntil) {}
+
+  /// A running or recently finished job. `/status` omits the optional members, and `ListJobs` those
+  /// that are unknown.
+  ///
+  /// @param partition a string in `ListJobs`, but a number in `/status`
+  /// @param nextAttempt when a failed or automatically paused job runs again
+  public record Job(
+      long job,
+      String kind,
+      String table,
+      Object partition,
+      int from,
+      int to,
+      String state,
+      long done,
+      long total,
+      String since,
+      String reason,
+      @Nullable Boolean paused,
+      @Nullable String nextAttempt,
+      @Nullable Long doneBytes,
+      @Nullable Long totalBytes,
+      @Nullable Long bytesPerSecond,
+      @Nullable Long secondsLeft) {
+    public boolean hasPartition() {
+      return !partition.equals("") && !partition.equals(0L);
+    }
+
+    public boolean isActive() {
+      return state.equals("running") || isWaiting();
+    }
+
+    public boolean isWaiting() {
+      return state.equals("waiting");
+    }
+
+    public boolean isPaused() {
+      return paused != null && paused;
+    }
+  }
+}
