@@ -124,6 +124,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -216,7 +217,7 @@ final class Wiring {
                 options.partitionBytesMax(),
                 options.retention(),
                 isMultiProcess,
-                archiving == null ? null : archiving::awaitEnd,
+                archived(archive -> archive::awaitEnd),
                 testing::holdsCreation));
     this.triggers = newTriggers();
   }
@@ -276,7 +277,20 @@ final class Wiring {
                 environment.clock(),
                 options.retention().streams()),
             arns,
-            archiving == null ? Bucket.Resolver.NONE : archiving.buckets()));
+            buckets()));
+  }
+
+  /// Returns a part of the archive's wiring, or null if the process has no archive.
+  private <T> @Nullable T archived(Function<ArchiveWiring, @Nullable T> part) {
+    return archiving == null ? null : part.apply(archiving);
+  }
+
+  private BackupOperations.@Nullable Archive backupArchive() {
+    return archived(archive -> archive.forBackups(autoadmin, router));
+  }
+
+  private Bucket.Resolver buckets() {
+    return Objects.requireNonNullElse(archived(ArchiveWiring::buckets), Bucket.Resolver.NONE);
   }
 
   Database start() {
@@ -329,7 +343,7 @@ final class Wiring {
         propagator,
         fleet,
         disaster,
-        archiving == null ? null : archiving.guard(),
+        archived(ArchiveWiring::guard),
         scrub,
         new Readiness(environment, catalogue, router),
         upgrades,
@@ -420,8 +434,7 @@ final class Wiring {
     ScheduleRunner schedules =
         new ScheduleRunner(
             triggers.context().identity(),
-            new BackupActions(
-                tables, archiving == null ? null : archiving.forBackups(autoadmin, router)),
+            new BackupActions(tables, backupArchive()),
             tables.ids()::next);
     runner.start(schedules.task());
     return schedules;
@@ -445,15 +458,14 @@ final class Wiring {
             autoadmin.backups(),
             transfers,
             scrub),
-        archiving == null
-            ? null
-            : archiving.restorer(
+        archived(archive ->
+            archive.restorer(
                 autoadmin,
                 arns,
                 identities,
-                new RestoredKeys(escrow(archiving), options.iam().issuer(), !storesReplicas()),
+                new RestoredKeys(escrow(archive), options.iam().issuer(), !storesReplicas()),
                 triggers,
-                schedules));
+                schedules)));
   }
 
   private TimelineDeletion newTimelineDeletion(ArchiveWiring archive) {
@@ -563,9 +575,7 @@ final class Wiring {
             tables, options.endpoint(), policies, global.coordination(), startupState.enforces()));
     control.addAll(
         ReplicaAutoScaling.operations(tables.tables(), global.tables().scaling(), tasks));
-    control.addAll(
-        BackupOperations.of(
-            tables, archiving == null ? null : archiving.forBackups(autoadmin, router)));
+    control.addAll(BackupOperations.of(tables, backupArchive()));
     control.addAll(transferOperations(tables, policies));
     control.addAll(
         TriggerOperations.of(
@@ -616,22 +626,17 @@ final class Wiring {
         fleet,
         upgrades,
         new ArchiveAdmin(
-            archiving == null ? null : archiving.guard(),
-            startupState.archiveRecords(),
-            version,
-            disaster),
+            archived(ArchiveWiring::guard), startupState.archiveRecords(), version, disaster),
         new ScrubOperations(scrubs, catalogue, version, zones, time),
         Stream.of(
                 new JobOperations(fleet, progress, paces, autoadmin.backups(), replicas, version)
                     .all(),
                 new ScheduleOperations(schedules, catalogue, version, time).all(),
-                new ExpiredDataOperations(archiving == null ? null : archiving.marks(), version)
-                    .all(),
+                new ExpiredDataOperations(archived(ArchiveWiring::marks), version).all(),
                 List.of(
-                    TimelineDeletion.operation(
-                        archiving == null ? null : newTimelineDeletion(archiving)),
+                    TimelineDeletion.operation(archived(this::newTimelineDeletion)),
                     new RestoreFromSource(
-                        archiving == null ? null : archiving.regions(),
+                        archived(ArchiveWiring::regions),
                         tables,
                         system,
                         autoadmin.backups(),
@@ -666,13 +671,8 @@ final class Wiring {
   private List<Operation> transferOperations(TableService tables, PolicyRules policies) {
     TransferRequests requests =
         new TransferRequests(
-            transfers,
-            archiving == null ? Bucket.Resolver.NONE : archiving.buckets(),
-            startupState.version(),
-            archiving == null ? null : archiving.forBackups(autoadmin, router),
-            tables.ids());
-    return TransferOperations.of(
-        tables, policies, requests, archiving == null ? null : archiving.importErrors());
+            transfers, buckets(), startupState.version(), backupArchive(), tables.ids());
+    return TransferOperations.of(tables, policies, requests, archived(ArchiveWiring::importErrors));
   }
 
   private LongFunction<List<KeyUsage>> hotKeys(TableAdmission admission) {
@@ -739,7 +739,7 @@ final class Wiring {
               startupState.version(),
               scrubs,
               propagator,
-              archiving == null ? null : archiving.references());
+              archived(ArchiveWiring::references));
       Scrub.start(
           context,
           options.repairs(),
