@@ -194,7 +194,7 @@ scale: simulator ## measure the control plane of simulated clusters with NODES n
 	done
 
 growth: simulator ## simulate an on-demand table that grows to 8,000 writes per second; writes docs/images/growing-table.svg
-	@$(SIMULATOR_JAVA) -XX:+UseSerialGC dev.evenkeel.simulation.campaign.GrowingTraffic docs/images
+	@$(SIMULATOR_JAVA) -XX:+UseSerialGC dev.evenkeel.simulation.split.GrowingTraffic docs/images
 
 package: ## build the executable in server/target/app
 	./evenkeel --version

@@ -2,7 +2,6 @@ package dev.evenkeel.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.simulation.campaign.Silence;
 import dev.evenkeel.simulation.control.Calls;
 import java.io.IOException;
 import java.util.ArrayList;

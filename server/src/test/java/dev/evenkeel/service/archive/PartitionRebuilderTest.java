@@ -3,8 +3,8 @@ package dev.evenkeel.service.archive;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.ZonedNode;
-import dev.evenkeel.simulation.campaign.Silence;
 import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.simulation.control.ExportedTables;
 import dev.evenkeel.simulation.fault.ObservedObjects;

@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param names the simple class names of the faults, or null to let the seed choose
 /// @param untilMillis the virtual time from which no more faults are injected
-record RegionFaults(@Nullable Set<String> names, long untilMillis) {
+public record RegionFaults(@Nullable Set<String> names, long untilMillis) {
   /// Lets the seed choose the faults.
   static final RegionFaults DRAWN = new RegionFaults(null, Long.MAX_VALUE);
 
@@ -56,11 +56,11 @@ record RegionFaults(@Nullable Set<String> names, long untilMillis) {
   /// Selects exactly the named faults.
   ///
   /// @param names comma-separated class names, or empty to let the seed choose
-  static RegionFaults of(String names) {
+  public static RegionFaults of(String names) {
     return of(names, Long.MAX_VALUE);
   }
 
-  static RegionFaults of(String names, long untilMillis) {
+  public static RegionFaults of(String names, long untilMillis) {
     if (names.isEmpty()) {
       return new RegionFaults(null, untilMillis);
     }
@@ -69,7 +69,7 @@ record RegionFaults(@Nullable Set<String> names, long untilMillis) {
     return new RegionFaults(chosen, untilMillis);
   }
 
-  static RegionFaults of(Shrinking.FaultSchedule schedule) {
+  public static RegionFaults of(Shrinking.FaultSchedule schedule) {
     return of(schedule.names(), schedule.untilMillis());
   }
 

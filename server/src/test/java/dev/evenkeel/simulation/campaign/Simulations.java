@@ -6,6 +6,8 @@ import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.simulation.SmallLimits;
 import dev.evenkeel.simulation.allfeatures.AllFeaturesScenario;
 import dev.evenkeel.simulation.allfeatures.Plan;
+import dev.evenkeel.simulation.archive.PreloadScenario;
+import dev.evenkeel.simulation.archive.RecoveryScenario;
 import dev.evenkeel.simulation.control.ControlPlaneScenario;
 import dev.evenkeel.simulation.control.LostQuorum;
 import dev.evenkeel.simulation.seeds.Simulation;

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 
 /// One run of the multi-node simulation, from the first start to the final check. The seed selects
 /// the cluster size, workloads and faults.
-final class ZonedScenario {
+public final class ZonedScenario {
 
   /// One in this many seeds injects no faults, and then no request may fail.
   private static final int QUIET_ONE_IN = 10;
@@ -137,18 +137,18 @@ final class ZonedScenario {
   ///
   /// @param telemetry accumulates event counts across runs
   /// @throws FailedRun if an invariant is violated; the message explains how to reproduce it
-  static Result run(long seed, Telemetry telemetry) {
+  public static Result run(long seed, Telemetry telemetry) {
     return run(seed, RegionFaults.DRAWN, telemetry);
   }
 
   /// Runs the scenario with the given faults.
-  static Result run(long seed, RegionFaults faults, Telemetry telemetry) {
+  public static Result run(long seed, RegionFaults faults, Telemetry telemetry) {
     return run(seed, 0, faults, telemetry);
   }
 
   /// Runs a longer scenario that splits a table with a global index and a stream the given number
   /// of times.
-  static Result run(long seed, int splits, RegionFaults faults, Telemetry telemetry) {
+  public static Result run(long seed, int splits, RegionFaults faults, Telemetry telemetry) {
     ZonedScenario scenario = new ZonedScenario(seed, splits, faults, telemetry);
     try {
       return scenario.run();

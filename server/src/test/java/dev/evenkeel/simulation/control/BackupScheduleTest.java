@@ -4,9 +4,9 @@ import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.simulation.RegionCopy;
+import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedRegion;
-import dev.evenkeel.simulation.campaign.Silence;
 import dev.evenkeel.simulation.fault.ObservedObjects;
 import java.time.Duration;
 import java.util.List;

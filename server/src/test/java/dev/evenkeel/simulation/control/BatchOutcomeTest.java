@@ -4,10 +4,10 @@ import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.simulation.ClientResponse;
+import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
-import dev.evenkeel.simulation.campaign.Silence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

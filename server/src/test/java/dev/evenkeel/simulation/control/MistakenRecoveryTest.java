@@ -3,9 +3,9 @@ package dev.evenkeel.simulation.control;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.guarantees.Guarantee;
+import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.SimulatedRecovery;
 import dev.evenkeel.simulation.ZonedNode;
-import dev.evenkeel.simulation.campaign.Silence;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;

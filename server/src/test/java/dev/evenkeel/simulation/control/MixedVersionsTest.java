@@ -1,10 +1,10 @@
 package dev.evenkeel.simulation.control;
 
 import dev.evenkeel.data.model.Feature;
+import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
-import dev.evenkeel.simulation.campaign.Silence;
 import dev.evenkeel.simulation.invariant.FormatsAreGated;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -9,7 +9,7 @@ import dev.evenkeel.control.recovery.Recovery;
 import dev.evenkeel.engine.paxos.Value;
 import dev.evenkeel.node.DatabaseBuilder;
 import dev.evenkeel.simulation.Canaries;
-import dev.evenkeel.simulation.campaign.Silence;
+import dev.evenkeel.simulation.Silence;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,10 +3,10 @@ package dev.evenkeel.simulation.control;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.cluster.message.HealthVerdict;
+import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
-import dev.evenkeel.simulation.campaign.Silence;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

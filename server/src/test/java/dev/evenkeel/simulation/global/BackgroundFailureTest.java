@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.platform.telemetry.CapturedWarnings;
+import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.SimulatedStore;
 import dev.evenkeel.simulation.Simulator;
-import dev.evenkeel.simulation.campaign.Silence;
 import dev.evenkeel.simulation.control.Calls;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.AfterEach;

@@ -8,7 +8,7 @@ import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.service.globaltable.peer.PeerCodec;
 import dev.evenkeel.service.globaltable.peer.PeerMessage;
-import dev.evenkeel.simulation.campaign.Silence;
+import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.simulation.control.MonitoringKey;
 import java.io.IOException;

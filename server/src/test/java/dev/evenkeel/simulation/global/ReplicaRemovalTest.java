@@ -2,7 +2,7 @@ package dev.evenkeel.simulation.global;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.evenkeel.simulation.campaign.Silence;
+import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.control.Calls;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

@@ -1,6 +1,6 @@
 package dev.evenkeel.simulation.seeds;
 
-import dev.evenkeel.simulation.campaign.Silence;
+import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.campaign.Simulations;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package dev.evenkeel.simulation.seeds;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.evenkeel.simulation.campaign.Silence;
+import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.campaign.Simulations;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -7,10 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.RegionCopy;
+import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.SimulatedFunctions;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
-import dev.evenkeel.simulation.campaign.Silence;
 import dev.evenkeel.simulation.control.Calls;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,8 +3,8 @@ package dev.evenkeel.simulation.vector;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.replication.vector.VectorMemory;
+import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.ZonedNode;
-import dev.evenkeel.simulation.campaign.Silence;
 import dev.evenkeel.simulation.control.Calls;
 import java.util.List;
 import java.util.Map;

@@ -1,0 +1,175 @@
+package dev.evenkeel.simulation.allfeatures;
+
+import dev.evenkeel.guarantees.Guarantee;
+import dev.evenkeel.simulation.mutant.Check;
+import dev.evenkeel.simulation.mutant.Mutant;
+import dev.evenkeel.simulation.mutant.MutantSuite;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+
+/// Shows that the all-features simulation detects broken guarantees, with one bug for each of
+/// several guarantees.
+@Tag("slow")
+@Tag("mutants")
+class AllFeaturesBugsTest extends MutantSuite {
+  @Override
+  protected List<Mutant> mutants() {
+    return List.of(
+        mutant("applies a transaction in only one of its groups")
+            .patch(
+                "service/transaction/TransactionResolver.java",
+                "(group, id, commits, micros)",
+                "(group, id, commits && entry.groups().getFirst() == group, micros)")
+            .caughtBy(plan(Procedure.CLONE).seed(1), broken(Guarantee.READS)),
+        mutant("a peer accepts a clone")
+            .patch(
+                "service/globaltable/HistoryGate.java",
+                "!callBack(sender).contains(request.run())",
+                "callBack(sender).isEmpty()")
+            .caughtBy(plan(Procedure.CLONE).seed(2), broken(Guarantee.READS)),
+        mutant("a repeated restore revives what was deleted")
+            .patch(
+                "control/fleet/RestoredResources.java",
+                "unrecorded.contains(key) || !receipts.allows(key, time)",
+                "key.isEmpty()")
+            .caughtBy(plan(Procedure.RESTORE_REGION).seed(1), broken(Guarantee.DELETED)),
+        mutant("an encrypted archive does not keep the access keys")
+            .patch(
+                "frontend/auth/KeyEscrow.java", "if (!archiveKey.isEmpty()) {", "if (node < 0) {")
+            .caughtBy(restoreAfterRotations().seed(1), "lost key"),
+        mutant("a region that was put back is not fenced")
+            .patch(
+                "service/globaltable/Fencing.java", "fences.add(tables,", "fences.add(List.of(),")
+            .caughtBy(plan(Procedure.PUT_BACK).seed(1), broken(Guarantee.DURABLE)),
+        mutant("records too early a commit time for a snapshot")
+            .patch(
+                "service/archive/PartitionSnapshot.java",
+                "snapshot.state().newestCommit(), snapshot",
+                "snapshot.state().newestCommit() / 2, snapshot")
+            .caughtBy(plan(Procedure.CLONE).seed(1), broken(Guarantee.EXACT)),
+        mutant("imports items from a damaged object")
+            .patch("service/transfer/ImportStages.java", "found.size() > damaged.size()", "false")
+            .caughtBy(plan(Procedure.EXPORT_AND_IMPORT).seed(1), broken(Guarantee.READS)),
+        mutant("a preload never ends")
+            .patch(
+                "replication/replica/Preload.java",
+                "replica.progress().durableSlot() >= SLOT",
+                "false")
+            .caughtBy(plan(Procedure.CLONE).seed(1), broken(Guarantee.JOBS_END)),
+        mutant("compacts a journal without its last group")
+            .patch(
+                "service/archive/JournalCompactor.java",
+                "tail.forEach(this::add);",
+                "tail.forEach(this::add); run.clear();")
+            .caughtBy(plan(Procedure.CLONE).seed(1), broken(Guarantee.HONEST)),
+        mutant("deletes expired data without a wait")
+            .patch(
+                "platform/deletion/DeferredDeletion.java",
+                "long due = running + waitMillis;",
+                "long due = running;")
+            .caughtBy(startFarAhead().seed(1), broken(Guarantee.KEPT)),
+        mutant("deletes expired history without a wait")
+            .patch(
+                "platform/deletion/DeferredDeletion.java",
+                "long due = running + waitMillis;",
+                "long due = candidate.boundary() == Candidate.WHOLE ? running + waitMillis : running;")
+            .caughtBy(startFarAhead().seed(1), broken(Guarantee.KEPT)),
+        mutant("keeps every snapshot of an idle table")
+            .patch("service/archive/Trim.java", "? snapshot.takenMicros()", "? Long.MAX_VALUE")
+            .caughtBy(
+                plan(Procedure.RETIRE_KEY).seed(1), "expired history keeps a key from retiring"),
+        mutant("a node uses an archive that is not its cluster's")
+            .patch(
+                "service/archive/ArchiveGuard.java",
+                "setup.version.allows(Feature.ARCHIVE_IDENTITY)",
+                "false")
+            .caughtBy(inLargeRegion(Procedure.MISTYPE_ARCHIVE).seed(1), broken(Guarantee.DURABLE)),
+        mutant("a region that was put back reuses event IDs")
+            .patch("service/stream/StreamReader.java", "global += details(version, record);", "")
+            .caughtBy(plan(Procedure.PUT_BACK).seed(1), broken(Guarantee.TRIGGERED)),
+        mutant("a query fetches its items from the live store")
+            .patch(
+                "engine/storage/MemoryCursor.java",
+                "all.get(other), sequence",
+                "all.get(other), Long.MAX_VALUE")
+            .patch(
+                "replication/partition/PageReader.java", "item instanceof Lookup.Absent", "false")
+            .caughtBy(
+                during(Trouble.SLOW_READS, Procedure.CHANGE_ACCESS).seed(3),
+                broken(Guarantee.READS)),
+        mutant("a campaign times out too early for a narrow link")
+            .patch("engine/paxos/Candidate.java", "!awaitsLargeChunk(now)", "true")
+            .patch(
+                "engine/paxos/BallotTimeouts.java",
+                "normal.toNanos() << doublings",
+                "normal.toNanos()")
+            .caughtBy(powerFailureOnNarrowLinks().seed(2), "no replica of the table's partition"));
+  }
+
+  /// Returns a plan that repeats one step in the region that has three nodes.
+  private static Check.Seedable during(Trouble trouble, Procedure procedure) {
+    List<Plan.Step> steps = Collections.nCopies(6, new Plan.Step(0, procedure, List.of(trouble)));
+    return simulation(
+        "all features with " + trouble,
+        seed -> AllFeaturesScenario.run(new Plan(seed, 2, false, steps)));
+  }
+
+  private static Check.Seedable startFarAhead() {
+    List<Plan.Step> steps =
+        List.of(
+            new Plan.Step(1, Procedure.CHANGE_ACCESS, List.of()),
+            new Plan.Step(1, Procedure.KEEP_BACKUPS, List.of()),
+            new Plan.Step(1, Procedure.ROLLING_RESTART, List.of()),
+            new Plan.Step(1, Procedure.CHANGE_ACCESS, List.of(Trouble.START_FAR_AHEAD)));
+    return simulation(
+        "all features with a start far ahead",
+        seed -> AllFeaturesScenario.run(new Plan(seed, 2, false, steps)));
+  }
+
+  private static Check.Seedable restoreAfterRotations() {
+    List<Plan.Step> steps =
+        Stream.of(
+                Procedure.ROTATE_KEY,
+                Procedure.ROTATE_SECRET,
+                Procedure.CHANGE_ACCESS,
+                Procedure.CHANGE_CAPACITY,
+                Procedure.RESTORE_REGION)
+            .map(each -> new Plan.Step(1, each, List.of()))
+            .toList();
+    return simulation(
+        "all features with a restore after rotations",
+        seed -> AllFeaturesScenario.run(new Plan(seed, 2, false, steps)));
+  }
+
+  private static Check.Seedable powerFailureOnNarrowLinks() {
+    List<Plan.Step> steps =
+        List.of(
+            new Plan.Step(0, Procedure.CHANGE_ACCESS, List.of(Trouble.NARROW_LINKS)),
+            new Plan.Step(0, Procedure.CHANGE_ACCESS, List.of(Trouble.POWER_FAILURE)));
+    return simulation(
+        "all features on narrow links",
+        seed -> AllFeaturesScenario.run(new Plan(seed, 2, false, steps)));
+  }
+
+  /// Returns a plan of one step without trouble, in the region that has three nodes.
+  private static Check.Seedable inLargeRegion(Procedure procedure) {
+    List<Plan.Step> steps = List.of(new Plan.Step(0, procedure, List.of()));
+    return simulation(
+        "all features with " + procedure + " on three nodes",
+        seed -> AllFeaturesScenario.run(new Plan(seed, 2, false, steps)));
+  }
+
+  /// Returns a plan of one step without trouble, in the region that has one node.
+  private static Check.Seedable plan(Procedure procedure) {
+    List<Plan.Step> steps = List.of(new Plan.Step(1, procedure, List.of()));
+    return simulation(
+        "all features with " + procedure,
+        seed -> AllFeaturesScenario.run(new Plan(seed, 2, false, steps)));
+  }
+
+  private static String broken(Guarantee guarantee) {
+    return "broken guarantee " + guarantee;
+  }
+}

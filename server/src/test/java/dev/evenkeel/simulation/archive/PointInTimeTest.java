@@ -1,0 +1,14 @@
+package dev.evenkeel.simulation.archive;
+
+import dev.evenkeel.simulation.Silence;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/// Runs the point-in-time recovery scenario under a light load. `make simulate` runs the full one.
+@ExtendWith(Silence.class)
+class PointInTimeTest {
+  @Test
+  void transactionIsRestoredAtomically() {
+    RecoveryScenario.runLight(1);
+  }
+}

@@ -1,0 +1,122 @@
+package dev.evenkeel.simulation.archive;
+
+import static dev.evenkeel.simulation.control.Calls.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.simulation.ClientResponse;
+import dev.evenkeel.simulation.Silence;
+import dev.evenkeel.simulation.control.Calls;
+import dev.evenkeel.simulation.fault.ObservedObjects;
+import java.io.IOException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@ExtendWith(Silence.class)
+@Tag("extended")
+class TimelineDeletionTest {
+  private static final long HOUR_MICROS = 3_600_000_000L;
+
+  private final ObservedObjects archive = new ObservedObjects();
+  private final Calls lost = start(1, 0);
+  private final String timeline;
+
+  TimelineDeletionTest() {
+    lost.create("one");
+    lost.ok("PutItem", "{'TableName':'one','Item':{'p':{'S':'k'}}}");
+    lost.ok("CreateBackup", "{'TableName':'one','BackupName':'monday'}");
+    lost.sleep(10 * SECOND);
+    timeline = Calls.member(lost.ok("DescribeArchive", "{}"), "timeline");
+  }
+
+  private Calls start(long seed, long clockError) {
+    return new Calls(
+        Calls.start(
+                seed,
+                3,
+                1,
+                region -> {
+                  region.archiveAll(archive);
+                  region.clockError(clockError);
+                })
+            .region);
+  }
+
+  private ClientResponse delete(Calls calls, String id, String code) {
+    return calls.okOr(
+        "ValidationException",
+        "DeleteTimeline",
+        "{'Timeline':'%s'%s}".formatted(id, code.isEmpty() ? "" : ",'Code':'" + code + "'"));
+  }
+
+  private void confirm(Calls calls) {
+    assertThat(delete(calls, timeline, Calls.member(delete(calls, timeline, ""), "code")).body())
+        .contains("deleted timeline");
+  }
+
+  @Test
+  void theRestoredClusterKeepsItsTablesAndBackups() throws IOException {
+    Calls next = start(2, HOUR_MICROS);
+    next.ok("RestoreRegion", "{}");
+    assertThat(delete(next, "", "").body()).contains("The restore of table one may still need");
+    next.awaitActive("one");
+    next.sleep(10 * SECOND);
+    assertThat(delete(next, "", "").body())
+        .contains("these tables goes: one")
+        .doesNotContain("monday", "warning");
+
+    confirm(next);
+
+    assertThat(archive.list("regions/" + timeline + "/", "")).isEmpty();
+    next.ok(
+        "RestoreTableFromBackup",
+        "{'TargetTableName':'copy','BackupArn':'%s'}"
+            .formatted(Calls.member(next.ok("ListBackups", "{}"), "BackupArn")));
+    next.awaitActive("copy");
+    assertThat(next.scan("copy")).containsExactly("k");
+    Calls third = start(3, 2 * HOUR_MICROS);
+    third.ok("RestoreRegion", "{}");
+    third.awaitActive("one");
+    assertThat(third.scan("one")).containsExactly("k");
+  }
+
+  @Test
+  void aTimelineThatIsStillWrittenStays() {
+    assertThat(delete(lost, timeline, "").body()).contains("current timeline");
+    assertThat(delete(start(2, 0), timeline, "").body()).contains("may still be running");
+
+    Calls ahead = start(3, HOUR_MICROS);
+    assertThat(delete(ahead, "..", "").body()).contains("Specify one of", timeline);
+    String code = Calls.member(delete(ahead, timeline, ""), "code");
+    lost.sleep(10 * SECOND);
+    assertThat(delete(ahead, timeline, code).body()).contains("does not belong to the present");
+  }
+
+  @Test
+  void aBackupGoesWithTheLastTimelineThatListsIt() throws IOException {
+    Calls unrelated = start(2, HOUR_MICROS);
+    assertThat(delete(unrelated, "", "").body())
+        .contains("lists them: monday", "does not have these tables: one");
+    Calls heir = start(3, 0);
+    heir.ok("RestoreRegion", "{'Region':'%s'}".formatted(timeline));
+    heir.awaitActive("one");
+    heir.sleep(10 * SECOND);
+
+    confirm(unrelated);
+    assertThat(archive.list("backups/", "")).isNotEmpty();
+
+    delete(unrelated, "", Calls.member(delete(unrelated, "", ""), "code"));
+    assertThat(archive.list("backups/", "")).isEmpty();
+  }
+
+  @Test
+  void anInterruptedDeletionCanBeRepeated() throws IOException {
+    Calls next = start(2, HOUR_MICROS);
+    archive.deleteAll("regions/" + timeline + "/snapshots/");
+    archive.deleteAll("regions/" + timeline + "/journal/");
+
+    confirm(next);
+
+    assertThat(archive.list("regions/" + timeline + "/", "")).isEmpty();
+  }
+}

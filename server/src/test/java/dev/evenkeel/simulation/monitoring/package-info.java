@@ -1,0 +1,5 @@
+/// Scripted simulations of availability, alarms, readiness and logs.
+@NullMarked
+package dev.evenkeel.simulation.monitoring;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,68 @@
+package dev.evenkeel.simulation.split;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.simulation.ClientResponse;
+import dev.evenkeel.simulation.Silence;
+import dev.evenkeel.simulation.ZonedNode;
+import dev.evenkeel.simulation.control.Administration;
+import dev.evenkeel.simulation.control.Calls;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/// A split that is under way neither delays nor alters a write.
+@ExtendWith(Silence.class)
+class PendingSplitTest {
+  private static final String PUT = "{'TableName':'tab','Item':{'p':{'S':'k%d'}}}";
+  private static final String INCREMENT =
+      "{'TableName':'tab','Key':{'p':{'S':'k%d'}},'UpdateExpression':'ADD n :one',"
+          + "'ExpressionAttributeValues':{':one':{'N':'1'}},'ReturnValues':'ALL_NEW'}";
+
+  private final Calls calls = new Calls(Calls.start(1, 3, 1).region);
+
+  @Test
+  void thePartitionStaysOpenUntilTheNodeIsBack() {
+    calls.create("tab");
+    ZonedNode stopped = List.copyOf(calls.region.nodes()).getLast();
+    stopped.stop();
+    calls.sleep(8 * Calls.SECOND);
+    calls.ok("PutItem", PUT.formatted(0));
+    calls.send(calls.anyProcess(), "SplitPartition", "{'TableName':'tab','At':'8000'}", _ -> {});
+
+    for (int i = 0; i < 100; i++) {
+      long start = calls.simulator.nowNanos();
+      calls.ok("PutItem", PUT.formatted(i));
+      assertThat(calls.simulator.nowNanos() - start)
+          .as("a write's virtual time")
+          .isLessThan(300 * Calls.MILLI);
+      calls.sleep(100 * Calls.MILLI);
+    }
+
+    stopped.resume(false);
+    calls.until(
+        "ListPartitions", Calls.named("tab"), list -> Calls.members(list, "partition").size() == 2);
+  }
+
+  @Test
+  void aReadErrorDuringTheCountAffectsNeitherWritesNorTotals() {
+    calls.create("tab");
+    calls.region.machines().forEach(each -> each.delayReads(Calls.SECOND));
+    calls.send(calls.anyProcess(), "SplitPartition", "{'TableName':'tab','At':'ffff'}", _ -> {});
+
+    for (int i = 0; i < 20; i++) {
+      calls.region.machines().forEach(each -> each.store().readFailures(1));
+      ClientResponse first = calls.once("UpdateItem", INCREMENT.formatted(i));
+      calls.region.machines().forEach(each -> each.store().readFailures(0));
+      calls.sleep(500 * Calls.MILLI);
+      assertThat(calls.ok("UpdateItem", INCREMENT.formatted(i)).number("n"))
+          .as("the counter after %s", first)
+          .isEqualTo(first.isOk() ? "2" : "1");
+    }
+
+    calls.region.machines().forEach(each -> each.delayReads(0));
+    calls.until(
+        "ListPartitions", Calls.named("tab"), list -> Calls.members(list, "partition").size() == 2);
+    new Administration(calls, calls.simulator.stream("operator")).scrub();
+  }
+}
