@@ -1,13 +1,13 @@
 package dev.evenkeel.data.admin;
 
 import java.math.BigDecimal;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /// The state of a global table in this region, as `/status` and `DescribeReplicas` report it. Times
 /// are empty while they are unknown.
 ///
 /// @param damaged the number of items that differ between regions
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-
 public record GlobalTableReport(
     String table,
     String status,

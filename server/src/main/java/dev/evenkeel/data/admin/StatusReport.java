@@ -1,6 +1,9 @@
 package dev.evenkeel.data.admin;
 
 import java.math.BigDecimal;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /// The response to `GET /status`: one process's view of its region. Long lists are truncated, but
 /// the counts beside them are not.
 ///
@@ -9,12 +12,9 @@ import java.math.BigDecimal;
 /// @param indexes the global indexes that follow a locally led partition
 /// @param disaster missing before release 0.6.0, like `backups`
 /// @param tolerates the largest failure that the cluster's layout survives: `zone`, `node` or
-// `nothing`
+///   `nothing`
 /// @param state `sound`, `at risk`, `failing` or `unknown`
 /// @param problems what is wrong and how to fix it
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-
 public record StatusReport(
     String region,
     @Nullable List<LocalNode> nodes,

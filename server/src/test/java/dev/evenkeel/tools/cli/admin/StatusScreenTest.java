@@ -2,6 +2,9 @@ package dev.evenkeel.tools.cli.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.data.admin.AdminJson;
+import dev.evenkeel.data.admin.GoldenResponsesTest;
+import dev.evenkeel.data.admin.StatusReport;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.Responses;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,13 +16,13 @@ class StatusScreenTest {
   void reportsAMissingArchiveOnlyIfAStorageNodeIsReachable(String state, boolean isReported)
       throws Exception {
     String status =
-        """
-        {"region":"local","state":"failing","problems":[],"archive":{},"fleet":[
-          {"node":1,"zone":"a","state":"STATE","replicas":3,"leads":1,"bytes":0,"address":""}]}
-        """
-            .replace("STATE", state);
+        GoldenResponsesTest.status(
+            "'state':'failing','fleet':[{'node':1,'zone':'a','state':'%s','replicas':3,'leads':1,'bytes':0,'address':''}]"
+                .formatted(state));
+    StatusReport report =
+        AdminJson.read(StatusReport.class, Responses.members(JsonText.parse(status)));
 
-    assertThat(StatusScreen.lines(Responses.members(JsonText.parse(status))))
+    assertThat(StatusScreen.lines(report))
         .filteredOn(line -> line.contains("no archive"))
         .hasSize(isReported ? 1 : 0);
   }
