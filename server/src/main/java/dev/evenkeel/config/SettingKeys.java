@@ -176,6 +176,10 @@ public final class SettingKeys {
           value -> value.bytesAtLeast(1 << 20, "1 MB per second"),
           "Maximum bytes per second that a node fetches to rebuild replicas (default: 4MB per CPU under load, otherwise unlimited).");
 
+  public static final SettingKey<Duration> REBUILD_AFTER =
+      define(Kind.VALUE, "rebuild-after", "DURATION", "10m", SettingValue::duration,
+          "Time that a failed node has to return before its replicas are rebuilt on other nodes (default: {default}).");
+
   public static final SettingKey<Duration> SCRUB_INTERVAL =
       define(
           Kind.VALUE,

@@ -48,6 +48,7 @@ public record Settings(
     int partitions,
     long partitionBytesMax,
     long copiedPerSecond,
+ Duration rebuildAfter,
     CapacityMode capacity,
     ArchiveLocation archive,
     ArchiveLimits archiveLimits,
@@ -91,8 +92,7 @@ public record Settings(
         indexWait,
         partitions,
         partitionBytesMax,
-        copiedPerSecond,
-        capacity,
+        copiedPerSecond, rebuildAfter, capacity,
         inMemory || !archive.equals(defaultArchive(dataDirectory))
             ? archive
             : defaultArchive(directory),

@@ -190,7 +190,8 @@ final class ArchiveWiring {
                     ? Pace.Limit.always(copied)
                     : Pace.Limit.underLoad(copied),
                 StorageOptions.DEFAULT.logSegmentsMax() * segmentDivisor(settings))
-            .withSites(settings.sites().roundTrip(), settings.sites().leaderZones())
+            .withRebuildAfter(settings::rebuildAfter)
+.withSites(settings.sites().roundTrip(), settings.sites().leaderZones())
             .withRetention(
                 settings.testing().hasShortRetention()
                     ? RetentionLimits.SHORT

@@ -39,6 +39,11 @@ final class HealthCodec {
           HealthVerdict.FailureDomain.NODE,
           HealthVerdict.FailureDomain.NOTHING);
 
+  // The kinds of member. The last exists since cluster version 6.
+  private static final int LOG = 0;
+  private static final int STORAGE = 1;
+  private static final int STAND_IN = 2;
+
   private HealthCodec() {}
 
   static byte[] encode(Inventory inventory) {
@@ -62,11 +67,29 @@ final class HealthCodec {
           out.varint(numbers.getOrDefault(members, numbers.size()));
           if (numbers.putIfAbsent(members, numbers.size()) == null) {
             out.varint(members.size());
-            members.forEach(
-                each -> out.int64(each.node()).bool(each.kind() == Member.Kind.STORAGE));
+            members.forEach(each -> write(each, out));
           }
         });
     return out.finish();
+  }
+
+  private static void write(Member member, WireWriter out) {
+    out.int64(member.node());
+    if (member.standIn() instanceof Member.StandIn(long absent, boolean waits)) {
+      out.int8(STAND_IN).int64(absent).bool(waits);
+    } else {
+      out.int8(member.kind() == Member.Kind.STORAGE ? STORAGE : LOG);
+    }
+  }
+
+  private static Member member(WireReader in) throws IOException {
+    long node = in.int64();
+    return switch (in.int8()) {
+      case LOG -> new Member(node, Member.Kind.LOG);
+      case STORAGE -> new Member(node, Member.Kind.STORAGE);
+      case STAND_IN -> new Member(node, Member.Kind.LOG, new Member.StandIn(in.int64(), in.bool()));
+      default -> throw in.malformed("invalid member kind in an inventory");
+    };
   }
 
   static Inventory inventory(byte[] bytes) throws IOException {
@@ -95,7 +118,7 @@ final class HealthCodec {
     if (number == seen.size()) {
       List<Member> members = new ArrayList<>();
       for (int left = in.count(); left > 0; left--) {
-        members.add(new Member(in.int64(), in.bool() ? Member.Kind.STORAGE : Member.Kind.LOG));
+        members.add(member(in));
       }
       seen.add(members);
     }

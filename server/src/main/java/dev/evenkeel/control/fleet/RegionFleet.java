@@ -1,5 +1,6 @@
 package dev.evenkeel.control.fleet;
 
+import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.cluster.catalogue.Job.Kind;
 import dev.evenkeel.cluster.catalogue.Job.Subject;
 import dev.evenkeel.cluster.catalogue.JobSource;
@@ -89,7 +90,11 @@ public final class RegionFleet implements Fleet {
     this.updateReadiness = new UpdateReadiness(region, verdicts);
   }
 
-  public UpdateReadiness updateReadiness() {
+  public BackgroundTask permitTask() {
+ return permits.task();
+ }
+
+ public UpdateReadiness updateReadiness() {
     return updateReadiness;
   }
 

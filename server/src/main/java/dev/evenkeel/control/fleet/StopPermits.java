@@ -1,5 +1,7 @@
 package dev.evenkeel.control.fleet;
 
+import dev.evenkeel.platform.task.BackgroundTask;
+import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.cluster.catalogue.ItemFields;
 import dev.evenkeel.cluster.catalogue.SystemRecord;
 import dev.evenkeel.cluster.catalogue.SystemRecord.Codec;
@@ -54,6 +56,32 @@ final class StopPermits {
     this.verdicts = verdicts;
   }
 
+  /// Returns the task that makes this node's groups wait for the holder of the permit. It reads the
+  /// permit only while a node is missing.
+  BackgroundTask task() {
+    return BackgroundTask.every("stop-permit", Duration.ofMillis(500), () -> {
+          StorageNode self = region.localNodes().first();
+          if (region.connected().stream().filter(each -> isStorageNode(NodeIdentity.node(each)) && (each == self.self() || self.isReachable(each))).count() < region.zones().places().size()) {
+            readPermit();
+          }
+        });
+  }
+
+  private void readPermit() {
+    try {
+      Permit held = record.getOrElse(Permit.NONE);
+      region.absences().onPermit(held.node, remaining(held));
+    } catch (ApiException _) {
+      // The catalogue may be electing a leader, because its last one has just stopped.
+    }
+  }
+
+  private Duration remaining(Permit held) {
+    // A permit from the future also expires, so that a corrected clock does not block all stops.
+    long age = Math.abs(region.peers().agreedTime().wallMillis() - held.grantedMillis);
+    return Duration.ofMillis(hasRestarted(held) ? 0 : Math.max(0, held.millis - age));
+  }
+
   /// Returns why the node would not get a permit now, or null if it would.
   @Nullable String check(int node) {
     @Nullable String reason = reasonNeeded(node);
@@ -103,12 +131,8 @@ final class StopPermits {
   }
 
   private @Nullable String conflict(Permit held, int node) {
-    // A permit from the future also expires, so that a corrected clock does not block all stops.
-    long age = region.peers().agreedTime().wallMillis() - held.grantedMillis;
-    if (held.node == node
-        || Math.abs(age) >= held.millis
-        || hasRestarted(held)
-        || region.zones().published().removed().contains(held.node)) {
+ if (held.node == node || remaining(held).isZero()
+|| region.zones().published().removed().contains(held.node)) {
       return null;
     }
     return "node "

@@ -1,5 +1,9 @@
 package dev.evenkeel.control.health;
 
+import java.util.Optional;
+import java.util.HashSet;
+import java.util.function.LongFunction;
+import java.util.Set;
 import dev.evenkeel.cluster.message.HealthVerdict;
 import dev.evenkeel.cluster.message.HealthVerdict.FailureDomain;
 import dev.evenkeel.cluster.message.HealthVerdict.Problem;
@@ -32,6 +36,7 @@ final class HealthAssessment {
   private final Survey survey;
   private final Zones zones;
   private final Map<Long, Long> targetSlots;
+ private final LongFunction<Optional<HealthProblems.Absence>> absences;
 
   private final SortedSet<Long> unavailable = new TreeSet<>();
 
@@ -41,6 +46,9 @@ final class HealthAssessment {
 
   /// The groups with a lagging or rebuilding replica, keyed by that replica's node number.
   private final SortedMap<Integer, SortedSet<Long>> incomplete = new TreeMap<>();
+
+  /// The groups that wait for a missing node instead of replacing its replica, by its identity.
+  private final SortedMap<Long, SortedSet<Long>> awaited = new TreeMap<>();
 
   private boolean isTransient;
 
@@ -57,7 +65,9 @@ final class HealthAssessment {
   /// @param targetSlots the slot that a replica of each group must have applied to count. Missing
   ///   groups are added with their leader's applied slot, so that a later survey can show that the
   ///   followers have reached it
-  HealthAssessment(Survey survey, Zones zones, Map<Long, Long> targetSlots) {
+  /// @param absences describes the wait for a missing node, unless it has ended
+ HealthAssessment(Survey survey, Zones zones, Map<Long, Long> targetSlots, LongFunction<Optional<HealthProblems.Absence>> absences) {
+ this.absences = absences;
     this.survey = survey;
     this.zones = zones;
     this.targetSlots = targetSlots;
@@ -103,8 +113,13 @@ final class HealthAssessment {
     long target = targetSlots.computeIfAbsent(group.number(), _ -> leaderSlot);
     List<Long> counted = new ArrayList<>(configuration.members().size());
     for (Member member : configuration.members()) {
-      long node = member.node();
-      if (!survey.nodes().containsKey(node) || !inventory(node).isWritable()) {
+      // A stand-in that waits is not being rebuilt. The replica that matters is the absent one.
+      long node = member.awaited();
+      if (!survey.nodes().containsKey(node)) {
+        awaited.computeIfAbsent(node, _ -> new TreeSet<>()).add(group.number());
+        continue;
+      }
+      if (!inventory(node).isWritable()) {
         continue;
       }
       if (isComplete(member, group.replicas().get(node), target)) {
@@ -139,12 +154,19 @@ final class HealthAssessment {
         allZones.size() > 1
             ? FailureDomain.ZONE
             : zones.zones().size() > 1 ? FailureDomain.NODE : FailureDomain.NOTHING;
+    List<Problem> waits = new ArrayList<>();
+    Set<Long> waiting = new HashSet<>();
+    awaited.forEach((node, groups) -> absences.apply(node).ifPresent(absence -> {
+              waits.add(HealthProblems.absent(NodeIdentity.node(node), absence, groups));
+              waiting.addAll(groups);
+            }));
+
     List<Problem> problems = new ArrayList<>();
     SortedMap<Integer, String> indispensable = new TreeMap<>();
     for (int number : zones.zones().keySet()) {
       SortedSet<Long> groups = unavailableWithout(node -> NodeIdentity.node(node) == number);
       if (domain == FailureDomain.NODE && !groups.isEmpty()) {
-        problems.add(HealthProblems.atRisk("node " + number, groups));
+        problems.add(HealthProblems.atRisk("node " + number, groups, waiting.containsAll(groups)));
       }
       if (!unavailable.isEmpty()) {
         indispensable.put(number, HealthProblems.unavailable(unavailable).message());
@@ -155,11 +177,12 @@ final class HealthAssessment {
     for (String zone : domain == FailureDomain.ZONE ? allZones : List.<String>of()) {
       SortedSet<Long> groups = unavailableWithout(node -> zones.of(node).equals(zone));
       if (!groups.isEmpty()) {
-        problems.add(HealthProblems.atRisk("zone " + zone, groups));
+        problems.add(HealthProblems.atRisk("zone " + zone, groups, waiting.containsAll(groups)));
       }
     }
     State state = problems.isEmpty() ? State.HEALTHY : State.AT_RISK;
-    incomplete.forEach((node, groups) -> problems.add(HealthProblems.incomplete(node, groups)));
+    problems.addAll(0, waits);
+ incomplete.forEach((node, groups) -> problems.add(HealthProblems.incomplete(node, groups)));
     if (!unavailable.isEmpty()) {
       problems.addFirst(HealthProblems.unavailable(unavailable));
       state = State.FAILING;

@@ -1,5 +1,7 @@
 package dev.evenkeel.control.health;
 
+import java.time.temporal.ChronoUnit;
+import java.time.Instant;
 import dev.evenkeel.cluster.catalogue.ReservedGroups;
 import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.cluster.message.HealthVerdict.Problem;
@@ -32,17 +34,29 @@ public final class HealthProblems {
 
   /// Reports groups that would not survive the loss of a failure domain, such as `zone a` or `node
   /// 1`.
-  static Problem atRisk(String domain, SortedSet<Long> groups) {
+  ///
+  /// @param isPassing whether all these groups wait for a node that may return
+  static Problem atRisk(String domain, SortedSet<Long> groups, boolean isPassing) {
     return new Problem(
         LOSS_OF + domain,
         "must not be lost",
-        "the loss of "
-            + domain
-            + " would stop "
-            + text(groups)
-            + ": repair failed nodes, disks or network links, wait for replicas that are being"
-            + " rebuilt, or add a node",
-        "the region would survive the loss of " + domain);
+        "the loss of " + domain + (isPassing
+            ? " would leave too few complete replicas of " + text(groups) + ": stop no node there until the missing node has returned"
+            : " would stop " + text(groups) + ": repair failed nodes, disks or network links, wait for replicas that are being rebuilt, or add a node"),
+"the region would survive the loss of " + domain);
+  }
+
+  /// The wait for a missing node.
+  ///
+  /// @param isRestart whether the node has permission to stop
+  record Absence(boolean isRestart, Instant until) {}
+
+  static Problem absent(int node, Absence absence, SortedSet<Long> groups) {
+    return new Problem(
+        "wait for node " + node,
+        "waiting",
+        "node " + node + (absence.isRestart ? " is restarting" : " is missing") + "; its replicas of " + text(groups) + " are rebuilt on other nodes only if it has not returned by " + absence.until.truncatedTo(ChronoUnit.SECONDS),
+        "no group waits for node " + node + " any more");
   }
 
   static Problem incomplete(int node, SortedSet<Long> groups) {

@@ -1,5 +1,6 @@
 package dev.evenkeel.control.health;
 
+import java.time.Instant;
 import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.cluster.message.HealthVerdict;
 import dev.evenkeel.cluster.message.MonitoringMessage;
@@ -173,7 +174,7 @@ public final class VerdictService {
     try {
       while (true) {
         Survey survey = surveyor.survey();
-        HealthAssessment assessment = new HealthAssessment(survey, region.zones(), targetSlots);
+        HealthAssessment assessment = new HealthAssessment(survey, region.zones(), targetSlots, this::absence);
         if (!assessment.isTransient() || !pause(delays)) {
           return new Computed(assessment.verdict(), startedAt, survey.groups().size());
         }
@@ -181,6 +182,11 @@ public final class VerdictService {
     } catch (ApiException e) {
       return new Computed(HealthVerdict.unknown(String.valueOf(e.getMessage())), startedAt, 0);
     }
+  }
+
+  private Optional<HealthProblems.Absence> absence(long node) {
+    Instant now = Instant.ofEpochMilli(region.peers().time().wallMillis());
+    return region.absences().waitFor(node).map(wait -> new HealthProblems.Absence(wait.isRestart(), now.plus(wait.remaining())));
   }
 
   /// Waits for the next delay.

@@ -164,7 +164,8 @@ public final class JobOperations {
   private List<JobStatus> rebuilds(Map<String, Reading> readings) {
     List<JobStatus> jobs = new ArrayList<>();
     for (int node : nodes.region().zones().zones().keySet()) {
-      @Nullable Reading copied = readings.get(NodeProgress.rebuildMeter(node));
+      NodeWaits.job(node, readings).ifPresent(jobs::add);
+ @Nullable Reading copied = readings.get(NodeProgress.rebuildMeter(node));
       if (copied != null) {
         jobs.add(
             JobStatus.running(

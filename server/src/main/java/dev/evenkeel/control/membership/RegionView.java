@@ -1,5 +1,6 @@
 package dev.evenkeel.control.membership;
 
+import dev.evenkeel.replication.storagenode.Absences;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.cluster.message.PlacementMessage;
@@ -160,5 +161,10 @@ public record RegionView(LocalNodes localNodes, Zones zones, Catalogue catalogue
     return peers().stable().keySet().stream()
         .map(NodeIdentity::node)
         .anyMatch(to -> rejectionReason(configuration, from, to) == null);
+  }
+
+
+  public Absences absences() {
+    return localNodes().first().healer().absences();
   }
 }

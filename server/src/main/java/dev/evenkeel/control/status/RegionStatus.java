@@ -1,5 +1,6 @@
 package dev.evenkeel.control.status;
 
+import dev.evenkeel.replication.replica.Rebuild;
 import dev.evenkeel.cluster.catalogue.JobStatus;
 import dev.evenkeel.cluster.message.HealthVerdict;
 import dev.evenkeel.cluster.routing.Zones;
@@ -123,7 +124,7 @@ public final class RegionStatus {
   }
 
   private static Stream<StorageReplica> restoring(StorageNode node) {
-    return node.replicas().stream().filter(replica -> !replica.state().isServing());
+    return node.replicas().stream().filter(replica -> Rebuild.of(replica) instanceof Rebuild rebuild && rebuild.isRunning());
   }
 
   public String json(HealthVerdict verdict) {

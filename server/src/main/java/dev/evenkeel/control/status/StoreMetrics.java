@@ -24,11 +24,17 @@ record StoreMetrics(SortedMap<Integer, StoreGauges> stores) {
     Metric free = new Metric("evenkeel_disk_free_bytes", "Free disk space.", Metric.Type.GAUGE);
     Metric catalogue =
         new Metric("evenkeel_catalogue_bytes", "Size of the catalogue.", Metric.Type.GAUGE);
+    Metric copied =
+        new Metric(
+            "evenkeel_replica_copied_bytes",
+            "Bytes fetched from other nodes to rebuild or move replicas.",
+            Metric.Type.COUNTER);
     for (StorageNode node : nodes) {
       // A router has no zone of replicas, and stores nothing.
       if (!zones.of(node.self()).isEmpty()) {
         int number = NodeIdentity.node(node.self());
         stores.put(number, node.store().gauges());
+        copied.add((double) node.jobs().copiedBytes(), "node", Integer.toString(number));
         long bytes = node.log().freeDiskBytes();
         // The maximum means that the space has not been measured yet.
         free.add(
@@ -41,7 +47,8 @@ record StoreMetrics(SortedMap<Integer, StoreGauges> stores) {
         }
       }
     }
-    return Stream.concat(Stream.of(free, catalogue), new StoreMetrics(stores).all()).toList();
+    return Stream.concat(Stream.of(free, catalogue, copied), new StoreMetrics(stores).all())
+        .toList();
   }
 
   private Stream<Metric> all() {

@@ -1,5 +1,6 @@
 package dev.evenkeel.engine.paxos;
 
+import java.util.Objects;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -61,7 +62,17 @@ public record Configuration(long generation, List<Member> members) {
     return member != null && member.kind() == Member.Kind.STORAGE;
   }
 
-  /// Returns the next configuration, with a member added or its kind changed.
+  /// Returns the former members for which log replicas stand in.
+  public List<Long> absent() {
+    return members.stream().map(Member::standIn).filter(Objects::nonNull).map(Member.StandIn::absent).toList();
+  }
+
+  /// Returns the same members, without what they stand in for.
+  public Configuration votersOnly() {
+    return absent().isEmpty() ? this : new Configuration(generation, members.stream().map(each -> new Member(each.node(), each.kind())).toList());
+  }
+
+  /// Returns the next configuration, with a member added or changed.
   public Configuration with(Member added) {
     Set<Member> next = new HashSet<>(members);
     next.removeIf(member -> member.node() == added.node());
@@ -81,7 +92,7 @@ public record Configuration(long generation, List<Member> members) {
   }
 
   /// Whether `next` is a valid successor of this configuration. It must add, remove or replace one
-  /// member, or change one member's kind, and it must contain a storage replica.
+  /// member, or change one member, and it must contain a storage replica.
   boolean mayBecome(Configuration next) {
     Set<Long> removedNodes = nodes();
     removedNodes.removeAll(next.nodes());

@@ -99,7 +99,7 @@ final class FormatReader {
     }
     List<Member> members = new ArrayList<>(size);
     for (int i = 0; i < size; i++) {
-      members.add(new Member(identity(), memberKind()));
+      members.add(member());
     }
     try {
       return new Configuration(generation, members);
@@ -108,11 +108,13 @@ final class FormatReader {
     }
   }
 
-  private Member.Kind memberKind() throws IOException {
+  private Member member() throws IOException {
+ long node = identity();
     byte value = readByte();
     return switch (value) {
-      case FormatWriter.STORAGE -> Member.Kind.STORAGE;
-      case FormatWriter.LOG -> Member.Kind.LOG;
+      case FormatWriter.STORAGE -> new Member(node, Member.Kind.STORAGE);
+      case FormatWriter.LOG -> new Member(node, Member.Kind.LOG);
+      case FormatWriter.WAITING_STAND_IN, FormatWriter.COPYING_STAND_IN -> new Member(node, Member.Kind.LOG, new Member.StandIn(identity(), value == FormatWriter.WAITING_STAND_IN));
       default -> throw new IOException("unknown member kind: " + value);
     };
   }

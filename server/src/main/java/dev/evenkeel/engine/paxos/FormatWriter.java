@@ -26,6 +26,12 @@ final class FormatWriter {
   static final byte STORAGE = 1;
   static final byte LOG = 2;
 
+  /// Log replicas that are followed by the identity of the absent member. Since cluster version 6.
+  static final byte WAITING_STAND_IN = 3;
+
+  static final byte COPYING_STAND_IN = 4;
+
+
   private byte[] buffer;
   private int position;
 
@@ -79,7 +85,12 @@ final class FormatWriter {
   FormatWriter configuration(Configuration configuration) {
     number(configuration.generation()).number(configuration.members().size());
     for (Member member : configuration.members()) {
-      identity(member.node()).writeByte(member.kind() == Member.Kind.STORAGE ? STORAGE : LOG);
+      identity(member.node());
+      if (member.standIn() instanceof Member.StandIn(long absent, boolean waits)) {
+        writeByte(waits ? WAITING_STAND_IN : COPYING_STAND_IN).identity(absent);
+      } else {
+        writeByte(member.kind() == Member.Kind.STORAGE ? STORAGE : LOG);
+      }
     }
     return this;
   }

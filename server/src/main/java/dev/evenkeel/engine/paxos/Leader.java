@@ -1,5 +1,6 @@
 package dev.evenkeel.engine.paxos;
 
+import java.util.stream.Stream;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -97,13 +98,13 @@ final class Leader implements Role {
         node, _ -> new Progress(node, participant.options, participant.log.last() + 1, now));
   }
 
-  /// Starts tracking any new members and requests their status immediately.
+  /// Starts tracking any new members and requests their status immediately. Absent members are
+  /// tracked like joining nodes, so that they catch up as soon as they return.
   private void trackNewMembers(long now) {
-    for (Member member : participant.configurations.current().members()) {
-      if (member.node() != participant.self && !others.containsKey(member.node())) {
-        requestStatus(add(member.node(), now), now);
-      }
-    }
+    Configuration current = participant.configurations.current();
+    Stream.concat(current.members().stream().map(Member::node), current.absent().stream())
+        .filter(node -> node != participant.self && !others.containsKey(node))
+        .forEach(node -> requestStatus(add(node, now), now));
   }
 
   /// Starts replicating the log to a node that is about to become a member.
@@ -370,7 +371,7 @@ final class Leader implements Role {
     others
         .values()
         .removeIf(progress -> {
-          boolean removed = !current.contains(progress.node);
+          boolean removed = !current.contains(progress.node) && !current.absent().contains(progress.node);
           if (removed) {
             sendStatus(progress, false, now);
           }
@@ -461,6 +462,10 @@ final class Leader implements Role {
           participant.log.first());
       return;
     }
+    if (participant.configurations.current().absent().contains(progress.node)) {
+      // A base would discard the node's items while the group is short of storage replicas.
+      return;
+    }
     long slot = Math.max(participant.log.truncated(), participant.configurations.slot());
     progress.sent(slot, 0, now);
     participant.effects.send(
@@ -525,6 +530,15 @@ final class Leader implements Role {
       }
     }
     return min;
+  }
+
+  /// See [Participant#canCatchUp].
+  boolean canCatchUp(long absent, long now) {
+    Progress progress = others.get(absent);
+    // Until the node responds, it is known only to be missing the entry that removed it.
+    return progress != null && progress.responded && participant.support.isHeld(absent, now)
+        ? progress.next > participant.log.truncated()
+        : participant.configurations.slot() > participant.log.truncated();
   }
 
   /// Returns the highest slot that a quorum of members holds durably in their stores. The log may

@@ -257,6 +257,11 @@ public final class Participant {
     return progress == null || !progress.responded ? -1 : log.last() - progress.match;
   }
 
+  /// Whether this leader's log may still have every entry that an absent member is missing.
+  public boolean canCatchUp(long absent, long now) {
+    return role instanceof Leader leader && leader.canCatchUp(absent, now);
+  }
+
   /// Starts transferring leadership to a member, and returns false if that is not possible. The
   /// transfer waits for the member to catch up, and is abandoned after one lease duration.
   public boolean transfer(long node, long now) {
@@ -344,6 +349,15 @@ public final class Participant {
   /// effect there.
   public long joinBase() {
     return Math.max(log.truncated(), configurations.slot());
+  }
+
+  /// Returns the slot that this leader's store and those of the other storage replicas hold
+  /// durably, without one that is leaving. Its replacement needs no earlier entries (A2).
+  public long storedWithout(long leaving) {
+    return configuration().members().stream()
+        .filter(each -> each.kind() == Member.Kind.STORAGE && each.node() != leaving && each.node() != self)
+        .mapToLong(each -> storedBy(each.node()))
+        .reduce(stored, Math::min);
   }
 
   /// Whether a quorum of the current configuration has a store and all entries up to the one that

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.IntUnaryOperator;
 
 /// Connects the background work of a node's replicas to the process's scheduler. Thread-safe.
@@ -34,6 +35,7 @@ public final class ReplicaJobs {
 
   private final Pace.Limit copyLimit;
 
+  private final LongAdder copiedBytes = new LongAdder();
   private volatile Paces paces;
 
   private record Paces(Pace repair, Pace source, Pace split, Pace restore) {
@@ -67,6 +69,12 @@ public final class ReplicaJobs {
   /// Uses the scheduler of a reopened node's previous instance.
   public void takeOverFrom(ReplicaJobs previous) {
     paces = previous.paces;
+    copiedBytes.add(previous.copiedBytes());
+  }
+
+  /// Returns the bytes that this node has fetched to rebuild replicas.
+  public long copiedBytes() {
+    return copiedBytes.sum();
   }
 
   public Pace repair() {
@@ -108,7 +116,13 @@ public final class ReplicaJobs {
     } finally {
       chunks.release();
     }
-    repair().charge(Math.max(0, bytes));
+    onCopied(Math.max(0, bytes));
     return bytes >= 0;
+  }
+
+  /// Counts a chunk that was fetched, and waits until the next one is due.
+  public void onCopied(int bytes) throws InterruptedIOException {
+    copiedBytes.add(bytes);
+    repair().charge(bytes);
   }
 }

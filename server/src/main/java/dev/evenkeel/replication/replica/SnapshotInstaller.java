@@ -146,14 +146,21 @@ final class SnapshotInstaller {
     }
   }
 
-  /// Starts the installation task unless it is already running.
+  /// Starts the installation task unless it is already running or must wait.
   void wake() {
-    if (!running) {
+    if (!running && mayCopy()) {
       running = true;
       startedMillis = node.environment().clock().wallMillis();
       progressedAt = now();
       node.environment().tasks().fork("restore-" + replica.group(), this::run);
     }
+  }
+
+  /// A copy is wasted on a node that never becomes a member, or whose predecessor returns. Every
+  /// chosen entry wakes the installer, so it starts when the configuration changes. Thread-safe.
+  boolean mayCopy() {
+    @Nullable Member self = replica.configuration().member(node.self());
+    return self != null && !self.waits();
   }
 
   boolean isInProgress() {
@@ -172,8 +179,12 @@ final class SnapshotInstaller {
     if (state.phase() != ReplicaState.Phase.RESTORING) {
       return fetchedBytes() == 0 ? null : new Rebuild(false, total, total, startedMillis);
     }
-    Cursor cursor = Cursor.decode(state.cursor());
-    StoredKeys.Range items = PartitionKeys.items(replica.partition());
+    if (!mayCopy()) {
+ return null;
+ }
+
+ Cursor cursor = Cursor.decode(state.cursor());
+ StoredKeys.Range items = PartitionKeys.items(replica.partition());
     double share =
         cursor.isComplete || Arrays.compareUnsigned(cursor.next, items.to()) >= 0
             ? 1
@@ -262,7 +273,7 @@ final class SnapshotInstaller {
 
   private boolean isFinished() {
     ReplicaState state = replica.state();
-    if (state.isServing() || replica.hasFailed() || state.phase() == ReplicaState.Phase.REMOVED) {
+    if (state.isServing() || replica.hasFailed() || state.phase() == ReplicaState.Phase.REMOVED || !mayCopy()) {
       running = false;
       return true;
     }

@@ -231,7 +231,7 @@ public final class StorageReplica implements LocalReplica, LogListener {
   public Route route() {
     Lease lease = participant.lease();
     long generation = lease == null ? 0 : lease.ballot().round();
-    return new Route(partition, node.self(), generation, configuration);
+    return new Route(partition, node.self(), generation, configuration.votersOnly());
   }
 
   /// Stops the replica gracefully.

@@ -184,7 +184,10 @@ public final class StoreProgress {
       if (saved.serves && saved.base == replica.state().membership().base()) {
         participant.stored(saved.slot, now);
       }
-      long others = mustShrink ? participant.storedByQuorum() : participant.storedEverywhere();
+      // An absent member will need the entries from its last slot, and any storage replica may
+      // lead by then.
+      long everywhere = participant.configuration().absent().isEmpty() ? participant.storedEverywhere() : 0;
+      long others = mustShrink ? participant.storedByQuorum() : everywhere;
       long needed = saved.serves ? Math.min(saved.slot, others) : saved.slot;
       long slot = isArchived ? Math.min(needed, archived.released()) : needed;
       participant.truncate(slot);

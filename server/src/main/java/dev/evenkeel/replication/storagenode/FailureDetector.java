@@ -31,6 +31,9 @@ final class FailureDetector {
   /// The nodes that were connected at the last poll. Accessed only by the ticker.
   private Set<Long> lastConnected = Set.of();
 
+  /// Accessed only by the ticker.
+  private boolean hasLostPeer;
+
   private volatile Set<Long> failed = Set.of();
   private volatile SortedSet<Long> stable = new TreeSet<>();
 
@@ -52,7 +55,7 @@ final class FailureDetector {
       alive.put(peer, now);
       reachableSince.putIfAbsent(peer, now);
     });
-    reachableSince.keySet().retainAll(reachable);
+    hasLostPeer |= reachableSince.keySet().retainAll(reachable);
     SortedSet<Long> stableNow = new TreeSet<>(reachable);
     stableNow.removeIf(peer -> now - reachableSince.getOrDefault(peer, now) < 2 * failedAfterNanos);
     Set<Long> failedNow = new TreeSet<>(alive.keySet());
@@ -85,12 +88,24 @@ final class FailureDetector {
     if (member == node.self()) {
       return false;
     }
-    boolean replaced =
-        node.messenger().connected().stream()
-            .anyMatch(
-                peer -> peer != member && NodeIdentity.node(peer) == NodeIdentity.node(member));
-    long seenAlive = alive.computeIfAbsent(member, _ -> now);
-    return replaced || now - seenAlive > failedAfterNanos;
+    return isReplaced(member) || now - lastAlive(member, now) > failedAfterNanos;
+  }
+
+  /// Whether the node's number has returned with another identity, so its data is lost.
+  boolean isReplaced(long member) {
+    return node.messenger().connected().stream().anyMatch(peer -> peer != member && NodeIdentity.node(peer) == NodeIdentity.node(member));
+  }
+
+  /// Returns when a node was last reachable, or first expected. Thread-safe.
+  long lastAlive(long member, long now) {
+    return alive.computeIfAbsent(member, _ -> now);
+  }
+
+  /// Whether a node that was reachable is not any more, once for each such change.
+  boolean takeLoss() {
+    boolean taken = hasLostPeer;
+    hasLostPeer = false;
+    return taken;
   }
 
   /// Returns the failed nodes as of the last poll. Thread-safe.

@@ -1,5 +1,6 @@
 package dev.evenkeel.replication.storagenode;
 
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.PlacementMessage;
 import dev.evenkeel.cluster.routing.Zones;
@@ -27,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 /// ```
 /// member failed ─▶ open a replica  ─▶ send it ─▶ swap it in as ─▶ it installs ─▶ promote it to
 /// or misplaced     on a spare node    the log    a log replica    a snapshot     storage replica
+///                                                     │                               ▲
+///                         the failed member returns   └─▶ send it ─▶ swap it back in ─┘
+///                         (see [Absences])                the log    as a log replica
 /// ```
 ///
 /// Each pass advances every group by one step. No state needs to survive a restart.
@@ -50,7 +54,8 @@ public final class Healer implements AutoCloseable {
   private final Zones zones;
   private final ZonePlacement placement;
   private final FailureDetector failureDetector;
-  private final RequestedMoves requestedMoves = new RequestedMoves();
+  private final Absences absences;
+ private final RequestedMoves requestedMoves = new RequestedMoves();
 
   /// The node that is about to become a member, by group.
   private final Map<Long, Long> joining = new ConcurrentHashMap<>();
@@ -109,7 +114,8 @@ public final class Healer implements AutoCloseable {
     this.placement = new ZonePlacement(zones);
     zones.onChange(() -> nodesChanged = true);
     this.failureDetector = new FailureDetector(node, options.failedAfter());
-    this.nextPassAt = node.environment().clock().monotonicNanos();
+    this.absences = new Absences(node, zones, failureDetector, options.rebuildAfter());
+ this.nextPassAt = node.environment().clock().monotonicNanos();
     this.nextFullScanAt = nextPassAt;
   }
 
@@ -165,7 +171,11 @@ public final class Healer implements AutoCloseable {
       // A new log may start only after a chosen slot.
       boolean isBaseChosen = participant.leads() || participant.joinBase() <= participant.chosen();
       if (isBaseChosen && participant.configuration().contains(member)) {
-        open(replica, member);
+        open(replica, member, 0);
+      } else if (participant.configuration().absent().contains(member)) {
+        // The node has returned without its replica, so there is nothing to wait for.
+        participant.configuration().members().stream().filter(each -> each.standIn() != null && each.standIn().absent() == member)
+            .forEach(each -> participant.reconfigure(participant.configuration().with(new Member(each.node(), Member.Kind.LOG)), now));
       } else if (participant.mayPropose() && participant.isSettled()) {
         // The node was joining but its replica is gone. The next pass reopens it.
         participant.removeJoiner(member);
@@ -173,7 +183,11 @@ public final class Healer implements AutoCloseable {
     });
   }
 
-  FailureDetector failureDetector() {
+  public Absences absences() {
+ return absences;
+ }
+
+ FailureDetector failureDetector() {
     return failureDetector;
   }
 
@@ -229,6 +243,11 @@ public final class Healer implements AutoCloseable {
     if (now - nextPassAt >= 0 && !isPassRunning) {
       nextPassAt = now + POLL_INTERVAL.toNanos();
       boolean hasNodeChanges = failureDetector.poll(now);
+      if (failureDetector.takeLoss() && node.host().allows(Feature.STAND_INS)) {
+        // A stand-in receives the entries that the stores do not hold durably. Flush them while the
+        // failure timeout runs.
+        delegate.checkpoint();
+      }
       if (nodesChanged) {
         // Clear the flag before the pass, so that a later change triggers another one.
         nodesChanged = false;
@@ -251,6 +270,7 @@ public final class Healer implements AutoCloseable {
     if (all) {
       // The loop below ends a replacement that is no longer needed, but only in an active group.
       active.addAll(joining.keySet());
+ absences.forgetReturned(replicas.values());
       replicas.values().forEach(each -> activateIfNeeded(each, now));
       delegate.removeNonMembers(
           replicas.values().stream().filter(each -> !each.state().isSplit()).toList());
@@ -291,12 +311,10 @@ public final class Healer implements AutoCloseable {
     Set<Long> nodes = new TreeSet<>(node.messenger().connected());
     nodes.removeIf(peer -> !node.support().disks().acceptsWrites(peer, now));
     nodes.add(node.self());
-    for (Member member : configuration.members()) {
-      if (!failureDetector.hasFailed(member.node(), now)) {
-        nodes.add(member.node());
-      }
-    }
-    placement.copies(parent.group(), configuration, nodes).stream()
+    List<Long> members = configuration.members().stream().map(Member::node).toList();
+    boolean mayWait = members.stream().filter(each -> !failureDetector.hasFailed(each, now)).count() > 1;
+    members.stream().filter(each -> !failureDetector.hasFailed(each, now) || (mayWait && absences.waitFor(each).isPresent())).forEach(nodes::add);
+placement.copies(parent.group(), configuration, nodes).stream()
         .filter(to -> to != node.self())
         .forEach(to -> delegate.copy(parent, to));
   }
@@ -400,25 +418,17 @@ public final class Healer implements AutoCloseable {
     }
     Configuration configuration = participant.configuration();
     for (Member member : configuration.members()) {
-      if (member.kind() == Member.Kind.LOG) {
-        // Query the log replica's progress. Its report may have been lost or sent to an earlier
-        // leader.
-        participant.join(member.node(), now);
-      }
-      if (member.kind() == Member.Kind.LOG && participant.storedBy(member.node()) > 0) {
-        Member promoted = new Member(member.node(), Member.Kind.STORAGE);
-        if (participant.reconfigure(configuration.with(promoted), now) > 0) {
-          node.probes().hit("replica.storage-replica-back");
-        }
+      if (member.kind() == Member.Kind.LOG && advance(replica, member, now)) {
         return;
       }
     }
-    Optional<Member> failed =
+
+Optional<Member> failed =
         configuration.members().stream()
             .filter(member -> failureDetector.hasFailed(member.node(), now))
             .findFirst();
     if (failed.isPresent()) {
-      replace(replica, failed.get().node(), now);
+      replace(replica, failed.get(), now);
       if (!joining.containsKey(replica.group()) && requestedMove(replica) != null) {
         // There is no spare node, so the failure may last.
         successor(replica).ifPresent(to -> participant.transfer(to, now));
@@ -435,16 +445,48 @@ public final class Healer implements AutoCloseable {
     }
   }
 
-  private void replace(StorageReplica replica, long failed, long now) {
+  /// Promotes a log replica, gives its place back to the absent member, or ends its wait.
+  ///
+  /// @return whether a reconfiguration was proposed
+  private boolean advance(StorageReplica replica, Member member, long now) {
+    Participant participant = replica.participant();
+    Configuration configuration = participant.configuration();
+    // Query the log replica's progress. Its report may have been lost or sent to an earlier leader.
+    participant.join(member.node(), now);
+
+    if (member.standIn() instanceof Member.StandIn(long absent, _) && hasReturned(participant, absent, now)) {
+      return reconfigure(participant, configuration.replacing(member.node(), new Member(absent, Member.Kind.LOG)), "replica.member-returned", now);
+    }
+    if (participant.storedBy(member.node()) > 0 && reconfigure(participant, configuration.with(new Member(member.node(), Member.Kind.STORAGE)), "replica.storage-replica-back", now)) {
+      return true;
+    }
+
+    Member next = member.standIn() == null || participant.canCatchUp(member.standIn().absent(), now) ? absences.review(configuration, member, now) : new Member(member.node(), Member.Kind.LOG);
+    return !next.equals(member) && reconfigure(participant, configuration.with(next), "replica.wait-ended", now);
+  }
+
+  /// A member that lags could not vote in time if another one failed, so it catches up first.
+  private boolean hasReturned(Participant participant, long absent, long now) {
+    long lag = participant.lag(absent);
+    return node.support().isHeld(absent, now) && lag >= 0 && lag <= LAG_MAX && participant.canCatchUp(absent, now) && !zones.isLeaving(absent);
+  }
+
+  private boolean reconfigure(Participant participant, Configuration next, String event, long now) {
+    boolean isProposed = participant.reconfigure(next, now) > 0;
+    if (isProposed) {
+      node.probes().hit(event);
+    }
+    return isProposed;
+  }
+
+  private void replace(StorageReplica replica, Member failed, long now) {
     Configuration configuration = replica.participant().configuration();
     @Nullable Long spare = joining.get(replica.group());
     if (spare == null || failureDetector.hasFailed(spare, now) || configuration.contains(spare)) {
-      Optional<Long> found =
-          placement.spare(
-              replica.group(),
-              configuration,
-              failed,
-              node.messenger().connected(),
+      Set<Long> candidates = new TreeSet<>(node.messenger().connected());
+      // An absent member returns only to its own place.
+      configuration.absent().forEach(candidates::remove);
+      Optional<Long> found = placement.spare(replica.group(), configuration, failed.node(), candidates,
               declined.getOrDefault(replica.group(), 0L));
       if (found.isEmpty()) {
         return;
@@ -452,7 +494,7 @@ public final class Healer implements AutoCloseable {
       spare = found.get();
       joining.put(replica.group(), spare);
     }
-    if (swapIn(replica, failed, spare, now)) {
+    if (swapIn(replica, failed.node(), absences.successor(configuration, failed, spare, now), now)) {
       node.probes().hit("replica.log-replica-in-place");
     }
   }
@@ -467,7 +509,7 @@ public final class Healer implements AutoCloseable {
     ZonePlacement.Move move = found.get();
     joining.put(replica.group(), move.to());
     boolean isRequested = requestedMove(replica) != null;
-    if (swapIn(replica, move.from(), move.to(), now)) {
+    if (swapIn(replica, move.from(), new Member(move.to(), Member.Kind.LOG), now)) {
       node.probes().hit(isRequested ? "replica.moved-as-asked" : "replica.zone-regained");
     }
   }
@@ -476,16 +518,17 @@ public final class Healer implements AutoCloseable {
   ///
   /// @param leaving the member to replace, or 0 to add a member
   /// @return whether the reconfiguration was proposed
-  private boolean swapIn(StorageReplica replica, long leaving, long spare, long now) {
+  private boolean swapIn(StorageReplica replica, long leaving, Member added, long now) {
     Participant participant = replica.participant();
-    long lag = participant.lag(spare);
+    long lag = participant.lag(added.node());
     if (lag < 0) {
-      open(replica, spare);
+      // The archiver of a promoted replica needs the entries that are not archived yet.
+      long needless = Math.min(participant.storedWithout(leaving), replica.progress().archived().released());
+      open(replica, added.node(), added.waits() ? needless : 0);
     }
     if (lag < 0 || lag > LAG_MAX) {
       return false;
     }
-    Member added = new Member(spare, Member.Kind.LOG);
     Configuration next =
         leaving == 0
             ? participant.configuration().with(added)
@@ -498,9 +541,11 @@ public final class Healer implements AutoCloseable {
   }
 
   /// Opens a replica on the node and starts sending it the log.
-  private void open(StorageReplica replica, long to) {
+  ///
+  /// @param needless the slot up to which the node needs no entries
+  private void open(StorageReplica replica, long to, long needless) {
     Participant participant = replica.participant();
-    long slot = participant.joinBase();
+    long slot = Math.max(participant.joinBase(), needless);
     boolean joins = slot > 0 || !participant.configuration().contains(to);
     PlacementMessage.Open open =
         new PlacementMessage.Open(

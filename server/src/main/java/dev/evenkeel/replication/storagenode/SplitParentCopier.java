@@ -82,7 +82,7 @@ final class SplitParentCopier {
       }
       next = chunk.next();
       replicaLifecycle.installCopyChunk(group, chunk.pairs(), next.length == 0);
-      context.jobs().repair().charge(chunk.pairs().length);
+      context.jobs().onCopied(chunk.pairs().length);
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.evenkeel.replication.storagenode;
 
+import java.util.function.Supplier;
 import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.engine.paxos.Options;
 import dev.evenkeel.platform.task.Pace;
@@ -11,6 +12,7 @@ import java.util.List;
 /// @param checkpointInterval how often the log's length is checked
 /// @param logSegmentsMax a log with more segments than this triggers a checkpoint
 /// @param failedAfter a node that has not responded for this long is replaced in its groups
+/// @param rebuildAfter how long a failed node may take to return before its items are copied
 /// @param copyLimit the maximum bytes per second that a node fetches to rebuild replicas
 /// @param queriesRoutes whether the node queries other nodes for routes; otherwise it is a MemDS
 ///   server and keeps the partition map
@@ -23,6 +25,7 @@ public record StorageOptions(
     Duration checkpointInterval,
     int logSegmentsMax,
     Duration failedAfter,
+ Supplier<Duration> rebuildAfter,
     Pace.Limit copyLimit,
     boolean queriesRoutes,
     boolean admits,
@@ -33,7 +36,7 @@ public record StorageOptions(
   private static final Pace.Limit COPY_LIMIT = Pace.Limit.always(16 << 20);
 
   public static final StorageOptions DEFAULT =
-      new StorageOptions(Duration.ofSeconds(1), 4, Duration.ofSeconds(4), Options.DEFAULT);
+      new StorageOptions(Duration.ofSeconds(1), 4, Duration.ofSeconds(4), Options.DEFAULT).withRebuildAfter(() -> Duration.ofMinutes(10));
 
   public StorageOptions(
       Duration checkpointInterval, int logSegmentsMax, Duration failedAfter, Options protocol) {
@@ -41,6 +44,7 @@ public record StorageOptions(
         checkpointInterval,
         logSegmentsMax,
         failedAfter,
+ () -> Duration.ZERO,
         COPY_LIMIT,
         false,
         true,
@@ -59,7 +63,7 @@ public record StorageOptions(
         checkpointInterval,
         logSegments,
         failedAfter,
-        copies,
+        rebuildAfter, copies,
         queriesRoutes,
         admits,
         backlog,
@@ -74,7 +78,7 @@ public record StorageOptions(
         checkpointInterval,
         logSegmentsMax,
         failedAfter,
-        copyLimit,
+        rebuildAfter, copyLimit,
         !memds,
         admission,
         backlog,
@@ -89,7 +93,7 @@ public record StorageOptions(
         checkpointInterval,
         logSegmentsMax,
         failedAfter,
-        copyLimit,
+        rebuildAfter, copyLimit,
         queriesRoutes,
         admits,
         next,
@@ -98,12 +102,16 @@ public record StorageOptions(
         leaderZones);
   }
 
+  public StorageOptions withRebuildAfter(Supplier<Duration> wait) {
+    return new StorageOptions(checkpointInterval, logSegmentsMax, failedAfter, wait, copyLimit, queriesRoutes, admits, backlog, protocol, retention, leaderZones);
+  }
+
   public StorageOptions withRetention(RetentionLimits next) {
     return new StorageOptions(
         checkpointInterval,
         logSegmentsMax,
         failedAfter,
-        copyLimit,
+        rebuildAfter, copyLimit,
         queriesRoutes,
         admits,
         backlog,
@@ -117,7 +125,7 @@ public record StorageOptions(
         checkpointInterval,
         logSegmentsMax,
         failedAfter,
-        copyLimit,
+        rebuildAfter, copyLimit,
         queriesRoutes,
         admits,
         backlog,

@@ -1,5 +1,6 @@
 package dev.evenkeel.control.health;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.cluster.message.HealthVerdict;
@@ -66,7 +67,7 @@ class HealthAssessmentTest {
     });
     boolean isParent = states.containsValue(Inventory.State.SPLIT_PARENT);
     Survey survey = new Survey(nodes, List.of(new Survey.Group(GROUP, true, isParent, replicas)));
-    return new HealthAssessment(survey, new Zones(zones), targetSlots);
+    return new HealthAssessment(survey, new Zones(zones), targetSlots, _ -> Optional.empty());
   }
 
   private void expect(State state, Integer... indispensable) {

@@ -107,6 +107,7 @@ final class Cluster {
     this.housekeeping = new Housekeeping(this);
     region.clockError(deployment.advancedMicros());
     region.hasStartGuards = true;
+ region.drawRebuildAfter();
     region.retention(deployment.retention);
     region.archiveAll(bucket.link);
     region.encryption = bucket.keys::of;

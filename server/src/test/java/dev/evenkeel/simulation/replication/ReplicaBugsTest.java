@@ -326,6 +326,12 @@ class ReplicaBugsTest extends MutantSuite {
                 "participant.configuration().replacing(leaving, added)",
                 "participant.configuration().with(added)")
             .caughtBy("SnapshotTest.chunksRespectTheRateLimit", "await(agreement::isQuiescent)"),
+        mutant("takes back a stale member before it has caught up")
+            .patch("replication/storagenode/Healer.java", "&& lag >= 0 && lag <= LAG_MAX && participant.canCatchUp", "&& lag >= 0 && participant.canCatchUp")
+            .caughtBy("StandInTest.writesSurviveAnotherFailureWhileTheReturningNodeCatchesUp", "the pause of writes"),
+        mutant("truncates the entries that an absent member needs")
+            .patch("replication/replica/StoreProgress.java", "participant.configuration().absent().isEmpty() ?", "true ?")
+            .caughtBy("StandInTest.returningNodeTakesItsPlaceBackWithoutACopy", "assertThat("),
         mutant("leaves two members of a group in one zone")
             .patch(
                 "replication/storagenode/ZonePlacement.java",

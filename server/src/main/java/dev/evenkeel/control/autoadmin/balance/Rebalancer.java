@@ -1,5 +1,6 @@
 package dev.evenkeel.control.autoadmin.balance;
 
+import java.util.HashSet;
 import dev.evenkeel.cluster.catalogue.Job;
 import dev.evenkeel.cluster.catalogue.Job.Kind;
 import dev.evenkeel.cluster.catalogue.Job.State;
@@ -44,7 +45,8 @@ public final class Rebalancer {
 
   private static final int GROUPS_PER_TRANSFER = 100;
 
-  /// A node unreachable for longer than this is being replaced, which is tracked as a repair job.
+  /// A node unreachable for longer than this is being replaced, unless its groups wait for it. The
+ /// replacement is tracked as a repair job.
   private static final long LOST_NANOS = Duration.ofSeconds(10).toNanos();
 
   /// Forces a full check after this many idle polls, because sizes change even when routes do not.
@@ -183,17 +185,21 @@ public final class Rebalancer {
   private void addRepairJobs(SortedMap<Long, Route> routes) {
     Set<Long> connected = region.connected();
     Map<Integer, Long> missing = new TreeMap<>();
+ Set<Integer> awaited = new HashSet<>();
     for (Route route : routes.values()) {
       for (Member member : route.configuration().members()) {
         if (!connected.contains(member.node())) {
           missing.merge(NodeIdentity.node(member.node()), 1L, Long::sum);
+          if (region.absences().waitFor(member.node()).isPresent()) {
+            awaited.add(NodeIdentity.node(member.node()));
+          }
         }
       }
     }
     missingSince.keySet().retainAll(missing.keySet());
     long now = clock.monotonicNanos();
     missing.forEach((node, replicas) -> {
-      if (now - missingSince.computeIfAbsent(node, _ -> now) >= LOST_NANOS) {
+      if (now - missingSince.computeIfAbsent(node, _ -> now) >= LOST_NANOS && !awaited.contains(node)) {
         jobs.add(Kind.REPAIR, Subject.node(node), replicas, "the node is unreachable");
       }
     });

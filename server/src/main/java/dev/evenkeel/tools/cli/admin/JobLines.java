@@ -46,7 +46,9 @@ final class JobLines {
     return switch (kind) {
       case "move" -> "move " + partition + ", " + from + " to " + job.to();
       case "drain" -> "drain " + from;
-      case "repair" -> "replace " + from;
+      case "restart" -> "restart of " + from;
+ case "wait" -> "wait for " + from;
+ case "repair" -> "replace " + from;
       case "rebuild" -> "rebuild node " + job.to();
       case "scrub" ->
           "scrub "

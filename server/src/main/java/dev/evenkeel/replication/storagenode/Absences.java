@@ -1,0 +1,114 @@
+package dev.evenkeel.replication.storagenode;
+
+import dev.evenkeel.engine.paxos.Member;
+import java.util.Collection;
+import java.util.function.Supplier;
+import java.util.Map;
+import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.engine.rpc.NodeIdentity;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.HashSet;
+import dev.evenkeel.cluster.routing.Zones;
+import java.util.List;
+import java.util.Set;
+import dev.evenkeel.replication.replica.ReplicaContext;
+import dev.evenkeel.data.model.Feature;
+import java.util.Collections;
+import dev.evenkeel.engine.paxos.Configuration;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Decides how long the groups wait for a failed node. Thread-safe.
+///
+/// Most failed nodes return within minutes, but copying their items can take hours. A log replica
+/// therefore restores the vote at once, and the copy waits. Each process counts on its own
+/// monotonic clock, so a wrong wall clock cannot postpone a rebuild.
+public final class Absences {
+  private final ReplicaContext node;
+  private final Zones zones;
+  private final FailureDetector detector;
+  private final Supplier<Duration> rebuildAfter;
+
+  /// When each absence began. A node that keeps failing before it has its places back must not
+  /// restart its wait.
+  private final Map<Long, Long> since = new ConcurrentHashMap<>();
+
+  private volatile @Nullable Permit permit;
+
+  private record Permit(int node, long untilNanos) {}
+
+  /// The wait for one node.
+  ///
+  /// @param isRestart whether the node has permission to stop
+  public record Wait(boolean isRestart, Duration elapsed, Duration remaining) {}
+
+  Absences(ReplicaContext node, Zones zones, FailureDetector detector, Supplier<Duration> rebuildAfter) {
+    this.node = node;
+    this.zones = zones;
+    this.detector = detector;
+    this.rebuildAfter = rebuildAfter;
+  }
+
+  /// Records that a node may stay stopped for this much longer. It replaces any earlier permit.
+  public void onPermit(int number, Duration remaining) {
+    permit = new Permit(number, now() + remaining.toNanos());
+  }
+
+  /// Returns the wait for a member that is missing, or nothing if its items are needed now.
+  public Optional<Wait> waitFor(long member) {
+    return node.host().allows(Feature.STAND_INS) ? remainingWait(member) : Optional.empty();
+  }
+
+  private Optional<Wait> remainingWait(long member) {
+    long now = now();
+    Duration elapsed = Duration.ofNanos(now - since.computeIfAbsent(member, _ -> detector.lastAlive(member, now)));
+    @Nullable Permit held = permit;
+    Duration permitted = Duration.ofNanos(held != null && held.node == NodeIdentity.node(member) ? held.untilNanos - now : 0);
+    Duration remaining = Collections.max(List.of(rebuildAfter.get().minus(elapsed), permitted));
+    return mayReturn(member) && remaining.isPositive() ? Optional.of(new Wait(permitted.isPositive(), elapsed, remaining)) : Optional.empty();
+  }
+
+  /// False if the node has lost its disk, or the operator has drained or decommissioned it.
+  private boolean mayReturn(long member) {
+    return !detector.isReplaced(member) && !zones.isLeaving(member) && !zones.of(member).isEmpty();
+  }
+
+  /// Returns the log replica that replaces a failed member. If that was a stand-in, its successor
+  /// stands in for the same node.
+  Member successor(Configuration configuration, Member failed, long spare, long now) {
+    Member.@Nullable StandIn standIn = failed.standIn();
+    if (standIn == null && node.host().allows(Feature.STAND_INS)) {
+      standIn = new Member.StandIn(failed.node(), true);
+    }
+    return review(configuration, new Member(spare, Member.Kind.LOG, standIn), now);
+  }
+
+  /// Returns what a member should be now. A stand-in stops waiting when the time is over, or when
+  /// one more failure would lose the group's items. It remains a stand-in while it copies, because
+  /// a late return is still cheaper than the rest of the copy.
+  Member review(Configuration configuration, Member member, long now) {
+    if (!(member.standIn() instanceof Member.StandIn(long absent, boolean waits))) {
+      return member;
+    }
+    if (!mayReturn(absent)) {
+      return new Member(member.node(), Member.Kind.LOG);
+    }
+
+    long stores = configuration.members().stream().filter(each -> each.kind() == Member.Kind.STORAGE && !detector.hasFailed(each.node(), now)).count();
+    return new Member(member.node(), Member.Kind.LOG, new Member.StandIn(absent, waits && stores > 1 && remainingWait(absent).isPresent()));
+  }
+
+  /// Ends the absences of the stable nodes for which no log replica stands in.
+  void forgetReturned(Collection<StorageReplica> replicas) {
+    if (!since.isEmpty()) {
+      Set<Long> returned = new HashSet<>(detector.stable());
+      replicas.forEach(each -> each.configuration().absent().forEach(returned::remove));
+      since.keySet().removeAll(returned);
+    }
+  }
+
+  private long now() {
+    return node.environment().clock().monotonicNanos();
+  }
+}

@@ -1,0 +1,299 @@
+package dev.evenkeel.simulation.replication;
+
+import static dev.evenkeel.simulation.control.Calls.MILLI;
+import static dev.evenkeel.simulation.control.Calls.SECOND;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.data.admin.AdminJson;
+import dev.evenkeel.data.admin.PartitionList;
+import dev.evenkeel.data.text.SyntaxException;
+import dev.evenkeel.platform.task.Pace;
+import dev.evenkeel.simulation.Silence;
+import dev.evenkeel.simulation.Simulator;
+import dev.evenkeel.simulation.TestSeed;
+import dev.evenkeel.simulation.ZonedNode;
+import dev.evenkeel.simulation.ZonedRegion;
+import dev.evenkeel.simulation.control.Calls;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// A node that returns in time gets its replicas back without a copy. The cluster has two nodes in
+/// each zone, and the test knows only what its operator can see.
+@ExtendWith(Silence.class)
+@Tag("extended")
+@SuppressWarnings("NullAway.Init")
+class StandInTest {
+  private static final long WAIT = 20 * SECOND;
+
+  private final Set<String> written = new TreeSet<>();
+  private Calls calls;
+  private Set<String> original;
+  private ZonedNode follower;
+
+  private void start(Consumer<ZonedRegion> before) {
+    calls =
+        Calls.start(
+            new ZonedRegion(new Simulator(TestSeed.VALUE), 6),
+            1,
+            region -> {
+              region.rebuildAfter(Duration.ofNanos(WAIT));
+              region.storage(region.storage().withLimits(region.storage().copyLimit(), 100));
+              before.accept(region);
+            });
+    calls.create("tab");
+    write(50, 1_000);
+    // Let the rebalancer finish.
+    calls.sleep(10 * SECOND);
+    original = members();
+    follower =
+        storageReplicas().stream()
+            .filter(node -> node.number() != partition().leader())
+            .findFirst()
+            .orElseThrow();
+  }
+
+  private void write(int count, int bytes) {
+    for (int i = 0; i < count; i++) {
+      String key = "key-" + written.size();
+      calls.ok(
+          "PutItem",
+          "{'TableName':'tab','Item':{'p':{'S':'%s'},'v':{'S':'%s'}}}"
+              .formatted(key, "v".repeat(bytes)));
+      written.add(key);
+    }
+  }
+
+  private PartitionList.Partition partition() {
+    try {
+      return AdminJson.read(
+              PartitionList.class, calls.ok("ListPartitions", Calls.named("tab")).json())
+          .partitions()
+          .getFirst();
+    } catch (SyntaxException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  private Set<String> members() {
+    return partition().members().stream()
+        .map(each -> each.node() + " " + each.kind())
+        .collect(Collectors.toSet());
+  }
+
+  private List<ZonedNode> storageReplicas() {
+    Set<String> members = members();
+    return calls.region.nodes().stream()
+        .filter(node -> members.contains(node.number() + " storage"))
+        .toList();
+  }
+
+  private void awaitStandIn() {
+    calls.untilOk("ListPartitions", Calls.named("tab"), "\"log\"");
+  }
+
+  private void awaitHealthy() {
+    calls.untilOk("DescribeHealth", "{}", "\"sound\",\"problems\":[]");
+    // Other processes learn the route a moment later.
+    calls.sleep(SECOND);
+  }
+
+  /// Returns the bytes that the running nodes have fetched.
+  private long copied() {
+    return calls.region.nodes().stream()
+        .flatMap(node -> Stream.ofNullable(node.storage()))
+        .mapToLong(node -> node.jobs().copiedBytes())
+        .sum();
+  }
+
+  /// Returns how long it takes until a node copies items.
+  private long nanosUntilCopy() {
+    long start = calls.simulator.nowNanos();
+    long before = copied();
+    calls.await("items are copied", () -> copied() > before);
+    return calls.simulator.nowNanos() - start;
+  }
+
+  private void assertComplete() {
+    Set<String> found = new TreeSet<>();
+    written.stream()
+        .filter(key ->
+            calls
+                .ok(
+                    "GetItem",
+                    "{'TableName':'tab','ConsistentRead':true,'Key':{'p':{'S':'%s'}}}"
+                        .formatted(key))
+                .body()
+                .contains(key))
+        .forEach(found::add);
+    assertThat(found).isEqualTo(written);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"follower", "leader", "zone"})
+  void returningNodeTakesItsPlaceBackWithoutACopy(String failure) {
+    start(_ -> {});
+    int leader = partition().leader();
+    List<ZonedNode> away =
+        calls.region.nodes().stream()
+            .filter(node ->
+                switch (failure) {
+                  case "follower" -> node.equals(follower);
+                  case "leader" -> node.number() == leader;
+                  default -> node.zone().equals(follower.zone());
+                })
+            .toList();
+    long before =
+        copied()
+            - away.stream()
+                .mapToLong(node -> requireNonNull(node.storage()).jobs().copiedBytes())
+                .sum();
+
+    for (int time = 0; time < 2; time++) {
+      away.forEach(ZonedNode::stop);
+      awaitStandIn();
+      write(100, 1_000);
+      calls.sleep(WAIT / 4);
+      away.forEach(node -> node.resume(false));
+      awaitHealthy();
+      assertThat(members()).isEqualTo(original);
+    }
+    calls.sleep(WAIT);
+
+    assertThat(copied()).isEqualTo(before);
+    assertComplete();
+  }
+
+  @Test
+  void itemsAreCopiedWhenTheWaitEnds() {
+    start(_ -> {});
+    follower.stop();
+
+    assertThat(nanosUntilCopy()).isBetween(WAIT - SECOND, WAIT + SECOND);
+    awaitHealthy();
+    assertThat(storageReplicas()).hasSize(3).doesNotContain(follower);
+  }
+
+  @Test
+  void reservedStopExtendsTheWaitAndIsShownAsARestart() {
+    start(_ -> {});
+    calls.untilOk("ReserveStop", "{'Node':%d,'Seconds':40}".formatted(follower.number()), "true");
+    follower.stopGracefully();
+    awaitStandIn();
+    calls.sleep(2 * SECOND);
+
+    assertThat(calls.ok("ListJobs", "{}").body())
+        .contains("\"kind\":\"restart\"", "has not returned by 2026-")
+        .doesNotContain("rebuild\"", "repair\"");
+    assertThat(calls.ok("DescribeHealth", "{}").body())
+        .contains(
+            "at risk", "node " + follower.number() + " is restarting", "has not returned by 2026-")
+        .doesNotContain("repair failed", "add a node", "rebuilding");
+    assertThat(nanosUntilCopy()).isBetween(30 * SECOND, 40 * SECOND);
+  }
+
+  @Test
+  void clusterWithoutASpareNodeGivesRepairAdviceOnlyAfterTheWait() {
+    calls =
+        Calls.start(TestSeed.VALUE, 3, 1, region -> region.rebuildAfter(Duration.ofNanos(WAIT)));
+    calls.anyProcess().stopGracefully();
+    calls.sleep(WAIT - 5 * SECOND);
+
+    assertThat(calls.ok("ListJobs", "{}").body() + calls.ok("DescribeHealth", "{}").body())
+        .contains("\"kind\":\"wait\"", "is missing")
+        .doesNotContain("add a node");
+    calls.sleep(10 * SECOND);
+    assertThat(calls.ok("ListJobs", "{}").body()).contains("add a node").doesNotContain("\"wait\"");
+    assertThat(calls.ok("DescribeHealth", "{}").body()).contains("add a node");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"lost disk", "drain", "second failure"})
+  void itemsAreCopiedAtOnceAfter(String event) {
+    start(_ -> {});
+    follower.stop();
+    awaitStandIn();
+    calls.sleep(SECOND);
+
+    switch (event) {
+      case "lost disk" -> follower.resume(true);
+      case "drain" -> calls.ok("DrainNode", "{'Node':%d}".formatted(follower.number()));
+      default -> storageReplicas().getFirst().stop();
+    }
+
+    assertThat(nanosUntilCopy()).isLessThan(5 * SECOND);
+    calls.untilOk("ListPartitions", Calls.named("tab"), body -> !body.contains("\"log\""));
+    assertComplete();
+  }
+
+  @Test
+  void itemsAreCopiedAtOnceWhenTheLogPassesItsLimit() {
+    start(region -> {
+      region.storage(region.storage().withLimits(region.storage().copyLimit(), 3));
+      region.rebuildAfter(Duration.ofHours(1));
+    });
+    follower.stop();
+    awaitStandIn();
+
+    write(300, 60_000);
+
+    calls.untilOk("ListPartitions", Calls.named("tab"), body -> !body.contains("\"log\""));
+    follower.resume(false);
+    awaitHealthy();
+    assertComplete();
+  }
+
+  @Test
+  void nodeThatReturnsDuringTheRebuildEndsIt() {
+    start(region -> region.storage(region.storage().withLimits(Pace.Limit.always(20_000), 100)));
+    write(100, 20_000);
+    follower.stop();
+    calls.sleep(WAIT + 2 * SECOND);
+    calls.untilOk("ListJobs", "{}", "\"rebuild\"");
+    follower.resume(false);
+
+    calls.untilOk("ListPartitions", Calls.named("tab"), body -> !body.contains("\"log\""));
+    calls.sleep(SECOND);
+    assertThat(members()).isEqualTo(original);
+    assertComplete();
+  }
+
+  /// If the node took its place back first, the second failure would leave no quorum that has the
+  /// latest entries.
+  @Test
+  void writesSurviveAnotherFailureWhileTheReturningNodeCatchesUp() {
+    start(_ -> {});
+    follower.stop();
+    awaitStandIn();
+    write(300, 4_000);
+    ZonedNode other =
+        storageReplicas().stream()
+            .filter(node -> node.number() != partition().leader())
+            .findFirst()
+            .orElseThrow();
+    calls
+        .region
+        .nodes()
+        .forEach(node ->
+            calls.region.network().wire(node.number(), follower.number()).fairBandwidth(100_000));
+    follower.resume(false);
+    calls.sleep(3 * SECOND + 500 * MILLI);
+
+    other.stop();
+    long failedAt = calls.simulator.nowNanos();
+    write(1, 10);
+
+    assertThat(calls.simulator.nowNanos() - failedAt).as("the pause of writes").isLessThan(SECOND);
+    assertComplete();
+  }
+}
