@@ -1,6 +1,5 @@
 package dev.evenkeel.engine.paxos;
 
-import java.util.stream.Stream;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +7,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The role that runs phase 2. Re-proposes the entries reported in phase 1, proposes a barrier
@@ -367,16 +367,17 @@ final class Leader implements Role {
   /// and steps down if this node is no longer a storage replica.
   private void reconfigured(long now) {
     Configuration current = participant.configurations.current();
-    trackNewMembers(now);
     others
         .values()
         .removeIf(progress -> {
-          boolean removed = !current.contains(progress.node) && !current.absent().contains(progress.node);
+          boolean removed = !current.contains(progress.node);
           if (removed) {
             sendStatus(progress, false, now);
           }
           return removed;
         });
+    // An absent member is tracked from scratch, so its return relies on no earlier report.
+    trackNewMembers(now);
     participant.effects.changed();
     if (!current.isStorage(participant.self)) {
       others.values().forEach(progress -> sendStatus(progress, false, now));
