@@ -12,7 +12,8 @@ class FleetCommandsTest extends NodeCommands {
         .matches(
             "NODE +ZONE +STATE +REPLICAS +LEADERS +SIZE +ADDRESS\n1 +a +up +([1-9][0-9]*) +\\1 +[0-9.]+ \\w+\n");
     assertThat(succeed("nodes", "--json"))
-        .startsWith("[{'node':1,'zone':'a','address':'','state':'here','replicas':");
+        .startsWith("[{'node':1,'zone':'a','state':'here','replicas':")
+        .contains("'address':''");
   }
 
   @Test

@@ -271,7 +271,7 @@ class ReplicaBugsTest extends MutantSuite {
         mutant("sends a snapshot without rate limiting")
             .patch(
                 "replication/replica/ReplicaJobs.java",
-                "repair().charge(Math.max(0, bytes));",
+                "repair().charge(bytes);",
                 "repair().charge(0);")
             .caughtBy(
                 "SnapshotTest.chunksRespectTheRateLimit",
@@ -327,10 +327,18 @@ class ReplicaBugsTest extends MutantSuite {
                 "participant.configuration().with(added)")
             .caughtBy("SnapshotTest.chunksRespectTheRateLimit", "await(agreement::isQuiescent)"),
         mutant("takes back a stale member before it has caught up")
-            .patch("replication/storagenode/Healer.java", "&& lag >= 0 && lag <= LAG_MAX && participant.canCatchUp", "&& lag >= 0 && participant.canCatchUp")
-            .caughtBy("StandInTest.writesSurviveAnotherFailureWhileTheReturningNodeCatchesUp", "the pause of writes"),
+            .patch(
+                "replication/storagenode/Healer.java",
+                "&& lag >= 0 && lag <= LAG_MAX && participant.canCatchUp",
+                "&& lag >= 0 && participant.canCatchUp")
+            .caughtBy(
+                "StandInTest.writesSurviveAnotherFailureWhileTheReturningNodeCatchesUp",
+                "the pause of writes"),
         mutant("truncates the entries that an absent member needs")
-            .patch("replication/replica/StoreProgress.java", "participant.configuration().absent().isEmpty() ?", "true ?")
+            .patch(
+                "replication/replica/StoreProgress.java",
+                "participant.configuration().absent().isEmpty() ?",
+                "true ?")
             .caughtBy("StandInTest.returningNodeTakesItsPlaceBackWithoutACopy", "assertThat("),
         mutant("leaves two members of a group in one zone")
             .patch(

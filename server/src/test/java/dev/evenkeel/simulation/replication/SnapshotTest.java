@@ -1,6 +1,7 @@
 package dev.evenkeel.simulation.replication;
 
 import static dev.evenkeel.simulation.control.Calls.SECOND;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.cluster.message.ReplicaMessage;
@@ -73,7 +74,7 @@ class SnapshotTest {
   }
 
   /// Fills the table and wipes the disk of one of its followers.
-  private void loseDisk() {
+  private ZonedNode loseDisk() {
     region.start();
     simulator.await(region::serves);
     region.call("CreateTable", Session.creation(Session.TABLE), _ -> {});
@@ -83,12 +84,15 @@ class SnapshotTest {
         region.nodes().stream().filter(SnapshotTest::leads).findFirst().orElseThrow();
     write(leader);
     simulator.await(() -> written == ITEMS && agreement.isQuiescent());
-    region.nodes().stream().filter(node -> node != leader).findFirst().orElseThrow().loseDisk();
+    ZonedNode follower =
+        region.nodes().stream().filter(node -> node != leader).findFirst().orElseThrow();
+    follower.loseDisk();
+    return follower;
   }
 
   /// @param damaged how many of the first chunks are corrupted in transit
   private void rebuild(int damaged) {
-    loseDisk();
+    ZonedNode rebuilt = loseDisk();
     region.whenReceived(message -> {
       if (!(message instanceof ReplicaMessage.SnapshotChunk chunk)
           || chunk.pairs().length < ITEM_BYTES) {
@@ -96,7 +100,9 @@ class SnapshotTest {
       }
       ReplicaMessage.SnapshotChunk received =
           arrivals.size() < damaged ? LostDisk.damaged(chunk) : chunk;
-      arrivals.add(new Arrival(received, simulator.nowNanos()));
+      // The limit holds on the node's own clock, which drifts by up to 5 %.
+      arrivals.add(
+          new Arrival(received, requireNonNull(rebuilt.storage()).peers().time().monotonicNanos()));
       return received;
     });
     simulator.await(agreement::isQuiescent);
