@@ -162,8 +162,11 @@ public record RestoreFromSource(
             ? "it is empty, or is not the --archive of a cluster"
             : all.stream()
                 .sorted(Comparator.comparingLong(ArchivedRegions.Found::latestMicros).reversed())
-                .map(
-                    each -> plainId(each) + " (up to " + instant(each.latestMicros() / 1_000) + ")")
+                .map(each ->
+                    plainId(each)
+                        + " (last written at "
+                        + instant(each.latestMicros() / 1_000)
+                        + ")")
                 .collect(Collectors.joining(", ", "choose a timeline with --region-id: ", "")));
   }
 

@@ -288,7 +288,7 @@ public final class ScheduleRunner {
     if (schedule.isPaused()) {
       return schedule.pausedBecause().equals(BackupSchedule.BY_OPERATOR)
           ? ""
-          : "paused because " + schedule.pausedBecause();
+          : "paused because " + schedule.pausedBecause() + "; see 'evenkeel backup resume'";
     }
     if (round.nextMillis() == Long.MAX_VALUE) {
       return "its expression names no time within a year";

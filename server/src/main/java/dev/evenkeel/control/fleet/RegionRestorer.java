@@ -241,7 +241,7 @@ public final class RegionRestorer {
             + String.join(
                 ", ",
                 others.stream()
-                    .map(each -> each.id() + " (up to " + time(each.latestMicros()) + ")")
+                    .map(each -> each.id() + " (last written at " + time(each.latestMicros()) + ")")
                     .toList()));
   }
 

@@ -224,7 +224,9 @@ final class RestoredResources {
     return (entityCount == 0 ? "" : "; IAM users, roles, policies and providers: " + entityCount)
         + (schedules.isEmpty()
             ? ""
-            : "; backup schedules, which start paused: " + String.join(", ", schedules))
+            : "; backup schedules, which start paused: "
+                + String.join(", ", schedules)
+                + " (see 'evenkeel backup resume')")
         + (deleted.isEmpty()
             ? ""
             : "; deleted since they were restored: " + String.join(", ", deleted))

@@ -124,7 +124,12 @@ public final class ArchiveReaders implements AutoCloseable {
   }
 
   private void report(String timeline, String damage) {
-    String message = "a rebuild from timeline " + timeline + " skipped a snapshot: " + damage;
+    String message =
+        "a rebuild from timeline "
+            + timeline
+            + " skipped a snapshot: "
+            + damage
+            + "; its result is exact if it finishes, and 'evenkeel archive verify' clears this alarm";
     LOGGER.log(System.Logger.Level.WARNING, message);
     try {
       alarm.accept(message);

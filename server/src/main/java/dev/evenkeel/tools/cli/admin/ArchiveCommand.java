@@ -85,7 +85,8 @@ public final class ArchiveCommand {
               && !isClearingOver.getAsBoolean()
               && warnings.removeIf(each -> each.startsWith(cleared));
       warnings.stream()
-          .filter(reported::add)
+          // A warning repeats with a growing duration.
+          .filter(each -> reported.add(each.replaceAll("\\d+ (second|minute|hour)s? ?", "")))
           .forEach(each -> context.err().println("evenkeel: " + each));
       context.err().flush();
       boolean isDone = Responses.number(status.get(progress)) >= request && !isClearing;
