@@ -41,6 +41,7 @@ public final class BenchSuite {
           "encryption",
           "sites",
           "sites-health",
+          "missing",
           "cluster-against",
           "tables",
           "partitions",
@@ -93,6 +94,7 @@ public final class BenchSuite {
     parts.put("encryption", _ -> EncryptionCost.measure(plan));
     parts.put("sites", _ -> DistantSites.latency(plan));
     parts.put("sites-health", _ -> DistantSites.health(plan));
+    parts.put("missing", _ -> MissingNodes.measure(plan));
     parts.put("tables", _ -> ManyTables.measure(plan));
     parts.put("partitions", _ -> ManyPartitions.measure(plan));
     parts.put("scrub", _ -> ScrubCost.measure(plan));

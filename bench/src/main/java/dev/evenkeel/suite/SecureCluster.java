@@ -1,10 +1,12 @@
 package dev.evenkeel.suite;
 
+import dev.evenkeel.config.CommandException;
 import dev.evenkeel.platform.file.DirectoryTrees;
 import dev.evenkeel.platform.runtime.DelayedLink;
 import dev.evenkeel.tools.bench.BenchFailure;
 import dev.evenkeel.tools.bench.BenchOptions;
 import dev.evenkeel.tools.bench.Workload;
+import dev.evenkeel.tools.cli.shell.StatusClient;
 import dev.evenkeel.tools.client.Credentials;
 import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.Target;
@@ -171,6 +173,27 @@ final class SecureCluster implements AutoCloseable {
 
   void kill(int node) {
     Optional.ofNullable(processes.remove(node)).ifPresent(ChildProcess::kill);
+  }
+
+  /// Shuts a node down gracefully.
+  void stop(int node) {
+    Optional.ofNullable(processes.remove(node)).ifPresent(ChildProcess::close);
+  }
+
+  /// Returns the sum of a metric's series on one node.
+  double metric(int node, String name) throws IOException, BenchFailure {
+    Target target = target(node);
+    try {
+      return new StatusClient(target.endpoint().toString(), target.trust(), target.credentials())
+          .get("/metrics", Duration.ofSeconds(30))
+          .lines()
+          .filter(line -> line.startsWith(name))
+          .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
+          .reduce(Double::sum)
+          .orElseThrow(() -> new BenchFailure("node %d has no metric %s", node, name));
+    } catch (CommandException e) {
+      throw new IOException(e.getMessage(), e);
+    }
   }
 
   /// Kills a node and deletes its data, except for the keys that `init` wrote.
