@@ -9,8 +9,6 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.rocksdb.CompactRangeOptions;
-import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.Range;
 import org.rocksdb.ReadOptions;
@@ -31,9 +29,6 @@ public final class RocksItemStore implements ItemStore {
   /// The file that exists in every store's directory from the moment it is created.
   public static final String ROOT = "CURRENT";
 
-  /// The stores of a process usually share a disk, whose reserve has room for one compaction.
-  private static final ReentrantLock COMPACTING = new ReentrantLock(true);
-
   private static final int UNMEASURED_RANGES_MAX = 16_384;
 
   private final Path directory;
@@ -50,8 +45,7 @@ public final class RocksItemStore implements ItemStore {
   private final WriteOptions blocking = new WriteOptions().setDisableWAL(true);
   private final FlushOptions flushAndWait =
       new FlushOptions().setWaitForFlush(true).setAllowWriteStall(true);
-  private final CompactRangeOptions compaction =
-      new CompactRangeOptions().setExclusiveManualCompaction(false);
+  private final FullCompaction fullCompaction;
   private final ReferenceCount references = new ReferenceCount();
   private final CacheCounts cache = new CacheCounts();
   private final LongAdder writeStalls = new LongAdder();
@@ -75,6 +69,7 @@ public final class RocksItemStore implements ItemStore {
     this.failure = failure;
     this.tuning = tuning;
     this.database = database;
+    this.fullCompaction = new FullCompaction(database, references, failure);
     this.lookups = new CachedLookups(database, memoryTier);
   }
 
@@ -293,61 +288,12 @@ public final class RocksItemStore implements ItemStore {
     }
   }
 
-  /// Works through the last level file by file, so that each step needs little space.
   @Override
   public void compact() throws IOException {
     long rangeBytes = deletedRangeBytes.sum();
     flush();
-    byte[] from = RocksFiles.ALL_KEYS.from();
-    for (TableFile file : lastLevel()) {
-      compact(from, file.keys().to(), BottommostLevelCompaction.kSkip);
-      from = file.keys().to();
-    }
-    compact(from, RocksFiles.ALL_KEYS.to(), BottommostLevelCompaction.kSkip);
-    // A file that overlaps no other moves down with its tombstones.
-    for (TableFile file : lastLevel()) {
-      if (file.tombstones() > 0) {
-        compact(file.keys().from(), file.keys().to(), BottommostLevelCompaction.kForceOptimized);
-      }
-    }
+    fullCompaction.run();
     deletedRangeBytes.add(-rangeBytes);
-  }
-
-  private List<TableFile> lastLevel() throws IOException {
-    List<TableFile> files = new RocksFiles(database, references, failure).tables();
-    int last = files.stream().mapToInt(TableFile::level).max().orElse(0);
-    return files.stream().filter(file -> last > 0 && file.level() == last).toList();
-  }
-
-  /// Holds no reference while it waits for another store, so that this one can be closed.
-  private void compact(byte[] from, byte[] to, BottommostLevelCompaction lastLevel)
-      throws IOException {
-    COMPACTING.lock();
-    try {
-      compactNow(from, to, lastLevel);
-    } finally {
-      COMPACTING.unlock();
-    }
-  }
-
-  private void compactNow(byte[] from, byte[] to, BottommostLevelCompaction lastLevel)
-      throws IOException {
-    begin();
-    try {
-      long pinned = gauge("rocksdb.total-sst-files-size") - gauge("rocksdb.live-sst-files-size");
-      if (pinned > RocksTuning.FILE_BYTES) {
-        throw new IOException("a backup, a scrub or a compaction is still reading replaced files");
-      }
-      database.compactRange(
-          database.getDefaultColumnFamily(),
-          from,
-          to,
-          compaction.setBottommostLevelCompaction(lastLevel));
-    } catch (RocksDBException e) {
-      throw failure.ofWrite("compaction", e);
-    } finally {
-      references.release();
-    }
   }
 
   /// Assumes that each tombstone hides one value of average size.
@@ -411,6 +357,7 @@ public final class RocksItemStore implements ItemStore {
   public void stopPacing() {
     if (references.acquire()) {
       tuning.setRate(CompactionPace.FULL_SPEED);
+      fullCompaction.cancelIfPinned();
       references.release();
     }
   }
@@ -491,7 +438,7 @@ public final class RocksItemStore implements ItemStore {
   @Override
   public boolean retire() {
     if (references.acquire()) {
-      compaction.setCanceled(true);
+      fullCompaction.end();
       references.release();
     }
     return references.close();
@@ -510,7 +457,7 @@ public final class RocksItemStore implements ItemStore {
       }
       closed = true;
       database.close();
-      compaction.close();
+      fullCompaction.close();
       flushAndWait.close();
       blocking.close();
       nonBlocking.close();

@@ -53,6 +53,10 @@ final class RocksTuning implements AutoCloseable {
 
   static final long FILE_BYTES = 64L << 20;
 
+  /// The input of one compaction, whose output must fit into the disk reserve. It is RocksDB's
+  /// default.
+  static final long COMPACTION_BYTES = 25 * FILE_BYTES;
+
   /// Dirty pages are written back in increments of this size instead of all at the end.
   private static final long WRITE_BACK_BYTES = 256 << 10;
 
@@ -204,6 +208,7 @@ final class RocksTuning implements AutoCloseable {
         .setLevel0StopWritesTrigger(LEVEL0_STOP_FILES)
         .setMaxBytesForLevelBase(BASE_LEVEL_BYTES)
         .setTargetFileSizeBase(FILE_BYTES)
+        .setMaxCompactionBytes(COMPACTION_BYTES)
         .setSstPartitionerFactory(fileBoundaries)
         .setOptimizeFiltersForHits(false);
   }
