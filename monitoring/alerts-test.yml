@@ -86,52 +86,52 @@ tests:
       - eval_time: 30m
         alertname: EvenkeelScrubFoundAFault
         exp_alerts:
-          - exp_labels: {instance: a}
-          - exp_labels: {instance: b}
+          - exp_labels: {instance: a, severity: page}
+          - exp_labels: {instance: b, severity: ticket}
       - eval_time: 30m
         alertname: EvenkeelScrubIsLate
         exp_alerts:
-          - exp_labels: {instance: b}
+          - exp_labels: {instance: b, severity: ticket}
       - eval_time: 30m
         alertname: EvenkeelIsDown
         exp_alerts:
-          - exp_labels: {job: evenkeel, instance: a}
+          - exp_labels: {job: evenkeel, instance: a, severity: ticket}
       - eval_time: 30m
         alertname: EvenkeelFailsRequests
         exp_alerts:
-          - exp_labels: {}
+          - exp_labels: {severity: page}
       - eval_time: 30m
         alertname: EvenkeelStandsStill
         exp_alerts:
-          - exp_labels: {instance: b}
+          - exp_labels: {instance: b, severity: page}
       - eval_time: 30m
         alertname: EvenkeelLacksCopies
         exp_alerts:
-          - exp_labels: {}
+          - exp_labels: {severity: ticket}
       - eval_time: 30m
         alertname: EvenkeelSyncsSlowly
         exp_alerts:
-          - exp_labels: {instance: b}
+          - exp_labels: {instance: b, severity: ticket}
       - eval_time: 30m
         alertname: EvenkeelClockIsAhead
         exp_alerts:
-          - exp_labels: {instance: b, node: "2"}
+          - exp_labels: {instance: b, node: "2", severity: ticket}
       - eval_time: 30m
         alertname: EvenkeelIndexLags
         exp_alerts:
-          - exp_labels: {instance: b}
+          - exp_labels: {instance: b, severity: ticket}
       - eval_time: 30m
         alertname: EvenkeelArchiveLags
         exp_alerts:
-          - exp_labels: {instance: b}
+          - exp_labels: {instance: b, severity: ticket}
       - eval_time: 30m
         alertname: EvenkeelArchiveIsWrong
         exp_alerts:
-          - exp_labels: {instance: b, kind: gap}
+          - exp_labels: {instance: b, kind: gap, severity: ticket}
       - eval_time: 30m
         alertname: EvenkeelTaskFails
         exp_alerts:
-          - exp_labels: {instance: b, task: rebalancer}
+          - exp_labels: {instance: b, task: rebalancer, severity: ticket}
 
   # Process b has restarted during an archive outage, and a has not.
   - interval: 1m
@@ -149,11 +149,11 @@ tests:
       - eval_time: 30m
         alertname: EvenkeelDisasterWouldLoseData
         exp_alerts:
-          - exp_labels: {}
+          - exp_labels: {severity: ticket}
       - eval_time: 25h
         alertname: EvenkeelTableHasNoBackup
         exp_alerts:
-          - exp_labels: {table: users}
+          - exp_labels: {table: users, severity: ticket}
 
   # 1% of the server's writes fail from minute 60 to 90. Retried attempts and one stray canary failure raise nothing.
   - interval: 1m
@@ -188,7 +188,7 @@ tests:
         exp_alerts: [{exp_labels: {source: server, access: write, severity: ticket}}]
       - eval_time: 125m
         alertname: EvenkeelAlarmsAreNotEvaluated
-        exp_alerts: [{exp_labels: {}}]
+        exp_alerts: [{exp_labels: {severity: page}}]
       - eval_time: 125m
         alertname: EvenkeelAlarm
         exp_alerts: [{exp_labels: {alarm: DiskFull, subject: node 1, severity: page}}]
@@ -201,5 +201,5 @@ tests:
       - eval_time: 3m
         alertname: EvenkeelIsNotStarting
         exp_alerts:
-          - exp_labels: {instance: a}
+          - exp_labels: {instance: a, severity: page}
       - {eval_time: 8m, alertname: EvenkeelIsNotStarting}
