@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 
-/// Defines every server setting, in the order of the help text.
+/// Defines every server setting. `HelpGroup` gives each its place in the help text.
 ///
 /// To add a setting, define its key here, read it in [SettingsReader], and add a row to
 /// `docs/reference/configuration.md`.
@@ -177,7 +177,12 @@ public final class SettingKeys {
           "Maximum bytes per second that a node fetches to rebuild replicas (default: 4MB per CPU under load, otherwise unlimited).");
 
   public static final SettingKey<Duration> REBUILD_AFTER =
-      define(Kind.VALUE, "rebuild-after", "DURATION", "10m", SettingValue::duration,
+      define(
+          Kind.VALUE,
+          "rebuild-after",
+          "DURATION",
+          "10m",
+          SettingValue::duration,
           "Time that a failed node has to return before its replicas are rebuilt on other nodes (default: {default}).");
 
   public static final SettingKey<Duration> SCRUB_INTERVAL =

@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /// `evenkeel help`: prints the same text as `--help`. Unlike picocli's own help command, it also
-/// finds nested commands.
+/// finds nested commands. `help all` adds the commands and settings that `--help` omits.
 @Command(name = "help", description = "List the commands, or show the options of one command.")
 final class HelpCommand implements Callable<Integer> {
   private final CommandContext context;
@@ -20,7 +20,8 @@ final class HelpCommand implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "COMMAND",
-      description = "Command to describe, such as 'start' or 'keys add'.")
+      description =
+          "Command to describe, such as 'start' or 'keys add'. Use 'all' to list every command, and 'all start' to list every setting.")
   private List<String> names = List.of();
 
   HelpCommand(CommandContext context, Supplier<CommandLine> rootCommand) {
@@ -31,13 +32,15 @@ final class HelpCommand implements Callable<Integer> {
   @Override
   public Integer call() throws CommandException {
     CommandLine command = rootCommand.get();
-    for (String name : names) {
+    boolean isComplete = !names.isEmpty() && names.getFirst().equals("all");
+    for (String name : names.subList(isComplete ? 1 : 0, names.size())) {
       CommandLine subcommand = command.getSubcommands().get(name);
       if (subcommand == null) {
         throw CommandException.usage(unknownCommand(command, name));
       }
       command = subcommand;
     }
+    new GroupedHelp(isComplete).applyTo(command);
     command.usage(context.out());
     return ExitCodes.OK;
   }

@@ -140,14 +140,12 @@ public final class RootCommand implements Runnable {
 
   static Subcommands commands(Launcher launcher, CommandContext context) {
     Subcommands commands = new Subcommands(RootCommand::new);
-    commands.group("Server commands");
     commands.add("start", () -> new StartCommand(launcher, context));
     commands.add("init", () -> InitCommand.line(launcher, context));
     commands.add("restore", () -> RestoreCommand.line(launcher, context));
     commands.add("recover", () -> new RecoverCommand(launcher, context));
     commands.add("unblock", () -> new UnblockCommand(launcher, context));
     commands.add("rehearse", () -> new RehearseCommand(launcher));
-    commands.group("Data commands");
     commands.add("tables", () -> new TablesCommand(context));
     commands.add("create", () -> new CreateCommand(context));
     commands.add("drop", () -> new DropCommand(context));
@@ -165,14 +163,11 @@ public final class RootCommand implements Runnable {
     commands.add("import-errors", () -> new ImportErrorsCommand(context));
     commands.add("trigger", () -> TriggerCommand.line(context));
     addOperations(commands, context);
-    commands.group("Access commands");
     commands.add("keys", () -> KeysCommand.line(launcher, context));
     commands.add("encryption", () -> EncryptionCommand.line(launcher, context));
     commands.add("policy", () -> PolicyCommand.line(context));
-    commands.group("Global table commands");
     commands.add("peers", () -> PeersCommand.line(context));
     commands.add("replicas", () -> ReplicasCommand.line(context));
-    commands.group("Testing commands");
     commands.add("bench", () -> new BenchCommand(context));
     commands.add("gameday", () -> new GameDayCommand(context));
     commands.add("reset", () -> new ResetCommand(context));
@@ -180,14 +175,12 @@ public final class RootCommand implements Runnable {
     commands.add("ttl", () -> TtlCommand.line(context));
     commands.add("link", () -> new LinkCommand(context));
     commands.add("isolate", () -> new IsolateCommand(context));
-    commands.group("Other commands");
     commands.add("completion", () -> new CompletionCommand(context, commands::all));
     commands.add("help", () -> new HelpCommand(context, commands::all));
     return commands;
   }
 
   private static void addOperations(Subcommands commands, CommandContext context) {
-    commands.group("Cluster commands");
     commands.add("nodes", () -> new NodesCommand(context));
     commands.add("jobs", () -> new JobsCommand(context));
     commands.add("partitions", () -> new PartitionsCommand(context));
@@ -203,7 +196,6 @@ public final class RootCommand implements Runnable {
     commands.add("archive", () -> ArchiveCommand.line(context));
     commands.add("scrub", () -> ScrubCommand.line(context));
     commands.add("forget-routes", () -> new ForgetRoutesCommand(context));
-    commands.group("Monitoring commands");
     commands.add("status", () -> new StatusCommand(context));
     commands.add("health", () -> new HealthCommand(context));
     commands.add("alarms", () -> AlarmsCommand.line(context));

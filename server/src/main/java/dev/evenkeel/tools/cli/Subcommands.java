@@ -1,37 +1,24 @@
 package dev.evenkeel.tools.cli;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import picocli.CommandLine;
-import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.UsageMessageSpec;
 
-/// The subcommands of `evenkeel`, in the groups that its help shows. A command is created only when
-/// it is needed, because picocli's reflection on each class is slow.
+/// The subcommands of `evenkeel`. Each also needs a place in [HelpGroup]. A command is created only
+/// when it is needed, because picocli's reflection on each class is slow.
 final class Subcommands {
   private final Supplier<Object> root;
   private final Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
-  private final Map<String, List<String>> groups = new LinkedHashMap<>();
-  private List<String> currentGroup = new ArrayList<>();
 
   Subcommands(Supplier<Object> root) {
     this.root = root;
   }
 
-  /// Starts the group of the commands that are added next.
-  void group(String heading) {
-    currentGroup = new ArrayList<>();
-    groups.put(heading, currentGroup);
-  }
-
   void add(String name, Supplier<Object> command) {
     commands.put(name, command);
-    currentGroup.add(name);
   }
 
   /// Returns the root command with only the named subcommand, or with all if the name is unknown.
@@ -46,7 +33,6 @@ final class Subcommands {
   CommandLine all() {
     CommandLine line = new CommandLine(root.get());
     commands.values().forEach(command -> line.addSubcommand(command.get()));
-    line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, this::groupedList);
     return withDefaults(line);
   }
 
@@ -57,20 +43,11 @@ final class Subcommands {
       spec.mixinStandardHelpOptions(true);
     }
     spec.usageMessage().sortOptions(false);
+    new GroupedHelp(false).applyTo(line);
     if (!(spec.userObject() instanceof Callable)) {
       spec.usageMessage().synopsisSubcommandLabel("COMMAND");
     }
     line.getSubcommands().values().forEach(Subcommands::withDefaults);
     return line;
-  }
-
-  private String groupedList(Help help) {
-    StringBuilder text = new StringBuilder();
-    groups.forEach((heading, names) -> {
-      Map<String, Help> listed = new LinkedHashMap<>(help.subcommands());
-      listed.keySet().retainAll(names);
-      text.append(help.createHeading("%n%s:%n", heading)).append(help.commandList(listed));
-    });
-    return text.toString();
   }
 }

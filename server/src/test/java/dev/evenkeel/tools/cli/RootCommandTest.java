@@ -24,12 +24,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RootCommandTest {
   private static final String SECRET = "0123456789abcdef";
+  private static final Pattern COMMAND = Pattern.compile("(?m)^  ([a-z][a-z-]*) ");
+  private static final Pattern OPTION = Pattern.compile("(?m)^ {6}--([a-z-]+)");
 
   @TempDir private Path directory;
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -45,7 +50,7 @@ class RootCommandTest {
   @Test
   void helpAndVersionExitWithZero() {
     assertThat(run("--help")).isEqualTo(ExitCodes.OK);
-    assertThat(out()).contains("start", "keys", "bench").doesNotContain("rehearse");
+    assertThat(out()).contains("start", "keys", "status").doesNotContain("rehearse");
     assertThat(run("--version")).isEqualTo(ExitCodes.OK);
     assertThat(out()).contains("evenkeel ", "(Java 25", ", commit ", ", cluster versions 2 to ");
     assertThat(run("start", "--help")).isEqualTo(ExitCodes.OK);
@@ -53,23 +58,55 @@ class RootCommandTest {
   }
 
   @Test
-  void helpListsEachCommandOnceInItsGroup() {
-    run("help");
-    assertThat(out())
-        .containsSubsequence(
-            "\nServer commands:\n  start ",
-            "\nData commands:\n  tables ",
-            "\nCluster commands:\n  nodes ",
-            "\nMonitoring commands:\n  status ",
-            "\nAccess commands:\n  keys ",
-            "\nGlobal table commands:\n  peers ",
-            "\nTesting commands:\n  bench ",
-            "\nOther commands:\n  completion ");
+  void everyCommandBelongsToOneGroup() {
     CommandContext context = new CommandContext(variables, System.out, System.err);
-    for (String name :
-        RootCommand.commands(launcher, context).all().getHelp().subcommands().keySet()) {
-      assertThat(out()).containsOnlyOnce("\n  " + name + " ");
-    }
+    Set<String> commands =
+        RootCommand.commands(launcher, context).all().getHelp().subcommands().keySet();
+
+    assertThat(names(HelpGroup.COMMANDS, true)).containsExactlyInAnyOrderElementsOf(commands);
+    run("help", "all");
+    assertThat(listed(COMMAND)).isEqualTo(names(HelpGroup.COMMANDS, true));
+  }
+
+  @Test
+  void everySettingBelongsToOneGroup() {
+    assertThat(names(HelpGroup.SETTINGS, true))
+        .containsExactlyInAnyOrderElementsOf(
+            Stream.concat(SettingKeys.all().stream(), Stream.of(SettingKeys.CONFIG))
+                .map(SettingKey::name)
+                .toList());
+    run("help", "all", "start");
+    assertThat(listed(OPTION)).isEqualTo(names(HelpGroup.SETTINGS, true));
+  }
+
+  @Test
+  void shortHelpListsEverydayEntriesAndPointsToTheRest() {
+    run("--help");
+    assertThat(listed(COMMAND)).isEqualTo(names(HelpGroup.COMMANDS, false));
+    assertThat(out())
+        .contains("\nRun a server:\n  start ", "'evenkeel help all'")
+        .doesNotContain("Test a cluster");
+    assertThat(out().lines()).hasSizeLessThan(55).allMatch(line -> line.length() <= 80);
+
+    run("start", "--help");
+    assertThat(listed(OPTION)).isEqualTo(names(HelpGroup.SETTINGS, false));
+    assertThat(out())
+        .contains("\nServer:\n      --port", "'evenkeel help all start'")
+        .doesNotContain("--short-retention");
+    assertThat(out().lines()).hasSizeLessThan(65).allMatch(line -> line.length() <= 80);
+
+    run("restore", "region", "--help");
+    assertThat(out())
+        .containsSubsequence("--master-key", "\nServer:", "'evenkeel help all restore region'");
+  }
+
+  @Test
+  void completionKnowsEveryCommandAndSetting() {
+    run("completion", "bash");
+
+    assertThat(out()).contains(SettingKeys.all().stream().map(SettingKey::flag).toList());
+    assertThat(out())
+        .contains(names(HelpGroup.COMMANDS, true).stream().map(name -> "=(" + name + ")").toList());
   }
 
   @Test
@@ -92,7 +129,7 @@ class RootCommandTest {
 
   @Test
   void everySettingIsAnOptionOfStartAndRestore() {
-    for (String command : List.of("start --help", "restore region --help")) {
+    for (String command : List.of("help all start", "help all restore region")) {
       run(command.split(" ", -1));
       assertThat(out()).contains(SettingKeys.all().stream().map(SettingKey::flag).toList());
       assertThat(out()).contains("--config=FILE", "(default: 8000)").doesNotContain("{default}");
@@ -145,13 +182,8 @@ class RootCommandTest {
 
   @Test
   void helpExamplesFitTheTerminalWidth() {
-    run("--help");
-    List<String> commands =
-        out()
-            .lines()
-            .filter(line -> line.matches("  [a-z]+ .*"))
-            .map(line -> line.strip().replaceAll(" .*", ""))
-            .toList();
+    run("help", "all");
+    List<String> commands = listed(COMMAND);
     assertThat(commands).contains("put", "import", "completion");
     for (String command : commands) {
       run(command, "--help");
@@ -313,6 +345,14 @@ class RootCommandTest {
             new PrintStream(out, true, StandardCharsets.UTF_8),
             new PrintStream(err, true, StandardCharsets.UTF_8));
     return RootCommand.run(args, launcher, context);
+  }
+
+  private static List<String> names(List<HelpGroup> groups, boolean isComplete) {
+    return groups.stream().flatMap(group -> group.names(isComplete).stream()).toList();
+  }
+
+  private List<String> listed(Pattern entry) {
+    return entry.matcher(out()).results().map(match -> match.group(1)).toList();
   }
 
   private String out() {

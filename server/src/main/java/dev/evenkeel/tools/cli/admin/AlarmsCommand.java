@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
 /// `evenkeel alarms`: lists and silences alarms.
 @Command(
     name = "alarms",
-    description = "List the alarms that are firing, silence them, or test their delivery.",
+    description = "List the firing alarms, silence them, or test their delivery.",
     synopsisSubcommandLabel = "[COMMAND]",
     footer = {
       "",

@@ -17,9 +17,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /// `evenkeel nodes`: lists the nodes of the cluster.
-@Command(
-    name = "nodes",
-    description = "List the cluster's nodes with their state, replica count and size.")
+@Command(name = "nodes", description = "List the nodes with their state, replica count and size.")
 public final class NodesCommand extends ClientCommand {
   @Option(names = "--json", description = "Print the result as a JSON array.")
   private boolean json;

@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 /// `evenkeel safe-to-stop`: checks whether a node can be stopped without making data unavailable.
 @Command(
     name = "safe-to-stop",
-    description = "Check whether a node can be stopped without making any data unavailable.",
+    description = "Check whether all data stays available if a node stops.",
     footer = {
       "",
       "Exits with status 0 if it is safe. Otherwise it prints the reason and exits with status 1.",

@@ -84,7 +84,7 @@ public abstract sealed class InitCommand implements Callable<Integer> {
 
   @Command(
       name = "init",
-      description = "Write the certificates, access key and configuration for a secure cluster.",
+      description = "Write a secure cluster's certificates, access key and configuration.",
       customSynopsis = {
         "evenkeel init [OPTIONS] NODE...",
         "       evenkeel init add|renew|replace-ca [OPTIONS]"
