@@ -2,6 +2,7 @@ package dev.evenkeel.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.platform.runtime.BucketServer;
 import dev.evenkeel.platform.runtime.MockSts;
 import dev.evenkeel.tools.client.Responses;

@@ -3,6 +3,7 @@ package dev.evenkeel.chaos;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.Connections;
 import dev.evenkeel.tools.client.Credentials;

@@ -9,6 +9,7 @@ import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.engine.storage.RocksItemStore;
 import dev.evenkeel.engine.storage.RocksSettings;
 import dev.evenkeel.engine.storage.StoreMemory;
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.node.directory.ScratchDirectory;
 import java.io.IOException;
 import java.nio.file.Path;

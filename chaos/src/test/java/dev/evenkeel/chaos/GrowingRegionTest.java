@@ -3,6 +3,7 @@ package dev.evenkeel.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.frontend.auth.AccessKeys;
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.Credentials;

@@ -1,5 +1,6 @@
 package dev.evenkeel.chaos;
 
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.metrics.EvenkeelMetrics;
 import java.net.URI;
 import java.time.Duration;

@@ -2,6 +2,7 @@ package dev.evenkeel.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.platform.runtime.ReservedPort;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -3,6 +3,7 @@ package dev.evenkeel.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.engine.rpc.Certificates;
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.platform.runtime.NetworkOptions.TlsFiles;
 import java.nio.file.Path;
 import java.time.Duration;

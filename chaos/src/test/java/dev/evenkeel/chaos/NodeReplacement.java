@@ -2,6 +2,7 @@ package dev.evenkeel.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.kit.Await;
 import java.time.Duration;
 
 /// A fourth node joins a three-node cluster under load and takes over the replicas of the third,

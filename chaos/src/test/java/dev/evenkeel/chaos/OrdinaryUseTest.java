@@ -2,6 +2,7 @@ package dev.evenkeel.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.tools.workload.StreamFollower;
 import dev.evenkeel.tools.workload.StreamRecords;
 import dev.evenkeel.tools.workload.Traffic;

@@ -1,5 +1,6 @@
 package dev.evenkeel.chaos;
 
+import dev.evenkeel.kit.Await;
 import java.time.Duration;
 import java.util.function.Supplier;
 

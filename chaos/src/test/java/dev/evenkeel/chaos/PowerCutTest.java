@@ -2,6 +2,7 @@ package dev.evenkeel.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.tools.gameday.disk.CrashLoss;
 import dev.evenkeel.tools.gameday.disk.VolatileDisk;
 import java.io.IOException;

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.platform.pem.CertificateAuthority;
 import java.io.IOException;
 import java.io.OutputStream;

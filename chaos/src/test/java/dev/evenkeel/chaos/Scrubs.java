@@ -7,6 +7,7 @@ import dev.evenkeel.engine.storage.Batch;
 import dev.evenkeel.engine.storage.Cursor;
 import dev.evenkeel.engine.storage.DiskStores;
 import dev.evenkeel.engine.storage.ItemStore;
+import dev.evenkeel.kit.Await;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;

@@ -3,6 +3,7 @@ package dev.evenkeel.chaos;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
 import dev.evenkeel.data.model.Feature;
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.platform.file.DirectoryTrees;
 import dev.evenkeel.platform.runtime.ReservedPort;
 import dev.evenkeel.tools.gameday.disk.VolatileDisk;

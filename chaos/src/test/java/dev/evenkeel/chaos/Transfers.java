@@ -2,6 +2,7 @@ package dev.evenkeel.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.kit.Await;
 import java.time.Duration;
 import java.util.Map;
 
@@ -45,11 +46,12 @@ record Transfers(RetryingClient client) {
   private Object await(String kind, Map<?, ?> started) throws Exception {
     String request =
         "{\"%sArn\": \"%s\"}".formatted(kind, Json.at(description(started), kind + "Arn"));
-    Await.until(
-        LIMIT,
-        "the end of " + request,
-        () -> !"IN_PROGRESS".equals(Json.at(describe(kind, request), kind + "Status")));
-    Object ended = describe(kind, request);
+    Object ended =
+        Await.value(
+            LIMIT,
+            "the end of " + request,
+            () -> describe(kind, request),
+            job -> !"IN_PROGRESS".equals(Json.at(job, kind + "Status")));
     assertThat(Json.at(ended, kind + "Status")).as("%s", ended).isEqualTo("COMPLETED");
     return ended;
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.tools.client.Responses;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,6 +4,7 @@ import static dev.evenkeel.chaos.RollingRestart.Signal.SIGKILL;
 import static dev.evenkeel.chaos.RollingRestart.Signal.SIGTERM;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.kit.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

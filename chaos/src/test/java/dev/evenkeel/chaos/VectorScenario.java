@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.guarantees.Guarantee;
 import dev.evenkeel.guarantees.Neighbours;
+import dev.evenkeel.kit.Await;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package dev.evenkeel.conformance;
 
-import static dev.evenkeel.conformance.Polling.await;
 import static dev.evenkeel.conformance.Values.item;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.kit.Await;
 import org.junit.jupiter.api.Test;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.BackupDescription;
@@ -22,7 +22,8 @@ class BackupsTest {
           ddb.createBackup(r -> r.tableName(table.name()).backupName("first"))
               .backupDetails()
               .backupArn();
-      await(() -> describe(arn).backupDetails().backupStatus() == BackupStatus.AVAILABLE);
+      Await.value(
+          () -> describe(arn).backupDetails().backupStatus(), BackupStatus.AVAILABLE::equals);
       table.put(item("p", "b", "v", 1));
       assertThat(describe(arn).sourceTableDetails().itemCount()).isEqualTo(1);
       ddb.restoreTableFromBackup(r -> r.backupArn(arn).targetTableName(restored));

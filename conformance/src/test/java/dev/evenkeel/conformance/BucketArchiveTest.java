@@ -4,38 +4,32 @@ import static dev.evenkeel.conformance.Values.item;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.platform.runtime.BucketServer;
 import dev.evenkeel.platform.runtime.ReservedPort;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import software.amazon.awssdk.retries.api.BackoffStrategy;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 import software.amazon.awssdk.services.dynamodb.model.BillingMode;
-import software.amazon.awssdk.services.dynamodb.waiters.DynamoDbWaiter;
 
 /// Tests a server, started from the command line, that archives to an S3 bucket.
 @Timeout(180)
 @Tag("extended")
 class BucketArchiveTest {
   private static final Path PROGRAM = Path.of("src", "test", "applications", "bin", "evenkeel");
-
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
-  private static final int POLLS_MAX = 600;
 
   @TempDir private Path directory;
 
@@ -132,9 +126,7 @@ class BucketArchiveTest {
         r.tableName("orders")
             .pointInTimeRecoverySpecification(p -> p.pointInTimeRecoveryEnabled(true)));
     Instant written = latest(ddb);
-    while (!latest(ddb).isAfter(written)) {
-      LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-    }
+    Await.value(() -> latest(ddb), written::isBefore);
   }
 
   private static Instant latest(DynamoDbClient ddb) {
@@ -198,15 +190,9 @@ class BucketArchiveTest {
 
   /// Uses a custom waiter, because the SDK's default one polls only every 20 seconds.
   private static void awaitActive(DynamoDbClient ddb, String table) {
-    try (DynamoDbWaiter waiter =
-        DynamoDbWaiter.builder()
-            .client(ddb)
-            .overrideConfiguration(c ->
-                c.maxAttempts(POLLS_MAX)
-                    .backoffStrategyV2(BackoffStrategy.fixedDelayWithoutJitter(POLL_INTERVAL)))
-            .build()) {
-      waiter.waitUntilTableExists(r -> r.tableName(table));
-    }
+    Await.value(
+        () -> ddb.describeTable(r -> r.tableName(table)).table().tableStatusAsString(),
+        "ACTIVE"::equals);
   }
 
   private static void create(DynamoDbClient ddb, String table) {

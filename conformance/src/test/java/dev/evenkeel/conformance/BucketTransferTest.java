@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.luben.zstd.Zstd;
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.node.AccessClient;
 import dev.evenkeel.platform.runtime.BucketServer;
 import java.io.ByteArrayOutputStream;
@@ -87,7 +88,7 @@ class BucketTransferTest {
     command.environment().remove("AWS_SESSION_TOKEN");
     server =
         command.redirectErrorStream(true).redirectOutput(directory.resolve("log").toFile()).start();
-    AccessClient.await("the server is ready", () -> Files.exists(directory.resolve("ready")));
+    Await.until("the server is ready", () -> Files.exists(directory.resolve("ready")));
     endpoint = URI.create(Files.readString(directory.resolve("ready")).strip());
     ddb = Clients.sync(endpoint);
     arn =
@@ -129,7 +130,7 @@ class BucketTransferTest {
         ddb.exportTableToPointInTime(r -> more.accept(r.tableArn(arn).s3Bucket(bucket)))
             .exportDescription()
             .exportArn();
-    AccessClient.await(
+    Await.until(
         "the export has ended",
         () ->
             ddb.describeExport(r -> r.exportArn(export)).exportDescription().exportStatus()
@@ -152,7 +153,7 @@ class BucketTransferTest {
                             .billingMode(BillingMode.PAY_PER_REQUEST)))
             .importTableDescription()
             .importArn();
-    AccessClient.await(
+    Await.until(
         "the import has ended",
         () ->
             ddb.describeImport(r -> r.importArn(started)).importTableDescription().importStatus()
@@ -258,7 +259,7 @@ class BucketTransferTest {
             + "'ExpressionAttributeNames':{'#t':'total'},'ExpressionAttributeValues':{':p':{'S':'order-7'},':t':{'N':'6'}}}}";
     AccessClient.Result started =
         client.call("ExportTableToPointInTime", request.formatted(arn)).ok();
-    AccessClient.await(
+    Await.until(
         "the export has ended",
         () ->
             ddb.describeExport(r -> r.exportArn(started.get("ExportArn")))
@@ -379,8 +380,7 @@ class BucketTransferTest {
         .isEqualTo("S3AccessDenied");
     assertThat(load("no-bucket", "missing", "", "CSV", "NONE").failureCode())
         .isEqualTo("S3NoSuchBucket");
-    AccessClient.await(
-        "the table is deleted", () -> !ddb.listTables().tableNames().contains("no-bucket"));
+    Await.until("the table is deleted", () -> !ddb.listTables().tableNames().contains("no-bucket"));
     assertThat(load("no-objects", "local", "nothing/", "CSV", "NONE").importStatus())
         .isEqualTo(ImportStatus.COMPLETED);
     assertThat(items("no-objects")).isEmpty();

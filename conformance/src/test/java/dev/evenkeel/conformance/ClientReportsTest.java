@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.frontend.auth.AccessKey;
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.metrics.EvenkeelMetrics;
 import dev.evenkeel.node.NodeLauncher;
 import dev.evenkeel.platform.runtime.ReservedPort;
@@ -106,11 +107,7 @@ class ClientReportsTest {
   }
 
   private static void awaitExpected(Callable<List<String>> series) throws Exception {
-    for (int polls = 0; polls < 300 && !series.call().containsAll(EXPECTED); polls++) {
-      Thread.sleep(100);
-    }
-    assertThat(series.call())
-        .containsAll(EXPECTED)
+    assertThat(Await.value(series::call, found -> found.containsAll(EXPECTED)))
         .anyMatch(each -> each.startsWith("attempt write 2 0"));
   }
 

@@ -1,11 +1,11 @@
 package dev.evenkeel.conformance;
 
-import static dev.evenkeel.conformance.Polling.await;
 import static dev.evenkeel.conformance.Values.item;
 import static dev.evenkeel.conformance.Values.s;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.evenkeel.kit.Await;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -56,11 +56,11 @@ class GlobalIndexTest {
   @Test
   void mapperQueriesByTheKeysOfAnIndex() {
     IntStream.range(0, ITEMS).forEach(i -> orders.putItem(order("o" + i, "c" + i % 3, ITEMS - i)));
-    await(() -> ofCustomer("c1").size() == ITEMS / 3);
+    Await.until("all entries", () -> ofCustomer("c1").size() == ITEMS / 3);
     assertThat(ofCustomer("c1")).extracting(Order::getId).startsWith("o58", "o55").endsWith("o1");
     orders.putItem(order("o1", "c2", 1));
     orders.deleteItem(k -> k.key(key -> key.partitionValue("o4")));
-    await(() -> ofCustomer("c1").size() == ITEMS / 3 - 2);
+    Await.until("two fewer entries", () -> ofCustomer("c1").size() == ITEMS / 3 - 2);
     assertThat(ofCustomer("c2")).extracting(Order::getId).contains("o1");
   }
 
@@ -87,8 +87,11 @@ class GlobalIndexTest {
                     .projection(p -> p.projectionType(ProjectionType.KEYS_ONLY)))
             .build());
     orders.putItem(order("late", "c0", 1));
-    await(() ->
-        described("by-city").stream().anyMatch(index -> index.indexStatus() == IndexStatus.ACTIVE));
+    Await.until(
+        "the backfill",
+        () ->
+            described("by-city").stream()
+                .anyMatch(index -> index.indexStatus() == IndexStatus.ACTIVE));
     QueryIterable pages =
         ddb.queryPaginator(r ->
             r.tableName(table)
@@ -96,12 +99,12 @@ class GlobalIndexTest {
                 .keyConditionExpression("city = :city AND customer = :customer")
                 .expressionAttributeValues(Map.of(":city", s("Turin"), ":customer", s("c0")))
                 .limit(8));
-    await(() -> pages.items().stream().count() == ITEMS / 3 + 1);
+    Await.until("one more entry", () -> pages.items().stream().count() == ITEMS / 3 + 1);
     assertThat(pages.items())
         .allSatisfy(found ->
             assertThat(found.keySet()).containsExactlyInAnyOrder("id", "city", "customer"));
     update(GlobalSecondaryIndexUpdate.builder().delete(d -> d.indexName("by-city")).build());
-    await(() -> described("by-city").isEmpty());
+    Await.until("the deletion", () -> described("by-city").isEmpty());
     assertThat(described("by-customer")).hasSize(1);
   }
 

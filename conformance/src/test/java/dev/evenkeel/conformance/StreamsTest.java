@@ -5,6 +5,7 @@ import static dev.evenkeel.conformance.Values.s;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.evenkeel.kit.Await;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -146,12 +147,9 @@ final class StreamsTest {
       ddb.updateTimeToLive(r ->
           r.tableName(table.name())
               .timeToLiveSpecification(t -> t.enabled(true).attributeName("until")));
-      while (ddb.describeTimeToLive(r -> r.tableName(table.name()))
-              .timeToLiveDescription()
-              .timeToLiveStatus()
-          != TimeToLiveStatus.ENABLED) {
-        Thread.onSpinWait();
-      }
+      Await.value(
+          () -> ddb.describeTimeToLive(r -> r.tableName(table.name())).timeToLiveDescription(),
+          ttl -> ttl.timeToLiveStatus() == TimeToLiveStatus.ENABLED);
       long past = Instant.now().getEpochSecond() - 100;
       table.put(Map.of("p", s("a"), "until", n(past)));
       Record removed = read(latestArn(table), 2).getLast();

@@ -3,6 +3,7 @@ package dev.evenkeel.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.kit.Await;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -13,8 +14,6 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import software.amazon.awssdk.http.SdkHttpMethod;
@@ -127,6 +126,15 @@ public record AccessClient(URI endpoint, String id, String secret, String token,
             .formatted(name, more));
   }
 
+  public void awaitActive(String table) {
+    Await.until(
+        table + " is active",
+        () ->
+            call("DescribeTable", "{'TableName':'" + table + "'}")
+                .get("TableStatus")
+                .equals("ACTIVE"));
+  }
+
   /// Returns the outcome of reading an item from such a table.
   public String read(String table) {
     return call("GetItem", "{'TableName':'%s','Key':{'p':{'S':'a'}}}".formatted(table)).code();
@@ -226,14 +234,6 @@ public record AccessClient(URI endpoint, String id, String secret, String token,
           request.timeout(Duration.ofMinutes(1)).build(), HttpResponse.BodyHandlers.ofString());
     } catch (IOException | InterruptedException e) {
       throw new AssertionError(e);
-    }
-  }
-
-  /// Polls until the condition holds.
-  public static void await(String what, BooleanSupplier condition) {
-    for (int polls = 0; !condition.getAsBoolean(); polls++) {
-      assertThat(polls).as("timed out waiting until %s", what).isLessThan(3_000);
-      LockSupport.parkNanos(20_000_000);
     }
   }
 }

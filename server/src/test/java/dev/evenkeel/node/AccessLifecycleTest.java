@@ -3,12 +3,12 @@ package dev.evenkeel.node;
 import static dev.evenkeel.node.AccessClient.IAM;
 import static dev.evenkeel.node.AccessClient.TABLE;
 import static dev.evenkeel.node.AccessClient.allow;
-import static dev.evenkeel.node.AccessClient.await;
 import static dev.evenkeel.node.AccessClient.policy;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.config.SettingsFixture;
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.platform.environment.PeerTransport;
 import dev.evenkeel.platform.telemetry.CapturedWarnings;
 import dev.evenkeel.tools.cli.server.Launcher;
@@ -46,7 +46,7 @@ class AccessLifecycleTest {
       }
 
       assertThat(node.run(node.root(), "keys", "revoke-iam", "--yes").status()).isZero();
-      await(
+      Await.until(
           "the key is revoked",
           () ->
               user.at(node.root().endpoint()).read("things").equals("UnrecognizedClientException"));
@@ -72,7 +72,7 @@ class AccessLifecycleTest {
 
       assertThat(node.run(root, "keys", "rotate-iam").text()).startsWith("added");
       assertThat(node.run(root, "keys", "rotate-iam").text()).contains("in progress");
-      await(
+      Await.until(
           "the node has the secret",
           () -> root.call("EvenkeelAdmin_1.ListOldCredentials", "{}").body().contains(old.id()));
       AccessClient next = root.as(root.iam("CreateAccessKey", "UserName", "shop"));
@@ -82,7 +82,7 @@ class AccessLifecycleTest {
           .doesNotContain(next.id());
 
       assertThat(node.run(root, "keys", "revoke-iam", "--old", "--yes").status()).isZero();
-      await("the old key is revoked", () -> old.iam("GetCallerIdentity").status() != 200);
+      Await.until("the old key is revoked", () -> old.iam("GetCallerIdentity").status() != 200);
       assertThat(session.read("things")).isEqualTo("UnrecognizedClientException");
       next.iam("GetCallerIdentity").ok();
     }
@@ -106,7 +106,7 @@ class AccessLifecycleTest {
               + Base64.getEncoder()
                   .encodeToString("scraper:wrong".getBytes(StandardCharsets.UTF_8)));
 
-      await(
+      Await.until(
           "all are recorded",
           () -> Files.exists(directory.resolve("audit.log")) && node.auditLog().size() >= 6);
       assertThat(node.auditLog())
@@ -265,7 +265,7 @@ class AccessLifecycleTest {
       for (String part :
           List.of(
               "InvalidSignatureException", "suppressed", "evenkeel:SignIn", "iam:TagRole", added)) {
-        await(part + " is logged", () -> node.auditLog().toString().contains(part));
+        Await.until(part + " is logged", () -> node.auditLog().toString().contains(part));
       }
       assertThat(node.auditLog())
           .anyMatch(line -> line.contains("\"resource\":\"" + TABLE + "things\""))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.config.SettingsFixture;
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.tools.cli.server.Launcher;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -17,7 +18,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Tests the CLI commands that query a running node.
 class CommandsOnANodeTest {
-  private static final int POLLS_MAX = 10_000;
 
   @TempDir private Path directory;
   private final Shell shell = new Shell();
@@ -57,12 +57,7 @@ class CommandsOnANodeTest {
   }
 
   private void awaitResponse(String operation, String expected) throws Exception {
-    for (int i = 0; i < POLLS_MAX; i++) {
-      if (call(operation, "{'TableName':'tab'}").contains(expected)) {
-        return;
-      }
-    }
-    throw new AssertionError("never " + expected);
+    Await.text(expected, () -> call(operation, "{'TableName':'tab'}"));
   }
 
   private void createTable() throws Exception {
@@ -124,10 +119,7 @@ class CommandsOnANodeTest {
   @Test
   void rejectsManualSweepWithAccessKeys() throws Exception {
     assertThat(shell.run("keys", "add", "--data-dir", directory.toString())).isZero();
-    for (int i = 0; node.accessKeys() == 0; i++) {
-      assertThat(i).as("polls until the access keys are loaded").isLessThan(POLLS_MAX);
-      shell.run("status", "--endpoint", endpoint);
-    }
+    Await.until("the access keys are loaded", () -> node.accessKeys() > 0);
     assertThat(shell.run("ttl", "sweep", "tab", "--endpoint", endpoint)).isEqualTo(1);
     assertThat(shell.err()).contains("access keys");
   }

@@ -8,10 +8,10 @@ import dev.evenkeel.control.status.RegionStatus;
 import dev.evenkeel.engine.storage.MemoryItemStore;
 import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.frontend.api.Response;
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.StorageOptions;
-import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -162,13 +162,7 @@ class DatabaseTest {
   }
 
   private void awaitDescribed(String status) throws Exception {
-    for (int i = 0; i < 10_000; i++) {
-      if (call("DescribeTable", "{'TableName':'Music'}").contains(status)) {
-        return;
-      }
-      environment.tasks().pause(Duration.ofMillis(1));
-    }
-    throw new AssertionError("the table is never described with " + status);
+    Await.text(status, () -> call("DescribeTable", "{'TableName':'Music'}"));
   }
 
   /// Calls an operation. Single quotes in the request and response stand for double quotes.

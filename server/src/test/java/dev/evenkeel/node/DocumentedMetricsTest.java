@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.config.SettingsFixture;
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.tools.cli.server.Launcher;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
@@ -75,7 +76,7 @@ class DocumentedMetricsTest {
           .isInstanceOf(ClientException.class);
       AccessClient global = new AccessClient(endpoint, "", "", "");
       global.createTable("global", "").ok();
-      AccessClient.await(
+      Await.until(
           "the replica is added",
           () ->
               global
@@ -84,7 +85,7 @@ class DocumentedMetricsTest {
                           "{'TableName':'global','ReplicaUpdates':[{'Create':{'RegionName':'other'}}]}")
                       .status()
                   == 200);
-      AccessClient.await(
+      Await.until(
           "the metrics of global tables exist",
           () -> {
             String text = global.http("GET", "/metrics", "").body();

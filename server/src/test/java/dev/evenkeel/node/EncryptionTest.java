@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.evenkeel.config.SettingsFixture;
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.platform.encryption.EncryptionKeys;
 import dev.evenkeel.platform.encryption.TestKeys;
 import dev.evenkeel.tools.cli.server.Launcher;
@@ -36,7 +37,7 @@ class EncryptionTest {
           .contains("orders reports encryption, but the archive has no active key");
       assertThat(node.run(node.root(), "encryption", "activate", keys.toString()).status())
           .isZero();
-      AccessClient.await(
+      Await.until(
           "the master key is encrypted",
           () -> data.resolve("keys/master.key").toFile().length() > 100);
       node.restart();
@@ -45,7 +46,7 @@ class EncryptionTest {
       assertThat(node.run(node.root(), "encryption", "status", "--" + archive).text())
           .containsPattern(id + " +MISSING +[1-9]");
       Files.write(keys, EncryptionKeys.NONE.plus(TestKeys.key(2)).toFile());
-      AccessClient.await(
+      Await.until(
           "the alarm",
           () ->
               node.run(node.root(), "status", "--text")

@@ -11,6 +11,7 @@ import dev.evenkeel.frontend.api.MeteredDispatcher;
 import dev.evenkeel.frontend.api.Operations;
 import dev.evenkeel.frontend.policy.Actions;
 import dev.evenkeel.frontend.policy.BuiltInPolicy;
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.StorageOptions;
@@ -295,7 +296,7 @@ class EveryOperationDeniedTest {
                     + "}")
             .get("ImportArn");
     String request = "{'ImportArn':'" + arn + "'}";
-    AccessClient.await(
+    Await.until(
         "the import fails",
         () -> root.call("DescribeImport", request).body().contains("FailureCode"));
 
@@ -338,7 +339,7 @@ class EveryOperationDeniedTest {
         .containsOnly("OK");
 
     String availability = "EvenkeelAdmin_1.DescribeAvailability";
-    AccessClient.await(
+    Await.until(
         "the report counts",
         () -> root.call(availability, "{'TableName':'own'}").ok().body().contains("7654321"));
     assertThat(

@@ -2,6 +2,7 @@ package dev.evenkeel.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.kit.Await;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -64,7 +65,7 @@ class ExpiredDataCommandsTest {
           root.newUser("user", AccessClient.allow("evenkeel:RestoreFromSource", "*"));
       assertThat(node.run(user, "restore", "from", "self", "things=copy").text())
           .contains("evenkeel:RestoreRegion");
-      AccessClient.await(
+      Await.until(
           "the archive has the table",
           () -> node.run(root, "restore", "from", "self", "things=copy").status() == 0);
       assertThat(root.call("DescribeTable", "{'TableName':'copy'}").body()).contains("ACTIVE");

@@ -2,6 +2,7 @@ package dev.evenkeel.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.node.AccessClient.Result;
 import java.nio.file.Path;
 import java.util.List;
@@ -49,13 +50,7 @@ class FaultsTest {
                'Projection':{'ProjectionType':'ALL'}}]}\
             """)
         .ok();
-    List.of("things", "other").forEach(FaultsTest::awaitActive);
-  }
-
-  private static void awaitActive(String table) {
-    String request = "{'TableName':'" + table + "'}";
-    AccessClient.await(
-        table, () -> client.call("DescribeTable", request).get("TableStatus").equals("ACTIVE"));
+    List.of("things", "other").forEach(client::awaitActive);
   }
 
   private static String run(String command) {
@@ -117,7 +112,7 @@ class FaultsTest {
     run("fault error-after-write --operation CreateTable");
     assertThat(client.createTable("third", "").code()).isEqualTo(ERROR);
     run("fault clear");
-    awaitActive("third");
+    client.awaitActive("third");
   }
 
   @Test
@@ -135,7 +130,7 @@ class FaultsTest {
     String tag = ",'Tags':[{'Key':'evenkeel:throttle','Value':'0.5'}]";
     client.createTable("tagged1", tag).ok();
     client.createTable("tagged2", tag).ok();
-    List.of("tagged1", "tagged2").forEach(FaultsTest::awaitActive);
+    List.of("tagged1", "tagged2").forEach(client::awaitActive);
     for (String expected : List.of("OK", THROTTLED, "OK", THROTTLED)) {
       assertThat(List.of("things", "other", "tagged1", "tagged2"))
           .map(client::read)
@@ -221,7 +216,7 @@ class FaultsTest {
   @Test
   void faultEndsAfterItsTime() {
     run("fault error --millis 50");
-    AccessClient.await("the fault ends", () -> client.read("things").equals("OK"));
+    Await.until("the fault ends", () -> client.read("things").equals("OK"));
   }
 
   @Test
@@ -229,12 +224,12 @@ class FaultsTest {
     run("fault slow-create --count 1");
     client.createTable("slow", "").ok();
     client.createTable("quick", "").ok();
-    AccessClient.await("the second table", () -> client.read("quick").equals("OK"));
+    Await.until("the second table", () -> client.read("quick").equals("OK"));
     assertThat(client.call("DescribeTable", "{'TableName':'slow'}").get("TableStatus"))
         .isEqualTo("CREATING");
     assertThat(client.read("slow")).isEqualTo("ResourceNotFoundException");
     run("fault clear");
-    AccessClient.await("the first table", () -> client.read("slow").equals("OK"));
+    Await.until("the first table", () -> client.read("slow").equals("OK"));
   }
 
   @Test
@@ -242,17 +237,17 @@ class FaultsTest {
     String arn =
         client.call("CreateBackup", "{'TableName':'things','BackupName':'one'}").get("BackupArn");
     String backup = "{'BackupArn':'" + arn + "'";
-    AccessClient.await(
+    Await.until(
         "the backup",
         () -> client.call("DescribeBackup", backup + "}").get("BackupStatus").equals("AVAILABLE"));
     run("fault slow-create --table held");
     for (String table : List.of("held", "later", "last")) {
       client.call("RestoreTableFromBackup", backup + ",'TargetTableName':'" + table + "'}").ok();
-      AccessClient.await(table, () -> table.equals("held") || status(table).equals("ACTIVE"));
+      Await.until(table, () -> table.equals("held") || status(table).equals("ACTIVE"));
     }
     assertThat(status("held")).isEqualTo("CREATING");
     run("fault clear");
-    AccessClient.await("the held table", () -> status("held").equals("ACTIVE"));
+    Await.until("the held table", () -> status("held").equals("ACTIVE"));
   }
 
   private String status(String table) {
@@ -275,10 +270,10 @@ class FaultsTest {
               "PutItem", name + "'Item':{'p':{'S':'a'},'v':{'S':'x'},'t':{'N':'" + expired + "'}}}")
           .ok();
     }
-    AccessClient.await("a sweep", () -> values("Scan", "'TableName':'other'").isEmpty());
+    Await.until("a sweep", () -> values("Scan", "'TableName':'other'").isEmpty());
     assertThat(stored()).containsExactly("x");
     run("fault clear");
-    AccessClient.await("the expiry", () -> stored().isEmpty());
+    Await.until("the expiry", () -> stored().isEmpty());
   }
 
   @Test

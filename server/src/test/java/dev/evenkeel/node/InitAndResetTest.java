@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.evenkeel.config.CommandException;
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.node.directory.DataDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -100,7 +101,7 @@ class InitAndResetTest {
       AccessClient root = node.root();
       node.run(root, "fault", "latency", "--millis", "3600000");
       CompletableFuture<String> read = CompletableFuture.supplyAsync(() -> root.read("things"));
-      AccessClient.await("the read", () -> node.run(root, "fault").text().endsWith(" 1\n"));
+      Await.until("the read", () -> node.run(root, "fault").text().endsWith(" 1\n"));
       node.run(root, "reset");
       assertThat(read.get()).isEqualTo("ServiceUnavailable");
     }
@@ -146,8 +147,7 @@ class InitAndResetTest {
     try (KeyedNode node = start("test-controls=true zones=1 archive=file:" + archive)) {
       AccessClient root = node.root();
       root.call("CreateBackup", "{'TableName':'things','BackupName':'backup'}").ok();
-      AccessClient.await(
-          "the backup", () -> root.call("ListBackups", "{}").body().contains("AVAILABLE"));
+      Await.until("the backup", () -> root.call("ListBackups", "{}").body().contains("AVAILABLE"));
       assertThat(node.run(root, "reset").status()).isZero();
       assertThat(root.call("ListBackups", "{'BackupType':'ALL'}").all("BackupArn")).isEmpty();
       assertThat(values(root, "")).containsExactlyInAnyOrder("one", "two");
@@ -166,7 +166,7 @@ class InitAndResetTest {
       assertThat(node.run(node.root(), "reset").status()).isZero();
       assertThat(other.call("ListTables", "{}").body()).contains("[]");
       node.root().call("UpdateTable", addReplica).ok();
-      AccessClient.await("the replica", () -> other.read("things").equals("OK"));
+      Await.until("the replica", () -> other.read("things").equals("OK"));
     }
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.config.SettingsFixture;
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.platform.runtime.ReservedPort;
 import dev.evenkeel.tools.cli.server.Launcher;
 import java.net.HttpURLConnection;
@@ -16,7 +17,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("extended")
 @Timeout(120)
 class JoiningBootstrapTest {
-  private static final long POLL_NANOS = 50_000_000;
 
   @TempDir private Path directory;
   private final List<Integer> ports =
@@ -87,12 +86,9 @@ class JoiningBootstrapTest {
 
   private static void awaitRedundancy(Launcher.Running node, int status) throws Exception {
     URI page = URI.create(endpoint(node) + "/health/redundant");
-    while (((HttpURLConnection) page.toURL().openConnection()).getResponseCode() != status) {
-      LockSupport.parkNanos(POLL_NANOS);
-      if (Thread.interrupted()) {
-        throw new InterruptedException();
-      }
-    }
+    Await.until(
+        "status " + status,
+        () -> ((HttpURLConnection) page.toURL().openConnection()).getResponseCode() == status);
   }
 
   private static String endpoint(Launcher.Running node) {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.frontend.auth.AccessKey;
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.tools.cli.RootCommand;
 import dev.evenkeel.tools.cli.server.Launcher;
 import dev.evenkeel.tools.cli.shell.CommandContext;
@@ -100,7 +101,7 @@ final class KeyedNode implements AutoCloseable {
     List<String> values =
         printed.text.lines().map(line -> line.substring(line.indexOf('=') + 1)).toList();
     AccessClient client = root().as(values.getFirst(), values.getLast());
-    AccessClient.await(printed.text, () -> client.iam("GetCallerIdentity").status() == 200);
+    Await.until(printed.text, () -> client.iam("GetCallerIdentity").status() == 200);
     return client;
   }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.evenkeel.kit.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -141,7 +142,7 @@ class LambdaApiTest {
     assertThat(root.lambda("GET", tags, "").body()).isEqualTo("{\"Tags\":{\"b\":\"2\"}}");
 
     assertThat(root.lambda("DELETE", path, "").get("State")).isEqualTo("Deleting");
-    AccessClient.await("the deletion", () -> root.lambda("GET", path, "").status() == 404);
+    Await.until("the deletion", () -> root.lambda("GET", path, "").status() == 404);
     assertThat(node.auditLog()).anyMatch(line -> line.contains("lambda:DeleteEventSourceMapping"));
   }
 
@@ -226,15 +227,15 @@ class LambdaApiTest {
         .isZero();
     RESPONSES.add(response);
     put("first");
-    AccessClient.await("the first call", () -> !RECEIVED.isEmpty());
+    Await.until("the first call", () -> !RECEIVED.isEmpty());
     put("second");
-    AccessClient.await("the recovery", () -> listed().contains(" last failed at "));
+    Await.until("the recovery", () -> listed().contains(" last failed at "));
 
     assertThat(listed())
         .contains(error)
         .containsPattern(" s +" + discarded + "\n")
         .doesNotContain("private");
-    AccessClient.await("all calls", () -> RECEIVED.size() == 3 - discarded);
+    Await.until("all calls", () -> RECEIVED.size() == 3 - discarded);
     assertThat(RECEIVED.peek())
         .startsWith(function.equals("hook") ? "/hook Basic bWU6c2VjcmV0 " : INVOKE + " null ");
     assertThat(List.copyOf(RECEIVED).getLast()).contains("second");
@@ -244,7 +245,7 @@ class LambdaApiTest {
   void restartRepeatsNothingButACopyOfTheDirectoryIsDisabled(@TempDir Path copy) throws Exception {
     String uuid = create(root, "hook", "").get("UUID");
     put("before");
-    AccessClient.await("the first call", () -> RECEIVED.size() == 1);
+    Await.until("the first call", () -> RECEIVED.size() == 1);
     node.close();
     try (Stream<Path> files = Files.walk(data)) {
       for (Path file : files.skip(1).toList()) {
@@ -254,11 +255,11 @@ class LambdaApiTest {
     node.restart();
     root = node.root();
     put("after");
-    AccessClient.await("the second call", () -> RECEIVED.toString().contains("after"));
+    Await.until("the second call", () -> RECEIVED.toString().contains("after"));
     assertThat(RECEIVED.toString()).containsOnlyOnce("\"NewImage\":{\"p\":{\"S\":\"before\"");
 
     try (KeyedNode clone = new KeyedNode(copy, "zones=1")) {
-      AccessClient.await(
+      Await.until(
           "the clone is noticed",
           () -> clone.root().lambda("GET", MAPPINGS + uuid, "").body().contains("copied data"));
       assertThat(clone.run(clone.root(), "trigger").status()).isEqualTo(1);

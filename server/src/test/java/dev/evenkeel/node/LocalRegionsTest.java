@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.frontend.auth.AccessKey;
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.platform.environment.PeerTransport;
 import dev.evenkeel.tools.cli.server.Launcher;
 import java.net.URI;
@@ -43,7 +44,7 @@ class LocalRegionsTest {
   }
 
   private static void awaitValue(Shell shell, String value) {
-    AccessClient.await(
+    Await.until(
         "the item has the value " + value,
         () -> shell.run("get", "orders", KEY) == 0 && shell.out().contains(value));
   }
@@ -64,11 +65,11 @@ class LocalRegionsTest {
     run(east, put("earlier"));
     run(west, put("later"));
     assertThat(run(east, "get orders " + KEY)).contains("earlier");
-    AccessClient.await("the cut is reported", () -> east.run("replicas") == 1);
+    Await.until("the cut is reported", () -> east.run("replicas") == 1);
     node.close();
     start();
     awaitValue(east, "later");
-    AccessClient.await("the regions are in contact", () -> east.run("replicas") == 0);
+    Await.until("the regions are in contact", () -> east.run("replicas") == 0);
     assertThat(run(east, "replicas verify orders")).contains("are equal");
 
     run(west, "isolate east");
@@ -76,8 +77,7 @@ class LocalRegionsTest {
     run(west, "replicas remove-lost east --yes");
     run(west, put("survivor"));
     run(west, "isolate east --end");
-    AccessClient.await(
-        "the lost region rejects writes", () -> east.run(put("late").split(" ", -1)) == 1);
+    Await.until("the lost region rejects writes", () -> east.run(put("late").split(" ", -1)) == 1);
     assertThat(east.err()).contains("has been removed");
     awaitValue(west, "survivor");
   }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.frontend.auth.AccessKeys;
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.platform.file.DirectoryTrees;
 import dev.evenkeel.tools.cli.server.Launcher;
 import java.net.URI;
@@ -27,7 +28,7 @@ class LostKeysTest {
   @Test
   void doesNotStartWithoutItsKeysUntilTheOperatorAddsOne() throws Exception {
     try (KeyedNode node = new KeyedNode(directory)) {
-      AccessClient.await("the record of a key", () -> !node.removedKeys().isEmpty());
+      Await.until("the record of a key", () -> !node.removedKeys().isEmpty());
     }
     DirectoryTrees.delete(directory.resolve("keys"));
 
@@ -57,12 +58,12 @@ class LostKeysTest {
       String removed = node.root().id();
       AccessClient successor = node.addKey();
       keys().remove(removed);
-      AccessClient.await("the recorded removal", () -> node.removedKeys().containsKey(removed));
+      Await.until("the recorded removal", () -> node.removedKeys().containsKey(removed));
 
       Files.move(copy, file, StandardCopyOption.ATOMIC_MOVE);
 
-      AccessClient.await("the copy", () -> listTables(successor).equals(REJECTED));
-      AccessClient.await("the removal", () -> listTables(node.root()).equals(REJECTED));
+      Await.until("the copy", () -> listTables(successor).equals(REJECTED));
+      Await.until("the removal", () -> listTables(node.root()).equals(REJECTED));
     }
     assertThat(startAndCallAsAStranger()).isEqualTo(REJECTED);
   }

@@ -10,6 +10,7 @@ import dev.evenkeel.config.Settings;
 import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.frontend.auth.AccessKey;
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.platform.runtime.ReservedPort;
 import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.tools.cli.RootCommand;
@@ -300,7 +301,6 @@ class ObservedNodeTest {
                     .replace("$table", "orders"))
             .toList();
     assertThat(queries).hasSizeGreaterThan(10);
-    long deadline = System.nanoTime() + LIMIT.toNanos();
     try (HttpClient client = HttpClient.newHttpClient()) {
       for (String query : queries) {
         URI uri =
@@ -310,12 +310,11 @@ class ObservedNodeTest {
                     + "/api/v1/query?query="
                     + URLEncoder.encode(query, UTF_8));
         HttpRequest request = HttpRequest.newBuilder(uri).build();
-        for (String result = "";
-            !result.matches(".*\"value\":\\[[0-9.]+,\"[0-9].*");
-            Thread.sleep(50)) {
-          assertThat(System.nanoTime()).as("%s returns %s", query, result).isLessThan(deadline);
-          result = client.send(request, HttpResponse.BodyHandlers.ofString()).body();
-        }
+        Await.value(
+            LIMIT,
+            query,
+            () -> client.send(request, HttpResponse.BodyHandlers.ofString()).body(),
+            result -> result.matches(".*\"value\":\\[[0-9.]+,\"[0-9].*"));
       }
     }
   }

@@ -2,6 +2,7 @@ package dev.evenkeel.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.kit.Await;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -71,7 +72,7 @@ class OneEndpointTest {
             "{'Effect':'Allow','Principal':{'AWS':'%suser/reused'},'Action':'dynamodb:GetItem','Resource':'*'}"
                 .formatted(AccessClient.IAM));
     west.createTable("shared", ",'ResourcePolicy':'" + policy.replace("\"", "\\\"") + "'").ok();
-    AccessClient.await("the user can read", () -> user.read("shared").equals("OK"));
+    Await.until("the user can read", () -> user.read("shared").equals("OK"));
     west.iam("DeleteAccessKey", "UserName", "reused", "AccessKeyId", user.id()).ok();
     west.iam("DeleteUser", "UserName", "reused").ok();
     assertThat(west.newUser("reused").read("shared")).isEqualTo("AccessDeniedException");
@@ -94,17 +95,17 @@ class OneEndpointTest {
         "{'TableName':'daily','TableArn':'%sdaily','PointInTimeRecoverySpecification':{'PointInTimeRecoveryEnabled':true},'S3Bucket':'exports','S3Prefix':'/daily'}"
             .formatted(TABLE);
     east.createTable("daily", "").ok();
-    AccessClient.await(
+    Await.until(
         "recovery is enabled", () -> east.call("UpdateContinuousBackups", request).status() == 200);
     String arn = east.call("ExportTableToPointInTime", request).get("ExportArn");
     String export = "{'ExportArn':'" + arn + "'}";
-    AccessClient.await(
+    Await.until(
         "the export ends",
         () -> !east.call("DescribeExport", export).get("ExportStatus").equals("IN_PROGRESS"));
     assertThat(east.call("ListExports", request).all("ExportArn")).containsExactly(arn);
 
     east.call("DeleteTable", request).ok();
-    AccessClient.await("the name is free", () -> east.createTable("daily", "").status() == 200);
+    Await.until("the name is free", () -> east.createTable("daily", "").status() == 200);
 
     assertThat(east.call("ListExports", request).ok().all("ExportArn")).isEmpty();
     assertThat(Path.of(bucket + east.call("DescribeExport", export).get("ExportManifest")))

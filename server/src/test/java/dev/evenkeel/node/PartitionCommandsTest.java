@@ -2,6 +2,7 @@ package dev.evenkeel.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.kit.Await;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -12,7 +13,6 @@ import org.junit.jupiter.api.Test;
 
 /// Tests the CLI commands that list and split partitions.
 class PartitionCommandsTest extends NodeCommands {
-  private static final int POLLS_MAX = 10_000;
 
   @BeforeEach
   void createPlaces() {
@@ -89,9 +89,7 @@ class PartitionCommandsTest extends NodeCommands {
                     + "'Projection':{'ProjectionType':'ALL'}}]}")
             .body();
     assertThat(created).contains("CREATING");
-    for (int i = 0; !succeed("tables", "both").contains("ACTIVE"); i++) {
-      assertThat(i).as("becomes ACTIVE").isLessThan(POLLS_MAX);
-    }
+    Await.text("ACTIVE", () -> succeed("tables", "both"));
     for (int i = 0; i < 4; i++) {
       succeed("put", "both", "{'h':'h','r':" + i + ",'o':" + i + ",'g':'same'}");
     }

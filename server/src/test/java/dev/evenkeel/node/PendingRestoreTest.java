@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.config.SettingsFixture;
+import dev.evenkeel.kit.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -45,7 +46,7 @@ class PendingRestoreTest {
 
     try (KeyedNode restored = new KeyedNode(prepare(""), archive(), init)) {
       assertThat(restored.restoreRegion()).contains("restoring 1 table").doesNotContain("skipped");
-      AccessClient.await(
+      Await.until(
           "the restore", () -> restored.run(restored.root(), "scan", "orders").status() == 0);
       assertThat(restored.run(restored.root(), "scan", "orders").text())
           .contains("written")

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.config.SettingsFixture;
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.platform.file.DirectoryTrees;
 import dev.evenkeel.platform.runtime.ReservedPort;
 import dev.evenkeel.tools.client.Fields;
@@ -53,7 +54,7 @@ class RecoverCommandTest {
   void keepsTheReadableItemsOfADamagedReplica(boolean isSalvaged) throws Exception {
     try (KeyedNode node = start()) {
       node.root().call("CreateTable", TABLE).ok();
-      AccessClient.await(
+      Await.until(
           "the table", () -> node.root().call("Scan", "{'TableName':'things'}").status() == 200);
       IntStream.range(0, ITEMS).forEach(number -> put(node, number));
     }
@@ -112,7 +113,7 @@ class RecoverCommandTest {
       outdated = Files.readAllBytes(keys);
       removed = node.root().id();
       assertThat(node.run(node.addKey(), "keys", "remove", removed).text()).startsWith("removed");
-      AccessClient.await("the recorded removal", () -> node.removedKeys().containsKey(removed));
+      Await.until("the recorded removal", () -> node.removedKeys().containsKey(removed));
     }
     Files.write(keys, outdated);
 
@@ -124,7 +125,7 @@ class RecoverCommandTest {
     }
     try (KeyedNode node = start()) {
       assertThat(node.run(node.root(), "keys", "remove", node.root().id()).status()).isZero();
-      AccessClient.await(
+      Await.until(
           "the removal", () -> node.root().read("things").equals("UnrecognizedClientException"));
     }
   }
@@ -132,7 +133,7 @@ class RecoverCommandTest {
   @Test
   void staysClosedIfItMissedTheFirstKey() throws Exception {
     try (KeyedNode node = start()) {
-      AccessClient.await("the record of a key", () -> !node.removedKeys().isEmpty());
+      Await.until("the record of a key", () -> !node.removedKeys().isEmpty());
     }
     DirectoryTrees.delete(data.resolve("keys"));
 

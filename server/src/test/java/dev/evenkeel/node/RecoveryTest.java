@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.engine.storage.MemoryItemStore;
 import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.frontend.api.Response;
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.StorageOptions;
@@ -86,12 +87,7 @@ class RecoveryTest {
   }
 
   private static void await(Database database, String expected) throws Exception {
-    for (int i = 0; i < 10_000; i++) {
-      if (call(database, "DescribeTable", "{'TableName':'doomed'}").contains(expected)) {
-        return;
-      }
-    }
-    throw new AssertionError("the table is never described as " + expected);
+    Await.text(expected, () -> call(database, "DescribeTable", "{'TableName':'doomed'}"));
   }
 
   /// Calls an operation. Single quotes in the request and response stand for double quotes.

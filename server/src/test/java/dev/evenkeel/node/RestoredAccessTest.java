@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.config.SettingsFixture;
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.platform.encryption.EncryptionKeys;
 import dev.evenkeel.platform.encryption.TestKeys;
 import dev.evenkeel.platform.environment.ObjectStore;
@@ -12,7 +13,6 @@ import dev.evenkeel.platform.runtime.FileObjectStore;
 import dev.evenkeel.service.archive.ForeignArchive;
 import dev.evenkeel.tools.cli.server.Launcher;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -53,21 +53,17 @@ class RestoredAccessTest {
     }
   }
 
-  private void awaitArchived(String id) {
+  private void awaitArchived(String id) throws IOException {
     ObjectStore objects = new ForeignArchive(stored(), () -> TestKeys.upTo(2));
-    AccessClient.await(
+    Await.until(
         "the archive lists " + id,
         () -> {
-          try {
-            for (String name : objects.list("keys/ids/", "")) {
-              if (new String(Objects.requireNonNull(objects.get(name)), UTF_8).contains(id)) {
-                return true;
-              }
+          for (String name : objects.list("keys/ids/", "")) {
+            if (new String(Objects.requireNonNull(objects.get(name)), UTF_8).contains(id)) {
+              return true;
             }
-            return false;
-          } catch (IOException e) {
-            throw new UncheckedIOException(e);
           }
+          return false;
         });
   }
 
@@ -104,7 +100,7 @@ class RestoredAccessTest {
       assertThat(stranger.at(endpoint).call("ListTables", "{}").code()).isEqualTo(UNKNOWN);
 
       next.run(next.root(), "keys", "remove", application.id());
-      AccessClient.await("the removal", () -> responses(endpoint).getFirst().equals(UNKNOWN));
+      Await.until("the removal", () -> responses(endpoint).getFirst().equals(UNKNOWN));
       assertThat(next.run(next.root(), "restore", "tables").status()).isZero();
       assertThat(responses(endpoint)).containsExactly(UNKNOWN, "OK", UNKNOWN);
     }

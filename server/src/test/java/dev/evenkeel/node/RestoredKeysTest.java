@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.frontend.auth.AccessKeys;
+import dev.evenkeel.kit.Await;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,7 @@ class RestoredKeysTest {
       String stale = keys(directory.resolve("lost")).merge("");
       keys(directory.resolve("new")).merge(stale);
       assertThat(lost.run(lost.root(), "keys", "remove", revoked.id()).status()).isZero();
-      AccessClient.await("the record", () -> lost.removedKeys().containsKey(revoked.id()));
+      Await.until("the record", () -> lost.removedKeys().containsKey(revoked.id()));
     }
   }
 
@@ -36,7 +37,7 @@ class RestoredKeysTest {
       AccessClient client = revoked.at(restored.root().endpoint());
       assertThat(client.call("ListTables", "{}").code()).isEqualTo("OK");
       restored.restoreRegion();
-      AccessClient.await(
+      Await.until(
           "the removal",
           () -> client.call("ListTables", "{}").code().equals("UnrecognizedClientException"));
       assertThat(restored.root().call("ListTables", "{}").code()).isEqualTo("OK");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.config.MemberSettings;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.config.SettingsFixture;
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.platform.runtime.ReservedPort;
 import dev.evenkeel.tools.cli.server.Launcher;
 import java.net.ConnectException;
@@ -19,7 +20,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,7 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("extended")
 @Timeout(120)
 class StartingNodeTest {
-  private static final long POLL_NANOS = 20_000_000;
 
   @TempDir private Path directory;
   private final HttpClient client = HttpClient.newHttpClient();
@@ -81,9 +80,7 @@ class StartingNodeTest {
   }
 
   private void awaitStatus(String path, int status) throws Exception {
-    while (status(path) != status) {
-      LockSupport.parkNanos(POLL_NANOS);
-    }
+    Await.until(path + " returns " + status, () -> status(path) == status);
   }
 
   private HttpResponse<String> listTables() throws Exception {
@@ -106,9 +103,8 @@ class StartingNodeTest {
     assertThat(client.send(request("/status").build(), HttpResponse.BodyHandlers.ofString()).body())
         .startsWith("{\"nodes\":[],\"state\":\"unknown\",\"problems\":[\"the node is starting");
     assertThat(page("/metrics")).contains("evenkeel_starting 1");
-    while (!page("/health/ready").matches("(?s).*node 2 at .*node 3 at .*")) {
-      LockSupport.parkNanos(POLL_NANOS);
-    }
+    Await.value(
+        () -> page("/health/ready"), text -> text.matches("(?s).*node 2 at .*node 3 at .*"));
     assertThat(listTables().statusCode()).isEqualTo(503);
     assertThat(listTables().body()).contains("#ServiceUnavailable", "waiting for a quorum");
     assertThat(first).as("startup, which the banner and the ready file wait for").isNotDone();

@@ -27,6 +27,7 @@ import dev.evenkeel.engine.storage.Batch;
 import dev.evenkeel.engine.storage.StoppedStoreException;
 import dev.evenkeel.engine.storage.StoreMemory;
 import dev.evenkeel.engine.wal.LogOptions;
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.node.directory.Quarantine;
 import dev.evenkeel.node.topology.EmbeddedNode;
 import dev.evenkeel.node.topology.StoreReopener;
@@ -141,9 +142,8 @@ class StoreReopenerTest {
     StorageNode previous = nodes.getFirst();
     reopener.onStoreStopped(new StoppedStoreException("flush failed: x.sst: Too many open files"));
     reopener.onStoreStopped(new StoppedStoreException("write failed: x.sst: Too many open files"));
-    while (nodes.getFirst() == previous && stopReasons.isEmpty()) {
-      Thread.onSpinWait();
-    }
+    Await.until(
+        "a new node or a stop", () -> nodes.getFirst() != previous || !stopReasons.isEmpty());
     assertThat(stopReasons).isEmpty();
   }
 
@@ -193,9 +193,7 @@ class StoreReopenerTest {
       messenger.receive(owner);
       messenger.start();
       long self = nodes.getFirst().self();
-      while (!messenger.connected().contains(self)) {
-        Thread.onSpinWait();
-      }
+      Await.until("the connection", () -> messenger.connected().contains(self));
       messenger.send(
           self, new ReplicaMessage.Protocol(group, new Message.Prepare(ballot, 1, null)));
       return Objects.requireNonNull(responses.poll(30, TimeUnit.SECONDS));

@@ -7,6 +7,7 @@ import dev.evenkeel.config.Settings;
 import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.frontend.auth.AccessKey;
 import dev.evenkeel.frontend.auth.AccessKeys;
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.platform.runtime.ReservedPort;
 import dev.evenkeel.tools.cli.server.Launcher;
 import java.io.IOException;
@@ -86,7 +87,7 @@ class SupportBundleTest {
     FutureTask<Launcher.Running> started =
         new FutureTask<>(() -> new NodeLauncher().start(settings(node), stops::add));
     Thread.ofPlatform().start(started);
-    AccessClient.await("the process listens", () -> listens(ports.get(node - 1)));
+    Await.until("the process listens", () -> listens(ports.get(node - 1)));
     return started;
   }
 
@@ -128,7 +129,7 @@ class SupportBundleTest {
       assertDenied(
           node.root().newUser("app", AccessClient.allow("dynamodb:*", "*")),
           "evenkeel:GetDiagnostics");
-      AccessClient.await(
+      Await.until(
           "the denials are audited",
           () ->
               node.auditLog().stream().filter(line -> line.contains("GetDiagnostics")).count()
@@ -174,7 +175,7 @@ class SupportBundleTest {
     List<Future<Launcher.Running>> others = List.of(start(2), start(3));
     first.get();
     start(ROUTER).get();
-    AccessClient.await(
+    Await.until(
         "all processes have announced their URLs",
         () ->
             caller.call("EvenkeelAdmin_1.DescribeCanaries", "{}").all("url").size()

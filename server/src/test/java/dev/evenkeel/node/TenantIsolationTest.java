@@ -3,9 +3,9 @@ package dev.evenkeel.node;
 import static dev.evenkeel.node.AccessClient.IAM;
 import static dev.evenkeel.node.AccessClient.TABLE;
 import static dev.evenkeel.node.AccessClient.allow;
-import static dev.evenkeel.node.AccessClient.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.kit.Await;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +35,7 @@ class TenantIsolationTest {
              'StreamSpecification':{'StreamEnabled':true,'StreamViewType':'NEW_IMAGE'}}
             """)
         .ok();
-    await(
+    Await.until(
         "the table is active",
         () -> !root.call("DescribeTable", "{'TableName':'shop'}").body().contains("CREATING"));
     root.call(

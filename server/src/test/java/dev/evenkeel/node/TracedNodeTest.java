@@ -8,6 +8,7 @@ import com.google.protobuf.util.JsonFormat;
 import com.sun.net.httpserver.HttpServer;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.config.SettingsFixture;
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.platform.task.Lifecycle;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
 import io.opentelemetry.proto.trace.v1.Span;
@@ -61,11 +62,9 @@ class TracedNodeTest {
             "slow-request=0ms");
     port = lifecycle.add(new NodeLauncher().start(settings, _ -> {})).address().getPort();
     call("CreateTable", new String(ObservedNodeTest.TABLE, UTF_8), "");
-    while (!call("DescribeTable", "{'TableName':'orders'}", "")
-        .body()
-        .contains("\"TableStatus\":\"ACTIVE")) {
-      Thread.sleep(20);
-    }
+    Await.text(
+        "\"TableStatus\":\"ACTIVE",
+        () -> call("DescribeTable", "{'TableName':'orders'}", "").body());
   }
 
   @AfterEach

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.config.SettingsFixture;
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.tools.cli.server.Launcher;
 import java.io.IOException;
 import java.net.URI;
@@ -58,7 +59,7 @@ class UnlistedFilesTest {
               .call("CreateBackup", "{'TableName':'things','BackupName':'backup'}")
               .ok()
               .get("BackupArn");
-      AccessClient.await(
+      Await.until(
           "the backup", () -> client.call("ListBackups", "{}").body().contains("AVAILABLE"));
       manifest =
           StoppedServer.files(directory).stream()
@@ -71,9 +72,7 @@ class UnlistedFilesTest {
               "RestoreTableFromBackup",
               "{'BackupArn':'%s','TargetTableName':'copy'}".formatted(arn))
           .ok();
-      AccessClient.await(
-          "the restore",
-          () -> client.call("DescribeTable", "{'TableName':'copy'}").body().contains("ACTIVE"));
+      client.awaitActive("copy");
     }
     Files.write(manifest, Arrays.copyOf(Files.readAllBytes(manifest), (int) length));
 
@@ -82,7 +81,7 @@ class UnlistedFilesTest {
       try (Launcher.Running node = start()) {
         AccessClient client = new AccessClient(url(node), "any", "any", "");
         // Only a healthy cluster deletes the files.
-        AccessClient.await(
+        Await.until(
             "the problem shows",
             () -> shell.run("status") == 0 && shell.out().contains("can be neither written"));
         assertThat(

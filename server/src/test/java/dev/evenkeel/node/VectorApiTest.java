@@ -2,6 +2,7 @@ package dev.evenkeel.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.kit.Await;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -32,7 +33,7 @@ class VectorApiTest {
     node = new KeyedNode(data, "zones=1", "test-controls=true", "index-wait=5000");
     root = node.root();
     root.call("CreateTable", TABLE.formatted("things", INDEX)).ok();
-    awaitActive("things");
+    root.awaitActive("things");
     put("things", "five", "a", "0.1", "3", "4").ok();
     put("things", "one", "a", "9007199254740993", "0", "1").ok();
     put("things", "far", "a", "7", "30", "40").ok();
@@ -222,7 +223,7 @@ class VectorApiTest {
   void aRestoreKeepsTheIndexUnlessItIsExcluded() {
     String arn =
         root.call("CreateBackup", "{'TableName':'things','BackupName':'all'}").get("BackupArn");
-    AccessClient.await(
+    Await.until(
         "the backup",
         () ->
             json(root.call("DescribeBackup", "{'BackupArn':'" + arn + "'}"))
@@ -244,7 +245,7 @@ class VectorApiTest {
                         + INDEX.replace(":3", ":4")
                         + "]}")))
         .contains("does not match");
-    AccessClient.await("the restore", () -> search("things", "kept").equals(search("", "")));
+    Await.until("the restore", () -> search("things", "kept").equals(search("", "")));
   }
 
   @Test
@@ -260,12 +261,12 @@ class VectorApiTest {
           "later",
           "'AttributeDefinitions':[{'AttributeName':'shop','AttributeType':'S'},{'AttributeName':'price','AttributeType':'N'}],'VectorIndexUpdates':[{'Create':%s}]"
               .formatted(INDEX.replace("EUCLIDEAN", function)));
-      AccessClient.await("the backfill", () -> search("things", "later").contains("Score"));
+      Await.until("the backfill", () -> search("things", "later").contains("Score"));
       assertThat(search("things", "later"))
           .containsOnlyOnce("Item")
           .contains(function.equals("COSINE") ? "'Score':1.0" : "'Score':5.0");
       update("later", "'VectorIndexUpdates':[{'Delete':{'IndexName':'near'}}]");
-      AccessClient.await(
+      Await.until(
           "the deletion",
           () -> !json(root.call("DescribeTable", "{'TableName':'later'}")).contains("price"));
     }
@@ -318,7 +319,7 @@ class VectorApiTest {
   @Test
   void onlyNumbersAreOrdered() throws Exception {
     root.call("CreateTable", TABLE.formatted("texts", INDEX).replace("'N'", "'S'")).ok();
-    awaitActive("texts");
+    root.awaitActive("texts");
     assertThat(
             json(
                 root.call(
@@ -345,14 +346,5 @@ class VectorApiTest {
                     SEARCH.replace("things", "notes").replaceFirst(",'SearchCondition.*", "}"))))
         .contains("secret", "'Score':5.0")
         .doesNotContain("'e'");
-  }
-
-  private static void awaitActive(String table) throws Exception {
-    AccessClient.await(
-        table,
-        () ->
-            root.call("DescribeTable", "{'TableName':'" + table + "'}")
-                .get("TableStatus")
-                .equals("ACTIVE"));
   }
 }

@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.evenkeel.conformance.Clients;
 import dev.evenkeel.conformance.Endpoint;
+import dev.evenkeel.kit.Await;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -236,9 +237,9 @@ final class AsyncProgram {
             put(indexed, order("bob", 2, open)),
             put(indexed, order("cid", 3, Map.of())))
         .join();
-    Eventually.is(() -> inIndex(indexed, "by-state", "state", "open"), List.of(1, 2)::equals);
+    Await.value(() -> inIndex(indexed, "by-state", "state", "open"), List.of(1, 2)::equals);
     ddb.deleteItem(r -> r.tableName(indexed).key(key("ann", 1))).join();
-    Eventually.is(() -> inIndex(indexed, "by-state", "state", "open"), List.of(2)::equals);
+    Await.value(() -> inIndex(indexed, "by-state", "state", "open"), List.of(2)::equals);
   }
 
   private void indexAddedLater() throws Exception {
@@ -250,7 +251,7 @@ final class AsyncProgram {
                     u.create(c ->
                         c.indexName("by-day").keySchema(hash("placed")).projection(EVERYTHING))))
         .join();
-    Eventually.is(
+    Await.value(
         () -> ddb.describeTable(r -> r.tableName(indexed)).join().table().globalSecondaryIndexes(),
         indexes ->
             indexes.stream()
@@ -300,7 +301,7 @@ final class AsyncProgram {
         .join();
     String past = Long.toString(Instant.now().minusSeconds(60).getEpochSecond());
     put(orders, order("dan", 1, Map.of("expires", AttributeValue.fromN(past)))).join();
-    Eventually.is(
+    Await.value(
         () -> ddb.getItem(r -> r.tableName(orders).key(key("dan", 1))).join().hasItem(),
         exists -> !exists);
   }
@@ -319,7 +320,7 @@ final class AsyncProgram {
             .credentialsProvider(Clients.credentials())
             .build()) {
       put(streamed, order("ann", 1, Map.of())).join();
-      List<Record> records = Eventually.is(() -> first(streams), read -> !read.isEmpty());
+      List<Record> records = Await.value(() -> first(streams), read -> !read.isEmpty());
       assertThat(records.getFirst().dynamodb().keys()).isEqualTo(key("ann", 1));
     } finally {
       ddb.deleteTable(r -> r.tableName(streamed)).join();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.evenkeel.conformance.Clients;
+import dev.evenkeel.kit.Await;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -181,11 +182,11 @@ final class EnhancedProgram {
       order.setState("open");
       indexed.putItem(order);
     }
-    Eventually.is(this::open, List.of(1, 2, 3)::equals);
+    Await.value(this::open, List.of(1, 2, 3)::equals);
     EnhancedOrder second = indexed.getItem(key("c2", 2));
     second.setState(null);
     indexed.updateItem(second);
-    Eventually.is(this::open, List.of(1, 3)::equals);
+    Await.value(this::open, List.of(1, 3)::equals);
   }
 
   private void transactWrite() {

@@ -11,6 +11,7 @@ import com.amazonaws.services.dynamodbv2.LockItem;
 import com.amazonaws.services.dynamodbv2.model.LockCurrentlyUnavailableException;
 import com.amazonaws.services.dynamodbv2.model.LockNotGrantedException;
 import dev.evenkeel.conformance.Clients;
+import dev.evenkeel.kit.Await;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -105,7 +106,7 @@ final class LockProgram {
                 AcquireLockOptions.builder("printer").withShouldSkipBlockingWait(true).build()));
     assertThat(ann.hasLock("printer", Optional.empty())).isTrue();
     String first = version(bob);
-    Eventually.is(() -> version(bob), later -> !later.equals(first));
+    Await.value(() -> version(bob), later -> !later.equals(first));
   }
 
   private static String version(AmazonDynamoDBLockClient owner) {

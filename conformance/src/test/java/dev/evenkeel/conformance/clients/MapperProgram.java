@@ -41,6 +41,7 @@ import com.amazonaws.services.dynamodbv2.model.UpdateTimeToLiveRequest;
 import com.amazonaws.services.dynamodbv2.util.TableUtils;
 import dev.evenkeel.conformance.Clients;
 import dev.evenkeel.conformance.Endpoint;
+import dev.evenkeel.kit.Await;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -263,10 +264,10 @@ final class MapperProgram {
     create(request);
     MappedTask second = MappedTask.of("ann", 2);
     tasks.batchSave(MappedTask.of("ann", 3), MappedTask.of("ann", 1), second);
-    Eventually.is(() -> tasksOf("ann"), List.of(1, 2, 3)::equals);
+    Await.value(() -> tasksOf("ann"), List.of(1, 2, 3)::equals);
     second.setOwner("bob");
     tasks.save(second);
-    Eventually.is(() -> tasksOf("ann"), List.of(1, 3)::equals);
+    Await.value(() -> tasksOf("ann"), List.of(1, 3)::equals);
   }
 
   /// The mapper requires that an order without a version does not exist yet.
@@ -321,7 +322,7 @@ final class MapperProgram {
             .map(iterator -> new GetRecordsRequest().withShardIterator(iterator))
             .toList();
     List<Record> read =
-        Eventually.is(
+        Await.value(
             () ->
                 shards.stream()
                     .flatMap(shard -> streams.getRecords(shard).getRecords().stream())

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.evenkeel.conformance.Clients;
 import dev.evenkeel.conformance.Endpoint;
+import dev.evenkeel.kit.Await;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -255,9 +256,9 @@ final class SyncProgram {
       put(indexed, order("ann", id, Map.of("state", AttributeValue.fromS("open"))));
     }
     put(indexed, order("bob", 4, Map.of()));
-    Eventually.is(() -> inIndex(indexed, BY_STATE, "state", "open"), List.of(1, 2, 3)::equals);
+    Await.value(() -> inIndex(indexed, BY_STATE, "state", "open"), List.of(1, 2, 3)::equals);
     put(indexed, order("ann", 2, Map.of("state", AttributeValue.fromS("sent"))));
-    Eventually.is(() -> inIndex(indexed, BY_STATE, "state", "open"), List.of(1, 3)::equals);
+    Await.value(() -> inIndex(indexed, BY_STATE, "state", "open"), List.of(1, 3)::equals);
   }
 
   private void indexAddedLater() throws Exception {
@@ -268,11 +269,11 @@ final class SyncProgram {
             .globalSecondaryIndexUpdates(u ->
                 u.create(
                     c -> c.indexName(BY_DAY).keySchema(hash("placed")).projection(EVERYTHING))));
-    Eventually.is(() -> status(BY_DAY), List.of(IndexStatus.ACTIVE)::equals);
+    Await.value(() -> status(BY_DAY), List.of(IndexStatus.ACTIVE)::equals);
     assertThat(inIndex(indexed, BY_DAY, "placed", placed(4))).containsExactly(4);
     ddb.updateTable(r ->
         r.tableName(indexed).globalSecondaryIndexUpdates(u -> u.delete(d -> d.indexName(BY_DAY))));
-    Eventually.is(() -> status(BY_DAY), List::isEmpty);
+    Await.value(() -> status(BY_DAY), List::isEmpty);
   }
 
   private List<IndexStatus> status(String index) {
@@ -332,7 +333,7 @@ final class SyncProgram {
   private void timeToLive() throws Exception {
     ddb.updateTimeToLive(r ->
         r.tableName(orders).timeToLiveSpecification(s -> s.attributeName("expires").enabled(true)));
-    Eventually.is(
+    Await.value(
         () ->
             ddb.describeTimeToLive(r -> r.tableName(orders))
                 .timeToLiveDescription()
@@ -340,7 +341,7 @@ final class SyncProgram {
         TimeToLiveStatus.ENABLED::equals);
     String past = Long.toString(Instant.now().minusSeconds(60).getEpochSecond());
     put(orders, order("dan", 1, Map.of("expires", AttributeValue.fromN(past))));
-    Eventually.is(
+    Await.value(
         () -> ddb.getItem(r -> r.tableName(orders).key(key("dan", 1))).hasItem(),
         exists -> !exists);
   }
@@ -388,7 +389,7 @@ final class SyncProgram {
               .shardIterator());
     }
     List<Record> records = new ArrayList<>();
-    return Eventually.is(
+    return Await.value(
         () -> {
           String next = iterators.remove();
           GetRecordsResponse page = streams.getRecords(r -> r.shardIterator(next));

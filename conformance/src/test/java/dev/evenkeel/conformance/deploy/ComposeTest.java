@@ -3,6 +3,7 @@ package dev.evenkeel.conformance.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.evenkeel.kit.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -128,7 +129,7 @@ class ComposeTest {
     List<String> check = Engine.strings(engine.image().at("/Healthcheck/Test"));
     for (String name : names) {
       Service service = service(name);
-      Workspace.await(
+      Await.until(
           name + " is healthy",
           () -> {
             assertThat(service.process.isAlive()).as(Files.readString(service.log)).isTrue();

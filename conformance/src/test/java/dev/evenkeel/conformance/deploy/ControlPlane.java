@@ -1,6 +1,7 @@
 package dev.evenkeel.conformance.deploy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.platform.runtime.ReservedPort;
 import java.io.IOException;
 import java.io.InputStream;
@@ -81,7 +82,7 @@ final class ControlPlane implements AutoCloseable {
                 Engine.IS_IPV6 ? "::1" : "127.0.0.1",
                 Engine.IS_IPV6 ? "fd00:96::/112" : "10.96.0.0/24",
                 ISSUER));
-    Workspace.await("the API server is ready", this::isReady);
+    Await.until("the API server is ready", this::isReady);
     apply(
         """
         apiVersion: v1

@@ -1,6 +1,7 @@
 package dev.evenkeel.conformance.deploy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.evenkeel.kit.Await;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -103,7 +104,7 @@ final class Kubelet implements AutoCloseable {
 
   /// Waits for a condition. Fails early if a pod has failed.
   void await(String what, Callable<Boolean> condition) throws Exception {
-    Workspace.await(
+    Await.until(
         what,
         () -> {
           if (!failures.isEmpty()) {

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 
 /// A test's temporary directory, in which it runs programs. The programs cannot see the user's
 /// Kubernetes or Helm configuration.
@@ -63,15 +62,5 @@ record Workspace(Path directory) {
 
   static JsonNode json(String text) throws IOException {
     return JSON.readTree(text);
-  }
-
-  static void await(String what, Callable<Boolean> condition) throws Exception {
-    long deadline = System.nanoTime() + TIMEOUT.toNanos();
-    while (!condition.call()) {
-      if (System.nanoTime() - deadline > 0) {
-        throw new AssertionError("timed out waiting until " + what);
-      }
-      Thread.sleep(POLL_INTERVAL);
-    }
   }
 }

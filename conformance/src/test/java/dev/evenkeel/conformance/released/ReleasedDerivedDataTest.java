@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.node.AccessClient;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -50,7 +51,7 @@ final class ReleasedDerivedDataTest {
       assertThat(triggers.body()).containsOnlyOnce("\"BatchSize\":7");
 
       // A copied cluster disables its triggers.
-      AccessClient.await(
+      Await.until(
           "the trigger is disabled",
           () -> client.lambda("GET", MAPPINGS, "").get("State").equals("Disabled"));
       assertThat(
@@ -59,8 +60,8 @@ final class ReleasedDerivedDataTest {
       String point = "{'id':{'N':'500'},'at':{'L':[{'N':'500'},{'N':'1'}]}}";
       client.call("PutItem", "{'TableName':'points','Item':" + point + "}").ok();
 
-      AccessClient.await("the point is indexed", () -> nearest(client, 500, 1).contains("500"));
-      AccessClient.await(
+      Await.until("the point is indexed", () -> nearest(client, 500, 1).contains("500"));
+      Await.until(
           "the point is delivered", () -> events.toString().contains("\"id\":{\"N\":\"500\"}"));
     } finally {
       function.stop(0);

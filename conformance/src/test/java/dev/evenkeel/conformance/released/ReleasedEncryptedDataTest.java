@@ -2,6 +2,7 @@ package dev.evenkeel.conformance.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.node.AccessClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -54,7 +55,7 @@ final class ReleasedEncryptedDataTest {
             "{'TargetTableName':'%s','BackupArn':'%s'}".formatted(name, arn))
         .ok();
     String table = "{'TableName':'" + name + "'";
-    AccessClient.await(
+    Await.until(
         "the restore of " + name,
         () -> client.call("DescribeTable", table + "}").get("TableStatus").equals("ACTIVE"));
     assertThat(client.call("Scan", table + ",'ConsistentRead':true}").ok().all("S"))

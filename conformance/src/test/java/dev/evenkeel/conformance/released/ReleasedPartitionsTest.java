@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.conformance.Clients;
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.node.AccessClient;
 import dev.evenkeel.node.NodeLauncher;
 import dev.evenkeel.tools.cli.server.Launcher;
@@ -91,7 +92,7 @@ final class ReleasedPartitionsTest {
       AccessClient first = new AccessClient(region.endpoint(), "", "", "");
       AccessClient second = first.at(URI.create("http://127.0.0.1:" + other.address().getPort()));
       String invite = "{'Url':'%s'}".formatted(first.endpoint());
-      AccessClient.await(
+      Await.until(
           "the upgrade is finalized",
           () -> first.call("EvenkeelAdmin_1.InvitePeer", invite).status() == 200);
       String token = first.call("EvenkeelAdmin_1.InvitePeer", invite).get("token");
@@ -111,7 +112,7 @@ final class ReleasedPartitionsTest {
                       .build()));
       assertParcels(replica, PARCELS, DELIVERED);
       replica.putItem(r -> r.tableName(PARCELS).item(parcel(DELIVERED, "delivered")));
-      AccessClient.await(
+      Await.until(
           "the write is replicated",
           () ->
               ddb.scan(r -> r.tableName(PARCELS).indexName("by-depot"))

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.conformance.Clients;
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.node.AccessClient;
 import java.io.IOException;
 import java.net.URI;
@@ -53,9 +54,9 @@ final class ReleasedRegionsTest {
 
       Map<String, AttributeValue> cart = item("id", "new", "by", "east");
       east.putItem(r -> r.tableName(CARTS).item(cart));
-      AccessClient.await("the write reaches the west", () -> carts(west).contains(cart));
+      Await.until("the write reaches the west", () -> carts(west).contains(cart));
       west.deleteItem(r -> r.tableName(CARTS).key(item("id", "new")));
-      AccessClient.await("the deletion reaches the east", () -> carts(east).equals(WRITTEN));
+      Await.until("the deletion reaches the east", () -> carts(east).equals(WRITTEN));
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.evenkeel.engine.storage;
 
+import dev.evenkeel.kit.Await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -135,9 +136,7 @@ class RocksItemStoreTest extends ItemStoreContract {
 
       fill(store);
 
-      while (memory.blocks().getUsage() > before / 2) {
-        Thread.sleep(10);
-      }
+      Await.until("the eviction", () -> memory.blocks().getUsage() <= before / 2);
     }
   }
 

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 /// In a request, `«Name»` is replaced by the member `Name` of an earlier response, and `«here»` by
 /// the ARN prefix.
 final class ObservedCase {
+  /// Long enough that the polls outlast the few seconds that a restore waits for the archive.
+  private static final long POLL_NANOS = 200_000;
+
   private static final Pattern PLACEHOLDER = Pattern.compile("«(\\w+)»");
   private static final Map<String, ?> ACCEPTED = Map.of("status", 200);
 
@@ -88,7 +91,7 @@ final class ObservedCase {
     ActualResponse response = call(operation, body);
     @Nullable String difference = expectation.difference(response);
     for (int i = 1; later && difference != null && i < polls; i++) {
-      LockSupport.parkNanos(TestDatabase.POLL_NANOS);
+      LockSupport.parkNanos(POLL_NANOS);
       response = call(operation, body);
       difference = expectation.difference(response);
     }

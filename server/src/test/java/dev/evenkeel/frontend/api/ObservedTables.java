@@ -1,5 +1,6 @@
 package dev.evenkeel.frontend.api;
 
+import dev.evenkeel.kit.Await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.frontend.api.ObservedExpectation.ActualResponse;
@@ -9,7 +10,6 @@ import java.util.Map;
 
 /// Creates and deletes the tables for the cases in `answers.json`.
 final class ObservedTables {
-  private static final int POLLS_MAX = 100_000;
 
   private ObservedTables() {}
 
@@ -24,17 +24,7 @@ final class ObservedTables {
   /// Waits until a table and its indexes are active and its TTL setting is applied, or the table is
   /// deleted. A request waits for its own change for only a second.
   static void settle(TestDatabase database, String name) {
-    for (int i = 0; i < POLLS_MAX; i++) {
-      ActualResponse response = call(database, "DescribeTable", Map.of("TableName", name));
-      if (response.status() != 200
-          || (response.body().get("Table") instanceof Map<?, ?> table
-              && isReady(table)
-              && !isTtlChanging(database, name))) {
-        return;
-      }
-      Thread.onSpinWait();
-    }
-    throw new AssertionError(name + " does not become ready");
+Await.value(() -> call(database, "DescribeTable", Map.of("TableName", name)), response -> response.status() != 200 || (response.body().get("Table") instanceof Map<?, ?> table && isReady(table) && !isTtlChanging(database, name)));
   }
 
   /// Deletes a table if it exists, disabling deletion protection first.

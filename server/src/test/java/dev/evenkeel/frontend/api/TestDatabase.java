@@ -1,5 +1,6 @@
 package dev.evenkeel.frontend.api;
 
+import dev.evenkeel.kit.Await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.cluster.catalogue.ReservedGroups;
@@ -41,11 +42,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 /// with a brace is treated as the members of a request on the table `Tab`.
 public final class TestDatabase implements BeforeEachCallback, AfterEachCallback {
   private static final long MEMORY_BYTES = 256L << 20;
-  private static final int POLLS_MAX = 100_000;
 
-  /// The pause between polls, chosen so that polling outlasts the few seconds that a restore waits
-  /// for the archive.
-  static final long POLL_NANOS = 200_000;
 
   /// Generous, so that tests do not fail on a busy machine.
   private static final Duration INDEX_WAIT = Duration.ofSeconds(20);
@@ -191,27 +188,12 @@ public final class TestDatabase implements BeforeEachCallback, AfterEachCallback
   /// Polls until a request returns the expected response. Needed for global indexes, which lag
   /// behind their table.
   void awaitResponse(String operation, String request, String expected) {
-    String last = "";
-    for (int i = 0; i < POLLS_MAX; i++) {
-      last = ok(operation, request);
-      if (last.equals(expected)) {
-        return;
-      }
-      LockSupport.parkNanos(POLL_NANOS);
-    }
-    throw new AssertionError(
-        operation + " " + request + " does not come to " + expected + ": " + last);
+Await.value(() -> ok(operation, request), expected::equals);
   }
 
   /// Polls until the DescribeTable response contains the given text.
   public void awaitDescribed(String part) {
-    for (int i = 0; i < POLLS_MAX; i++) {
-      if (ok("DescribeTable", "").contains(part)) {
-        return;
-      }
-      LockSupport.parkNanos(POLL_NANOS);
-    }
-    throw new AssertionError("not described as " + part + ": " + ok("DescribeTable", ""));
+Await.text(part, () -> ok("DescribeTable", ""));
   }
 
   /// Makes the partitions of the first table reject writes with the given error.
@@ -241,26 +223,12 @@ public final class TestDatabase implements BeforeEachCallback, AfterEachCallback
   }
 
   void awaitActive(String name) {
-    for (int i = 0; i < POLLS_MAX; i++) {
-      String described = ok("DescribeTable", "{'TableName':'" + name + "'}");
-      if (described.contains("'TableStatus':'ACTIVE'")) {
-        return;
-      }
-      LockSupport.parkNanos(POLL_NANOS);
-    }
-    throw new AssertionError(name + " does not become ACTIVE");
+Await.text("'TableStatus':'ACTIVE'", () -> ok("DescribeTable", "{'TableName':'" + name + "'}"));
   }
 
   /// Waits until a backup is available. CreateBackup itself waits only briefly.
   void awaitBackup(String arn) {
-    for (int i = 0; i < POLLS_MAX; i++) {
-      String described = ok("DescribeBackup", "{'BackupArn':'" + arn + "'}");
-      if (described.contains("'BackupStatus':'AVAILABLE'")) {
-        return;
-      }
-      LockSupport.parkNanos(POLL_NANOS);
-    }
-    throw new AssertionError(arn + " does not become AVAILABLE");
+Await.text("'BackupStatus':'AVAILABLE'", () -> ok("DescribeBackup", "{'BackupArn':'" + arn + "'}"));
   }
 
   private Response call(String operation, String request) {

@@ -2,8 +2,8 @@ package dev.evenkeel.frontend.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.kit.Await;
 import java.util.List;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -39,7 +39,7 @@ final class TimeToLiveTest {
     String specification = specification(enabled, attribute);
     assertThat(database.ok("UpdateTimeToLive", specification)).isEqualTo("{" + specification + "}");
     String status = enabled ? "ENABLED" : "DISABLED";
-    await(() -> database.ok("DescribeTimeToLive", "").contains("Status':'" + status + "'"));
+    Await.text("Status':'" + status + "'", () -> database.ok("DescribeTimeToLive", ""));
   }
 
   private String rejection(boolean enabled, String attribute) {
@@ -52,12 +52,6 @@ final class TimeToLiveTest {
         .contains("'Item'");
   }
 
-  private static void await(Supplier<Boolean> condition) {
-    while (!condition.get()) {
-      Thread.onSpinWait();
-    }
-  }
-
   @Test
   void deletesOnlyExpiredItems() {
     database.create("Tab", "h:S");
@@ -68,7 +62,7 @@ final class TimeToLiveTest {
     put("other", "since", "{'N':'" + PAST + "'}");
     update(true, "until");
     put("after", PAST);
-    await(() -> !exists("before") && !exists("after"));
+    Await.until("the deletion", () -> !exists("before") && !exists("after"));
     for (String key : new String[] {"later", "ancient", "text", "other"}) {
       assertThat(exists(key)).as(key).isTrue();
     }
@@ -85,7 +79,7 @@ final class TimeToLiveTest {
             + "'StreamSpecification':{'StreamEnabled':true,'StreamViewType':'OLD_IMAGE'}");
     update(true, "until");
     put("a", PAST);
-    await(() -> !exists("a"));
+    Await.until("the deletion", () -> !exists("a"));
     put("b", FUTURE);
     database.ok("DeleteItem", "'Key':{'h':{'S':'b'}}");
     String records = StreamsTest.everything(database, "Tab");
@@ -104,8 +98,12 @@ final class TimeToLiveTest {
     database.ok(
         "PutItem",
         "'Item':{'h':{'S':'a'},'r':{'N':'1'},'o':{'N':'7'},'until':{'N':'" + PAST + "'}}");
-    await(() ->
-        database.ok("Scan", "'IndexName':'byOther','ConsistentRead':true").contains("'Count':0"));
+    Await.until(
+        "an empty index",
+        () ->
+            database
+                .ok("Scan", "'IndexName':'byOther','ConsistentRead':true")
+                .contains("'Count':0"));
   }
 
   @Test
@@ -131,7 +129,7 @@ final class TimeToLiveTest {
     put("a", PAST);
     put("b", "since", "{'N':'" + PAST + "'}");
     update(true, "since");
-    await(() -> !exists("b"));
+    Await.until("the deletion", () -> !exists("b"));
     assertThat(exists("a")).isTrue();
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.evenkeel.frontend.api.Dispatcher;
 import dev.evenkeel.frontend.auth.TestCredentials;
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import java.io.ByteArrayOutputStream;
@@ -177,9 +178,7 @@ class HttpEndpointTest {
     write(idle, HttpHarness.post("Echo", "1"));
     read(idle);
     write(busy, HttpHarness.post("Later", "2"));
-    while (dispatcher.waiting() == 0) {
-      Thread.onSpinWait();
-    }
+    Await.until("the request", () -> dispatcher.waiting() > 0);
     CompletableFuture<Void> closed = CompletableFuture.runAsync(endpoint::close);
     assertThat(idle.getInputStream().read()).isEqualTo(-1);
     assertThat(closed).isNotDone();
@@ -200,9 +199,7 @@ class HttpEndpointTest {
     HttpEndpoint endpoint = open(true);
     Socket busy = connect(endpoint);
     write(busy, HttpHarness.post("Later", "2"));
-    while (dispatcher.waiting() == 0) {
-      Thread.onSpinWait();
-    }
+    Await.until("the request", () -> dispatcher.waiting() > 0);
     endpoint.close();
     assertThat(busy.getInputStream().read()).isEqualTo(-1);
     dispatcher.respondToAll();
@@ -232,9 +229,7 @@ class HttpEndpointTest {
   }
 
   private void respondToOne() {
-    while (dispatcher.respondToAll() == 0) {
-      Thread.onSpinWait();
-    }
+    Await.until("a request", () -> dispatcher.respondToAll() > 0);
   }
 
   HttpEndpoint open(boolean nativeTransport) throws IOException {

@@ -3,6 +3,7 @@ package dev.evenkeel.platform.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.platform.environment.ConnectionFailure;
 import dev.evenkeel.platform.environment.ConnectionFailure.Kind;
 import java.net.InetAddress;
@@ -52,10 +53,9 @@ class HostResolverTest {
   /// Retries until the address is returned, because a lookup can exceed the short timeout on a busy
   /// machine.
   private void awaitAddress(InetAddress expected) {
-    boolean isFound = false;
-    while (!isFound) {
-      isFound = resolver.find("node").thenApply(expected::equals).exceptionally(_ -> false).join();
-    }
+    Await.until(
+        "the address",
+        () -> resolver.find("node").thenApply(expected::equals).exceptionally(_ -> false).join());
   }
 
   private void requireFailure(Kind kind) {

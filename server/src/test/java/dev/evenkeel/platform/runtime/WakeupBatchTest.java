@@ -2,6 +2,7 @@ package dev.evenkeel.platform.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.kit.Await;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,9 +31,7 @@ class WakeupBatchTest {
   void putToSleep() {
     CompletableFuture<Thread> thread = new CompletableFuture<>();
     executor.execute(() -> thread.complete(Thread.currentThread()));
-    while (thread.join().getState() != Thread.State.WAITING) {
-      Thread.onSpinWait();
-    }
+    Await.value(thread.join()::getState, Thread.State.WAITING::equals);
   }
 
   @AfterEach

@@ -12,6 +12,7 @@ import dev.evenkeel.engine.paxos.Ballot;
 import dev.evenkeel.engine.paxos.Configuration;
 import dev.evenkeel.engine.paxos.Member;
 import dev.evenkeel.engine.storage.MemoryItemStore.Writes;
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import java.io.IOException;
 import java.util.List;
@@ -83,9 +84,7 @@ class DroppedReplicaTest {
     partition.store().writes(Writes.STALLED);
     CompletableFuture<Result> dropped =
         CompletableFuture.supplyAsync(() -> partition.node().drop(GROUP));
-    while (!replica.hasFailed()) {
-      Thread.onSpinWait();
-    }
+    Await.until("the replica fails", replica::hasFailed);
     partition.store().writes(Writes.TAKEN);
     assertThat(dropped.orTimeout(30, TimeUnit.SECONDS).join()).isEqualTo(Result.CONFIRMED);
     assertThat(stored().phase()).isEqualTo(ReplicaState.Phase.REMOVED);
@@ -137,12 +136,11 @@ class DroppedReplicaTest {
 
   /// Retries opening the replica until the log has released the former one.
   private static void awaitRemoved(StorageNode node, PlacementMessage.Open open) throws Exception {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-    while (node.open(open) instanceof Declined(var reason)
-        && reason.contains("is being removed")
-        && System.nanoTime() - deadline < 0) {
-      Thread.sleep(10);
-    }
+    Await.until(
+        "the removal",
+        () ->
+            !(node.open(open) instanceof Declined(var reason)
+                && reason.contains("is being removed")));
   }
 
   /// Covers a checkpoint that selected the replica before it was dropped.

@@ -26,6 +26,7 @@ import dev.evenkeel.engine.rpc.LocalMessenger;
 import dev.evenkeel.engine.rpc.RpcLimits;
 import dev.evenkeel.engine.storage.MemoryItemStore;
 import dev.evenkeel.engine.wal.LogOptions;
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.telemetry.CallTimer;
@@ -39,7 +40,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /// A single in-memory storage node for tests. It starts with one partition, whose table has the
@@ -87,9 +87,7 @@ public final class OnePartition implements AutoCloseable {
       throw new IllegalStateException(reason);
     }
     StorageReplica replica = replica(partition.group());
-    while (!replica.serves()) {
-      LockSupport.parkNanos(100_000);
-    }
+    Await.until("the replica serves", replica::serves);
     return replica;
   }
 

@@ -15,6 +15,7 @@ import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.AttributeValue.Bytes;
 import dev.evenkeel.data.model.Partition;
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.platform.telemetry.CallTimer;
 import java.io.IOException;
 import java.util.List;
@@ -47,9 +48,7 @@ class SplitReplicaTest {
 
   private static StorageReplica serving(OnePartition node, long group) {
     StorageReplica replica = Objects.requireNonNull(node.node().replica(group));
-    while (!replica.serves()) {
-      Thread.onSpinWait();
-    }
+    Await.until("the replica serves", replica::serves);
     return replica;
   }
 

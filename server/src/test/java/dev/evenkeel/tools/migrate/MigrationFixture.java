@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.config.SettingsFixture;
-import dev.evenkeel.node.AccessClient;
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.node.NodeLauncher;
 import dev.evenkeel.tools.cli.server.Launcher;
 import dev.evenkeel.tools.client.ClientException;
@@ -133,7 +133,7 @@ abstract class MigrationFixture {
 
   static void recreate(SampleTable table) throws Exception {
     table.call("DeleteTable", "");
-    AccessClient.await(
+    Await.until(
         "the deletion",
         () -> catchThrowable(() -> table.call("DescribeTable", "")) instanceof ClientException);
     table.create("," + SampleTable.stream("NEW_IMAGE"));

@@ -1,5 +1,6 @@
 package dev.evenkeel.control.autoadmin.table;
 
+import dev.evenkeel.kit.Await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.cluster.catalogue.Catalogue;
@@ -125,13 +126,6 @@ final class TableLifecycleTest {
     environment.close();
   }
 
-  /// Polls until the condition holds. The class's timeout ends a test in which it never does.
-  private static void await(BooleanSupplier condition) throws InterruptedException {
-    while (!condition.getAsBoolean()) {
-      Thread.sleep(1);
-    }
-  }
-
   private boolean is(String table, Table.Status status) {
     Table found = catalogue.find(table);
     return found != null && found.status() == status;
@@ -141,7 +135,7 @@ final class TableLifecycleTest {
   void newTableBecomesActiveAfterPartitionsAreCreated() throws Exception {
     TaskRunner runner = start();
     catalogue.create(Tables.rich(2, "abc", Table.Status.CREATING));
-    await(() -> is("abc", Table.Status.ACTIVE));
+    Await.until("the table is active", () -> is("abc", Table.Status.ACTIVE));
     assertThat(calls).containsExactly("create 2", "create 77", "configure 2 [77]");
     assertThat(catalogue.named("abc").derivedState().isConfigured()).isTrue();
     assertThat(index("abc").status()).isEqualTo(TableIndex.Status.ACTIVE);
@@ -156,7 +150,7 @@ final class TableLifecycleTest {
         };
     TaskRunner runner = start();
     catalogue.create(Tables.rich(2, "abc", Table.Status.CREATING));
-    await(() -> !runner.failing().isEmpty());
+    Await.until("a failure", () -> !runner.failing().isEmpty());
     assertThat(telemetry.probes().count(Bugs.PROBE)).isOne();
     environment.wallMillis = 1_700_000_001_000L;
     awaitRetries(() -> is("abc", Table.Status.ACTIVE));
@@ -168,7 +162,7 @@ final class TableLifecycleTest {
     TaskRunner runner = start();
     environment.wallMillis = 1_800_000_000_000L;
     catalogue.create(Tables.rich(2, "abc", Table.Status.UPDATING));
-    await(() -> is("abc", Table.Status.ACTIVE));
+    Await.until("the table is active", () -> is("abc", Table.Status.ACTIVE));
     assertThat(catalogue.named("abc").settings().pending()).isNull();
     assertThat(catalogue.named("abc").settings().capacity().mode())
         .isEqualTo(TableCapacity.BillingMode.PROVISIONED);
@@ -180,7 +174,7 @@ final class TableLifecycleTest {
     TaskRunner runner = start();
     Table table = Tables.rich(2, "abc", Table.Status.UPDATING);
     catalogue.create(table.withDerivedState(before -> before.plus(Tables.index(78, "second"))));
-    await(() -> is("abc", Table.Status.ACTIVE));
+    Await.until("the table is active", () -> is("abc", Table.Status.ACTIVE));
     assertThat(calls).containsExactly("create 78", "configure 2 [77, 78]");
     assertThat(catalogue.named("abc").derivedState().globalIndexes())
         .allMatch(index -> index.status() == TableIndex.Status.CREATING && index.backfilling());
@@ -193,7 +187,7 @@ final class TableLifecycleTest {
     TaskRunner runner = start();
     Table table = Tables.rich(2, "abc", Table.Status.UPDATING);
     catalogue.create(table.withDerivedState(before -> before.deleting("global")));
-    await(() -> is("abc", Table.Status.ACTIVE));
+    Await.until("the table is active", () -> is("abc", Table.Status.ACTIVE));
     assertThat(calls).containsExactly("configure 2 []", "drop 77");
     assertThat(catalogue.named("abc").derivedState().globalIndexes()).isEmpty();
     runner.close();
@@ -203,10 +197,10 @@ final class TableLifecycleTest {
   void sendsNewSchemaToActiveTable() throws Exception {
     TaskRunner runner = start();
     catalogue.create(Tables.rich(2, "abc", Table.Status.ACTIVE));
-    await(() -> catalogue.named("abc").derivedState().isConfigured());
+    Await.until("the configuration", () -> catalogue.named("abc").derivedState().isConfigured());
     assertThat(calls).containsExactly("configure 2 [77]");
     catalogue.change("abc", table -> table.withDerivedState(before -> before.withExpiry(null)));
-    await(() -> catalogue.named("abc").derivedState().isConfigured());
+    Await.until("the configuration", () -> catalogue.named("abc").derivedState().isConfigured());
     assertThat(calls).hasSize(2);
     runner.close();
   }
@@ -248,7 +242,7 @@ final class TableLifecycleTest {
         };
     TaskRunner runner = start();
     catalogue.create(Tables.rich(2, "abc", status));
-    await(() ->
+    Await.until("the table is active", () ->
         is("abc", Table.Status.ACTIVE) && catalogue.named("abc").derivedState().isConfigured());
     Table after = catalogue.named("abc");
     assertThat(change.update.apply(after)).isEqualTo(after);
@@ -272,7 +266,7 @@ final class TableLifecycleTest {
         };
     TaskRunner runner = start();
     catalogue.create(Tables.rich(2, "abc", Table.Status.UPDATING));
-    await(() -> is("abc", Table.Status.ACTIVE));
+    Await.until("the table is active", () -> is("abc", Table.Status.ACTIVE));
     assertThat(calls).containsExactly("configure 2 [77]", "create 78", "configure 2 [77, 78]");
     runner.close();
   }
@@ -287,7 +281,7 @@ final class TableLifecycleTest {
     catalogue.create(
         Tables.rich(2, "abc", Table.Status.DELETING)
             .withDerivedState(derivation -> derivation.withStreams(TableStreams.NONE)));
-    await(() -> catalogue.find("abc") == null);
+    Await.until("the deletion", () -> catalogue.find("abc") == null);
     assertThat(calls).containsExactly("drop 2", "drop 77");
     assertThat(items.all()).isEmpty();
     runner.close();
@@ -298,7 +292,7 @@ final class TableLifecycleTest {
     TaskRunner runner = start();
     Table table = Tables.rich(2, "abc", Table.Status.DELETING);
     catalogue.create(table);
-    await(() -> catalogue.find("abc") == null);
+    Await.until("the deletion", () -> catalogue.find("abc") == null);
     assertThat(calls).containsExactly("retire 2", "drop 77");
     assertThat(new DeletedTables(items).find("abc", "2026-01-01T00:00:00.000"))
         .satisfies(kept -> assertThat(kept.identity()).isEqualTo(table.identity()));
@@ -311,7 +305,7 @@ final class TableLifecycleTest {
     retireFails = true;
     TaskRunner runner = start();
     catalogue.create(Tables.rich(2, "abc", Table.Status.DELETING));
-    await(() -> !warnings.messages().isEmpty());
+    Await.until("a warning", () -> !warnings.messages().isEmpty());
     assertThat(calls).containsOnly("retire 2");
     environment.wallMillis = 1_700_000_030_000L;
     awaitRetries(() -> catalogue.find("abc") == null);
@@ -357,7 +351,7 @@ final class TableLifecycleTest {
     catalogue.create(Tables.rich(3, "abd", Table.Status.DELETING));
     catalogue.create(Tables.rich(4, "abe", Table.Status.UPDATING));
     TaskRunner runner = start();
-    await(() ->
+    Await.until("the table is active", () ->
         is("abc", Table.Status.ACTIVE)
             && catalogue.find("abd") == null
             && is("abe", Table.Status.ACTIVE));
@@ -369,12 +363,12 @@ final class TableLifecycleTest {
     failing = true;
     TaskRunner runner = start();
     catalogue.create(Tables.rich(2, "bad", Table.Status.CREATING));
-    await(() -> !warnings.messages().isEmpty());
+    Await.until("a warning", () -> !warnings.messages().isEmpty());
     assertThat(warnings.messages())
         .containsExactly("table bad is still CREATING, will retry: no disk");
     catalogue.create(Tables.rich(3, "good", Table.Status.CREATING));
     // No time passes, so the other table cannot have waited for the retry.
-    await(() -> is("good", Table.Status.ACTIVE));
+    Await.until("the table is active", () -> is("good", Table.Status.ACTIVE));
     assertThat(is("bad", Table.Status.CREATING)).isTrue();
     failing = false;
     environment.wallMillis = 1_700_000_001_000L;
@@ -387,7 +381,7 @@ final class TableLifecycleTest {
     isLeader = false;
     TaskRunner runner = start();
     catalogue.create(Tables.rich(2, "abc", Table.Status.CREATING));
-    await(() -> environment.runTimers() > 0);
+    Await.until("a timer", () -> environment.runTimers() > 0);
     assertThat(calls).isEmpty();
     isLeader = true;
     awaitRetries(() -> is("abc", Table.Status.ACTIVE));
@@ -395,7 +389,7 @@ final class TableLifecycleTest {
   }
 
   private void awaitRetries(BooleanSupplier condition) throws InterruptedException {
-    await(() -> {
+    Await.until("the retries", () -> {
       environment.runTimers();
       return condition.getAsBoolean();
     });

@@ -2,6 +2,7 @@ package dev.evenkeel.tools.cli.init;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.node.Main;
 import dev.evenkeel.platform.pem.PemCertificates;
 import dev.evenkeel.platform.pem.PinnedCertificate;
@@ -14,8 +15,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
-import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("extended")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class GeneratedClusterTest {
-  private static final int POLLS_MAX = 360;
 
   /// Prints the status and body of an unsigned request, and the hash of the server's certificate.
   private static final String STRICT_CLIENT =
@@ -135,7 +133,7 @@ class GeneratedClusterTest {
   void everyCanaryReachesEveryEndpoint() throws Exception {
     String allOk = "https://\\S+( +ok, \\S+ m?s){3}";
     String matrix =
-        await(
+        Await.value(
             () -> evenkeel("canary", "status").output(),
             text -> text.lines().filter(line -> line.matches(allOk)).count() == 4);
     assertThat(matrix).contains("https://" + balancer);
@@ -148,22 +146,12 @@ class GeneratedClusterTest {
     String renewed =
         PinnedCertificate.hash(
             PemCertificates.read(root.resolve("node-1/tls/server.crt")).getFirst());
-    await(() -> unsignedRequest(node), text -> text.contains(renewed));
+    Await.value(() -> unsignedRequest(node), text -> text.contains(renewed));
   }
 
   private String unsignedRequest(String address) throws Exception {
     ExternalCommand.assumeInstalled("python3");
     return ExternalCommand.run(root, "python3 -c \"$1\" $2", STRICT_CLIENT, address).orFail();
-  }
-
-  private static String await(Callable<String> poll, Predicate<String> isDone) throws Exception {
-    String text = poll.call();
-    for (int i = 0; i < POLLS_MAX && !isDone.test(text); i++) {
-      Thread.sleep(250);
-      text = poll.call();
-    }
-    assertThat(text).matches(isDone);
-    return text;
   }
 
   private InitRun evenkeel(String... arguments) {
