@@ -1,5 +1,6 @@
 package dev.evenkeel.suite;
 
+import dev.evenkeel.kit.NewTable;
 import dev.evenkeel.tools.bench.BenchFailure;
 import dev.evenkeel.tools.bench.Workload;
 import java.io.IOException;
@@ -149,38 +150,18 @@ final class Indexes {
 
   /// Returns the UpdateTable request that adds the index named `index`.
   static String addition(String table) {
-    return "{\"TableName\":\""
-        + table
-        + "\",\"AttributeDefinitions\":["
-        + attribute("field0")
-        + "],\"GlobalSecondaryIndexUpdates\":[{\"Create\":"
-        + index("field0")
-        + "}]}";
+return Text.of("""
+        {"TableName":"%s","AttributeDefinitions":[{"AttributeName":"field0","AttributeType":"S"}],
+         "GlobalSecondaryIndexUpdates":[{"Create":{"IndexName":"index","Projection":{"ProjectionType":"ALL"},
+           "KeySchema":[{"AttributeName":"field0","KeyType":"HASH"}]}}]}
+        """, table);
   }
 
   /// Creates a table with an index on the given attribute.
   private void create(String table, String keyAttribute) throws IOException, BenchFailure {
     server.call(
         "CreateTable",
-        "{\"TableName\":\""
-            + table
-            + "\",\"BillingMode\":\"PAY_PER_REQUEST\",\"AttributeDefinitions\":["
-            + attribute("pk")
-            + (keyAttribute.equals("pk") ? "" : "," + attribute(keyAttribute))
-            + "],\"KeySchema\":[{\"AttributeName\":\"pk\",\"KeyType\":\"HASH\"}],"
-            + "\"GlobalSecondaryIndexes\":["
-            + index(keyAttribute)
-            + "]}");
-  }
-
-  private static String attribute(String name) {
-    return "{\"AttributeName\":\"" + name + "\",\"AttributeType\":\"S\"}";
-  }
-
-  private static String index(String keyAttribute) {
-    return "{\"IndexName\":\"index\",\"KeySchema\":[{\"AttributeName\":\""
-        + keyAttribute
-        + "\",\"KeyType\":\"HASH\"}],\"Projection\":{\"ProjectionType\":\"ALL\"}}";
+        NewTable.of(table, "pk:S").global("index", keyAttribute + ":S", "ALL").json());
   }
 
   private Load load(Workload workload, String table) {

@@ -1,5 +1,6 @@
 package dev.evenkeel.suite;
 
+import dev.evenkeel.kit.NewTable;
 import dev.evenkeel.tools.bench.BenchFailure;
 import java.io.IOException;
 import java.time.Duration;
@@ -89,14 +90,7 @@ final class ManyTables {
   }
 
   private void create(String name) throws IOException, BenchFailure {
-    node()
-        .call(
-            "CreateTable",
-            "{\"TableName\":\""
-                + name
-                + "\",\"BillingMode\":\"PAY_PER_REQUEST\",\"AttributeDefinitions\":"
-                + "[{\"AttributeName\":\"pk\",\"AttributeType\":\"S\"}],"
-                + "\"KeySchema\":[{\"AttributeName\":\"pk\",\"KeyType\":\"HASH\"}]}");
+    node().call("CreateTable", NewTable.of(name, "pk:S").json());
     while (!node()
         .call("DescribeTable", "{\"TableName\":\"" + name + "\"}")
         .contains("\"ACTIVE\"")) {

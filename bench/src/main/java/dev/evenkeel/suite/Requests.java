@@ -1,5 +1,6 @@
 package dev.evenkeel.suite;
 
+import dev.evenkeel.kit.NewTable;
 import java.util.SplittableRandom;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.IntFunction;
@@ -79,14 +80,6 @@ final class Requests {
 
   /// Returns a CreateTable request with the key `pk`, and optionally the numeric sort key `sk`.
   static String table(String name, boolean isSorted) {
-    return Text.of(
-        """
-        {"TableName":"%s","BillingMode":"PAY_PER_REQUEST",
-         "AttributeDefinitions":[{"AttributeName":"pk","AttributeType":"S"}%s],
-         "KeySchema":[{"AttributeName":"pk","KeyType":"HASH"}%s]}
-        """,
-        name,
-        isSorted ? ",{\"AttributeName\":\"sk\",\"AttributeType\":\"N\"}" : "",
-        isSorted ? ",{\"AttributeName\":\"sk\",\"KeyType\":\"RANGE\"}" : "");
+    return NewTable.of(name, isSorted ? "pk:S sk:N" : "pk:S").json();
   }
 }

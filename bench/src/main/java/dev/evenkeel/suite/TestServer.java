@@ -1,5 +1,6 @@
 package dev.evenkeel.suite;
 
+import dev.evenkeel.kit.NewTable;
 import dev.evenkeel.tools.bench.BenchFailure;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,16 +18,6 @@ final class TestServer {
   private static final int INITIAL_TABLES = 10;
   private static final int ITEMS = 10;
 
-  private static final String TABLE =
-      """
-      {"TableName":"%s","BillingMode":"PAY_PER_REQUEST",
-       "AttributeDefinitions":[{"AttributeName":"p","AttributeType":"S"},
-         {"AttributeName":"a","AttributeType":"S"},{"AttributeName":"b","AttributeType":"S"}],
-       "KeySchema":[{"AttributeName":"p","KeyType":"HASH"}],
-       "GlobalSecondaryIndexes":[
-         {"IndexName":"by-a","KeySchema":[{"AttributeName":"a","KeyType":"HASH"}],"Projection":{"ProjectionType":"ALL"}},
-         {"IndexName":"by-b","KeySchema":[{"AttributeName":"b","KeyType":"HASH"}],"Projection":{"ProjectionType":"ALL"}}]}\
-      """;
   private static final String NAME = "{\"TableName\":\"cycled\"";
 
   private TestServer() {}
@@ -79,7 +70,7 @@ final class TestServer {
   }
 
   private static void cycle(Client client, boolean isRecoverable) throws IOException {
-    client.call("CreateTable", TABLE.formatted("cycled"));
+    client.call("CreateTable", table("cycled"));
     do {
       client.call("DescribeTable", NAME + "}");
     } while (!client.body().contains("\"TableStatus\":\"ACTIVE\""));
@@ -105,7 +96,7 @@ final class TestServer {
   private static Figure reset(Plan plan) throws IOException, BenchFailure {
     Path init = Files.createDirectories(plan.work().resolve("data/init"));
     for (int i = 0; i < INITIAL_TABLES; i++) {
-      Files.writeString(init.resolve("table" + i + ".json"), TABLE.formatted("table" + i));
+      Files.writeString(init.resolve("table" + i + ".json"), table("table" + i));
       Files.writeString(
           init.resolve("table" + i + ".jsonl"),
           IntStream.range(0, ITEMS).mapToObj(TestServer::item).collect(Collectors.joining("\n")));
@@ -156,5 +147,12 @@ final class TestServer {
       millis[i] = (System.nanoTime() - start) / 1e6;
     }
     return millis;
+  }
+
+  private static String table(String name) {
+    return NewTable.of(name, "p:S")
+        .global("by-a", "a:S", "ALL")
+        .global("by-b", "b:S", "ALL")
+        .json();
   }
 }

@@ -3,6 +3,7 @@ package dev.evenkeel.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.NewTable;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -15,28 +16,18 @@ record ConfiguredTable(String name) {
   private static final Duration LIMIT = Duration.ofSeconds(90);
   private static final String IN_USE = "ResourceInUseException";
   private static final String NOT_FOUND = "ResourceNotFoundException";
-  private static final String THROUGHPUT =
-      "\"ProvisionedThroughput\": {\"ReadCapacityUnits\": 70, \"WriteCapacityUnits\": 50}";
 
   /// Creates the table with all its settings.
   void create(RetryingClient client) throws Exception {
     client.call(
         "CreateTable",
-        request(
-            """
-            "AttributeDefinitions": [{"AttributeName": "owner", "AttributeType": "S"},
-              {"AttributeName": "name", "AttributeType": "S"},
-              {"AttributeName": "v", "AttributeType": "S"}],
-            "KeySchema": [{"AttributeName": "owner", "KeyType": "HASH"},
-              {"AttributeName": "name", "KeyType": "RANGE"}],
-            "GlobalSecondaryIndexes": [{"IndexName": "byValue", %1$s,
-              "KeySchema": [{"AttributeName": "v", "KeyType": "HASH"}],
-              "Projection": {"ProjectionType": "ALL"}}],
-            "StreamSpecification": {"StreamEnabled": true, "StreamViewType": "KEYS_ONLY"},
-            "TableClass": "STANDARD_INFREQUENT_ACCESS", "DeletionProtectionEnabled": true,
-            "Tags": [{"Key": "team", "Value": "storage"}], %1$s
-            """
-                .formatted(THROUGHPUT)),
+        NewTable.of(name, "owner:S name:S")
+            .provisioned(70, 50)
+            .global("byValue", "v:S", "ALL", NewTable.throughput(70, 50))
+            .stream("KEYS_ONLY")
+            .with("'TableClass':'STANDARD_INFREQUENT_ACCESS','DeletionProtectionEnabled':true")
+            .with("'Tags':[{'Key':'team','Value':'storage'}]")
+            .json(),
         IN_USE);
     awaitActive(client);
     client.call(

@@ -3,6 +3,7 @@ package dev.evenkeel.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.NewTable;
 import dev.evenkeel.tools.client.Responses;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,12 +35,7 @@ class DelayedBackupTest {
       Files.createFile(backups);
       cluster.start();
       cluster.run("keys", "remove", key, "--data-dir", data);
-      cluster.call(
-          SecureCluster.ROUTER,
-          "CreateTable",
-          "'TableName':'orders','BillingMode':'PAY_PER_REQUEST',"
-              + "'AttributeDefinitions':[{'AttributeName':'id','AttributeType':'S'}],"
-              + "'KeySchema':[{'AttributeName':'id','KeyType':'HASH'}]");
+      cluster.call(SecureCluster.ROUTER, "CreateTable", NewTable.of("orders", "id:S").members());
       cluster.awaitActive("orders");
       write(cluster, "first");
       String first = backUp(cluster);

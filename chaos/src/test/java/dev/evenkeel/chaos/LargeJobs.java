@@ -3,6 +3,7 @@ package dev.evenkeel.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.NewTable;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -84,12 +85,8 @@ final class LargeJobs {
       }
     }
     String request =
-        """
-        {'S3BucketSource':{'S3Bucket':'files','S3KeyPrefix':'items'},'InputFormat':'CSV',
-         'TableCreationParameters':{'TableName':'source','BillingMode':'PAY_PER_REQUEST',
-          'AttributeDefinitions':[{'AttributeName':'id','AttributeType':'S'}],
-          'KeySchema':[{'AttributeName':'id','KeyType':'HASH'}]}}
-        """;
+        "{'S3BucketSource':{'S3Bucket':'files','S3KeyPrefix':'items'},'InputFormat':'CSV','TableCreationParameters':%s}"
+            .formatted(NewTable.of("source", "id:S").json());
     Object started = Json.at(call("ImportTable", request), "ImportTableDescription");
     arn = String.valueOf(Json.at(started, "TableArn"));
     await(

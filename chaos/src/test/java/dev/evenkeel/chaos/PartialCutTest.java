@@ -3,6 +3,7 @@ package dev.evenkeel.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.NewTable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,13 +31,7 @@ class PartialCutTest {
   private static final Duration MEASURED = Duration.ofSeconds(20);
   private static final Duration LIMIT = Duration.ofMinutes(2);
 
-  private static final String CREATION =
-      """
-      {"TableName":"%s","BillingMode":"PAY_PER_REQUEST",
-       "AttributeDefinitions":[{"AttributeName":"p","AttributeType":"S"}],
-       "KeySchema":[{"AttributeName":"p","KeyType":"HASH"}]}\
-      """
-          .formatted(SteadyWrites.TABLE);
+  private static final String CREATION = NewTable.of(SteadyWrites.TABLE, "p:S").json();
 
   private final Deque<AutoCloseable> open = new ArrayDeque<>();
   private SplitNetwork network;

@@ -27,7 +27,7 @@ class ScrubLimitsTest {
 
   /// Each item is just under 400 KB, and so is its entry in the global index.
   private static void fill(Connection connection, int generation) throws Exception {
-    Table.createIndexed(connection, "by-value", "");
+    Table.createIndexed(connection, "by-value");
     for (int i = 0; i < ITEMS; i++) {
       String id = generation + "-" + i;
       String item = Table.item(padded(id, 2_048), padded(id, 1_024), padded(id, 2_048));

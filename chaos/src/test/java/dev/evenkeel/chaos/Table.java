@@ -1,6 +1,7 @@
 package dev.evenkeel.chaos;
 
 import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.NewTable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,39 +28,20 @@ final class Table {
   ///
   /// @param more extra JSON members of the request, each preceded by a comma
   static void create(Connection connection, String name, String more) throws Exception {
-    create(connection, name, "", more);
+    create(connection, name, named(name).with(more));
   }
 
   /// Creates the table with a global index on the attribute `v`, which every item has.
-  static void createIndexed(Connection connection, String index, String more) throws Exception {
-    create(
-        connection,
-        NAME,
-        ", {\"AttributeName\": \"v\", \"AttributeType\": \"S\"}",
-        more
-            + """
-            , "GlobalSecondaryIndexes": [{"IndexName": "%s",
-               "KeySchema": [{"AttributeName": "v", "KeyType": "HASH"}],
-               "Projection": {"ProjectionType": "ALL"}}]\
-            """
-                .formatted(index));
+  static void createIndexed(Connection connection, String index) throws Exception {
+    create(connection, NAME, named(NAME).global(index, "v:S", "ALL"));
   }
 
-  private static void create(Connection connection, String name, String attributes, String more)
-      throws Exception {
-    Response created =
-        connection.call(
-            "CreateTable",
-            """
-            {"TableName": "%s", "BillingMode": "PAY_PER_REQUEST",
-             "AttributeDefinitions": [
-               {"AttributeName": "owner", "AttributeType": "S"},
-               {"AttributeName": "name", "AttributeType": "S"}%s],
-             "KeySchema": [
-               {"AttributeName": "owner", "KeyType": "HASH"},
-               {"AttributeName": "name", "KeyType": "RANGE"}]%s}
-            """
-                .formatted(name, attributes, more));
+  static NewTable named(String name) {
+    return NewTable.of(name, "owner:S name:S");
+  }
+
+  private static void create(Connection connection, String name, NewTable table) throws Exception {
+    Response created = connection.call("CreateTable", table.json());
     if (!created.isSuccess()) {
       throw new AssertionError("CreateTable: " + created);
     }

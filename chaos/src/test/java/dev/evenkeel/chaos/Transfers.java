@@ -32,13 +32,13 @@ record Transfers(RetryingClient client) {
             """
             {"ClientToken": "%s", "InputFormat": "DYNAMODB_JSON", "InputCompressionType": "GZIP",
              "S3BucketSource": {"S3Bucket": "%s", "S3KeyPrefix": "%s"},
-             "TableCreationParameters": {"TableName": "%1$s", "BillingMode": "PAY_PER_REQUEST",
-               "AttributeDefinitions": [{"AttributeName": "owner", "AttributeType": "S"},
-                 {"AttributeName": "name", "AttributeType": "S"}],
-               "KeySchema": [{"AttributeName": "owner", "KeyType": "HASH"},
-                 {"AttributeName": "name", "KeyType": "RANGE"}]}}
+             "TableCreationParameters": %s}
             """
-                .formatted(name, BUCKET, manifest.replace("manifest-summary.json", "data/"))));
+                .formatted(
+                    name,
+                    BUCKET,
+                    manifest.replace("manifest-summary.json", "data/"),
+                    Table.named(name).json())));
     return new ConfiguredTable(name);
   }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.NewTable;
 import dev.evenkeel.tools.client.Responses;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -110,14 +111,7 @@ final class TriggerScenario implements AutoCloseable {
 
   private static void createTable(SecureCluster cluster) throws Exception {
     cluster.call(
-        0,
-        "CreateTable",
-        """
-        'TableName':'orders','BillingMode':'PAY_PER_REQUEST',
-        'AttributeDefinitions':[{'AttributeName':'p','AttributeType':'S'}],
-        'KeySchema':[{'AttributeName':'p','KeyType':'HASH'}],
-        'StreamSpecification':{'StreamEnabled':true,'StreamViewType':'NEW_AND_OLD_IMAGES'}
-        """);
+        0, "CreateTable", NewTable.of("orders", "p:S").stream("NEW_AND_OLD_IMAGES").members());
     cluster.awaitActive("orders");
   }
 

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
-import software.amazon.awssdk.services.dynamodb.model.BillingMode;
 
 /// Tests a server, started from the command line, that archives to an S3 bucket.
 @Timeout(180)
@@ -196,11 +195,7 @@ class BucketArchiveTest {
   }
 
   private static void create(DynamoDbClient ddb, String table) {
-    ddb.createTable(r ->
-        r.tableName(table)
-            .attributeDefinitions(TestTable.STRING_P)
-            .keySchema(TestTable.HASH_P)
-            .billingMode(BillingMode.PAY_PER_REQUEST));
+    ddb.createTable(TestTable.request(table).build());
     awaitActive(ddb, table);
   }
 }

@@ -91,14 +91,7 @@ class BucketTransferTest {
     Await.until("the server is ready", () -> Files.exists(directory.resolve("ready")));
     endpoint = URI.create(Files.readString(directory.resolve("ready")).strip());
     ddb = Clients.sync(endpoint);
-    arn =
-        ddb.createTable(r ->
-                r.tableName("orders")
-                    .attributeDefinitions(TestTable.STRING_P)
-                    .keySchema(TestTable.HASH_P)
-                    .billingMode(BillingMode.PAY_PER_REQUEST))
-            .tableDescription()
-            .tableArn();
+    arn = ddb.createTable(TestTable.request("orders").build()).tableDescription().tableArn();
     ddb.waiter().waitUntilTableExists(r -> r.tableName("orders"));
     ddb.updateContinuousBackups(r ->
         r.tableName("orders")

@@ -7,6 +7,7 @@ import dev.evenkeel.config.Settings;
 import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.frontend.auth.AccessKey;
 import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.NewTable;
 import dev.evenkeel.metrics.EvenkeelMetrics;
 import dev.evenkeel.node.NodeLauncher;
 import dev.evenkeel.platform.runtime.ReservedPort;
@@ -69,19 +70,7 @@ class ClientReportsTest {
             URI.create("http://127.0.0.1:" + port),
             "local",
             new Credentials(key.id(), key.secret(), null));
-    new DynamoClient(target, LIMIT)
-        .call(
-            "CreateTable",
-            JsonText.object(
-                    "TableName",
-                    TABLE,
-                    "BillingMode",
-                    "PAY_PER_REQUEST",
-                    "KeySchema",
-                    List.of(JsonText.object("AttributeName", "p", "KeyType", "HASH")),
-                    "AttributeDefinitions",
-                    List.of(JsonText.object("AttributeName", "p", "AttributeType", "S")))
-                .values());
+    new DynamoClient(target, LIMIT).call("CreateTable", NewTable.of(TABLE, "p:S").bytes());
   }
 
   @AfterEach

@@ -59,12 +59,7 @@ class TableOperationsTest {
   void rejectsDuplicateTableName() {
     try (TestTable table = TestTable.simple()) {
       assertThatExceptionOfType(ResourceInUseException.class)
-          .isThrownBy(() ->
-              ddb.createTable(r ->
-                  r.tableName(table.name())
-                      .billingMode(BillingMode.PAY_PER_REQUEST)
-                      .attributeDefinitions(TestTable.STRING_P)
-                      .keySchema(TestTable.HASH_P)))
+          .isThrownBy(() -> ddb.createTable(TestTable.request(table.name()).build()))
           .withMessageContaining("Table already exists: " + table.name());
     }
   }

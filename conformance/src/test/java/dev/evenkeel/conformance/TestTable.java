@@ -57,15 +57,19 @@ record TestTable(DynamoDbClient ddb, String name) implements AutoCloseable {
     request.attributeDefinitions(STRING_P, NUMBER_S).keySchema(HASH_P, key("s", KeyType.RANGE));
   }
 
+  /// Starts a request for an on-demand table with only the partition key `p`.
+  static CreateTableRequest.Builder request(String name) {
+    return CreateTableRequest.builder()
+        .tableName(name)
+        .billingMode(BillingMode.PAY_PER_REQUEST)
+        .attributeDefinitions(STRING_P)
+        .keySchema(HASH_P);
+  }
+
   static TestTable create(Consumer<CreateTableRequest.Builder> change) {
     DynamoDbClient ddb = Clients.SYNC;
     String name = freshName();
-    CreateTableRequest.Builder request =
-        CreateTableRequest.builder()
-            .tableName(name)
-            .billingMode(BillingMode.PAY_PER_REQUEST)
-            .attributeDefinitions(STRING_P)
-            .keySchema(HASH_P);
+    CreateTableRequest.Builder request = request(name);
     change.accept(request);
     ddb.createTable(request.build());
     ddb.waiter().waitUntilTableExists(wait -> wait.tableName(name));

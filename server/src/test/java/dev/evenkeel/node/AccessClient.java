@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.NewTable;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -120,10 +121,7 @@ public record AccessClient(URI endpoint, String id, String secret, String token,
   ///
   /// @param more JSON members, each preceded by a comma
   public Result createTable(String name, String more) {
-    return call(
-        "CreateTable",
-        "{'TableName':'%s','BillingMode':'PAY_PER_REQUEST','AttributeDefinitions':[{'AttributeName':'p','AttributeType':'S'}],'KeySchema':[{'AttributeName':'p','KeyType':'HASH'}]%s}"
-            .formatted(name, more));
+    return call("CreateTable", NewTable.of(name, "p:S").with(more).json());
   }
 
   public void awaitActive(String table) {

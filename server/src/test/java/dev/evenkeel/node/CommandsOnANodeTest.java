@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.NewTable;
 import dev.evenkeel.tools.cli.server.Launcher;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -61,11 +62,7 @@ class CommandsOnANodeTest {
   }
 
   private void createTable() throws Exception {
-    call(
-        "CreateTable",
-        "{'TableName':'tab','BillingMode':'PAY_PER_REQUEST',"
-            + "'AttributeDefinitions':[{'AttributeName':'p','AttributeType':'S'}],"
-            + "'KeySchema':[{'AttributeName':'p','KeyType':'HASH'}]}");
+    call("CreateTable", NewTable.of("tab", "p:S").json());
     awaitResponse("DescribeTable", "'TableStatus':'ACTIVE'");
   }
 

@@ -9,6 +9,7 @@ import dev.evenkeel.engine.storage.MemoryItemStore;
 import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.NewTable;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.StorageOptions;
@@ -155,9 +156,7 @@ class DatabaseTest {
   }
 
   private void createMusic() throws Exception {
-    call(
-        "CreateTable",
-        "{'TableName':'Music','BillingMode':'PAY_PER_REQUEST','AttributeDefinitions':[{'AttributeName':'Artist','AttributeType':'S'},{'AttributeName':'Song','AttributeType':'S'}],'KeySchema':[{'AttributeName':'Artist','KeyType':'HASH'},{'AttributeName':'Song','KeyType':'RANGE'}]}");
+    call("CreateTable", NewTable.of("Music", "Artist:S Song:S").json());
     awaitDescribed("'TableStatus':'ACTIVE'");
   }
 

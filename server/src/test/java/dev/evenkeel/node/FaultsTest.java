@@ -3,6 +3,7 @@ package dev.evenkeel.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.NewTable;
 import dev.evenkeel.node.AccessClient.Result;
 import java.nio.file.Path;
 import java.util.List;
@@ -40,15 +41,7 @@ class FaultsTest {
     run("reset");
     client.createTable("other", "").ok();
     client
-        .call(
-            "CreateTable",
-            """
-            {'TableName':'things','BillingMode':'PAY_PER_REQUEST',
-             'AttributeDefinitions':[{'AttributeName':'p','AttributeType':'S'},{'AttributeName':'v','AttributeType':'S'}],
-             'KeySchema':[{'AttributeName':'p','KeyType':'HASH'}],
-             'GlobalSecondaryIndexes':[{'IndexName':'values','KeySchema':[{'AttributeName':'v','KeyType':'HASH'}],
-               'Projection':{'ProjectionType':'ALL'}}]}\
-            """)
+        .call("CreateTable", NewTable.of("things", "p:S").global("values", "v:S", "ALL").json())
         .ok();
     List.of("things", "other").forEach(client::awaitActive);
   }

@@ -11,6 +11,7 @@ import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.frontend.auth.AccessKey;
 import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.NewTable;
 import dev.evenkeel.platform.runtime.ReservedPort;
 import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.tools.cli.RootCommand;
@@ -55,10 +56,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("extended")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ObservedNodeTest {
-  static final byte[] TABLE =
-      json(
-          "{'TableName':'orders','BillingMode':'PAY_PER_REQUEST','KeySchema':[{'AttributeName':'p','KeyType':'HASH'}],"
-              + "'AttributeDefinitions':[{'AttributeName':'p','AttributeType':'S'}]}");
+  static final byte[] TABLE = NewTable.of("orders", "p:S").bytes();
   static final byte[] PUT = json("{'TableName':'orders','Item':{'p':{'S':'a'}}}");
   static final byte[] INVALID_GET = json("{'TableName':'orders','Key':{'wrong':{'S':'a'}}}");
 

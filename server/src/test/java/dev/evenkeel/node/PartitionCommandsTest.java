@@ -3,6 +3,7 @@ package dev.evenkeel.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.NewTable;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -74,19 +75,10 @@ class PartitionCommandsTest extends NodeCommands {
         post(
                 "/",
                 "DynamoDB_20120810.CreateTable",
-                "{'TableName':'both','BillingMode':'PAY_PER_REQUEST','AttributeDefinitions':["
-                    + "{'AttributeName':'h','AttributeType':'S'},"
-                    + "{'AttributeName':'r','AttributeType':'N'},"
-                    + "{'AttributeName':'o','AttributeType':'N'},"
-                    + "{'AttributeName':'g','AttributeType':'S'}],"
-                    + "'KeySchema':[{'AttributeName':'h','KeyType':'HASH'},"
-                    + "{'AttributeName':'r','KeyType':'RANGE'}],"
-                    + "'LocalSecondaryIndexes':[{'IndexName':'local','KeySchema':["
-                    + "{'AttributeName':'h','KeyType':'HASH'},{'AttributeName':'o','KeyType':'RANGE'}],"
-                    + "'Projection':{'ProjectionType':'KEYS_ONLY'}}],"
-                    + "'GlobalSecondaryIndexes':[{'IndexName':'global','KeySchema':["
-                    + "{'AttributeName':'g','KeyType':'HASH'},{'AttributeName':'o','KeyType':'RANGE'}],"
-                    + "'Projection':{'ProjectionType':'ALL'}}]}")
+                NewTable.of("both", "h:S r:N")
+                    .local("local", "o:N", "KEYS_ONLY")
+                    .global("global", "g:S o:N", "ALL")
+                    .json())
             .body();
     assertThat(created).contains("CREATING");
     Await.text("ACTIVE", () -> succeed("tables", "both"));

@@ -7,6 +7,7 @@ import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.NewTable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -29,13 +30,7 @@ class PendingRestoreTest {
   @Test
   void theArchivedTablesPrecedeClientsAndInitialTables() throws Exception {
     Path tables = Files.createDirectory(directory.resolve("tables"));
-    Files.writeString(
-        tables.resolve("orders.json"),
-        """
-        {"TableName":"orders","BillingMode":"PAY_PER_REQUEST",
-         "KeySchema":[{"AttributeName":"id","KeyType":"HASH"}],
-         "AttributeDefinitions":[{"AttributeName":"id","AttributeType":"S"}]}
-        """);
+    Files.writeString(tables.resolve("orders.json"), NewTable.of("orders", "id:S").json());
     Files.writeString(tables.resolve("orders.jsonl"), "{\"id\":\"seed\"}");
     String init = "init=" + tables;
     try (KeyedNode lost = new KeyedNode(directory.resolve("lost"), archive(), init)) {

@@ -2,6 +2,7 @@ package dev.evenkeel.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.kit.NewTable;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -19,14 +20,7 @@ class RecordedErrorsTest {
     node.root()
         .call(
             "CreateTable",
-            """
-            {'TableName':'things','BillingMode':'PAY_PER_REQUEST',
-             'AttributeDefinitions':[{'AttributeName':'p','AttributeType':'S'},{'AttributeName':'s','AttributeType':'S'},
-               {'AttributeName':'n','AttributeType':'S'}],
-             'KeySchema':[{'AttributeName':'p','KeyType':'HASH'},{'AttributeName':'s','KeyType':'RANGE'}],
-             'LocalSecondaryIndexes':[{'IndexName':'local','Projection':{'ProjectionType':'KEYS_ONLY'},
-               'KeySchema':[{'AttributeName':'p','KeyType':'HASH'},{'AttributeName':'n','KeyType':'RANGE'}]}]}
-            """)
+            NewTable.of("things", "p:S s:S").local("local", "n:S", "KEYS_ONLY").json())
         .ok();
   }
 

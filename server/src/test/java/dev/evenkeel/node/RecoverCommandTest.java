@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.NewTable;
 import dev.evenkeel.platform.file.DirectoryTrees;
 import dev.evenkeel.platform.runtime.ReservedPort;
 import dev.evenkeel.tools.client.Fields;
@@ -32,14 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RecoverCommandTest {
   private static final int ITEMS = 300;
   private static final String TABLE =
-      """
-      {'TableName':'things','BillingMode':'PAY_PER_REQUEST',
-       'AttributeDefinitions':[{'AttributeName':'p','AttributeType':'S'},{'AttributeName':'s','AttributeType':'N'},
-         {'AttributeName':'n','AttributeType':'N'}],
-       'KeySchema':[{'AttributeName':'p','KeyType':'HASH'},{'AttributeName':'s','KeyType':'RANGE'}],
-       'LocalSecondaryIndexes':[{'IndexName':'local','Projection':{'ProjectionType':'KEYS_ONLY'},
-         'KeySchema':[{'AttributeName':'p','KeyType':'HASH'},{'AttributeName':'n','KeyType':'RANGE'}]}]}
-      """;
+      NewTable.of("things", "p:S s:N").local("local", "n:N", "KEYS_ONLY").json();
 
   @TempDir private Path data;
   @TempDir private Path files;

@@ -7,6 +7,7 @@ import dev.evenkeel.engine.storage.MemoryItemStore;
 import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.NewTable;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.StorageOptions;
@@ -36,12 +37,7 @@ class RecoveryTest {
             })) {
       MemoryItemStore store = MemoryItemStore.forSimulation();
       Database first = open(environment, store);
-      call(
-          first,
-          "CreateTable",
-          "{'TableName':'doomed','BillingMode':'PAY_PER_REQUEST','AttributeDefinitions':"
-              + "[{'AttributeName':'pk','AttributeType':'S'}],"
-              + "'KeySchema':[{'AttributeName':'pk','KeyType':'HASH'}]}");
+      call(first, "CreateTable", NewTable.of("doomed", "pk:S").json());
       await(first, "'TableStatus':'ACTIVE'");
       put(first, 0);
       store.flush();

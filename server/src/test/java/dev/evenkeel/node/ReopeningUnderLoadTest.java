@@ -10,6 +10,7 @@ import dev.evenkeel.engine.storage.StoppedStoreException;
 import dev.evenkeel.engine.storage.StoreMemory;
 import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.frontend.api.Response;
+import dev.evenkeel.kit.NewTable;
 import dev.evenkeel.node.directory.Quarantine;
 import dev.evenkeel.node.topology.EmbeddedNode;
 import dev.evenkeel.node.topology.StoreReopener;
@@ -113,13 +114,7 @@ class ReopeningUnderLoadTest {
   @Tag("slow")
   @Tag("long")
   void acknowledgedWritesSurviveReopening() throws Exception {
-    call(
-        "CreateTable",
-        """
-        {"TableName":"tab","BillingMode":"PAY_PER_REQUEST",\
-        "AttributeDefinitions":[{"AttributeName":"k","AttributeType":"S"}],\
-        "KeySchema":[{"AttributeName":"k","KeyType":"HASH"}]}\
-        """);
+    call("CreateTable", NewTable.of("tab", "k:S").json());
     List<CompletableFuture<Long>> clients = new ArrayList<>();
     for (int i = 0; i < CLIENTS; i++) {
       CompletableFuture<Long> client = new CompletableFuture<>();

@@ -6,6 +6,7 @@ import static dev.evenkeel.node.AccessClient.allow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.NewTable;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -28,12 +29,8 @@ class TenantIsolationTest {
     root = node.root();
     root.call(
             "CreateTable",
-            """
-            {'TableName':'shop','BillingMode':'PAY_PER_REQUEST','KeySchema':[{'AttributeName':'p','KeyType':'HASH'}],
-             'AttributeDefinitions':[{'AttributeName':'p','AttributeType':'S'},{'AttributeName':'owner','AttributeType':'S'}],
-             'GlobalSecondaryIndexes':[{'IndexName':'byOwner','KeySchema':[{'AttributeName':'owner','KeyType':'HASH'}],'Projection':{'ProjectionType':'ALL'}}],
-             'StreamSpecification':{'StreamEnabled':true,'StreamViewType':'NEW_IMAGE'}}
-            """)
+            NewTable.of("shop", "p:S").global("byOwner", "owner:S", "ALL").stream("NEW_IMAGE")
+                .json())
         .ok();
     Await.until(
         "the table is active",
@@ -215,11 +212,7 @@ class TenantIsolationTest {
             "{'Effect':'Allow','Action':'dynamodb:*','Resource':'*','Condition':{'ForAllValues:StringEquals':{'dynamodb:LeadingKeys':['100','AQI=']}}}");
     Map.of("N", List.of("1.0e2", "101"), "B", List.of("AQI=", "AQM="))
         .forEach((type, keys) -> {
-          root.call(
-                  "CreateTable",
-                  "{'TableName':'type%s','BillingMode':'PAY_PER_REQUEST','AttributeDefinitions':[{'AttributeName':'p','AttributeType':'%s'}],'KeySchema':[{'AttributeName':'p','KeyType':'HASH'}]}"
-                      .formatted(type, type))
-              .ok();
+          root.call("CreateTable", NewTable.of("type" + type, "p:" + type).json()).ok();
           assertThat(keys)
               .map(key ->
                   reader

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.engine.storage.MemoryItemStore;
 import dev.evenkeel.engine.wal.LogOptions;
+import dev.evenkeel.kit.NewTable;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.StorageOptions;
@@ -67,13 +68,7 @@ final class TransactionThroughput {
 
   private void tables() {
     for (int i = 0; i < 4; i++) {
-      String body =
-          """
-          {"TableName":"Tab%d","BillingMode":"PAY_PER_REQUEST","AttributeDefinitions":[\
-          {"AttributeName":"h","AttributeType":"S"}],"KeySchema":[\
-          {"AttributeName":"h","KeyType":"HASH"}]}\
-          """
-              .formatted(i);
+      String body = NewTable.of("Tab" + i, "h:S").json();
       if (!call("CreateTable", body)) {
         throw new IllegalStateException("no table");
       }

@@ -7,6 +7,7 @@ import dev.evenkeel.guarantees.Neighbours;
 import dev.evenkeel.guarantees.Period;
 import dev.evenkeel.guarantees.ReplicaView;
 import dev.evenkeel.guarantees.Write;
+import dev.evenkeel.kit.NewTable;
 import dev.evenkeel.simulation.vector.SearchResults;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.Responses;
@@ -59,25 +60,19 @@ final class CheckedTable {
   ///
   /// @param isFull whether it also gets indexes of each kind, a stream and point-in-time recovery
   CheckedTable create(boolean isFull) throws Exception {
-    String more =
-        """
-        %s,'StreamSpecification':{'StreamEnabled':true,'StreamViewType':'NEW_AND_OLD_IMAGES'},
-        'LocalSecondaryIndexes':[{'IndexName':'local',%2$s,'KeySchema':[
-          {'AttributeName':'p','KeyType':'HASH'},{'AttributeName':'v','KeyType':'RANGE'}]}],
-        'GlobalSecondaryIndexes':[{'IndexName':'byValue',%2$s,
-          'KeySchema':[{'AttributeName':'v','KeyType':'HASH'}]}],
-        'VectorIndexes':[{'IndexName':'%3$s',%2$s,'Dimensions':3,
-          'VectorAttribute':{'AttributeName':'e'},'DistanceFunction':'EUCLIDEAN'}]
-        """
-            .formatted(
-                Items.definitions("p", "s", "v"),
-                "'Projection':{'ProjectionType':'ALL'}",
-                VECTOR_INDEX);
-    calls.ok(
-        "CreateTable",
-        "%s,'BillingMode':'PAY_PER_REQUEST',%s,%s"
-            .formatted(named(), Items.KEY_SCHEMA, isFull ? more : Items.definitions("p", "s")),
-        "ResourceInUseException");
+    NewTable table = NewTable.of(name, Items.KEYS);
+    if (isFull) {
+      table.stream("NEW_AND_OLD_IMAGES")
+          .local("local", "v:S", "ALL")
+          .global("byValue", "v:S", "ALL");
+      table.with(
+          """
+          'VectorIndexes':[{'IndexName':'%s','Projection':{'ProjectionType':'ALL'},'Dimensions':3,
+            'VectorAttribute':{'AttributeName':'e'},'DistanceFunction':'EUCLIDEAN'}]
+          """
+              .formatted(VECTOR_INDEX));
+    }
+    calls.ok("CreateTable", table.members(), "ResourceInUseException");
     calls.awaitSettled(name);
     // The error means that an earlier attempt has enabled it.
     calls.ok(

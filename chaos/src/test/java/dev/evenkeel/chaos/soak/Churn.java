@@ -46,9 +46,9 @@ record Churn(Region region, Region peer) {
     Calls calls = region.calls();
     calls.update(
         table.name,
-        Items.definitions("s")
-            + """
-            ,'GlobalSecondaryIndexUpdates':[{'Create':{'IndexName':'extra',
+        """
+            'AttributeDefinitions':[{'AttributeName':'s','AttributeType':'S'}],
+            'GlobalSecondaryIndexUpdates':[{'Create':{'IndexName':'extra',
              'Projection':{'ProjectionType':'ALL'},'KeySchema':[{'AttributeName':'s','KeyType':'HASH'}]}}]
             """,
         text -> text.contains("\"extra\""));

@@ -3,6 +3,7 @@ package dev.evenkeel.chaos.soak;
 import dev.evenkeel.guarantees.Guarantee;
 import dev.evenkeel.guarantees.Period;
 import dev.evenkeel.guarantees.RegionClock;
+import dev.evenkeel.kit.NewTable;
 import dev.evenkeel.platform.file.DirectoryTrees;
 import dev.evenkeel.tools.client.DynamoClient;
 import java.nio.file.Path;
@@ -117,15 +118,13 @@ record Copies(CheckedTable table, Path buckets) {
                   """
                   'ClientToken':'%s','InputFormat':'DYNAMODB_JSON','InputCompressionType':'GZIP',
                   'S3BucketSource':{'S3Bucket':'%s','S3KeyPrefix':'%s'},
-                  'TableCreationParameters':{'TableName':'%s','BillingMode':'PAY_PER_REQUEST',%s,%s}
+                  'TableCreationParameters':%s
                   """
                       .formatted(
                           prefix,
                           bucket,
                           manifest.replace("manifest-summary.json", "data/"),
-                          COPY,
-                          Items.KEY_SCHEMA,
-                          Items.definitions("p", "s")));
+                          NewTable.of(COPY, Items.KEYS).json()));
       Reply imported = awaitTransfer("Import", started.text("ImportTableDescription", "ImportArn"));
       if (!imported.toString().contains("\"COMPLETED\"")) {
         calls().delete(COPY);

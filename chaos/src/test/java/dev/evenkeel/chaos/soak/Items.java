@@ -17,8 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// The items of all tables. The sort key `s` identifies an item, and its value `v` is unique. The
 /// vector `e` and the payload `b` follow from the value.
 final class Items {
-  static final String KEY_SCHEMA =
-      "'KeySchema':[{'AttributeName':'p','KeyType':'HASH'},{'AttributeName':'s','KeyType':'RANGE'}]";
+  static final String KEYS = "p:S s:S";
 
   private static final AtomicLong NAMES = new AtomicLong();
 
@@ -26,12 +25,6 @@ final class Items {
 
   static String unique(String prefix) {
     return prefix + "-" + NAMES.incrementAndGet();
-  }
-
-  static String definitions(String... attributes) {
-    return Stream.of(attributes)
-        .map("{'AttributeName':'%s','AttributeType':'S'}"::formatted)
-        .collect(Collectors.joining(",", "'AttributeDefinitions':[", "]"));
   }
 
   /// Returns the members of a primary key. The part before a `/` is the partition key.

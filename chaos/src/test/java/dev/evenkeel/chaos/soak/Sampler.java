@@ -2,6 +2,7 @@ package dev.evenkeel.chaos.soak;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.kit.NewTable;
 import dev.evenkeel.tools.cluster.Member;
 import java.io.File;
 import java.io.IOException;
@@ -56,12 +57,7 @@ final class Sampler {
     Calls calls = west.calls();
     String name = "large-response";
     String table = Calls.named(name);
-    calls.ok(
-        "CreateTable",
-        table
-            + ",'BillingMode':'PAY_PER_REQUEST','KeySchema':[{'AttributeName':'p','KeyType':'HASH'}]"
-            + ",'AttributeDefinitions':[{'AttributeName':'p','AttributeType':'S'}]",
-        "ResourceInUseException");
+    calls.ok("CreateTable", NewTable.of(name, "p:S").members(), "ResourceInUseException");
     calls.awaitSettled(name);
     // A control character takes six bytes in JSON.
     calls.ok(

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import dev.evenkeel.kit.NewTable;
 import dev.evenkeel.testing.Evenkeel;
 import dev.evenkeel.testing.EvenkeelExtension;
 import dev.evenkeel.testing.Fault;
@@ -83,13 +84,7 @@ class ExtensionTest {
 
   @Test
   void optionsFaultsAndResetReachTheServer(@TempDir Path tables) throws IOException {
-    Files.writeString(
-        tables.resolve("places.json"),
-        """
-        {"TableName":"places","BillingMode":"PAY_PER_REQUEST",
-         "AttributeDefinitions":[{"AttributeName":"k","AttributeType":"S"}],
-         "KeySchema":[{"AttributeName":"k","KeyType":"HASH"}]}\
-        """);
+    Files.writeString(tables.resolve("places.json"), NewTable.of("places", "k:S").json());
     Evenkeel server = new EvenkeelExtension().withOptions("--init", tables.toString()).server();
     assertThat(createTableAndCount(server.endpoint())).isEqualTo(2);
     try (DynamoDbClient client = client(server.endpoint())) {

@@ -2,6 +2,7 @@ package dev.evenkeel.frontend.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.kit.NewTable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -92,16 +93,7 @@ class BackupsTest {
 
   @Test
   void globalIndexesAreBackfilledBeforeTableIsActive() {
-    db.ok(
-        "CreateTable",
-        """
-        {'TableName':'Tab','BillingMode':'PAY_PER_REQUEST',
-         'AttributeDefinitions':[{'AttributeName':'h','AttributeType':'S'},
-                                 {'AttributeName':'g','AttributeType':'S'}],
-         'KeySchema':[{'AttributeName':'h','KeyType':'HASH'}],
-         'GlobalSecondaryIndexes':[{'IndexName':'byG','Projection':{'ProjectionType':'ALL'},
-                                    'KeySchema':[{'AttributeName':'g','KeyType':'HASH'}]}]}\
-        """);
+    db.ok("CreateTable", NewTable.of("Tab", "h:S").global("byG", "g:S", "ALL").json());
     for (int i = 0; i < ITEMS; i++) {
       db.ok("PutItem", "'Item':{'h':{'S':'" + i + "'},'g':{'S':'" + i % 3 + "'}}");
     }

@@ -2,6 +2,7 @@ package dev.evenkeel.frontend.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.kit.NewTable;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -12,11 +13,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// changes.
 class ConcurrentTableChangesTest {
   private static final int ROUNDS = 20;
-  private static final String TABLE =
-      """
-      'BillingMode':'PAY_PER_REQUEST','KeySchema':[{'AttributeName':'h','KeyType':'HASH'}],\
-      'AttributeDefinitions':[{'AttributeName':'h','AttributeType':'S'}]\
-      """;
+  private static final String TABLE = NewTable.of("Tab", "h:S").json();
 
   @RegisterExtension private final TestDatabase database = new TestDatabase();
 

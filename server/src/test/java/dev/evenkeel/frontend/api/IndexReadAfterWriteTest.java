@@ -2,6 +2,7 @@ package dev.evenkeel.frontend.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.kit.NewTable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -14,14 +15,7 @@ class IndexReadAfterWriteTest {
 
   @BeforeEach
   void createTable() {
-    database.ok(
-        "CreateTable",
-        """
-        'BillingMode':'PAY_PER_REQUEST','KeySchema':[{'AttributeName':'h','KeyType':'HASH'}],\
-        'AttributeDefinitions':[{'AttributeName':'h','AttributeType':'S'},\
-        {'AttributeName':'g','AttributeType':'S'}],'GlobalSecondaryIndexes':[{'IndexName':'byG',\
-        'KeySchema':[{'AttributeName':'g','KeyType':'HASH'}],'Projection':{'ProjectionType':'ALL'}}]\
-        """);
+    database.ok("CreateTable", NewTable.of("Tab", "h:S").global("byG", "g:S", "ALL").json());
   }
 
   private String query(int round) {

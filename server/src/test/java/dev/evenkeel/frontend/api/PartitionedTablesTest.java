@@ -2,6 +2,7 @@ package dev.evenkeel.frontend.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.kit.NewTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -30,17 +31,10 @@ class PartitionedTablesTest {
   void create() {
     both(
         "CreateTable",
-        "'BillingMode':'PAY_PER_REQUEST','AttributeDefinitions':["
-            + "{'AttributeName':'h','AttributeType':'S'},{'AttributeName':'r','AttributeType':'N'},"
-            + "{'AttributeName':'o','AttributeType':'N'},{'AttributeName':'g','AttributeType':'S'}],"
-            + "'KeySchema':[{'AttributeName':'h','KeyType':'HASH'},"
-            + "{'AttributeName':'r','KeyType':'RANGE'}],"
-            + "'LocalSecondaryIndexes':[{'IndexName':'local','KeySchema':["
-            + "{'AttributeName':'h','KeyType':'HASH'},{'AttributeName':'o','KeyType':'RANGE'}],"
-            + "'Projection':{'ProjectionType':'KEYS_ONLY'}}],"
-            + "'GlobalSecondaryIndexes':[{'IndexName':'global','KeySchema':["
-            + "{'AttributeName':'g','KeyType':'HASH'},{'AttributeName':'o','KeyType':'RANGE'}],"
-            + "'Projection':{'ProjectionType':'ALL'}}]");
+        NewTable.of("Tab", "h:S r:N")
+            .local("local", "o:N", "KEYS_ONLY")
+            .global("global", "g:S o:N", "ALL")
+            .json());
   }
 
   private void both(String operation, String request) {

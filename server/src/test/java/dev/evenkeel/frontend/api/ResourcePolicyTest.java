@@ -2,6 +2,7 @@ package dev.evenkeel.frontend.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.kit.NewTable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -163,12 +164,7 @@ final class ResourcePolicyTest {
 
   @Test
   void createsTableWithPolicy() {
-    String create =
-        """
-        {"TableName":"abc","BillingMode":"PAY_PER_REQUEST","ResourcePolicy":"%s",
-         "AttributeDefinitions":[{"AttributeName":"pk","AttributeType":"S"}],
-         "KeySchema":[{"AttributeName":"pk","KeyType":"HASH"}]}\
-        """;
+    String create = NewTable.of("abc", "pk:S").with("'ResourcePolicy':'%s'").json();
     assertThat(tables.rejection("CreateTable", create.formatted("{}")))
         .isEqualTo(INVALID + "Invalid policy document: Missing required field Statement");
     assertThat(tables.catalogue.tables()).isEmpty();

@@ -2,6 +2,7 @@ package dev.evenkeel.frontend.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.kit.NewTable;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -17,8 +18,7 @@ class RestoredIndexesTest {
   private String arn = "";
 
   private static String units(int each) {
-    return ",'ProvisionedThroughput':{'ReadCapacityUnits':%d,'WriteCapacityUnits':%d}"
-        .formatted(each, each);
+    return "," + NewTable.throughput(each, each);
   }
 
   /// Returns a global index definition. All global indexes in this test have the same keys.
@@ -47,14 +47,12 @@ class RestoredIndexesTest {
   void backUp() {
     db.ok(
         "CreateTable",
-        """
-        'AttributeDefinitions':[{'AttributeName':'h','AttributeType':'S'},
-          {'AttributeName':'r','AttributeType':'S'},{'AttributeName':'g','AttributeType':'S'}],
-        'KeySchema':[{'AttributeName':'h','KeyType':'HASH'},{'AttributeName':'r','KeyType':'RANGE'}],
-        'LocalSecondaryIndexes':[%s],'GlobalSecondaryIndexes':[%s,%s]%s\
-        """
-            .formatted(
-                local("near"), global("first", units(11)), global("second", units(22)), units(5)));
+        NewTable.of("Tab", "h:S r:S")
+            .provisioned(5, 5)
+            .local("near", "g:S", "ALL")
+            .global("first", "g:S", "ALL", NewTable.throughput(11, 11))
+            .global("second", "g:S", "ALL", NewTable.throughput(22, 22))
+            .json());
     db.awaitActive("Tab");
     arn =
         db.ok("CreateBackup", "'BackupName':'backup'")

@@ -2,6 +2,7 @@ package dev.evenkeel.frontend.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.kit.NewTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -23,11 +24,7 @@ final class StreamsTest {
   @RegisterExtension final TestDatabase database = TestDatabase.withPartitions(1);
 
   private void create(String stream) {
-    database.ok(
-        "CreateTable",
-        "'BillingMode':'PAY_PER_REQUEST','AttributeDefinitions':[{'AttributeName':'pk',"
-            + "'AttributeType':'S'}],'KeySchema':[{'AttributeName':'pk','KeyType':'HASH'}]"
-            + stream);
+    database.ok("CreateTable", NewTable.of("Tab", "pk:S").with(stream).json());
   }
 
   private void createWith(String view) {
@@ -266,9 +263,9 @@ final class StreamsTest {
     assertThat(
             database.rejection(
                 "CreateTable",
-                "'BillingMode':'PAY_PER_REQUEST','AttributeDefinitions':[{'AttributeName':'pk',"
-                    + "'AttributeType':'S'}],'KeySchema':[{'AttributeName':'pk',"
-                    + "'KeyType':'HASH'}],'StreamSpecification':{'StreamEnabled':true}"))
+                NewTable.of("Tab", "pk:S")
+                    .with("'StreamSpecification':{'StreamEnabled':true}")
+                    .json()))
         .isEqualTo(
             "ValidationException: One or more parameter values were invalid: Table is being"
                 + " created with a stream enabled, UpdateViewType is required");

@@ -2,6 +2,7 @@ package dev.evenkeel.frontend.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.kit.NewTable;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -106,13 +107,7 @@ final class TagsTest {
     String rejection = "ValidationException: " + problem;
     assertThat(
             tables.rejection(
-                "CreateTable",
-                """
-                {"TableName":"abd","BillingMode":"PAY_PER_REQUEST","Tags":[%s],
-                 "AttributeDefinitions":[{"AttributeName":"pk","AttributeType":"S"}],
-                 "KeySchema":[{"AttributeName":"pk","KeyType":"HASH"}]}\
-                """
-                    .formatted(list)))
+                "CreateTable", NewTable.of("abd", "pk:S").with("'Tags':[" + list + "]").json()))
         .isEqualToIgnoringWhitespace(rejection);
     assertThat(tables.catalogue.tables()).isEmpty();
     tables.create("abc");

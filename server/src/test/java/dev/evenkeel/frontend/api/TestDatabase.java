@@ -1,6 +1,5 @@
 package dev.evenkeel.frontend.api;
 
-import dev.evenkeel.kit.Await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.cluster.catalogue.ReservedGroups;
@@ -10,6 +9,8 @@ import dev.evenkeel.engine.storage.MemoryItemStore;
 import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.frontend.api.table.TableOperations;
 import dev.evenkeel.frontend.api.wire.ResponseBudget;
+import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.NewTable;
 import dev.evenkeel.node.Database;
 import dev.evenkeel.node.DatabaseBuilder;
 import dev.evenkeel.node.TestPartitions;
@@ -22,14 +23,10 @@ import dev.evenkeel.replication.storagenode.StorageOptions;
 import dev.evenkeel.service.archive.ArchiveOptions;
 import dev.evenkeel.service.archive.ScratchStore;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -42,7 +39,6 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 /// with a brace is treated as the members of a request on the table `Tab`.
 public final class TestDatabase implements BeforeEachCallback, AfterEachCallback {
   private static final long MEMORY_BYTES = 256L << 20;
-
 
   /// Generous, so that tests do not fail on a busy machine.
   private static final Duration INDEX_WAIT = Duration.ofSeconds(20);
@@ -158,42 +154,24 @@ public final class TestDatabase implements BeforeEachCallback, AfterEachCallback
   /// @param indexes local indexes, such as `name sort:S ALL`, `name sort:N KEYS_ONLY` or `name
   ///   sort:B INCLUDE x y`
   public void create(String name, String keys, String... indexes) {
-    String[] key = keys.split(" ", -1);
-    Set<String> definitions = new LinkedHashSet<>();
-    for (String each : key) {
-      definitions.add(definition(each));
-    }
-    List<String> local = new ArrayList<>();
+    NewTable table = NewTable.of(name, keys);
     for (String index : indexes) {
-      String[] part = index.split(" ", 4);
-      definitions.add(definition(part[1]));
-      String others =
-          part.length > 3 ? ",'NonKeyAttributes':['" + part[3].replace(" ", "','") + "']" : "";
-      local.add(
-          "{'IndexName':'%s','KeySchema':[%s,%s],'Projection':{'ProjectionType':'%s'%s}}"
-              .formatted(
-                  part[0], element(key[0], "HASH"), element(part[1], "RANGE"), part[2], others));
+      String[] part = index.split(" ", 3);
+      table.local(part[0], part[1], part[2]);
     }
-    ok(
-        "CreateTable",
-        "{'TableName':'%s','BillingMode':'PAY_PER_REQUEST','AttributeDefinitions':[%s],'KeySchema':[%s]%s}"
-            .formatted(
-                name,
-                String.join(",", definitions),
-                element(key[0], "HASH") + (key.length > 1 ? "," + element(key[1], "RANGE") : ""),
-                local.isEmpty() ? "" : ",'LocalSecondaryIndexes':" + local));
+    ok("CreateTable", table.json());
     awaitActive(name);
   }
 
   /// Polls until a request returns the expected response. Needed for global indexes, which lag
   /// behind their table.
   void awaitResponse(String operation, String request, String expected) {
-Await.value(() -> ok(operation, request), expected::equals);
+    Await.value(() -> ok(operation, request), expected::equals);
   }
 
   /// Polls until the DescribeTable response contains the given text.
   public void awaitDescribed(String part) {
-Await.text(part, () -> ok("DescribeTable", ""));
+    Await.text(part, () -> ok("DescribeTable", ""));
   }
 
   /// Makes the partitions of the first table reject writes with the given error.
@@ -223,12 +201,13 @@ Await.text(part, () -> ok("DescribeTable", ""));
   }
 
   void awaitActive(String name) {
-Await.text("'TableStatus':'ACTIVE'", () -> ok("DescribeTable", "{'TableName':'" + name + "'}"));
+    Await.text("'TableStatus':'ACTIVE'", () -> ok("DescribeTable", "{'TableName':'" + name + "'}"));
   }
 
   /// Waits until a backup is available. CreateBackup itself waits only briefly.
   void awaitBackup(String arn) {
-Await.text("'BackupStatus':'AVAILABLE'", () -> ok("DescribeBackup", "{'BackupArn':'" + arn + "'}"));
+    Await.text(
+        "'BackupStatus':'AVAILABLE'", () -> ok("DescribeBackup", "{'BackupArn':'" + arn + "'}"));
   }
 
   private Response call(String operation, String request) {
@@ -258,14 +237,5 @@ Await.text("'BackupStatus':'AVAILABLE'", () -> ok("DescribeBackup", "{'BackupArn
 
   private static String text(Response response) {
     return new String(response.body(), 0, response.length(), UTF_8).replace('"', '\'');
-  }
-
-  private static String definition(String attribute) {
-    return "{'AttributeName':'%s','AttributeType':'%s'}"
-        .formatted((Object[]) attribute.split(":", -1));
-  }
-
-  private static String element(String attribute, String type) {
-    return "{'AttributeName':'%s','KeyType':'%s'}".formatted(attribute.split(":", -1)[0], type);
   }
 }

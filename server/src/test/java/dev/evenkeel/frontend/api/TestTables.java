@@ -17,6 +17,7 @@ import dev.evenkeel.frontend.api.table.ReplicaChanges;
 import dev.evenkeel.frontend.api.table.TableOperations;
 import dev.evenkeel.frontend.api.table.TableResolver;
 import dev.evenkeel.frontend.api.table.TableService;
+import dev.evenkeel.kit.NewTable;
 import dev.evenkeel.platform.environment.ManualEnvironment;
 import dev.evenkeel.platform.memory.MemoryPool;
 import java.nio.charset.StandardCharsets;
@@ -134,14 +135,7 @@ public final class TestTables {
 
   /// Creates an ACTIVE on-demand table with the partition key `pk`.
   public void create(String name) {
-    call(
-        "CreateTable",
-        """
-        {"TableName":"%s","BillingMode":"PAY_PER_REQUEST",
-         "AttributeDefinitions":[{"AttributeName":"pk","AttributeType":"S"}],
-         "KeySchema":[{"AttributeName":"pk","KeyType":"HASH"}]}\
-        """
-            .replace("%s", name));
+    call("CreateTable", NewTable.of(name, "pk:S").json());
     settle();
   }
 

@@ -3,6 +3,7 @@ package dev.evenkeel.frontend.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.kit.NewTable;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -26,20 +27,17 @@ final class ThrottlingTest {
 
   @RegisterExtension final TestDatabase database = TestDatabase.enforcing();
 
-  private void create(String capacity, String indexes) {
-    database.ok(
-        "CreateTable",
-        "'KeySchema':[{'AttributeName':'h','KeyType':'HASH'}],'AttributeDefinitions':["
-            + "{'AttributeName':'h','AttributeType':'S'}"
-            + (!indexes.contains("'x'") ? "" : ",{'AttributeName':'x','AttributeType':'S'}")
-            + "],"
-            + capacity
-            + indexes);
+  private static NewTable table() {
+    return NewTable.of("Tab", "h:S");
+  }
+
+  private void create(NewTable table) {
+    database.ok("CreateTable", table.json());
     database.awaitActive("Tab");
   }
 
   private void createProvisioned() {
-    create(units(1, 1), "");
+    create(table().provisioned(1, 1));
   }
 
   private void exhaustCapacity() {
@@ -58,7 +56,7 @@ final class ThrottlingTest {
 
   @Test
   void newTableHasBurstCapacity() {
-    create(units(5, 5), "");
+    create(table().provisioned(5, 5));
     for (int i = 0; i < 100; i++) {
       database.ok("PutItem", "'Item':" + ITEM);
     }
@@ -77,7 +75,7 @@ final class ThrottlingTest {
 
   @Test
   void failedConditionConsumesCapacityForTheItemSize() {
-    create("'ProvisionedThroughput':{'ReadCapacityUnits':5,'WriteCapacityUnits':400}", "");
+    create(table().provisioned(5, 400));
     database.ok("PutItem", "'Item':" + LARGE);
     String delete = "'Key':{'h':{'S':'a'}},'ConditionExpression':'attribute_not_exists(h)'";
 
@@ -106,7 +104,7 @@ final class ThrottlingTest {
 
   @Test
   void onDemandMaximumIsReportedAsReason() {
-    create("'BillingMode':'PAY_PER_REQUEST','OnDemandThroughput':{'MaxWriteRequestUnits':5}", "");
+    create(table().with("'OnDemandThroughput':{'MaxWriteRequestUnits':5}"));
     exhaustCapacity();
 
     assertThat(database.rejectionBody("PutItem", "'Item':" + ITEM))
@@ -122,12 +120,7 @@ final class ThrottlingTest {
 
   @Test
   void exhaustedIndexThrottlesTableWrites() {
-    create(
-        "'ProvisionedThroughput':{'ReadCapacityUnits':500,'WriteCapacityUnits':500}",
-        ",'GlobalSecondaryIndexes':[{'IndexName':'byX',"
-            + "'KeySchema':[{'AttributeName':'x','KeyType':'HASH'}],"
-            + "'Projection':{'ProjectionType':'ALL'},"
-            + "'ProvisionedThroughput':{'ReadCapacityUnits':1,'WriteCapacityUnits':1}}]");
+    create(table().provisioned(500, 500).global("byX", "x:S", "ALL", NewTable.throughput(1, 1)));
     database.ok("PutItem", "'Item':" + LARGE.replace("'v'", "'x':{'S':'b'},'v'"));
 
     assertThat(database.rejectionBody("PutItem", "'Item':" + ITEM))
@@ -214,8 +207,7 @@ final class ThrottlingTest {
 
   @Test
   void queryTooLargeForFastPathIsAdmittedOnce() {
-    create(
-        "'BillingMode':'PAY_PER_REQUEST'", ",'Tags':[{'Key':'evenkeel:throttle','Value':'0.5'}]");
+    create(table().with("'Tags':[{'Key':'evenkeel:throttle','Value':'0.5'}]"));
     exhaustCapacity();
     String query =
         "'Select':'COUNT','KeyConditionExpression':'h=:h','ExpressionAttributeValues':{':h':{'S':'a'}}";
@@ -251,7 +243,7 @@ final class ThrottlingTest {
           """)
   void batchCountsAsOneRequestWithAnEventForEachItem(
       String operation, String side, String request) {
-    create(units(5, 5), ",'Tags':[{'Key':'evenkeel:throttle','Value':'1'}]");
+    create(table().provisioned(5, 5).with("'Tags':[{'Key':'evenkeel:throttle','Value':'1'}]"));
 
     database.responseBody(operation, request);
 
@@ -261,7 +253,7 @@ final class ThrottlingTest {
 
   @Test
   void laggingIndexThrottlesWritesAndCancelsTransactions() {
-    create(units(500, 500), "");
+    create(table().provisioned(500, 500));
     database.create("Other", "h:S");
     database.overload(
         ApiException.of(ApiException.Kind.PROVISIONED_THROUGHPUT_EXCEEDED, INDEX_FULL));
@@ -293,7 +285,7 @@ final class ThrottlingTest {
 
   @Test
   void queriesStatementsAndTransactionsCountForTheirKeys() {
-    create("'BillingMode':'PAY_PER_REQUEST'", ",'Tags':[{'Key':'evenkeel:throttle','Value':'1'}]");
+    create(table().with("'Tags':[{'Key':'evenkeel:throttle','Value':'1'}]"));
 
     database.rejection(
         "Query", "'KeyConditionExpression':'h = :h','ExpressionAttributeValues':{':h':{'S':'a'}}");
@@ -314,8 +306,7 @@ final class ThrottlingTest {
 
   @Test
   void tagThrottlesRegardlessOfLoad() {
-    create(
-        "'BillingMode':'PAY_PER_REQUEST'", ",'Tags':[{'Key':'evenkeel:throttle','Value':'0.5'}]");
+    create(table().with("'Tags':[{'Key':'evenkeel:throttle','Value':'0.5'}]"));
     int rejected = 0;
     for (int i = 0; i < 100; i++) {
       rejected += database.responseBody("PutItem", "'Item':" + ITEM).contains("Throttling") ? 1 : 0;
@@ -324,25 +315,20 @@ final class ThrottlingTest {
     assertThat(rejected).isEqualTo(50);
   }
 
-  private static String units(int reads, int writes) {
-    return "'ProvisionedThroughput':{'ReadCapacityUnits':%d,'WriteCapacityUnits':%d}"
-        .formatted(reads, writes);
-  }
-
   @Test
   void rejectsFifthDailyDecreaseButAllowsIncrease() {
-    create(units(20, 20), "");
+    create(table().provisioned(20, 20));
     // Loop on the reported count, because it resets if the day ends during the test.
     for (int reads = 19;
         !database.ok("DescribeTable", "").contains("'NumberOfDecreasesToday':4");
         reads--) {
-      database.ok("UpdateTable", units(reads, 20));
+      database.ok("UpdateTable", NewTable.throughput(reads, 20));
       database.awaitActive("Tab");
     }
 
-    assertThat(database.rejection("UpdateTable", units(1, 30)))
+    assertThat(database.rejection("UpdateTable", NewTable.throughput(1, 30)))
         .startsWith("LimitExceededException: Subscriber limit exceeded")
         .contains("Number of decreases today: 4. Last decrease at ");
-    assertThat(database.ok("UpdateTable", units(30, 30))).contains("UPDATING");
+    assertThat(database.ok("UpdateTable", NewTable.throughput(30, 30))).contains("UPDATING");
   }
 }

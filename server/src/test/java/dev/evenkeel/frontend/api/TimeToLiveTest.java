@@ -3,6 +3,7 @@ package dev.evenkeel.frontend.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.NewTable;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -72,11 +73,7 @@ final class TimeToLiveTest {
 
   @Test
   void streamAttributesTtlDeletionsToService() {
-    database.ok(
-        "CreateTable",
-        "'BillingMode':'PAY_PER_REQUEST','AttributeDefinitions':[{'AttributeName':'h',"
-            + "'AttributeType':'S'}],'KeySchema':[{'AttributeName':'h','KeyType':'HASH'}],"
-            + "'StreamSpecification':{'StreamEnabled':true,'StreamViewType':'OLD_IMAGE'}");
+    database.ok("CreateTable", NewTable.of("Tab", "h:S").stream("OLD_IMAGE").json());
     update(true, "until");
     put("a", PAST);
     Await.until("the deletion", () -> !exists("a"));

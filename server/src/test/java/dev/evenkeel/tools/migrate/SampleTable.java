@@ -4,6 +4,7 @@ import static dev.evenkeel.tools.client.JsonText.object;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.kit.NewTable;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.Responses;
@@ -19,16 +20,10 @@ import java.util.Set;
 public record SampleTable(DynamoClient client, String name) {
   /// @param more further members of the request, each preceded by a comma
   public SampleTable create(String more) throws ClientException, InterruptedException {
-    call(
-        "CreateTable",
-        """
-        'KeySchema':[{'AttributeName':'p','KeyType':'HASH'},{'AttributeName':'s','KeyType':'RANGE'}],
-        'AttributeDefinitions':[{'AttributeName':'p','AttributeType':'B'},{'AttributeName':'s','AttributeType':'N'}],
-        'GlobalSecondaryIndexes':[{'IndexName':'inverse','Projection':{'ProjectionType':'KEYS_ONLY'},
-          'KeySchema':[{'AttributeName':'s','KeyType':'HASH'}]}],
-        'BillingMode':'PAY_PER_REQUEST'
-        """
-            + more);
+    copy()
+        .callRaw(
+            "CreateTable",
+            NewTable.of(name, "p:B s:N").global("inverse", "s:N", "KEYS_ONLY").with(more).bytes());
     while (!describe().contains("\"TableStatus\":\"ACTIVE\"")) {
       Thread.sleep(10);
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.text.SyntaxException;
+import dev.evenkeel.kit.NewTable;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.Responses;
 import java.io.ByteArrayOutputStream;
@@ -26,9 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Checks that the console reads files like the CLI, and within its limits.
 class FileParserTest {
   private static final Path INPUTS = Path.of("src/test/resources/inputs");
-  private static final String TABLE =
-      "{'TableName':'tab','KeySchema':[{'AttributeName':'id','KeyType':'HASH'}],'AttributeDefinitions':[{'AttributeName':'id','AttributeType':'S'}]}"
-          .replace('\'', '"');
+  private static final String TABLE = NewTable.of("tab", "id:S").json();
 
   private static Map<String, AttributeValue> parse(byte[] file) throws SyntaxException {
     ByteArrayOutputStream request = new ByteArrayOutputStream();

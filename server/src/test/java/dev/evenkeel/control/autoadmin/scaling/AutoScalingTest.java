@@ -16,6 +16,7 @@ import dev.evenkeel.data.model.ScheduledAction;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableCapacity;
 import dev.evenkeel.frontend.api.TestTables;
+import dev.evenkeel.kit.NewTable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -65,15 +66,7 @@ final class AutoScalingTest {
   }
 
   private void create(String name, int units) {
-    tables.call(
-        "CreateTable",
-        """
-        {"TableName":"%s",
-         "ProvisionedThroughput":{"ReadCapacityUnits":7,"WriteCapacityUnits":%d},
-         "AttributeDefinitions":[{"AttributeName":"pk","AttributeType":"S"}],
-         "KeySchema":[{"AttributeName":"pk","KeyType":"HASH"}]}\
-        """
-            .formatted(name, units));
+    tables.call("CreateTable", NewTable.of(name, "pk:S").provisioned(7, units).json());
     tables.settle();
     setPolicy(name, POLICY, Suspended.NOTHING);
   }

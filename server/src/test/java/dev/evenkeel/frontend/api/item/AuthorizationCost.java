@@ -21,6 +21,7 @@ import dev.evenkeel.frontend.api.capacity.TableAdmission;
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.iam.Iam;
 import dev.evenkeel.frontend.policy.BuiltInPolicy;
+import dev.evenkeel.kit.NewTable;
 import dev.evenkeel.node.AccessClient;
 import dev.evenkeel.node.Database;
 import dev.evenkeel.node.DatabaseBuilder;
@@ -93,9 +94,7 @@ public final class AuthorizationCost {
   }
 
   private void run() {
-    call(
-        "CreateTable",
-        "{\"TableName\":\"orders\",\"BillingMode\":\"PAY_PER_REQUEST\",\"AttributeDefinitions\":[{\"AttributeName\":\"p\",\"AttributeType\":\"S\"}],\"KeySchema\":[{\"AttributeName\":\"p\",\"KeyType\":\"HASH\"}]}");
+    call("CreateTable", NewTable.of("orders", "p:S").json());
     String tenant = user("tenant", PER_TENANT);
     String application = user("application", BuiltInPolicy.READ_WRITE.document(List.of("orders*")));
     for (int users : List.of(2, USERS_MAX)) {

@@ -3,6 +3,7 @@ package dev.evenkeel.frontend.api.scaling;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.frontend.api.TestDatabase;
+import dev.evenkeel.kit.NewTable;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -31,16 +32,10 @@ class ScalingOperationsTest {
   void createTable() {
     db.ok(
         "CreateTable",
-        """
-        {'TableName':'Tab','ProvisionedThroughput':{'ReadCapacityUnits':5,'WriteCapacityUnits':5},
-         'AttributeDefinitions':[{'AttributeName':'h','AttributeType':'S'},
-                                 {'AttributeName':'g','AttributeType':'S'}],
-         'KeySchema':[{'AttributeName':'h','KeyType':'HASH'}],
-         'GlobalSecondaryIndexes':[
-           {'IndexName':'byG','Projection':{'ProjectionType':'ALL'},
-            'ProvisionedThroughput':{'ReadCapacityUnits':5,'WriteCapacityUnits':5},
-            'KeySchema':[{'AttributeName':'g','KeyType':'HASH'}]}]}\
-        """);
+        NewTable.of("Tab", "h:S")
+            .provisioned(5, 5)
+            .global("byG", "g:S", "ALL", NewTable.throughput(5, 5))
+            .json());
     db.awaitDescribed("'TableStatus':'ACTIVE'");
   }
 
