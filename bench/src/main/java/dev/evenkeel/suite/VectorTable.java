@@ -1,5 +1,6 @@
 package dev.evenkeel.suite;
 
+import dev.evenkeel.kit.Json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.tools.bench.BenchFailure;
@@ -31,7 +32,7 @@ final class VectorTable {
     this.items = new ArrayList<>(images);
     server.call(
         "CreateTable",
-        quoted(
+        Json.quoted(
             "{'TableName':'"
                 + name
                 + "','BillingMode':'PAY_PER_REQUEST','KeySchema':[{'AttributeName':'p','KeyType':'HASH'}],"
@@ -40,10 +41,6 @@ final class VectorTable {
                 + "'DistanceFunction':'EUCLIDEAN','Projection':{'ProjectionType':'KEYS_ONLY'},"
                 + "'SearchSchema':[{'AttributeName':'kind','SearchSchemaElementType':'INLINE_FILTER'}]}]}"));
     write(items.size());
-  }
-
-  private static String quoted(String json) {
-    return json.replace('\'', '"');
   }
 
   void replaceHalf() throws IOException {
@@ -62,13 +59,13 @@ final class VectorTable {
               IntStream.range(batch * BATCH, (batch + 1) * BATCH)
                   .mapToObj(n ->
                       Text.of(
-                          quoted(
+                          Json.quoted(
                               "{'PutRequest':{'Item':{'p':{'N':'%d'},'kind':{'N':'%d'},'e':{'L':%s}}}}"),
                           n,
                           n % KINDS,
                           FashionMnist.json(items.get(n))))
                   .collect(
-                      Collectors.joining(",", quoted("{'RequestItems':{'" + name + "':["), "]}}"));
+                      Collectors.joining(",", Json.quoted("{'RequestItems':{'" + name + "':["), "]}}"));
           while (new String(Probe.exchange(server.port(), "BatchWriteItem", request), UTF_8)
               .matches("(?s)(?!HTTP/1.1 200).*(Throttl|Exceeded|Unavailable).*|.*PutRequest.*")) {
             LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
@@ -80,7 +77,7 @@ final class VectorTable {
   String request(byte[] query, boolean isFiltered) {
     String filter =
         "'SearchConditionExpression':'kind = :v','ExpressionAttributeValues':{':v':{'N':'0'}},";
-    return quoted(
+    return Json.quoted(
             "{'TableName':'"
                 + name
                 + "','IndexName':'near','TopK':"

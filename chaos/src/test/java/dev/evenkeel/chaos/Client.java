@@ -1,5 +1,6 @@
 package dev.evenkeel.chaos;
 
+import dev.evenkeel.kit.Json;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

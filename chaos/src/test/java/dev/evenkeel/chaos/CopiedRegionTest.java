@@ -1,5 +1,6 @@
 package dev.evenkeel.chaos;
 
+import dev.evenkeel.kit.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.data.model.AttributeValue;
@@ -99,8 +100,6 @@ class CopiedRegionTest {
       DynamoClient client, String operation, String members) throws Exception {
     return client.call(
         operation,
-        ("{'TableName':'orders'," + members + "}")
-            .replace('\'', '"')
-            .getBytes(StandardCharsets.UTF_8));
+        Json.bytes("{'TableName':'orders'," + members + "}"));
   }
 }

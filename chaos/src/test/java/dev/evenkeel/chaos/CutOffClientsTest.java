@@ -1,5 +1,6 @@
 package dev.evenkeel.chaos;
 
+import dev.evenkeel.kit.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -160,7 +161,7 @@ class CutOffClientsTest {
     List<?> series =
         (List<?>)
             Objects.requireNonNull(
-                Json.object(cli("availability", "--json").output()).get("series"));
+                Json.strings(cli("availability", "--json").output()).get("series"));
     List<?> own = series.stream().filter(each -> source.equals(Json.at(each, "source"))).toList();
     assertThat(own).as(source).isNotEmpty();
     return own.stream()

@@ -136,7 +136,7 @@ class DeploymentSafetyTest {
 
   private static boolean writes(DynamoClient client) throws InterruptedException {
     try {
-      client.call("PutItem", ("{" + PUT + "}").replace('\'', '"').getBytes(UTF_8));
+      client.callJson.bytes("PutItem", ("{" + PUT + "}"));
       return true;
     } catch (ClientException _) {
       return false;

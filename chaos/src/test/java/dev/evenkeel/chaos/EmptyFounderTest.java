@@ -1,5 +1,6 @@
 package dev.evenkeel.chaos;
 
+import dev.evenkeel.kit.Json;
 import static dev.evenkeel.chaos.Executable.CURRENT;
 import static dev.evenkeel.chaos.Machines.assertServes;
 import static org.assertj.core.api.Assertions.assertThat;

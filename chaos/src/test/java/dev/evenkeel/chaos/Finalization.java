@@ -1,5 +1,6 @@
 package dev.evenkeel.chaos;
 
+import dev.evenkeel.kit.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.kit.Await;
@@ -48,7 +49,7 @@ record Finalization(RegionProcesses region, Executable previous, Executable curr
     assertThat(upgrade("finalize", "--dry-run").status()).isZero();
     assertVersion(describe(0), previous);
     assertThat(upgrade("finalize").status()).isZero();
-    assertVersion(Json.object(upgrade("status", "--json").output()), current);
+    assertVersion(Json.strings(upgrade("status", "--json").output()), current);
     for (int process : processes().toArray()) {
       assertVersion(describe(process), current);
     }

@@ -1,5 +1,6 @@
 package dev.evenkeel.chaos;
 
+import dev.evenkeel.kit.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.kit.Await;
@@ -124,11 +125,7 @@ class FullClusterTest {
   private boolean tryPut(String table, int key) throws Exception {
     byte[] value = new byte[ITEM_BYTES];
     random.nextBytes(value);
-    byte[] body =
-        "{'TableName':'%s','Item':{'p':{'S':'%d'},'v':{'B':'%s'}}}"
-            .replace('\'', '"')
-            .formatted(table, key, Base64.getEncoder().encodeToString(value))
-            .getBytes(StandardCharsets.UTF_8);
+    byte[] body = Json.bytes("{'TableName':'%s','Item':{'p':{'S':'%d'},'v':{'B':'%s'}}}".formatted(table, key, Base64.getEncoder().encodeToString(value)));
     long deadline = System.nanoTime() + LIMIT.toNanos();
     while (true) {
       try {

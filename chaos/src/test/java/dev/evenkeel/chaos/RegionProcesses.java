@@ -1,5 +1,6 @@
 package dev.evenkeel.chaos;
 
+import dev.evenkeel.kit.Json;
 import dev.evenkeel.kit.Await;
 import dev.evenkeel.platform.file.DirectoryTrees;
 import dev.evenkeel.tools.gameday.disk.CrashLoss;

@@ -1,5 +1,6 @@
 package dev.evenkeel.chaos;
 
+import dev.evenkeel.kit.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.kit.Await;
@@ -64,7 +65,7 @@ class ReportedAvailabilityTest {
   }
 
   private static Map<?, ?> report(RegionProcesses region) throws Exception {
-    return Json.object(
+    return Json.strings(
         Executable.CURRENT
             .run(
                 Map.of(),

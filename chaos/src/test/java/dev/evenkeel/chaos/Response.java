@@ -1,5 +1,6 @@
 package dev.evenkeel.chaos;
 
+import dev.evenkeel.kit.Json;
 import java.util.Map;
 
 /// A complete HTTP response.
@@ -38,6 +39,6 @@ record Response(int status, String body) {
   }
 
   Map<?, ?> json() {
-    return Json.object(body);
+    return Json.strings(body);
   }
 }

@@ -1,5 +1,6 @@
 package dev.evenkeel.chaos;
 
+import dev.evenkeel.kit.Json;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 

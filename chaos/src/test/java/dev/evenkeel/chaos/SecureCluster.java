@@ -1,5 +1,6 @@
 package dev.evenkeel.chaos;
 
+import dev.evenkeel.kit.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.data.model.AttributeValue;
@@ -238,7 +239,7 @@ final class SecureCluster implements AutoCloseable {
     }
     return client
         .withRetryTimeout(Duration.ofMinutes(1))
-        .call(operation, ("{" + members + "}").replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+        .call(operation, Json.bytes("{" + members + "}"));
   }
 
   void awaitActive(String table) throws Exception {

@@ -1,5 +1,6 @@
 package dev.evenkeel.chaos;
 
+import dev.evenkeel.kit.Json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -315,7 +316,7 @@ class SmallMemoryTest {
   private Response await(String operation, String body, String error) throws Exception {
     long deadline = System.nanoTime() + LIMIT.toNanos();
     while (true) {
-      Response response = call(0, operation, json(body));
+      Response response = call(0, operation, Json.bytes(body));
       if (matches(response, error)) {
         return response;
       }
@@ -343,9 +344,5 @@ class SmallMemoryTest {
             "node " + (node + 1) + " has exited: " + region.node(node).errors());
       }
     }
-  }
-
-  private static byte[] json(String body) {
-    return body.replace('\'', '"').getBytes(UTF_8);
   }
 }

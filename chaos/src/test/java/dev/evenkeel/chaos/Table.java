@@ -1,5 +1,6 @@
 package dev.evenkeel.chaos;
 
+import dev.evenkeel.kit.Json;
 import dev.evenkeel.kit.Await;
 import dev.evenkeel.kit.NewTable;
 import java.io.IOException;

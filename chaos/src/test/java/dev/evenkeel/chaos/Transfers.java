@@ -1,5 +1,6 @@
 package dev.evenkeel.chaos;
 
+import dev.evenkeel.kit.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.kit.Await;

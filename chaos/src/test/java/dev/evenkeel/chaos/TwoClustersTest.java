@@ -1,5 +1,6 @@
 package dev.evenkeel.chaos;
 
+import dev.evenkeel.kit.Json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -130,6 +131,6 @@ class TwoClustersTest {
       DynamoClient client, String operation, String members)
       throws ClientException, InterruptedException {
     return client.call(
-        operation, ("{'TableName':'orders'," + members + "}").replace('\'', '"').getBytes(UTF_8));
+        operation, Json.bytes("{'TableName':'orders'," + members + "}"));
   }
 }

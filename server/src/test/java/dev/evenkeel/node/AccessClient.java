@@ -1,5 +1,6 @@
 package dev.evenkeel.node;
 
+import dev.evenkeel.kit.Json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -70,8 +71,7 @@ public record AccessClient(URI endpoint, String id, String secret, String token,
   }
 
   public static String policy(String... statements) {
-    return ("{'Version':'2012-10-17','Statement':[" + String.join(",", statements) + "]}")
-        .replace('\'', '"');
+    return Json.quoted("{'Version':'2012-10-17','Statement':[" + String.join(",", statements) + "]}");
   }
 
   public static String allow(String action, String resource) {
@@ -149,7 +149,7 @@ public record AccessClient(URI endpoint, String id, String secret, String token,
             "application/x-amz-json-1.0",
             "X-Amz-Target",
             target.contains(".") ? target : "DynamoDB_20120810." + target),
-        json.replace('\'', '"').replace('`', '\''));
+        Json.quoted(json).replace('`', '\''));
   }
 
   /// Calls IAM or STS.
@@ -173,7 +173,7 @@ public record AccessClient(URI endpoint, String id, String secret, String token,
 
   /// Calls Lambda's REST API.
   public Result lambda(String method, String path, String json) {
-    return send("lambda", method, path, Map.of(), json.replace('\'', '"'));
+    return send("lambda", method, path, Map.of(), Json.quoted(json));
   }
 
   private Result send(String service, Map<String, String> headers, String body) {
@@ -218,7 +218,15 @@ public record AccessClient(URI endpoint, String id, String secret, String token,
     return new Result(response.statusCode(), response.body());
   }
 
-  /// Sends an unsigned request.
+  /// Sends an unsigned JSON request.
+///
+/// @param headers more names and values
+public static HttpResponse<String> post(String url, String target, String json, String... headers) {
+HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url)).header("Content-Type", "application/x-amz-json-1.0").header("X-Amz-Target", target).POST(HttpRequest.BodyPublishers.ofString(Json.quoted(json)));
+return exchange(headers.length == 0 ? request : request.headers(headers));
+}
+
+/// Sends an unsigned request.
   public HttpResponse<String> http(String method, String path, String body, String... headers) {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(endpoint.resolve(path))

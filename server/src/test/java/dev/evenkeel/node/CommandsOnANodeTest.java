@@ -22,7 +22,6 @@ class CommandsOnANodeTest {
 
   @TempDir private Path directory;
   private final Shell shell = new Shell();
-  private final HttpClient client = HttpClient.newHttpClient();
   private Launcher.Running node;
   private String endpoint;
 
@@ -35,26 +34,13 @@ class CommandsOnANodeTest {
 
   @AfterEach
   void stop() {
-    client.close();
+    
     node.close();
   }
 
   private String call(String operation, String body) throws Exception {
-    HttpRequest request =
-        HttpRequest.newBuilder(URI.create(endpoint))
-            .header("Content-Type", "application/x-amz-json-1.0")
-            .header("X-Amz-Target", "DynamoDB_20120810." + operation)
-            .header("X-Amz-Date", "20260101T000000Z")
-            .header(
-                "Authorization",
-                "AWS4-HMAC-SHA256 Credential=any/20260101/local/dynamodb/aws4_request,"
-                    + " SignedHeaders=host;x-amz-date, Signature="
-                    + "0".repeat(64))
-            .POST(HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')))
-            .build();
-    HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
-    assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
-    return response.body().replace('"', '\'');
+AccessClient client = new AccessClient(URI.create(endpoint), "any", "any", "");
+return client.call(operation, body).ok().body().replace('"', '\'');
   }
 
   private void awaitResponse(String operation, String expected) throws Exception {

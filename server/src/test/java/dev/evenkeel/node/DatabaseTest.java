@@ -1,5 +1,6 @@
 package dev.evenkeel.node;
 
+import dev.evenkeel.frontend.api.TestDatabase;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -166,11 +167,6 @@ class DatabaseTest {
 
   /// Calls an operation. Single quotes in the request and response stand for double quotes.
   private String call(String operation, String body) throws Exception {
-    CompletableFuture<Response> reply = new CompletableFuture<>();
-    database
-        .dispatcher()
-        .dispatch(operation, body.replace('\'', '"').getBytes(UTF_8), reply::complete);
-    Response response = reply.get(10, TimeUnit.SECONDS);
-    return new String(response.body(), 0, response.length(), UTF_8).replace('"', '\'');
+return TestDatabase.call(database, operation, body);
   }
 }

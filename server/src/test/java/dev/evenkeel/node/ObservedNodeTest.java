@@ -1,5 +1,6 @@
 package dev.evenkeel.node;
 
+import dev.evenkeel.kit.Json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -57,8 +58,8 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ObservedNodeTest {
   static final byte[] TABLE = NewTable.of("orders", "p:S").bytes();
-  static final byte[] PUT = json("{'TableName':'orders','Item':{'p':{'S':'a'}}}");
-  static final byte[] INVALID_GET = json("{'TableName':'orders','Key':{'wrong':{'S':'a'}}}");
+  static final byte[] PUT = Json.bytes("{'TableName':'orders','Item':{'p':{'S':'a'}}}");
+  static final byte[] INVALID_GET = Json.bytes("{'TableName':'orders','Key':{'wrong':{'S':'a'}}}");
 
   private static final Duration LIMIT = Duration.ofMinutes(2);
 
@@ -71,10 +72,6 @@ class ObservedNodeTest {
   private Path data = Path.of("");
 
   ObservedNodeTest() throws IOException {}
-
-  private static byte[] json(String text) {
-    return text.replace('\'', '"').getBytes(UTF_8);
-  }
 
   @BeforeAll
   void start(@TempDir Path directory) throws Exception {
@@ -112,10 +109,10 @@ class ObservedNodeTest {
     client.call("CreateTable", TABLE);
     client.call(
         "EvenkeelAdmin_1.PutBackupSchedule",
-        json("{'Name':'daily','Prefix':'','Cron':'0 3 * * ? *','KeepSeconds':86400}"));
+        Json.bytes("{'Name':'daily','Prefix':'','Cron':'0 3 * * ? *','KeepSeconds':86400}"));
     client.call(
         "EvenkeelAdmin_1.ReportObservations",
-        json(
+        Json.bytes(
             "{'Id':'1','Observations':[{'Kind':'call','Operation':'PutItem','Table':'orders','Micros':10,'Count':50,'Error':'Timeout'}]}"));
     long deadline = System.nanoTime() + LIMIT.toNanos();
     while (!received.keySet().containsAll(Set.of("/hook", "/v1/metrics"))
@@ -277,7 +274,7 @@ class ObservedNodeTest {
 
     assertThatThrownBy(() ->
             anonymous.call(
-                "EvenkeelAdmin_1.ReportObservations", json("{'Id':'2','Observations':[]}")))
+                "EvenkeelAdmin_1.ReportObservations", Json.bytes("{'Id':'2','Observations':[]}")))
         .hasMessageContaining("security token");
   }
 

@@ -27,15 +27,7 @@ class PartitionCommandsTest extends NodeCommands {
 
   private static HttpResponse<String> post(String path, String target, String body)
       throws Exception {
-    try (HttpClient client = HttpClient.newHttpClient()) {
-      return client.send(
-          HttpRequest.newBuilder(URI.create(endpoint() + path))
-              .header("Content-Type", "application/x-amz-json-1.0")
-              .header("X-Amz-Target", target)
-              .POST(HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')))
-              .build(),
-          HttpResponse.BodyHandlers.ofString());
-    }
+return AccessClient.post(endpoint() + path, target, body);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.evenkeel.node;
 
+import static dev.evenkeel.frontend.api.TestDatabase.call;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -84,15 +85,5 @@ class RecoveryTest {
 
   private static void await(Database database, String expected) throws Exception {
     Await.text(expected, () -> call(database, "DescribeTable", "{'TableName':'doomed'}"));
-  }
-
-  /// Calls an operation. Single quotes in the request and response stand for double quotes.
-  private static String call(Database database, String operation, String body) throws Exception {
-    CompletableFuture<Response> reply = new CompletableFuture<>();
-    database
-        .dispatcher()
-        .dispatch(operation, body.replace('\'', '"').getBytes(UTF_8), reply::complete);
-    Response response = reply.get(10, TimeUnit.SECONDS);
-    return new String(response.body(), 0, response.length(), UTF_8).replace('"', '\'');
   }
 }

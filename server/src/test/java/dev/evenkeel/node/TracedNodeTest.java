@@ -38,7 +38,6 @@ class TracedNodeTest {
 
   private final BlockingQueue<String> exports = new LinkedBlockingQueue<>();
   private final Lifecycle lifecycle = new Lifecycle();
-  private final HttpClient client = lifecycle.add(HttpClient.newHttpClient());
   private int port;
 
   @BeforeEach
@@ -73,17 +72,9 @@ class TracedNodeTest {
   }
 
   private HttpResponse<String> call(String operation, String body, String trace) throws Exception {
-    HttpResponse<String> response =
-        client.send(
-            HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port))
-                .header(
-                    "X-Amz-Target",
-                    operation.contains(".") ? operation : "DynamoDB_20120810." + operation)
-                .header("Content-Type", "application/x-amz-json-1.0")
-                .header(trace.startsWith("Root") ? "X-Amzn-Trace-Id" : "traceparent", trace)
-                .POST(HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')))
-                .build(),
-            HttpResponse.BodyHandlers.ofString());
+    String target = operation.contains(".") ? operation : "DynamoDB_20120810." + operation;
+String header = trace.startsWith("Root") ? "X-Amzn-Trace-Id" : "traceparent";
+HttpResponse<String> response = AccessClient.post("http://127.0.0.1:" + port, target, body, header, trace);
     assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
     return response;
   }

@@ -1,5 +1,6 @@
 package dev.evenkeel.chaos.soak;
 
+import dev.evenkeel.kit.Json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.data.model.AttributeValue;
@@ -127,7 +128,7 @@ final class Calls {
   ///
   /// @param members those of the body
   Reply once(String operation, String members) throws ClientException, InterruptedException {
-    byte[] body = ("{" + members + "}").replace('\'', '"').getBytes(UTF_8);
+    byte[] body = Json.bytes("{" + members + "}");
     return new Reply(AttributeValue.M.of(send(anyNode(), operation, body)));
   }
 

@@ -1,5 +1,7 @@
 package dev.evenkeel.frontend.api;
 
+import dev.evenkeel.kit.Json;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,12 +25,9 @@ record ObservedExpectation(Map<?, ?> spec) {
   /// @param error the error name, or empty on success
   record ActualResponse(int status, String error, Map<?, ?> body) {
     static ActualResponse of(Response response) {
-      Object body = ObservedJson.read(response.body(), response.length());
-      return new ActualResponse(
-          response.status(),
-          response.error(),
-          body instanceof Map<?, ?> members ? members : Map.of());
-    }
+      String body = new String(response.body(), 0, response.length(), UTF_8);
+return new ActualResponse(response.status(), response.error(), Json.object(body));
+}
 
     private @Nullable Object text() {
       return body.containsKey("message") ? body.get("message") : body.get("Message");

@@ -1,5 +1,6 @@
 package dev.evenkeel.frontend.api;
 
+import dev.evenkeel.kit.Json;
 import dev.evenkeel.frontend.api.wire.JsonTree;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -13,39 +14,14 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
 
-/// Helpers for request and response bodies as [JsonTree]-style trees, without its nesting limit.
+/// Transforms and compares request and response bodies that [Json] has parsed.
 final class ObservedJson {
-  private static final JsonFactory FACTORY = new JsonFactory();
 
   private ObservedJson() {}
 
-  static @Nullable Object read(byte[] json, int length) {
-    try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), json, 0, length)) {
-      parser.nextToken();
-      return JsonTree.value(parser);
-    }
-  }
-
-  static @Nullable Object read(byte[] json) {
-    return read(json, json.length);
-  }
-
   /// Returns a copy of the tree with every string value transformed.
   static Object mapped(Object tree, UnaryOperator<String> strings) {
-    return switch (tree) {
-      case String text -> strings.apply(text);
-      case List<?> list -> {
-        List<@Nullable Object> mapped = new ArrayList<>();
-        list.forEach(each -> mapped.add(each == null ? null : mapped(each, strings)));
-        yield mapped;
-      }
-      case Map<?, ?> map -> {
-        Map<Object, @Nullable Object> mapped = new LinkedHashMap<>();
-        map.forEach((name, each) -> mapped.put(name, each == null ? null : mapped(each, strings)));
-        yield mapped;
-      }
-      default -> tree;
-    };
+return Json.mapped(tree, each -> each instanceof String text ? strings.apply(text) : each);
   }
 
   /// Describes the first part of the expected tree that is missing or different, or returns null if

@@ -1,5 +1,6 @@
 package dev.evenkeel.frontend.api;
 
+import dev.evenkeel.kit.Json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -32,7 +33,7 @@ final class ObservedResponsesTest {
   @RegisterExtension final TestDatabase database = new TestDatabase("us-east-1");
 
   private final Map<?, ?> observed =
-      (Map<?, ?>) Objects.requireNonNull(ObservedJson.read(resource("answers.json")));
+      Json.object(new String(resource("answers.json"), UTF_8));
 
   /// The reason for each known difference, by case name.
   private final Map<String, String> reasons = new LinkedHashMap<>();

@@ -1,5 +1,6 @@
 package dev.evenkeel.frontend.api;
 
+import dev.evenkeel.kit.Json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.cluster.catalogue.ReservedGroups;
@@ -215,10 +216,17 @@ public final class TestDatabase implements BeforeEachCallback, AfterEachCallback
         request.startsWith("{")
             ? request
             : "{'TableName':'Tab'" + (request.isEmpty() ? "" : ",") + request + "}";
-    return send(operation, body.replace('\'', '"').getBytes(UTF_8));
+    return send(operation, Json.bytes(body));
   }
 
-  /// Sends a raw request body and returns the response.
+  /// Sends a request to a database that the test has opened itself, and returns the response body.
+public static String call(Database database, String operation, String request) {
+CompletableFuture<Response> reply = new CompletableFuture<>();
+database.dispatcher().dispatch(operation, Json.bytes(request), reply::complete);
+return text(reply.orTimeout(30, TimeUnit.SECONDS).join());
+}
+
+/// Sends a raw request body and returns the response.
   Response send(String operation, byte[] body) {
     CompletableFuture<Response> reply = new CompletableFuture<>();
     Objects.requireNonNull(database)

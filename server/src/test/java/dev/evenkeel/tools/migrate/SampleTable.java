@@ -1,5 +1,6 @@
 package dev.evenkeel.tools.migrate;
 
+import dev.evenkeel.kit.Json;
 import static dev.evenkeel.tools.client.JsonText.object;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -90,7 +91,7 @@ public record SampleTable(DynamoClient client, String name) {
   public String call(String operation, String members)
       throws ClientException, InterruptedException {
     String request = "{'TableName':'" + name + (members.isEmpty() ? "'" : "',") + members + "}";
-    return new String(copy().callRaw(operation, request.replace('\'', '"').getBytes(UTF_8)), UTF_8);
+    return new String(copy().callRaw(operation, Json.bytes(request)), UTF_8);
   }
 
   private DynamoClient copy() {

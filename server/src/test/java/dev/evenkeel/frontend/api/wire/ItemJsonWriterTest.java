@@ -1,5 +1,6 @@
 package dev.evenkeel.frontend.api.wire;
 
+import dev.evenkeel.kit.Json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,5 +1,8 @@
 package dev.evenkeel.frontend.api.wire;
 
+import dev.evenkeel.kit.Json;
+import java.math.BigDecimal;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -21,7 +24,7 @@ public final class ServiceModel {
   private final Map<String, Object> operations;
   private final Map<String, Object> shapes;
 
-  private ServiceModel(Map<String, Object> model) {
+  private ServiceModel(Map<?, ?> model) {
     operations = map(model, "operations");
     shapes = map(model, "shapes");
   }
@@ -42,11 +45,10 @@ public final class ServiceModel {
   }
 
   private static ServiceModel load(String resource) {
-    try (InputStream in = Objects.requireNonNull(ServiceModel.class.getResourceAsStream(resource));
-        JsonParser parser = new JsonFactory().createParser(ObjectReadContext.empty(), in)) {
-      parser.nextToken();
-      return new ServiceModel(object(parser));
-    } catch (IOException e) {
+    try (InputStream in = Objects.requireNonNull(ServiceModel.class.getResourceAsStream(resource))) {
+Object model = Json.mapped(Json.object(new String(in.readAllBytes(), UTF_8)), each -> each instanceof BigDecimal number && number.scale() == 0 ? number.longValueExact() : each);
+return new ServiceModel((Map<?, ?>) model);
+} catch (IOException e) {
       throw new java.io.UncheckedIOException(e);
     }
   }
@@ -232,7 +234,7 @@ public final class ServiceModel {
   }
 
   @SuppressWarnings("unchecked")
-  private static Map<String, Object> map(Map<String, Object> parent, String name) {
+  private static Map<String, Object> map(Map<?, ?> parent, String name) {
     return (Map<String, Object>)
         Objects.requireNonNull(parent.get(name), () -> name + " is not in the model");
   }
@@ -245,32 +247,5 @@ public final class ServiceModel {
   @SuppressWarnings("unchecked")
   private static List<Map<String, Object>> elements(@Nullable Object list) {
     return list == null ? List.of() : (List<Map<String, Object>>) list;
-  }
-
-  private static Map<String, Object> object(JsonParser parser) {
-    Map<String, Object> read = new LinkedHashMap<>();
-    while (parser.nextToken() != JsonToken.END_OBJECT) {
-      String name = parser.currentName();
-      parser.nextToken();
-      read.put(name, value(parser));
-    }
-    return read;
-  }
-
-  private static Object value(JsonParser parser) {
-    return switch (parser.currentToken()) {
-      case START_OBJECT -> object(parser);
-      case START_ARRAY -> {
-        List<Object> elements = new ArrayList<>();
-        while (parser.nextToken() != JsonToken.END_ARRAY) {
-          elements.add(value(parser));
-        }
-        yield elements;
-      }
-      case VALUE_NUMBER_INT -> parser.getLongValue();
-      case VALUE_TRUE -> true;
-      case VALUE_FALSE -> false;
-      default -> parser.getString();
-    };
   }
 }

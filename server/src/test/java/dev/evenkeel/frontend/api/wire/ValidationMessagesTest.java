@@ -1,5 +1,6 @@
 package dev.evenkeel.frontend.api.wire;
 
+import dev.evenkeel.kit.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -26,7 +27,7 @@ final class ValidationMessagesTest {
   }
 
   private static String rejection(String operation, String members) {
-    byte[] body = members.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
+    byte[] body = Json.bytes(members);
     return String.valueOf(
         catchThrowableOfType(ApiException.class, () -> input(operation).read(body)).getMessage());
   }

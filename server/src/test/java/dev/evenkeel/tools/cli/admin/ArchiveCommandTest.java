@@ -1,5 +1,6 @@
 package dev.evenkeel.tools.cli.admin;
 
+import dev.evenkeel.kit.Json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -36,7 +37,7 @@ class ArchiveCommandTest {
         "/",
         exchange -> {
           String members = remaining.size() > 1 ? remaining.remove() : remaining.element();
-          byte[] body = ("{'request':1," + members + "}").replace('\'', '"').getBytes(UTF_8);
+          byte[] body = Json.bytes("{'request':1," + members + "}");
           exchange.sendResponseHeaders(200, body.length);
           exchange.getResponseBody().write(body);
           exchange.close();
