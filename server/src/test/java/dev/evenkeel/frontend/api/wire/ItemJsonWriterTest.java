@@ -1,6 +1,5 @@
 package dev.evenkeel.frontend.api.wire;
 
-import dev.evenkeel.kit.Json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
