@@ -1,5 +1,6 @@
 package dev.evenkeel.suite;
 
+import dev.evenkeel.platform.runtime.DelayedLink;
 import dev.evenkeel.tools.bench.BenchFailure;
 import dev.evenkeel.tools.bench.Workload;
 import java.io.IOException;
@@ -25,17 +26,19 @@ record GlobalTables(Plan plan, Server east, Server west, Server regional) {
     try (Server east = start(plan, "east");
         Server west = start(plan, "west");
         Server regional = start(plan, "regional");
-        DistantPort toEast = new DistantPort(east.port(), ROUND_TRIP);
-        DistantPort toWest = new DistantPort(west.port(), ROUND_TRIP)) {
+        DelayedLink toEast = new DelayedLink(() -> ROUND_TRIP.dividedBy(2));
+        DelayedLink toWest = new DelayedLink(() -> ROUND_TRIP.dividedBy(2))) {
+      String eastUrl = "http://127.0.0.1:" + toEast.start(east.port());
+      String westUrl = "http://127.0.0.1:" + toWest.start(west.port());
       Matcher token =
           TOKEN.matcher(
-              east.call("EvenkeelAdmin_1.InvitePeer", Text.of("{\"Url\":\"%s\"}", toEast.url())));
+              east.call("EvenkeelAdmin_1.InvitePeer", Text.of("{\"Url\":\"%s\"}", eastUrl)));
       if (!token.find()) {
         throw new BenchFailure("%s", "the InvitePeer response has no token");
       }
       west.call(
           "EvenkeelAdmin_1.AddPeer",
-          Text.of("{\"Url\":\"%s\",\"Token\":\"%s\"}", toWest.url(), token.group(1)));
+          Text.of("{\"Url\":\"%s\",\"Token\":\"%s\"}", westUrl, token.group(1)));
       GlobalTables tables = new GlobalTables(plan, east, west, regional);
       return Stream.concat(tables.writes().stream(), tables.fills().stream()).toList();
     }

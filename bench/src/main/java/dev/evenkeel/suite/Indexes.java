@@ -150,11 +150,13 @@ final class Indexes {
 
   /// Returns the UpdateTable request that adds the index named `index`.
   static String addition(String table) {
-return Text.of("""
+    return Text.of(
+        """
         {"TableName":"%s","AttributeDefinitions":[{"AttributeName":"field0","AttributeType":"S"}],
          "GlobalSecondaryIndexUpdates":[{"Create":{"IndexName":"index","Projection":{"ProjectionType":"ALL"},
            "KeySchema":[{"AttributeName":"field0","KeyType":"HASH"}]}}]}
-        """, table);
+        """,
+        table);
   }
 
   /// Creates a table with an index on the given attribute.

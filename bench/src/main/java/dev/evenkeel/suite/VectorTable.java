@@ -1,8 +1,8 @@
 package dev.evenkeel.suite;
 
-import dev.evenkeel.kit.Json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.evenkeel.kit.Json;
 import dev.evenkeel.tools.bench.BenchFailure;
 import java.io.IOException;
 import java.time.Duration;
@@ -65,7 +65,8 @@ final class VectorTable {
                           n % KINDS,
                           FashionMnist.json(items.get(n))))
                   .collect(
-                      Collectors.joining(",", Json.quoted("{'RequestItems':{'" + name + "':["), "]}}"));
+                      Collectors.joining(
+                          ",", Json.quoted("{'RequestItems':{'" + name + "':["), "]}}"));
           while (new String(Probe.exchange(server.port(), "BatchWriteItem", request), UTF_8)
               .matches("(?s)(?!HTTP/1.1 200).*(Throttl|Exceeded|Unavailable).*|.*PutRequest.*")) {
             LockSupport.parkNanos(Duration.ofMillis(100).toNanos());

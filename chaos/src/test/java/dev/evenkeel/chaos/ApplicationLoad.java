@@ -1,8 +1,8 @@
 package dev.evenkeel.chaos;
 
-import dev.evenkeel.kit.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.kit.Json;
 import dev.evenkeel.tools.workload.ClientThreads;
 import java.time.Duration;
 import java.util.ArrayList;

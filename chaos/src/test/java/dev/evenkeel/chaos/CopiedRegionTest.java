@@ -1,13 +1,12 @@
 package dev.evenkeel.chaos;
 
-import dev.evenkeel.kit.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.Json;
 import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.Responses;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -98,8 +97,6 @@ class CopiedRegionTest {
 
   private static Map<String, AttributeValue> call(
       DynamoClient client, String operation, String members) throws Exception {
-    return client.call(
-        operation,
-        Json.bytes("{'TableName':'orders'," + members + "}"));
+    return client.call(operation, Json.bytes("{'TableName':'orders'," + members + "}"));
   }
 }

@@ -1,10 +1,10 @@
 package dev.evenkeel.chaos;
 
-import dev.evenkeel.kit.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.Json;
 import dev.evenkeel.platform.task.Lifecycle;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package dev.evenkeel.chaos;
 
-import dev.evenkeel.kit.Json;
 import static dev.evenkeel.chaos.Executable.CURRENT;
 import static dev.evenkeel.chaos.Machines.assertServes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.kit.Json;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

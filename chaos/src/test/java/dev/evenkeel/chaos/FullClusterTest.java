@@ -1,9 +1,9 @@
 package dev.evenkeel.chaos;
 
-import dev.evenkeel.kit.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.Json;
 import dev.evenkeel.platform.file.DirectoryTrees;
 import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.tools.client.ClientException;
@@ -12,7 +12,6 @@ import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.client.Target;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -125,7 +124,10 @@ class FullClusterTest {
   private boolean tryPut(String table, int key) throws Exception {
     byte[] value = new byte[ITEM_BYTES];
     random.nextBytes(value);
-    byte[] body = Json.bytes("{'TableName':'%s','Item':{'p':{'S':'%d'},'v':{'B':'%s'}}}".formatted(table, key, Base64.getEncoder().encodeToString(value)));
+    byte[] body =
+        Json.bytes(
+            "{'TableName':'%s','Item':{'p':{'S':'%d'},'v':{'B':'%s'}}}"
+                .formatted(table, key, Base64.getEncoder().encodeToString(value)));
     long deadline = System.nanoTime() + LIMIT.toNanos();
     while (true) {
       try {

@@ -1,9 +1,9 @@
 package dev.evenkeel.chaos;
 
-import dev.evenkeel.kit.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.Json;
 import dev.evenkeel.tools.workload.StreamFollower;
 import dev.evenkeel.tools.workload.StreamRecords;
 import dev.evenkeel.tools.workload.Traffic;

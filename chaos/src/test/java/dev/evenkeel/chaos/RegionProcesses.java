@@ -1,7 +1,7 @@
 package dev.evenkeel.chaos;
 
-import dev.evenkeel.kit.Json;
 import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.Json;
 import dev.evenkeel.platform.file.DirectoryTrees;
 import dev.evenkeel.tools.gameday.disk.CrashLoss;
 import dev.evenkeel.tools.gameday.disk.VolatileDisk;

@@ -1,9 +1,9 @@
 package dev.evenkeel.chaos;
 
-import dev.evenkeel.kit.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.Json;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Callable;

@@ -1,6 +1,5 @@
 package dev.evenkeel.chaos;
 
-import dev.evenkeel.kit.Json;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +8,7 @@ import dev.evenkeel.engine.storage.Cursor;
 import dev.evenkeel.engine.storage.DiskStores;
 import dev.evenkeel.engine.storage.ItemStore;
 import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.Json;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;

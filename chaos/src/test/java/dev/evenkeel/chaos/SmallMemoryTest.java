@@ -1,12 +1,11 @@
 package dev.evenkeel.chaos;
 
-import dev.evenkeel.kit.Json;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.evenkeel.chaos.LargeJobs.Shape;
 import dev.evenkeel.chaos.LargeRequests.Kind;
+import dev.evenkeel.kit.Json;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.BindException;

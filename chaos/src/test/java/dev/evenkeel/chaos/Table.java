@@ -1,7 +1,7 @@
 package dev.evenkeel.chaos;
 
-import dev.evenkeel.kit.Json;
 import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.Json;
 import dev.evenkeel.kit.NewTable;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,11 +1,10 @@
 package dev.evenkeel.chaos;
 
-import dev.evenkeel.kit.Json;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.Json;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.Responses;
@@ -130,7 +129,6 @@ class TwoClustersTest {
   private static Map<String, AttributeValue> call(
       DynamoClient client, String operation, String members)
       throws ClientException, InterruptedException {
-    return client.call(
-        operation, Json.bytes("{'TableName':'orders'," + members + "}"));
+    return client.call(operation, Json.bytes("{'TableName':'orders'," + members + "}"));
   }
 }

@@ -1,14 +1,14 @@
 package dev.evenkeel.kit;
 
-import java.util.function.UnaryOperator;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.ArrayList;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.frontend.api.wire.JsonTree;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.ObjectReadContext;
@@ -39,30 +39,31 @@ public final class Json {
   }
 
   /// Like [#object], but numbers, Booleans and null become strings.
-public static Map<?, ?> strings(String json) {
-return (Map<?, ?>) mapped(object(json), String::valueOf);
-}
+  public static Map<?, ?> strings(String json) {
+    return (Map<?, ?>) mapped(object(json), String::valueOf);
+  }
 
-/// Returns a copy of a tree in which everything but objects and arrays is transformed.
-public static Object mapped(Object tree, UnaryOperator<@Nullable Object> scalars) {
-return Objects.requireNonNull(copy(tree, scalars));
-}
+  /// Returns a copy of a tree in which everything but objects and arrays is transformed.
+  public static Object mapped(Object tree, UnaryOperator<@Nullable Object> scalars) {
+    return Objects.requireNonNull(copy(tree, scalars));
+  }
 
-private static @Nullable Object copy(@Nullable Object tree, UnaryOperator<@Nullable Object> scalars) {
-if (tree instanceof Map<?, ?> members) {
-Map<Object, @Nullable Object> copy = new LinkedHashMap<>();
-members.forEach((name, each) -> copy.put(name, copy(each, scalars)));
-return copy;
-}
-if (tree instanceof List<?> elements) {
-List<@Nullable Object> copy = new ArrayList<>();
-elements.forEach(each -> copy.add(copy(each, scalars)));
-return copy;
-}
-return scalars.apply(tree);
-}
+  private static @Nullable Object copy(
+      @Nullable Object tree, UnaryOperator<@Nullable Object> scalars) {
+    if (tree instanceof Map<?, ?> members) {
+      Map<Object, @Nullable Object> copy = new LinkedHashMap<>();
+      members.forEach((name, each) -> copy.put(name, copy(each, scalars)));
+      return copy;
+    }
+    if (tree instanceof List<?> elements) {
+      List<@Nullable Object> copy = new ArrayList<>();
+      elements.forEach(each -> copy.add(copy(each, scalars)));
+      return copy;
+    }
+    return scalars.apply(tree);
+  }
 
-/// Returns the value at a path of member names, or null if any member is missing.
+  /// Returns the value at a path of member names, or null if any member is missing.
   public static @Nullable Object at(Object root, String... path) {
     @Nullable Object current = root;
     for (String name : path) {

@@ -1,10 +1,10 @@
 package dev.evenkeel.node;
 
-import dev.evenkeel.kit.Json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.Json;
 import dev.evenkeel.kit.NewTable;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -71,7 +71,8 @@ public record AccessClient(URI endpoint, String id, String secret, String token,
   }
 
   public static String policy(String... statements) {
-    return Json.quoted("{'Version':'2012-10-17','Statement':[" + String.join(",", statements) + "]}");
+    return Json.quoted(
+        "{'Version':'2012-10-17','Statement':[" + String.join(",", statements) + "]}");
   }
 
   public static String allow(String action, String resource) {
@@ -219,14 +220,19 @@ public record AccessClient(URI endpoint, String id, String secret, String token,
   }
 
   /// Sends an unsigned JSON request.
-///
-/// @param headers more names and values
-public static HttpResponse<String> post(String url, String target, String json, String... headers) {
-HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url)).header("Content-Type", "application/x-amz-json-1.0").header("X-Amz-Target", target).POST(HttpRequest.BodyPublishers.ofString(Json.quoted(json)));
-return exchange(headers.length == 0 ? request : request.headers(headers));
-}
+  ///
+  /// @param headers more names and values
+  public static HttpResponse<String> post(
+      String url, String target, String json, String... headers) {
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(URI.create(url))
+            .header("Content-Type", "application/x-amz-json-1.0")
+            .header("X-Amz-Target", target)
+            .POST(HttpRequest.BodyPublishers.ofString(Json.quoted(json)));
+    return exchange(headers.length == 0 ? request : request.headers(headers));
+  }
 
-/// Sends an unsigned request.
+  /// Sends an unsigned request.
   public HttpResponse<String> http(String method, String path, String body, String... headers) {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(endpoint.resolve(path))

@@ -8,9 +8,6 @@ import dev.evenkeel.kit.Await;
 import dev.evenkeel.kit.NewTable;
 import dev.evenkeel.tools.cli.server.Launcher;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,13 +31,13 @@ class CommandsOnANodeTest {
 
   @AfterEach
   void stop() {
-    
+
     node.close();
   }
 
   private String call(String operation, String body) throws Exception {
-AccessClient client = new AccessClient(URI.create(endpoint), "any", "any", "");
-return client.call(operation, body).ok().body().replace('"', '\'');
+    AccessClient client = new AccessClient(URI.create(endpoint), "any", "any", "");
+    return client.call(operation, body).ok().body().replace('"', '\'');
   }
 
   private void awaitResponse(String operation, String expected) throws Exception {

@@ -1,22 +1,18 @@
 package dev.evenkeel.node;
 
-import dev.evenkeel.frontend.api.TestDatabase;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.control.status.RegionStatus;
 import dev.evenkeel.engine.storage.MemoryItemStore;
 import dev.evenkeel.engine.wal.LogOptions;
-import dev.evenkeel.frontend.api.Response;
+import dev.evenkeel.frontend.api.TestDatabase;
 import dev.evenkeel.kit.Await;
 import dev.evenkeel.kit.NewTable;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.StorageOptions;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -167,6 +163,6 @@ class DatabaseTest {
 
   /// Calls an operation. Single quotes in the request and response stand for double quotes.
   private String call(String operation, String body) throws Exception {
-return TestDatabase.call(database, operation, body);
+    return TestDatabase.call(database, operation, body);
   }
 }

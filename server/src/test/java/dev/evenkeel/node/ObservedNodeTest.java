@@ -1,6 +1,5 @@
 package dev.evenkeel.node;
 
-import dev.evenkeel.kit.Json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,6 +11,7 @@ import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.frontend.auth.AccessKey;
 import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.Json;
 import dev.evenkeel.kit.NewTable;
 import dev.evenkeel.platform.runtime.ReservedPort;
 import dev.evenkeel.platform.task.Lifecycle;

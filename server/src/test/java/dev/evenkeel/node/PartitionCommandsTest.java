@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.kit.Await;
 import dev.evenkeel.kit.NewTable;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,7 +24,7 @@ class PartitionCommandsTest extends NodeCommands {
 
   private static HttpResponse<String> post(String path, String target, String body)
       throws Exception {
-return AccessClient.post(endpoint() + path, target, body);
+    return AccessClient.post(endpoint() + path, target, body);
   }
 
   @Test

@@ -1,20 +1,16 @@
 package dev.evenkeel.node;
 
 import static dev.evenkeel.frontend.api.TestDatabase.call;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.engine.storage.MemoryItemStore;
 import dev.evenkeel.engine.wal.LogOptions;
-import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.kit.Await;
 import dev.evenkeel.kit.NewTable;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.StorageOptions;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /// Tests recovery from the log after a crash reverts the store to its last flush.

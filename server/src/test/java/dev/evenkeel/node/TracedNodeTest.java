@@ -14,9 +14,6 @@ import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
 import io.opentelemetry.proto.trace.v1.Span;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -73,8 +70,9 @@ class TracedNodeTest {
 
   private HttpResponse<String> call(String operation, String body, String trace) throws Exception {
     String target = operation.contains(".") ? operation : "DynamoDB_20120810." + operation;
-String header = trace.startsWith("Root") ? "X-Amzn-Trace-Id" : "traceparent";
-HttpResponse<String> response = AccessClient.post("http://127.0.0.1:" + port, target, body, header, trace);
+    String header = trace.startsWith("Root") ? "X-Amzn-Trace-Id" : "traceparent";
+    HttpResponse<String> response =
+        AccessClient.post("http://127.0.0.1:" + port, target, body, header, trace);
     assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
     return response;
   }

@@ -1,10 +1,8 @@
 package dev.evenkeel.chaos.soak;
 
-import dev.evenkeel.kit.Json;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.guarantees.Guarantee;
+import dev.evenkeel.kit.Json;
 import dev.evenkeel.simulation.control.Shards;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;

@@ -47,10 +47,10 @@ record Churn(Region region, Region peer) {
     calls.update(
         table.name,
         """
-            'AttributeDefinitions':[{'AttributeName':'s','AttributeType':'S'}],
-            'GlobalSecondaryIndexUpdates':[{'Create':{'IndexName':'extra',
-             'Projection':{'ProjectionType':'ALL'},'KeySchema':[{'AttributeName':'s','KeyType':'HASH'}]}}]
-            """,
+        'AttributeDefinitions':[{'AttributeName':'s','AttributeType':'S'}],
+        'GlobalSecondaryIndexUpdates':[{'Create':{'IndexName':'extra',
+         'Projection':{'ProjectionType':'ALL'},'KeySchema':[{'AttributeName':'s','KeyType':'HASH'}]}}]
+        """,
         text -> text.contains("\"extra\""));
     Map<String, String> entries = calls.scan(table.named() + ",'IndexName':'extra'");
     table.history.run(() -> table.view.checkWritten(entries));

@@ -1,7 +1,8 @@
 package dev.evenkeel.frontend.api;
 
-import dev.evenkeel.kit.Json;
 import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.evenkeel.kit.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +27,8 @@ record ObservedExpectation(Map<?, ?> spec) {
   record ActualResponse(int status, String error, Map<?, ?> body) {
     static ActualResponse of(Response response) {
       String body = new String(response.body(), 0, response.length(), UTF_8);
-return new ActualResponse(response.status(), response.error(), Json.object(body));
-}
+      return new ActualResponse(response.status(), response.error(), Json.object(body));
+    }
 
     private @Nullable Object text() {
       return body.containsKey("message") ? body.get("message") : body.get("Message");

@@ -1,18 +1,12 @@
 package dev.evenkeel.frontend.api;
 
 import dev.evenkeel.kit.Json;
-import dev.evenkeel.frontend.api.wire.JsonTree;
 import java.math.BigDecimal;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.json.JsonFactory;
 
 /// Transforms and compares request and response bodies that [Json] has parsed.
 final class ObservedJson {
@@ -21,7 +15,7 @@ final class ObservedJson {
 
   /// Returns a copy of the tree with every string value transformed.
   static Object mapped(Object tree, UnaryOperator<String> strings) {
-return Json.mapped(tree, each -> each instanceof String text ? strings.apply(text) : each);
+    return Json.mapped(tree, each -> each instanceof String text ? strings.apply(text) : each);
   }
 
   /// Describes the first part of the expected tree that is missing or different, or returns null if

@@ -1,9 +1,9 @@
 package dev.evenkeel.frontend.api;
 
-import dev.evenkeel.kit.Json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.kit.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -32,8 +32,7 @@ final class ObservedResponsesTest {
 
   @RegisterExtension final TestDatabase database = new TestDatabase("us-east-1");
 
-  private final Map<?, ?> observed =
-      Json.object(new String(resource("answers.json"), UTF_8));
+  private final Map<?, ?> observed = Json.object(new String(resource("answers.json"), UTF_8));
 
   /// The reason for each known difference, by case name.
   private final Map<String, String> reasons = new LinkedHashMap<>();

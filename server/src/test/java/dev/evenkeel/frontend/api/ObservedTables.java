@@ -1,10 +1,10 @@
 package dev.evenkeel.frontend.api;
 
-import dev.evenkeel.kit.Await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.frontend.api.ObservedExpectation.ActualResponse;
 import dev.evenkeel.frontend.api.wire.JsonTree;
+import dev.evenkeel.kit.Await;
 import java.util.List;
 import java.util.Map;
 
@@ -24,7 +24,13 @@ final class ObservedTables {
   /// Waits until a table and its indexes are active and its TTL setting is applied, or the table is
   /// deleted. A request waits for its own change for only a second.
   static void settle(TestDatabase database, String name) {
-Await.value(() -> call(database, "DescribeTable", Map.of("TableName", name)), response -> response.status() != 200 || (response.body().get("Table") instanceof Map<?, ?> table && isReady(table) && !isTtlChanging(database, name)));
+    Await.value(
+        () -> call(database, "DescribeTable", Map.of("TableName", name)),
+        response ->
+            response.status() != 200
+                || (response.body().get("Table") instanceof Map<?, ?> table
+                    && isReady(table)
+                    && !isTtlChanging(database, name)));
   }
 
   /// Deletes a table if it exists, disabling deletion protection first.

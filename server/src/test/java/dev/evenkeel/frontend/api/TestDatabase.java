@@ -1,6 +1,5 @@
 package dev.evenkeel.frontend.api;
 
-import dev.evenkeel.kit.Json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.cluster.catalogue.ReservedGroups;
@@ -11,6 +10,7 @@ import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.frontend.api.table.TableOperations;
 import dev.evenkeel.frontend.api.wire.ResponseBudget;
 import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.Json;
 import dev.evenkeel.kit.NewTable;
 import dev.evenkeel.node.Database;
 import dev.evenkeel.node.DatabaseBuilder;
@@ -220,13 +220,13 @@ public final class TestDatabase implements BeforeEachCallback, AfterEachCallback
   }
 
   /// Sends a request to a database that the test has opened itself, and returns the response body.
-public static String call(Database database, String operation, String request) {
-CompletableFuture<Response> reply = new CompletableFuture<>();
-database.dispatcher().dispatch(operation, Json.bytes(request), reply::complete);
-return text(reply.orTimeout(30, TimeUnit.SECONDS).join());
-}
+  public static String call(Database database, String operation, String request) {
+    CompletableFuture<Response> reply = new CompletableFuture<>();
+    database.dispatcher().dispatch(operation, Json.bytes(request), reply::complete);
+    return text(reply.orTimeout(30, TimeUnit.SECONDS).join());
+  }
 
-/// Sends a raw request body and returns the response.
+  /// Sends a raw request body and returns the response.
   Response send(String operation, byte[] body) {
     CompletableFuture<Response> reply = new CompletableFuture<>();
     Objects.requireNonNull(database)

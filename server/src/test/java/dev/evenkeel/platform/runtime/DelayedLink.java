@@ -1,6 +1,5 @@
 package dev.evenkeel.platform.runtime;
 
-import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -20,6 +19,7 @@ public final class DelayedLink implements AutoCloseable {
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final Supplier<Duration> delay;
 
+  /// @param bytes empty at the end of the stream
   @SuppressWarnings("ArrayRecordComponent")
   private record Chunk(long dueNanos, byte[] bytes) {}
 
@@ -38,12 +38,12 @@ public final class DelayedLink implements AutoCloseable {
     return listener.getLocalPort();
   }
 
-  /// Each task ends with an exception when a socket is closed.
+  /// A task may end with an exception when a socket is closed.
   private void fork(Callable<?> task) {
     var _ = threads.submit(task);
   }
 
-  private Void connect(Socket source, int targetPort) throws IOException {
+  private Void connect(Socket source, int targetPort) throws IOException, InterruptedException {
     try (source;
         Socket target = new Socket(InetAddress.getLoopbackAddress(), targetPort)) {
       fork(() -> forward(target, source));
@@ -51,25 +51,29 @@ public final class DelayedLink implements AutoCloseable {
     }
   }
 
-  private Void forward(Socket from, Socket to) throws IOException {
+  private Void forward(Socket from, Socket to) throws IOException, InterruptedException {
     BlockingQueue<Chunk> chunks = new LinkedBlockingQueue<>();
     fork(() -> {
-      while (true) {
-        Chunk chunk = chunks.take();
-        Thread.sleep(Duration.ofNanos(chunk.dueNanos - System.nanoTime()));
-        to.getOutputStream().write(chunk.bytes);
+      try {
+        byte[] buffer = new byte[256 << 10];
+        for (int count; (count = from.getInputStream().read(buffer)) > 0; ) {
+          chunks.add(
+              new Chunk(System.nanoTime() + delay.get().toNanos(), Arrays.copyOf(buffer, count)));
+        }
+        return null;
+      } finally {
+        chunks.add(new Chunk(0, new byte[0]));
       }
     });
-    try (from;
-        to) {
+    // A server may close right after its response, so deliver the delayed bytes before closing.
+    try (to) {
       to.setTcpNoDelay(true);
-      byte[] buffer = new byte[65_536];
-      for (int count = 0; count >= 0; count = from.getInputStream().read(buffer)) {
-        chunks.add(
-            new Chunk(System.nanoTime() + delay.get().toNanos(), Arrays.copyOf(buffer, count)));
+      for (Chunk next = chunks.take(); next.bytes.length > 0; next = chunks.take()) {
+        Thread.sleep(Duration.ofNanos(next.dueNanos - System.nanoTime()));
+        to.getOutputStream().write(next.bytes);
       }
     }
-    throw new EOFException();
+    return null;
   }
 
   @Override

@@ -1,10 +1,10 @@
 package dev.evenkeel.tools.migrate;
 
-import dev.evenkeel.kit.Json;
 import static dev.evenkeel.tools.client.JsonText.object;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.kit.Json;
 import dev.evenkeel.kit.NewTable;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;

@@ -1,6 +1,5 @@
 package dev.evenkeel.control.autoadmin.table;
 
-import dev.evenkeel.kit.Await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.cluster.catalogue.Catalogue;
@@ -17,6 +16,7 @@ import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableCapacity;
 import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.data.model.TableStreams;
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.platform.environment.ManualEnvironment;
 import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.platform.telemetry.Bugs;
@@ -242,8 +242,10 @@ final class TableLifecycleTest {
         };
     TaskRunner runner = start();
     catalogue.create(Tables.rich(2, "abc", status));
-    Await.until("the table is active", () ->
-        is("abc", Table.Status.ACTIVE) && catalogue.named("abc").derivedState().isConfigured());
+    Await.until(
+        "the table is active",
+        () ->
+            is("abc", Table.Status.ACTIVE) && catalogue.named("abc").derivedState().isConfigured());
     Table after = catalogue.named("abc");
     assertThat(change.update.apply(after)).isEqualTo(after);
     runner.close();
@@ -351,10 +353,12 @@ final class TableLifecycleTest {
     catalogue.create(Tables.rich(3, "abd", Table.Status.DELETING));
     catalogue.create(Tables.rich(4, "abe", Table.Status.UPDATING));
     TaskRunner runner = start();
-    Await.until("the table is active", () ->
-        is("abc", Table.Status.ACTIVE)
-            && catalogue.find("abd") == null
-            && is("abe", Table.Status.ACTIVE));
+    Await.until(
+        "the table is active",
+        () ->
+            is("abc", Table.Status.ACTIVE)
+                && catalogue.find("abd") == null
+                && is("abe", Table.Status.ACTIVE));
     runner.close();
   }
 
@@ -389,9 +393,11 @@ final class TableLifecycleTest {
   }
 
   private void awaitRetries(BooleanSupplier condition) throws InterruptedException {
-    Await.until("the retries", () -> {
-      environment.runTimers();
-      return condition.getAsBoolean();
-    });
+    Await.until(
+        "the retries",
+        () -> {
+          environment.runTimers();
+          return condition.getAsBoolean();
+        });
   }
 }

@@ -1,10 +1,11 @@
 package dev.evenkeel.frontend.api.wire;
 
-import dev.evenkeel.kit.Json;
-import java.math.BigDecimal;
 import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.evenkeel.kit.Json;
 import java.io.IOException;
 import java.io.InputStream;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,10 +15,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.JsonToken;
-import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.json.JsonFactory;
 
 /// Loads a published AWS service model and compares declared structures with it.
 public final class ServiceModel {
@@ -45,10 +42,17 @@ public final class ServiceModel {
   }
 
   private static ServiceModel load(String resource) {
-    try (InputStream in = Objects.requireNonNull(ServiceModel.class.getResourceAsStream(resource))) {
-Object model = Json.mapped(Json.object(new String(in.readAllBytes(), UTF_8)), each -> each instanceof BigDecimal number && number.scale() == 0 ? number.longValueExact() : each);
-return new ServiceModel((Map<?, ?>) model);
-} catch (IOException e) {
+    try (InputStream in =
+        Objects.requireNonNull(ServiceModel.class.getResourceAsStream(resource))) {
+      Object model =
+          Json.mapped(
+              Json.object(new String(in.readAllBytes(), UTF_8)),
+              each ->
+                  each instanceof BigDecimal number && number.scale() == 0
+                      ? number.longValueExact()
+                      : each);
+      return new ServiceModel((Map<?, ?>) model);
+    } catch (IOException e) {
       throw new java.io.UncheckedIOException(e);
     }
   }

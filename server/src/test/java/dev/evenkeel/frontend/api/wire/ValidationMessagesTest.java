@@ -1,12 +1,11 @@
 package dev.evenkeel.frontend.api.wire;
 
-import dev.evenkeel.kit.Json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.evenkeel.data.model.ApiException;
-import java.nio.charset.StandardCharsets;
+import dev.evenkeel.kit.Json;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

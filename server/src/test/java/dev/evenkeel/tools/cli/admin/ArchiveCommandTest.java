@@ -1,10 +1,10 @@
 package dev.evenkeel.tools.cli.admin;
 
-import dev.evenkeel.kit.Json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.evenkeel.kit.Json;
 import dev.evenkeel.tools.cli.FakeLauncher;
 import dev.evenkeel.tools.cli.RootCommand;
 import dev.evenkeel.tools.cli.shell.CommandContext;
