@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.Json;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.Connections;
 import dev.evenkeel.tools.client.Credentials;
@@ -136,7 +137,7 @@ class DeploymentSafetyTest {
 
   private static boolean writes(DynamoClient client) throws InterruptedException {
     try {
-      client.callJson.bytes("PutItem", ("{" + PUT + "}"));
+      client.call("PutItem", Json.bytes("{" + PUT + "}"));
       return true;
     } catch (ClientException _) {
       return false;

@@ -253,8 +253,7 @@ class SmallMemoryTest {
     Map<String, byte[]> bodies = new HashMap<>();
     List<Callable<String>> calls = new ArrayList<>();
     for (Kind kind : kinds) {
-      byte[] body =
-          bodies.computeIfAbsent(kind.body().apply(random.nextInt(CLIENTS)), SmallMemoryTest::json);
+      byte[] body = bodies.computeIfAbsent(kind.body().apply(random.nextInt(CLIENTS)), Json::bytes);
       int node = random.nextInt(region.count());
       calls.add(() -> verdict(kind, call(node, kind.operation(), body)));
     }

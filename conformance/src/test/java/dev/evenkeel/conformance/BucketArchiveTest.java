@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
+import software.amazon.awssdk.services.dynamodb.waiters.DynamoDbWaiter;
 
 /// Tests a server, started from the command line, that archives to an S3 bucket.
 @Timeout(180)
@@ -189,9 +190,9 @@ class BucketArchiveTest {
 
   /// Uses a custom waiter, because the SDK's default one polls only every 20 seconds.
   private static void awaitActive(DynamoDbClient ddb, String table) {
-    Await.value(
-        () -> ddb.describeTable(r -> r.tableName(table)).table().tableStatusAsString(),
-        "ACTIVE"::equals);
+    try (DynamoDbWaiter waiter = Clients.waiter(ddb)) {
+      waiter.waitUntilTableExists(r -> r.tableName(table));
+    }
   }
 
   private static void create(DynamoDbClient ddb, String table) {

@@ -1,15 +1,19 @@
 package dev.evenkeel.conformance;
 
 import java.net.URI;
+import java.time.Duration;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.core.waiters.WaiterOverrideConfiguration;
 import software.amazon.awssdk.enhanced.dynamodb.DynamoDbEnhancedClient;
 import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.retries.api.BackoffStrategy;
 import software.amazon.awssdk.services.dynamodb.DynamoDbAsyncClient;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.streams.DynamoDbStreamsClient;
+import software.amazon.awssdk.services.dynamodb.waiters.DynamoDbWaiter;
 
 /// SDK clients shared by all tests. Like an application's, they use default settings apart from the
 /// endpoint.
@@ -47,5 +51,17 @@ public final class Clients {
     return System.getenv("AWS_ACCESS_KEY_ID") == null
         ? StaticCredentialsProvider.create(AwsBasicCredentials.create("any", "any"))
         : DefaultCredentialsProvider.builder().build();
+  }
+
+  /// Returns a waiter that polls often. The default one polls every 20 seconds.
+  public static DynamoDbWaiter waiter(DynamoDbClient ddb) {
+    return DynamoDbWaiter.builder()
+        .client(ddb)
+        .overrideConfiguration(
+            WaiterOverrideConfiguration.builder()
+                .backoffStrategyV2(BackoffStrategy.fixedDelayWithoutJitter(Duration.ofMillis(50)))
+                .maxAttempts(Integer.MAX_VALUE)
+                .build())
+        .build();
   }
 }

@@ -13,7 +13,6 @@ import dev.evenkeel.tools.cli.server.Launcher;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -25,9 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import software.amazon.awssdk.core.waiters.WaiterOverrideConfiguration;
 import software.amazon.awssdk.regions.Region;
-import software.amazon.awssdk.retries.api.BackoffStrategy;
 import software.amazon.awssdk.services.applicationautoscaling.ApplicationAutoScalingClient;
 import software.amazon.awssdk.services.applicationautoscaling.model.ScalableTarget;
 import software.amazon.awssdk.services.applicationautoscaling.model.ServiceNamespace;
@@ -129,7 +126,7 @@ final class ReleasedPartitionsTest {
     Path objects = archive.unpack(home).resolve(ReleasedRegion.ARCHIVE);
     try (ReleasedRegion region = ReleasedRegion.startEmpty(home.resolve("new"), objects);
         DynamoDbClient ddb = Clients.sync(region.endpoint());
-        DynamoDbWaiter waiter = waiter(ddb)) {
+        DynamoDbWaiter waiter = Clients.waiter(ddb)) {
       region.restore(null);
       assertParcels(ddb, PARCELS, DELIVERED);
       assertRecoveryEnabled(ddb);
@@ -144,7 +141,7 @@ final class ReleasedPartitionsTest {
 
   /// Waits until the table is active, and checks its items and its index.
   private static void assertParcels(DynamoDbClient ddb, String table, int delivered) {
-    try (DynamoDbWaiter waiter = waiter(ddb)) {
+    try (DynamoDbWaiter waiter = Clients.waiter(ddb)) {
       waiter.waitUntilTableExists(r -> r.tableName(table));
     }
     List<Map<String, AttributeValue>> expected =
@@ -191,17 +188,5 @@ final class ReleasedPartitionsTest {
               ScalableTarget::resourceId, ScalableTarget::minCapacity, ScalableTarget::maxCapacity)
           .containsExactly(tuple("table/" + PARCELS, 500, 900));
     }
-  }
-
-  /// Returns a waiter that polls often. The default one polls every 20 seconds.
-  private static DynamoDbWaiter waiter(DynamoDbClient ddb) {
-    return DynamoDbWaiter.builder()
-        .client(ddb)
-        .overrideConfiguration(
-            WaiterOverrideConfiguration.builder()
-                .backoffStrategyV2(BackoffStrategy.fixedDelayWithoutJitter(Duration.ofMillis(50)))
-                .maxAttempts(Integer.MAX_VALUE)
-                .build())
-        .build();
   }
 }

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.evenkeel.engine.rpc.CallOutcome.Reason;
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.telemetry.Telemetry;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -28,7 +30,6 @@ class LocalMessengerTest extends MessengerContract {
 
   private static final class LocalWorld implements MessengerWorld {
     private final LocalExchange<Note> exchange = new LocalExchange<>();
-    private final RealTime time = new RealTime();
     private final List<RealEnvironment> environments = new ArrayList<>();
     private final List<Messenger<Note>> messengers = new ArrayList<>();
     private final AtomicReference<Throwable> bug = new AtomicReference<>();
@@ -44,13 +45,8 @@ class LocalMessengerTest extends MessengerContract {
     }
 
     @Override
-    public void changed() {
-      time.changed();
-    }
-
-    @Override
-    public void await(BooleanSupplier condition) throws InterruptedException {
-      time.await(condition);
+    public void await(BooleanSupplier condition) {
+      Await.until(Duration.ofMinutes(1), "a condition", condition::getAsBoolean);
     }
 
     @Override

@@ -10,9 +10,6 @@ interface MessengerWorld extends AutoCloseable {
   /// Connects a newly started messenger to the other nodes.
   default void started(Messenger<Note> messenger) {}
 
-  /// Signals a state change that a test may be waiting for.
-  void changed();
-
   /// Waits until the condition holds.
   ///
   /// @throws AssertionError if the wait times out

@@ -2,6 +2,7 @@ package dev.evenkeel.engine.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.platform.runtime.NetworkOptions;
 import dev.evenkeel.platform.runtime.NetworkOptions.TlsFiles;
 import dev.evenkeel.platform.runtime.RealEnvironment;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +30,6 @@ final class RealWorld implements MessengerWorld {
   final Telemetry telemetry = new Telemetry();
   private final Map<Integer, InetSocketAddress> addresses = new ConcurrentHashMap<>();
   private final IntFunction<@Nullable TlsFiles> certificates;
-  private final RealTime time = new RealTime();
   private final List<RealEnvironment> environments = new ArrayList<>();
   private final List<Messenger<Note>> messengers = new ArrayList<>();
   private final AtomicReference<Throwable> bug = new AtomicReference<>();
@@ -72,7 +73,6 @@ final class RealWorld implements MessengerWorld {
 
   private @Nullable InetSocketAddress address(int node) {
     attempts.incrementAndGet();
-    changed();
     return addresses.get(node);
   }
 
@@ -86,13 +86,8 @@ final class RealWorld implements MessengerWorld {
   }
 
   @Override
-  public void changed() {
-    time.changed();
-  }
-
-  @Override
-  public void await(BooleanSupplier condition) throws InterruptedException {
-    time.await(condition);
+  public void await(BooleanSupplier condition) {
+    Await.until(Duration.ofMinutes(1), "a condition", condition::getAsBoolean);
   }
 
   @Override

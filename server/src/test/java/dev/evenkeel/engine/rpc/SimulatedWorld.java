@@ -81,9 +81,6 @@ final class SimulatedWorld implements MessengerWorld {
   }
 
   @Override
-  public void changed() {}
-
-  @Override
   public void await(BooleanSupplier condition) {
     simulator.await(condition, WAIT_NANOS_MAX);
   }

@@ -60,7 +60,6 @@ final class TestNode implements AutoCloseable {
         events.add("hears " + NodeIdentity.node(from));
       }
       received.add(message);
-      world.changed();
     }
 
     @Override
@@ -73,7 +72,6 @@ final class TestNode implements AutoCloseable {
       } else {
         reply.run();
       }
-      world.changed();
     }
   }
 
@@ -81,19 +79,16 @@ final class TestNode implements AutoCloseable {
     @Override
     public void connected(long identity) {
       events.add("+" + NodeIdentity.node(identity));
-      world.changed();
     }
 
     @Override
     public void disconnected(long identity) {
       events.add("-" + NodeIdentity.node(identity));
-      world.changed();
     }
 
     @Override
     public void rejected(HandshakeRejection rejection) {
       rejections.add(rejection);
-      world.changed();
     }
   }
 
@@ -128,7 +123,6 @@ final class TestNode implements AutoCloseable {
     @Override
     public void accept(CallOutcome<Note> outcome) {
       all.add(outcome);
-      world.changed();
     }
 
     boolean isEmpty() {

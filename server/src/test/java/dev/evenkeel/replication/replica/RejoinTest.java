@@ -11,9 +11,10 @@ import dev.evenkeel.engine.paxos.Configuration;
 import dev.evenkeel.engine.paxos.Entry;
 import dev.evenkeel.engine.paxos.Member;
 import dev.evenkeel.engine.paxos.Value;
-import dev.evenkeel.engine.rpc.RealTime;
 import dev.evenkeel.engine.wal.LogRead;
+import dev.evenkeel.kit.Await;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /// Tests recovery from a crash while the log still holds records of a removed replica.
 class RejoinTest {
+  private static final Duration LIMIT = Duration.ofMinutes(1);
   private static final long GROUP = OnePartition.TABLE.id() + 1;
   private static final long BASE = 3;
   private static final Ballot BALLOT = new Ballot(1, 2);
@@ -32,7 +34,6 @@ class RejoinTest {
           Configuration.first(List.of(new Member(2, Member.Kind.STORAGE))));
 
   private final OnePartition partition;
-  private final RealTime time = new RealTime();
 
   RejoinTest() throws IOException {
     partition = new OnePartition();
@@ -82,15 +83,19 @@ class RejoinTest {
 
     partition.restartWithoutFlush();
 
-    time.await(() -> {
-      partition.node().requestFlush();
-      return partition.node().log().liveSegments() == 1;
-    });
+    Await.until(
+        LIMIT,
+        "one log segment",
+        () -> {
+          partition.node().requestFlush();
+          return partition.node().log().liveSegments() == 1;
+        });
     assertThat(partition.node().replica(GROUP)).isNull();
   }
 
   private void join() throws InterruptedException {
-    time.await(() -> partition.node().open(JOIN).equals(Result.CONFIRMED));
+    Await.until(
+        LIMIT, "the replica opens", () -> partition.node().open(JOIN).equals(Result.CONFIRMED));
   }
 
   private void remove() {
