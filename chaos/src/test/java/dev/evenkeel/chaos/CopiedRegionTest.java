@@ -3,9 +3,10 @@ package dev.evenkeel.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.Json;
 import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.Responses;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -96,10 +97,6 @@ class CopiedRegionTest {
 
   private static Map<String, AttributeValue> call(
       DynamoClient client, String operation, String members) throws Exception {
-    return client.call(
-        operation,
-        ("{'TableName':'orders'," + members + "}")
-            .replace('\'', '"')
-            .getBytes(StandardCharsets.UTF_8));
+    return client.call(operation, Json.bytes("{'TableName':'orders'," + members + "}"));
   }
 }

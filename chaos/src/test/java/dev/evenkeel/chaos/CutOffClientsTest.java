@@ -3,6 +3,8 @@ package dev.evenkeel.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.Json;
 import dev.evenkeel.platform.task.Lifecycle;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -159,7 +161,7 @@ class CutOffClientsTest {
     List<?> series =
         (List<?>)
             Objects.requireNonNull(
-                Json.object(cli("availability", "--json").output()).get("series"));
+                Json.strings(cli("availability", "--json").output()).get("series"));
     List<?> own = series.stream().filter(each -> source.equals(Json.at(each, "source"))).toList();
     assertThat(own).as(source).isNotEmpty();
     return own.stream()

@@ -3,6 +3,8 @@ package dev.evenkeel.chaos;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.Json;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.Connections;
 import dev.evenkeel.tools.client.Credentials;
@@ -135,7 +137,7 @@ class DeploymentSafetyTest {
 
   private static boolean writes(DynamoClient client) throws InterruptedException {
     try {
-      client.call("PutItem", ("{" + PUT + "}").replace('\'', '"').getBytes(UTF_8));
+      client.call("PutItem", Json.bytes("{" + PUT + "}"));
       return true;
     } catch (ClientException _) {
       return false;

@@ -4,6 +4,7 @@ import static dev.evenkeel.chaos.Executable.CURRENT;
 import static dev.evenkeel.chaos.Machines.assertServes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.kit.Json;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,6 +2,8 @@ package dev.evenkeel.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.Json;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -47,7 +49,7 @@ record Finalization(RegionProcesses region, Executable previous, Executable curr
     assertThat(upgrade("finalize", "--dry-run").status()).isZero();
     assertVersion(describe(0), previous);
     assertThat(upgrade("finalize").status()).isZero();
-    assertVersion(Json.object(upgrade("status", "--json").output()), current);
+    assertVersion(Json.strings(upgrade("status", "--json").output()), current);
     for (int process : processes().toArray()) {
       assertVersion(describe(process), current);
     }

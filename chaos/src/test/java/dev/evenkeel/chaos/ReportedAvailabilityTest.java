@@ -2,6 +2,8 @@ package dev.evenkeel.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.Json;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -63,7 +65,7 @@ class ReportedAvailabilityTest {
   }
 
   private static Map<?, ?> report(RegionProcesses region) throws Exception {
-    return Json.object(
+    return Json.strings(
         Executable.CURRENT
             .run(
                 Map.of(),

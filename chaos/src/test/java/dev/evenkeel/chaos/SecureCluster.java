@@ -3,6 +3,8 @@ package dev.evenkeel.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.Json;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.Credentials;
 import dev.evenkeel.tools.client.DynamoClient;
@@ -11,7 +13,6 @@ import dev.evenkeel.tools.client.Target;
 import dev.evenkeel.tools.client.Trust;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -237,7 +238,7 @@ final class SecureCluster implements AutoCloseable {
     }
     return client
         .withRetryTimeout(Duration.ofMinutes(1))
-        .call(operation, ("{" + members + "}").replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+        .call(operation, Json.bytes("{" + members + "}"));
   }
 
   void awaitActive(String table) throws Exception {

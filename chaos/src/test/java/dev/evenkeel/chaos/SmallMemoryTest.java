@@ -1,11 +1,11 @@
 package dev.evenkeel.chaos;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.evenkeel.chaos.LargeJobs.Shape;
 import dev.evenkeel.chaos.LargeRequests.Kind;
+import dev.evenkeel.kit.Json;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.BindException;
@@ -253,8 +253,7 @@ class SmallMemoryTest {
     Map<String, byte[]> bodies = new HashMap<>();
     List<Callable<String>> calls = new ArrayList<>();
     for (Kind kind : kinds) {
-      byte[] body =
-          bodies.computeIfAbsent(kind.body().apply(random.nextInt(CLIENTS)), SmallMemoryTest::json);
+      byte[] body = bodies.computeIfAbsent(kind.body().apply(random.nextInt(CLIENTS)), Json::bytes);
       int node = random.nextInt(region.count());
       calls.add(() -> verdict(kind, call(node, kind.operation(), body)));
     }
@@ -315,7 +314,7 @@ class SmallMemoryTest {
   private Response await(String operation, String body, String error) throws Exception {
     long deadline = System.nanoTime() + LIMIT.toNanos();
     while (true) {
-      Response response = call(0, operation, json(body));
+      Response response = call(0, operation, Json.bytes(body));
       if (matches(response, error)) {
         return response;
       }
@@ -343,9 +342,5 @@ class SmallMemoryTest {
             "node " + (node + 1) + " has exited: " + region.node(node).errors());
       }
     }
-  }
-
-  private static byte[] json(String body) {
-    return body.replace('\'', '"').getBytes(UTF_8);
   }
 }

@@ -2,6 +2,8 @@ package dev.evenkeel.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.Json;
 import java.time.Duration;
 import java.util.Map;
 
@@ -31,13 +33,13 @@ record Transfers(RetryingClient client) {
             """
             {"ClientToken": "%s", "InputFormat": "DYNAMODB_JSON", "InputCompressionType": "GZIP",
              "S3BucketSource": {"S3Bucket": "%s", "S3KeyPrefix": "%s"},
-             "TableCreationParameters": {"TableName": "%1$s", "BillingMode": "PAY_PER_REQUEST",
-               "AttributeDefinitions": [{"AttributeName": "owner", "AttributeType": "S"},
-                 {"AttributeName": "name", "AttributeType": "S"}],
-               "KeySchema": [{"AttributeName": "owner", "KeyType": "HASH"},
-                 {"AttributeName": "name", "KeyType": "RANGE"}]}}
+             "TableCreationParameters": %s}
             """
-                .formatted(name, BUCKET, manifest.replace("manifest-summary.json", "data/"))));
+                .formatted(
+                    name,
+                    BUCKET,
+                    manifest.replace("manifest-summary.json", "data/"),
+                    Table.named(name).json())));
     return new ConfiguredTable(name);
   }
 
@@ -45,11 +47,12 @@ record Transfers(RetryingClient client) {
   private Object await(String kind, Map<?, ?> started) throws Exception {
     String request =
         "{\"%sArn\": \"%s\"}".formatted(kind, Json.at(description(started), kind + "Arn"));
-    Await.until(
-        LIMIT,
-        "the end of " + request,
-        () -> !"IN_PROGRESS".equals(Json.at(describe(kind, request), kind + "Status")));
-    Object ended = describe(kind, request);
+    Object ended =
+        Await.value(
+            LIMIT,
+            "the end of " + request,
+            () -> describe(kind, request),
+            job -> !"IN_PROGRESS".equals(Json.at(job, kind + "Status")));
     assertThat(Json.at(ended, kind + "Status")).as("%s", ended).isEqualTo("COMPLETED");
     return ended;
   }

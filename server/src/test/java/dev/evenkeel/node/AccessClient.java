@@ -3,6 +3,9 @@ package dev.evenkeel.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.Json;
+import dev.evenkeel.kit.NewTable;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -13,8 +16,6 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import software.amazon.awssdk.http.SdkHttpMethod;
@@ -70,8 +71,8 @@ public record AccessClient(URI endpoint, String id, String secret, String token,
   }
 
   public static String policy(String... statements) {
-    return ("{'Version':'2012-10-17','Statement':[" + String.join(",", statements) + "]}")
-        .replace('\'', '"');
+    return Json.quoted(
+        "{'Version':'2012-10-17','Statement':[" + String.join(",", statements) + "]}");
   }
 
   public static String allow(String action, String resource) {
@@ -121,10 +122,16 @@ public record AccessClient(URI endpoint, String id, String secret, String token,
   ///
   /// @param more JSON members, each preceded by a comma
   public Result createTable(String name, String more) {
-    return call(
-        "CreateTable",
-        "{'TableName':'%s','BillingMode':'PAY_PER_REQUEST','AttributeDefinitions':[{'AttributeName':'p','AttributeType':'S'}],'KeySchema':[{'AttributeName':'p','KeyType':'HASH'}]%s}"
-            .formatted(name, more));
+    return call("CreateTable", NewTable.of(name, "p:S").with(more).json());
+  }
+
+  public void awaitActive(String table) {
+    Await.until(
+        table + " is active",
+        () ->
+            call("DescribeTable", "{'TableName':'" + table + "'}")
+                .get("TableStatus")
+                .equals("ACTIVE"));
   }
 
   /// Returns the outcome of reading an item from such a table.
@@ -143,7 +150,7 @@ public record AccessClient(URI endpoint, String id, String secret, String token,
             "application/x-amz-json-1.0",
             "X-Amz-Target",
             target.contains(".") ? target : "DynamoDB_20120810." + target),
-        json.replace('\'', '"').replace('`', '\''));
+        Json.quoted(json).replace('`', '\''));
   }
 
   /// Calls IAM or STS.
@@ -167,7 +174,7 @@ public record AccessClient(URI endpoint, String id, String secret, String token,
 
   /// Calls Lambda's REST API.
   public Result lambda(String method, String path, String json) {
-    return send("lambda", method, path, Map.of(), json.replace('\'', '"'));
+    return send("lambda", method, path, Map.of(), Json.quoted(json));
   }
 
   private Result send(String service, Map<String, String> headers, String body) {
@@ -212,6 +219,19 @@ public record AccessClient(URI endpoint, String id, String secret, String token,
     return new Result(response.statusCode(), response.body());
   }
 
+  /// Sends an unsigned JSON request.
+  ///
+  /// @param headers more names and values
+  public static HttpResponse<String> post(
+      String url, String target, String json, String... headers) {
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(URI.create(url))
+            .header("Content-Type", "application/x-amz-json-1.0")
+            .header("X-Amz-Target", target)
+            .POST(HttpRequest.BodyPublishers.ofString(Json.quoted(json)));
+    return exchange(headers.length == 0 ? request : request.headers(headers));
+  }
+
   /// Sends an unsigned request.
   public HttpResponse<String> http(String method, String path, String body, String... headers) {
     HttpRequest.Builder request =
@@ -226,14 +246,6 @@ public record AccessClient(URI endpoint, String id, String secret, String token,
           request.timeout(Duration.ofMinutes(1)).build(), HttpResponse.BodyHandlers.ofString());
     } catch (IOException | InterruptedException e) {
       throw new AssertionError(e);
-    }
-  }
-
-  /// Polls until the condition holds.
-  public static void await(String what, BooleanSupplier condition) {
-    for (int polls = 0; !condition.getAsBoolean(); polls++) {
-      assertThat(polls).as("timed out waiting until %s", what).isLessThan(3_000);
-      LockSupport.parkNanos(20_000_000);
     }
   }
 }

@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.config.SettingsFixture;
+import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.NewTable;
 import dev.evenkeel.tools.cli.server.Launcher;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -17,11 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Tests the CLI commands that query a running node.
 class CommandsOnANodeTest {
-  private static final int POLLS_MAX = 10_000;
 
   @TempDir private Path directory;
   private final Shell shell = new Shell();
-  private final HttpClient client = HttpClient.newHttpClient();
   private Launcher.Running node;
   private String endpoint;
 
@@ -34,43 +31,21 @@ class CommandsOnANodeTest {
 
   @AfterEach
   void stop() {
-    client.close();
+
     node.close();
   }
 
   private String call(String operation, String body) throws Exception {
-    HttpRequest request =
-        HttpRequest.newBuilder(URI.create(endpoint))
-            .header("Content-Type", "application/x-amz-json-1.0")
-            .header("X-Amz-Target", "DynamoDB_20120810." + operation)
-            .header("X-Amz-Date", "20260101T000000Z")
-            .header(
-                "Authorization",
-                "AWS4-HMAC-SHA256 Credential=any/20260101/local/dynamodb/aws4_request,"
-                    + " SignedHeaders=host;x-amz-date, Signature="
-                    + "0".repeat(64))
-            .POST(HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')))
-            .build();
-    HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
-    assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
-    return response.body().replace('"', '\'');
+    AccessClient client = new AccessClient(URI.create(endpoint), "any", "any", "");
+    return client.call(operation, body).ok().body().replace('"', '\'');
   }
 
   private void awaitResponse(String operation, String expected) throws Exception {
-    for (int i = 0; i < POLLS_MAX; i++) {
-      if (call(operation, "{'TableName':'tab'}").contains(expected)) {
-        return;
-      }
-    }
-    throw new AssertionError("never " + expected);
+    Await.text(expected, () -> call(operation, "{'TableName':'tab'}"));
   }
 
   private void createTable() throws Exception {
-    call(
-        "CreateTable",
-        "{'TableName':'tab','BillingMode':'PAY_PER_REQUEST',"
-            + "'AttributeDefinitions':[{'AttributeName':'p','AttributeType':'S'}],"
-            + "'KeySchema':[{'AttributeName':'p','KeyType':'HASH'}]}");
+    call("CreateTable", NewTable.of("tab", "p:S").json());
     awaitResponse("DescribeTable", "'TableStatus':'ACTIVE'");
   }
 
@@ -124,10 +99,7 @@ class CommandsOnANodeTest {
   @Test
   void rejectsManualSweepWithAccessKeys() throws Exception {
     assertThat(shell.run("keys", "add", "--data-dir", directory.toString())).isZero();
-    for (int i = 0; node.accessKeys() == 0; i++) {
-      assertThat(i).as("polls until the access keys are loaded").isLessThan(POLLS_MAX);
-      shell.run("status", "--endpoint", endpoint);
-    }
+    Await.until("the access keys are loaded", () -> node.accessKeys() > 0);
     assertThat(shell.run("ttl", "sweep", "tab", "--endpoint", endpoint)).isEqualTo(1);
     assertThat(shell.err()).contains("access keys");
   }

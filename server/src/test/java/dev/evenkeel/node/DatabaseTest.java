@@ -1,20 +1,18 @@
 package dev.evenkeel.node;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.control.status.RegionStatus;
 import dev.evenkeel.engine.storage.MemoryItemStore;
 import dev.evenkeel.engine.wal.LogOptions;
-import dev.evenkeel.frontend.api.Response;
+import dev.evenkeel.frontend.api.TestDatabase;
+import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.NewTable;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.StorageOptions;
-import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -155,29 +153,16 @@ class DatabaseTest {
   }
 
   private void createMusic() throws Exception {
-    call(
-        "CreateTable",
-        "{'TableName':'Music','BillingMode':'PAY_PER_REQUEST','AttributeDefinitions':[{'AttributeName':'Artist','AttributeType':'S'},{'AttributeName':'Song','AttributeType':'S'}],'KeySchema':[{'AttributeName':'Artist','KeyType':'HASH'},{'AttributeName':'Song','KeyType':'RANGE'}]}");
+    call("CreateTable", NewTable.of("Music", "Artist:S Song:S").json());
     awaitDescribed("'TableStatus':'ACTIVE'");
   }
 
   private void awaitDescribed(String status) throws Exception {
-    for (int i = 0; i < 10_000; i++) {
-      if (call("DescribeTable", "{'TableName':'Music'}").contains(status)) {
-        return;
-      }
-      environment.tasks().pause(Duration.ofMillis(1));
-    }
-    throw new AssertionError("the table is never described with " + status);
+    Await.text(status, () -> call("DescribeTable", "{'TableName':'Music'}"));
   }
 
   /// Calls an operation. Single quotes in the request and response stand for double quotes.
   private String call(String operation, String body) throws Exception {
-    CompletableFuture<Response> reply = new CompletableFuture<>();
-    database
-        .dispatcher()
-        .dispatch(operation, body.replace('\'', '"').getBytes(UTF_8), reply::complete);
-    Response response = reply.get(10, TimeUnit.SECONDS);
-    return new String(response.body(), 0, response.length(), UTF_8).replace('"', '\'');
+    return TestDatabase.call(database, operation, body);
   }
 }

@@ -10,6 +10,9 @@ import dev.evenkeel.config.Settings;
 import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.frontend.auth.AccessKey;
+import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.Json;
+import dev.evenkeel.kit.NewTable;
 import dev.evenkeel.platform.runtime.ReservedPort;
 import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.tools.cli.RootCommand;
@@ -54,12 +57,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("extended")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ObservedNodeTest {
-  static final byte[] TABLE =
-      json(
-          "{'TableName':'orders','BillingMode':'PAY_PER_REQUEST','KeySchema':[{'AttributeName':'p','KeyType':'HASH'}],"
-              + "'AttributeDefinitions':[{'AttributeName':'p','AttributeType':'S'}]}");
-  static final byte[] PUT = json("{'TableName':'orders','Item':{'p':{'S':'a'}}}");
-  static final byte[] INVALID_GET = json("{'TableName':'orders','Key':{'wrong':{'S':'a'}}}");
+  static final byte[] TABLE = NewTable.of("orders", "p:S").bytes();
+  static final byte[] PUT = Json.bytes("{'TableName':'orders','Item':{'p':{'S':'a'}}}");
+  static final byte[] INVALID_GET = Json.bytes("{'TableName':'orders','Key':{'wrong':{'S':'a'}}}");
 
   private static final Duration LIMIT = Duration.ofMinutes(2);
 
@@ -72,10 +72,6 @@ class ObservedNodeTest {
   private Path data = Path.of("");
 
   ObservedNodeTest() throws IOException {}
-
-  private static byte[] json(String text) {
-    return text.replace('\'', '"').getBytes(UTF_8);
-  }
 
   @BeforeAll
   void start(@TempDir Path directory) throws Exception {
@@ -113,10 +109,10 @@ class ObservedNodeTest {
     client.call("CreateTable", TABLE);
     client.call(
         "EvenkeelAdmin_1.PutBackupSchedule",
-        json("{'Name':'daily','Prefix':'','Cron':'0 3 * * ? *','KeepSeconds':86400}"));
+        Json.bytes("{'Name':'daily','Prefix':'','Cron':'0 3 * * ? *','KeepSeconds':86400}"));
     client.call(
         "EvenkeelAdmin_1.ReportObservations",
-        json(
+        Json.bytes(
             "{'Id':'1','Observations':[{'Kind':'call','Operation':'PutItem','Table':'orders','Micros':10,'Count':50,'Error':'Timeout'}]}"));
     long deadline = System.nanoTime() + LIMIT.toNanos();
     while (!received.keySet().containsAll(Set.of("/hook", "/v1/metrics"))
@@ -278,7 +274,7 @@ class ObservedNodeTest {
 
     assertThatThrownBy(() ->
             anonymous.call(
-                "EvenkeelAdmin_1.ReportObservations", json("{'Id':'2','Observations':[]}")))
+                "EvenkeelAdmin_1.ReportObservations", Json.bytes("{'Id':'2','Observations':[]}")))
         .hasMessageContaining("security token");
   }
 
@@ -300,7 +296,6 @@ class ObservedNodeTest {
                     .replace("$table", "orders"))
             .toList();
     assertThat(queries).hasSizeGreaterThan(10);
-    long deadline = System.nanoTime() + LIMIT.toNanos();
     try (HttpClient client = HttpClient.newHttpClient()) {
       for (String query : queries) {
         URI uri =
@@ -310,12 +305,11 @@ class ObservedNodeTest {
                     + "/api/v1/query?query="
                     + URLEncoder.encode(query, UTF_8));
         HttpRequest request = HttpRequest.newBuilder(uri).build();
-        for (String result = "";
-            !result.matches(".*\"value\":\\[[0-9.]+,\"[0-9].*");
-            Thread.sleep(50)) {
-          assertThat(System.nanoTime()).as("%s returns %s", query, result).isLessThan(deadline);
-          result = client.send(request, HttpResponse.BodyHandlers.ofString()).body();
-        }
+        Await.value(
+            LIMIT,
+            query,
+            () -> client.send(request, HttpResponse.BodyHandlers.ofString()).body(),
+            result -> result.matches(".*\"value\":\\[[0-9.]+,\"[0-9].*"));
       }
     }
   }

@@ -2,9 +2,8 @@ package dev.evenkeel.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
+import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.NewTable;
 import java.net.http.HttpResponse;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
@@ -12,7 +11,6 @@ import org.junit.jupiter.api.Test;
 
 /// Tests the CLI commands that list and split partitions.
 class PartitionCommandsTest extends NodeCommands {
-  private static final int POLLS_MAX = 10_000;
 
   @BeforeEach
   void createPlaces() {
@@ -26,15 +24,7 @@ class PartitionCommandsTest extends NodeCommands {
 
   private static HttpResponse<String> post(String path, String target, String body)
       throws Exception {
-    try (HttpClient client = HttpClient.newHttpClient()) {
-      return client.send(
-          HttpRequest.newBuilder(URI.create(endpoint() + path))
-              .header("Content-Type", "application/x-amz-json-1.0")
-              .header("X-Amz-Target", target)
-              .POST(HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')))
-              .build(),
-          HttpResponse.BodyHandlers.ofString());
-    }
+    return AccessClient.post(endpoint() + path, target, body);
   }
 
   @Test
@@ -74,24 +64,13 @@ class PartitionCommandsTest extends NodeCommands {
         post(
                 "/",
                 "DynamoDB_20120810.CreateTable",
-                "{'TableName':'both','BillingMode':'PAY_PER_REQUEST','AttributeDefinitions':["
-                    + "{'AttributeName':'h','AttributeType':'S'},"
-                    + "{'AttributeName':'r','AttributeType':'N'},"
-                    + "{'AttributeName':'o','AttributeType':'N'},"
-                    + "{'AttributeName':'g','AttributeType':'S'}],"
-                    + "'KeySchema':[{'AttributeName':'h','KeyType':'HASH'},"
-                    + "{'AttributeName':'r','KeyType':'RANGE'}],"
-                    + "'LocalSecondaryIndexes':[{'IndexName':'local','KeySchema':["
-                    + "{'AttributeName':'h','KeyType':'HASH'},{'AttributeName':'o','KeyType':'RANGE'}],"
-                    + "'Projection':{'ProjectionType':'KEYS_ONLY'}}],"
-                    + "'GlobalSecondaryIndexes':[{'IndexName':'global','KeySchema':["
-                    + "{'AttributeName':'g','KeyType':'HASH'},{'AttributeName':'o','KeyType':'RANGE'}],"
-                    + "'Projection':{'ProjectionType':'ALL'}}]}")
+                NewTable.of("both", "h:S r:N")
+                    .local("local", "o:N", "KEYS_ONLY")
+                    .global("global", "g:S o:N", "ALL")
+                    .json())
             .body();
     assertThat(created).contains("CREATING");
-    for (int i = 0; !succeed("tables", "both").contains("ACTIVE"); i++) {
-      assertThat(i).as("becomes ACTIVE").isLessThan(POLLS_MAX);
-    }
+    Await.text("ACTIVE", () -> succeed("tables", "both"));
     for (int i = 0; i < 4; i++) {
       succeed("put", "both", "{'h':'h','r':" + i + ",'o':" + i + ",'g':'same'}");
     }

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.config.SettingsFixture;
+import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.NewTable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -28,13 +30,7 @@ class PendingRestoreTest {
   @Test
   void theArchivedTablesPrecedeClientsAndInitialTables() throws Exception {
     Path tables = Files.createDirectory(directory.resolve("tables"));
-    Files.writeString(
-        tables.resolve("orders.json"),
-        """
-        {"TableName":"orders","BillingMode":"PAY_PER_REQUEST",
-         "KeySchema":[{"AttributeName":"id","KeyType":"HASH"}],
-         "AttributeDefinitions":[{"AttributeName":"id","AttributeType":"S"}]}
-        """);
+    Files.writeString(tables.resolve("orders.json"), NewTable.of("orders", "id:S").json());
     Files.writeString(tables.resolve("orders.jsonl"), "{\"id\":\"seed\"}");
     String init = "init=" + tables;
     try (KeyedNode lost = new KeyedNode(directory.resolve("lost"), archive(), init)) {
@@ -45,7 +41,7 @@ class PendingRestoreTest {
 
     try (KeyedNode restored = new KeyedNode(prepare(""), archive(), init)) {
       assertThat(restored.restoreRegion()).contains("restoring 1 table").doesNotContain("skipped");
-      AccessClient.await(
+      Await.until(
           "the restore", () -> restored.run(restored.root(), "scan", "orders").status() == 0);
       assertThat(restored.run(restored.root(), "scan", "orders").text())
           .contains("written")

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.config.SettingsFixture;
+import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.NewTable;
 import dev.evenkeel.platform.file.DirectoryTrees;
 import dev.evenkeel.platform.runtime.ReservedPort;
 import dev.evenkeel.tools.client.Fields;
@@ -31,14 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RecoverCommandTest {
   private static final int ITEMS = 300;
   private static final String TABLE =
-      """
-      {'TableName':'things','BillingMode':'PAY_PER_REQUEST',
-       'AttributeDefinitions':[{'AttributeName':'p','AttributeType':'S'},{'AttributeName':'s','AttributeType':'N'},
-         {'AttributeName':'n','AttributeType':'N'}],
-       'KeySchema':[{'AttributeName':'p','KeyType':'HASH'},{'AttributeName':'s','KeyType':'RANGE'}],
-       'LocalSecondaryIndexes':[{'IndexName':'local','Projection':{'ProjectionType':'KEYS_ONLY'},
-         'KeySchema':[{'AttributeName':'p','KeyType':'HASH'},{'AttributeName':'n','KeyType':'RANGE'}]}]}
-      """;
+      NewTable.of("things", "p:S s:N").local("local", "n:N", "KEYS_ONLY").json();
 
   @TempDir private Path data;
   @TempDir private Path files;
@@ -53,7 +48,7 @@ class RecoverCommandTest {
   void keepsTheReadableItemsOfADamagedReplica(boolean isSalvaged) throws Exception {
     try (KeyedNode node = start()) {
       node.root().call("CreateTable", TABLE).ok();
-      AccessClient.await(
+      Await.until(
           "the table", () -> node.root().call("Scan", "{'TableName':'things'}").status() == 200);
       IntStream.range(0, ITEMS).forEach(number -> put(node, number));
     }
@@ -112,7 +107,7 @@ class RecoverCommandTest {
       outdated = Files.readAllBytes(keys);
       removed = node.root().id();
       assertThat(node.run(node.addKey(), "keys", "remove", removed).text()).startsWith("removed");
-      AccessClient.await("the recorded removal", () -> node.removedKeys().containsKey(removed));
+      Await.until("the recorded removal", () -> node.removedKeys().containsKey(removed));
     }
     Files.write(keys, outdated);
 
@@ -124,7 +119,7 @@ class RecoverCommandTest {
     }
     try (KeyedNode node = start()) {
       assertThat(node.run(node.root(), "keys", "remove", node.root().id()).status()).isZero();
-      AccessClient.await(
+      Await.until(
           "the removal", () -> node.root().read("things").equals("UnrecognizedClientException"));
     }
   }
@@ -132,7 +127,7 @@ class RecoverCommandTest {
   @Test
   void staysClosedIfItMissedTheFirstKey() throws Exception {
     try (KeyedNode node = start()) {
-      AccessClient.await("the record of a key", () -> !node.removedKeys().isEmpty());
+      Await.until("the record of a key", () -> !node.removedKeys().isEmpty());
     }
     DirectoryTrees.delete(data.resolve("keys"));
 

@@ -1,17 +1,16 @@
 package dev.evenkeel.node;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static dev.evenkeel.frontend.api.TestDatabase.call;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.engine.storage.MemoryItemStore;
 import dev.evenkeel.engine.wal.LogOptions;
-import dev.evenkeel.frontend.api.Response;
+import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.NewTable;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.StorageOptions;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /// Tests recovery from the log after a crash reverts the store to its last flush.
@@ -35,12 +34,7 @@ class RecoveryTest {
             })) {
       MemoryItemStore store = MemoryItemStore.forSimulation();
       Database first = open(environment, store);
-      call(
-          first,
-          "CreateTable",
-          "{'TableName':'doomed','BillingMode':'PAY_PER_REQUEST','AttributeDefinitions':"
-              + "[{'AttributeName':'pk','AttributeType':'S'}],"
-              + "'KeySchema':[{'AttributeName':'pk','KeyType':'HASH'}]}");
+      call(first, "CreateTable", NewTable.of("doomed", "pk:S").json());
       await(first, "'TableStatus':'ACTIVE'");
       put(first, 0);
       store.flush();
@@ -86,21 +80,6 @@ class RecoveryTest {
   }
 
   private static void await(Database database, String expected) throws Exception {
-    for (int i = 0; i < 10_000; i++) {
-      if (call(database, "DescribeTable", "{'TableName':'doomed'}").contains(expected)) {
-        return;
-      }
-    }
-    throw new AssertionError("the table is never described as " + expected);
-  }
-
-  /// Calls an operation. Single quotes in the request and response stand for double quotes.
-  private static String call(Database database, String operation, String body) throws Exception {
-    CompletableFuture<Response> reply = new CompletableFuture<>();
-    database
-        .dispatcher()
-        .dispatch(operation, body.replace('\'', '"').getBytes(UTF_8), reply::complete);
-    Response response = reply.get(10, TimeUnit.SECONDS);
-    return new String(response.body(), 0, response.length(), UTF_8).replace('"', '\'');
+    Await.text(expected, () -> call(database, "DescribeTable", "{'TableName':'doomed'}"));
   }
 }

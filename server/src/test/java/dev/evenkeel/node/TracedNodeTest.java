@@ -8,14 +8,12 @@ import com.google.protobuf.util.JsonFormat;
 import com.sun.net.httpserver.HttpServer;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.config.SettingsFixture;
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.platform.task.Lifecycle;
 import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
 import io.opentelemetry.proto.trace.v1.Span;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -37,7 +35,6 @@ class TracedNodeTest {
 
   private final BlockingQueue<String> exports = new LinkedBlockingQueue<>();
   private final Lifecycle lifecycle = new Lifecycle();
-  private final HttpClient client = lifecycle.add(HttpClient.newHttpClient());
   private int port;
 
   @BeforeEach
@@ -61,11 +58,9 @@ class TracedNodeTest {
             "slow-request=0ms");
     port = lifecycle.add(new NodeLauncher().start(settings, _ -> {})).address().getPort();
     call("CreateTable", new String(ObservedNodeTest.TABLE, UTF_8), "");
-    while (!call("DescribeTable", "{'TableName':'orders'}", "")
-        .body()
-        .contains("\"TableStatus\":\"ACTIVE")) {
-      Thread.sleep(20);
-    }
+    Await.text(
+        "\"TableStatus\":\"ACTIVE",
+        () -> call("DescribeTable", "{'TableName':'orders'}", "").body());
   }
 
   @AfterEach
@@ -74,17 +69,10 @@ class TracedNodeTest {
   }
 
   private HttpResponse<String> call(String operation, String body, String trace) throws Exception {
+    String target = operation.contains(".") ? operation : "DynamoDB_20120810." + operation;
+    String header = trace.startsWith("Root") ? "X-Amzn-Trace-Id" : "traceparent";
     HttpResponse<String> response =
-        client.send(
-            HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port))
-                .header(
-                    "X-Amz-Target",
-                    operation.contains(".") ? operation : "DynamoDB_20120810." + operation)
-                .header("Content-Type", "application/x-amz-json-1.0")
-                .header(trace.startsWith("Root") ? "X-Amzn-Trace-Id" : "traceparent", trace)
-                .POST(HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')))
-                .build(),
-            HttpResponse.BodyHandlers.ofString());
+        AccessClient.post("http://127.0.0.1:" + port, target, body, header, trace);
     assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
     return response;
   }

@@ -1,9 +1,8 @@
 package dev.evenkeel.chaos.soak;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.guarantees.Guarantee;
+import dev.evenkeel.kit.Json;
 import dev.evenkeel.simulation.control.Shards;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
@@ -127,7 +126,7 @@ final class Calls {
   ///
   /// @param members those of the body
   Reply once(String operation, String members) throws ClientException, InterruptedException {
-    byte[] body = ("{" + members + "}").replace('\'', '"').getBytes(UTF_8);
+    byte[] body = Json.bytes("{" + members + "}");
     return new Reply(AttributeValue.M.of(send(anyNode(), operation, body)));
   }
 

@@ -46,11 +46,11 @@ record Churn(Region region, Region peer) {
     Calls calls = region.calls();
     calls.update(
         table.name,
-        Items.definitions("s")
-            + """
-            ,'GlobalSecondaryIndexUpdates':[{'Create':{'IndexName':'extra',
-             'Projection':{'ProjectionType':'ALL'},'KeySchema':[{'AttributeName':'s','KeyType':'HASH'}]}}]
-            """,
+        """
+        'AttributeDefinitions':[{'AttributeName':'s','AttributeType':'S'}],
+        'GlobalSecondaryIndexUpdates':[{'Create':{'IndexName':'extra',
+         'Projection':{'ProjectionType':'ALL'},'KeySchema':[{'AttributeName':'s','KeyType':'HASH'}]}}]
+        """,
         text -> text.contains("\"extra\""));
     Map<String, String> entries = calls.scan(table.named() + ",'IndexName':'extra'");
     table.history.run(() -> table.view.checkWritten(entries));

@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.conformance.Clients;
+import dev.evenkeel.kit.Await;
 import dev.evenkeel.node.AccessClient;
 import dev.evenkeel.node.NodeLauncher;
 import dev.evenkeel.tools.cli.server.Launcher;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -24,9 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import software.amazon.awssdk.core.waiters.WaiterOverrideConfiguration;
 import software.amazon.awssdk.regions.Region;
-import software.amazon.awssdk.retries.api.BackoffStrategy;
 import software.amazon.awssdk.services.applicationautoscaling.ApplicationAutoScalingClient;
 import software.amazon.awssdk.services.applicationautoscaling.model.ScalableTarget;
 import software.amazon.awssdk.services.applicationautoscaling.model.ServiceNamespace;
@@ -91,7 +89,7 @@ final class ReleasedPartitionsTest {
       AccessClient first = new AccessClient(region.endpoint(), "", "", "");
       AccessClient second = first.at(URI.create("http://127.0.0.1:" + other.address().getPort()));
       String invite = "{'Url':'%s'}".formatted(first.endpoint());
-      AccessClient.await(
+      Await.until(
           "the upgrade is finalized",
           () -> first.call("EvenkeelAdmin_1.InvitePeer", invite).status() == 200);
       String token = first.call("EvenkeelAdmin_1.InvitePeer", invite).get("token");
@@ -111,7 +109,7 @@ final class ReleasedPartitionsTest {
                       .build()));
       assertParcels(replica, PARCELS, DELIVERED);
       replica.putItem(r -> r.tableName(PARCELS).item(parcel(DELIVERED, "delivered")));
-      AccessClient.await(
+      Await.until(
           "the write is replicated",
           () ->
               ddb.scan(r -> r.tableName(PARCELS).indexName("by-depot"))
@@ -128,7 +126,7 @@ final class ReleasedPartitionsTest {
     Path objects = archive.unpack(home).resolve(ReleasedRegion.ARCHIVE);
     try (ReleasedRegion region = ReleasedRegion.startEmpty(home.resolve("new"), objects);
         DynamoDbClient ddb = Clients.sync(region.endpoint());
-        DynamoDbWaiter waiter = waiter(ddb)) {
+        DynamoDbWaiter waiter = Clients.waiter(ddb)) {
       region.restore(null);
       assertParcels(ddb, PARCELS, DELIVERED);
       assertRecoveryEnabled(ddb);
@@ -143,7 +141,7 @@ final class ReleasedPartitionsTest {
 
   /// Waits until the table is active, and checks its items and its index.
   private static void assertParcels(DynamoDbClient ddb, String table, int delivered) {
-    try (DynamoDbWaiter waiter = waiter(ddb)) {
+    try (DynamoDbWaiter waiter = Clients.waiter(ddb)) {
       waiter.waitUntilTableExists(r -> r.tableName(table));
     }
     List<Map<String, AttributeValue>> expected =
@@ -190,17 +188,5 @@ final class ReleasedPartitionsTest {
               ScalableTarget::resourceId, ScalableTarget::minCapacity, ScalableTarget::maxCapacity)
           .containsExactly(tuple("table/" + PARCELS, 500, 900));
     }
-  }
-
-  /// Returns a waiter that polls often. The default one polls every 20 seconds.
-  private static DynamoDbWaiter waiter(DynamoDbClient ddb) {
-    return DynamoDbWaiter.builder()
-        .client(ddb)
-        .overrideConfiguration(
-            WaiterOverrideConfiguration.builder()
-                .backoffStrategyV2(BackoffStrategy.fixedDelayWithoutJitter(Duration.ofMillis(50)))
-                .maxAttempts(Integer.MAX_VALUE)
-                .build())
-        .build();
   }
 }

@@ -3,6 +3,7 @@ package dev.evenkeel.engine.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.evenkeel.kit.Await;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -135,9 +136,7 @@ class RocksItemStoreTest extends ItemStoreContract {
 
       fill(store);
 
-      while (memory.blocks().getUsage() > before / 2) {
-        Thread.sleep(10);
-      }
+      Await.until("the eviction", () -> memory.blocks().getUsage() <= before / 2);
     }
   }
 

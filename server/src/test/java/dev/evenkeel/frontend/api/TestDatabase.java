@@ -9,6 +9,9 @@ import dev.evenkeel.engine.storage.MemoryItemStore;
 import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.frontend.api.table.TableOperations;
 import dev.evenkeel.frontend.api.wire.ResponseBudget;
+import dev.evenkeel.kit.Await;
+import dev.evenkeel.kit.Json;
+import dev.evenkeel.kit.NewTable;
 import dev.evenkeel.node.Database;
 import dev.evenkeel.node.DatabaseBuilder;
 import dev.evenkeel.node.TestPartitions;
@@ -21,14 +24,10 @@ import dev.evenkeel.replication.storagenode.StorageOptions;
 import dev.evenkeel.service.archive.ArchiveOptions;
 import dev.evenkeel.service.archive.ScratchStore;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -41,11 +40,6 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 /// with a brace is treated as the members of a request on the table `Tab`.
 public final class TestDatabase implements BeforeEachCallback, AfterEachCallback {
   private static final long MEMORY_BYTES = 256L << 20;
-  private static final int POLLS_MAX = 100_000;
-
-  /// The pause between polls, chosen so that polling outlasts the few seconds that a restore waits
-  /// for the archive.
-  static final long POLL_NANOS = 200_000;
 
   /// Generous, so that tests do not fail on a busy machine.
   private static final Duration INDEX_WAIT = Duration.ofSeconds(20);
@@ -161,57 +155,24 @@ public final class TestDatabase implements BeforeEachCallback, AfterEachCallback
   /// @param indexes local indexes, such as `name sort:S ALL`, `name sort:N KEYS_ONLY` or `name
   ///   sort:B INCLUDE x y`
   public void create(String name, String keys, String... indexes) {
-    String[] key = keys.split(" ", -1);
-    Set<String> definitions = new LinkedHashSet<>();
-    for (String each : key) {
-      definitions.add(definition(each));
-    }
-    List<String> local = new ArrayList<>();
+    NewTable table = NewTable.of(name, keys);
     for (String index : indexes) {
-      String[] part = index.split(" ", 4);
-      definitions.add(definition(part[1]));
-      String others =
-          part.length > 3 ? ",'NonKeyAttributes':['" + part[3].replace(" ", "','") + "']" : "";
-      local.add(
-          "{'IndexName':'%s','KeySchema':[%s,%s],'Projection':{'ProjectionType':'%s'%s}}"
-              .formatted(
-                  part[0], element(key[0], "HASH"), element(part[1], "RANGE"), part[2], others));
+      String[] part = index.split(" ", 3);
+      table.local(part[0], part[1], part[2]);
     }
-    ok(
-        "CreateTable",
-        "{'TableName':'%s','BillingMode':'PAY_PER_REQUEST','AttributeDefinitions':[%s],'KeySchema':[%s]%s}"
-            .formatted(
-                name,
-                String.join(",", definitions),
-                element(key[0], "HASH") + (key.length > 1 ? "," + element(key[1], "RANGE") : ""),
-                local.isEmpty() ? "" : ",'LocalSecondaryIndexes':" + local));
+    ok("CreateTable", table.json());
     awaitActive(name);
   }
 
   /// Polls until a request returns the expected response. Needed for global indexes, which lag
   /// behind their table.
   void awaitResponse(String operation, String request, String expected) {
-    String last = "";
-    for (int i = 0; i < POLLS_MAX; i++) {
-      last = ok(operation, request);
-      if (last.equals(expected)) {
-        return;
-      }
-      LockSupport.parkNanos(POLL_NANOS);
-    }
-    throw new AssertionError(
-        operation + " " + request + " does not come to " + expected + ": " + last);
+    Await.value(() -> ok(operation, request), expected::equals);
   }
 
   /// Polls until the DescribeTable response contains the given text.
   public void awaitDescribed(String part) {
-    for (int i = 0; i < POLLS_MAX; i++) {
-      if (ok("DescribeTable", "").contains(part)) {
-        return;
-      }
-      LockSupport.parkNanos(POLL_NANOS);
-    }
-    throw new AssertionError("not described as " + part + ": " + ok("DescribeTable", ""));
+    Await.text(part, () -> ok("DescribeTable", ""));
   }
 
   /// Makes the partitions of the first table reject writes with the given error.
@@ -241,26 +202,13 @@ public final class TestDatabase implements BeforeEachCallback, AfterEachCallback
   }
 
   void awaitActive(String name) {
-    for (int i = 0; i < POLLS_MAX; i++) {
-      String described = ok("DescribeTable", "{'TableName':'" + name + "'}");
-      if (described.contains("'TableStatus':'ACTIVE'")) {
-        return;
-      }
-      LockSupport.parkNanos(POLL_NANOS);
-    }
-    throw new AssertionError(name + " does not become ACTIVE");
+    Await.text("'TableStatus':'ACTIVE'", () -> ok("DescribeTable", "{'TableName':'" + name + "'}"));
   }
 
   /// Waits until a backup is available. CreateBackup itself waits only briefly.
   void awaitBackup(String arn) {
-    for (int i = 0; i < POLLS_MAX; i++) {
-      String described = ok("DescribeBackup", "{'BackupArn':'" + arn + "'}");
-      if (described.contains("'BackupStatus':'AVAILABLE'")) {
-        return;
-      }
-      LockSupport.parkNanos(POLL_NANOS);
-    }
-    throw new AssertionError(arn + " does not become AVAILABLE");
+    Await.text(
+        "'BackupStatus':'AVAILABLE'", () -> ok("DescribeBackup", "{'BackupArn':'" + arn + "'}"));
   }
 
   private Response call(String operation, String request) {
@@ -268,7 +216,14 @@ public final class TestDatabase implements BeforeEachCallback, AfterEachCallback
         request.startsWith("{")
             ? request
             : "{'TableName':'Tab'" + (request.isEmpty() ? "" : ",") + request + "}";
-    return send(operation, body.replace('\'', '"').getBytes(UTF_8));
+    return send(operation, Json.bytes(body));
+  }
+
+  /// Sends a request to a database that the test has opened itself, and returns the response body.
+  public static String call(Database database, String operation, String request) {
+    CompletableFuture<Response> reply = new CompletableFuture<>();
+    database.dispatcher().dispatch(operation, Json.bytes(request), reply::complete);
+    return text(reply.orTimeout(30, TimeUnit.SECONDS).join());
   }
 
   /// Sends a raw request body and returns the response.
@@ -290,14 +245,5 @@ public final class TestDatabase implements BeforeEachCallback, AfterEachCallback
 
   private static String text(Response response) {
     return new String(response.body(), 0, response.length(), UTF_8).replace('"', '\'');
-  }
-
-  private static String definition(String attribute) {
-    return "{'AttributeName':'%s','AttributeType':'%s'}"
-        .formatted((Object[]) attribute.split(":", -1));
-  }
-
-  private static String element(String attribute, String type) {
-    return "{'AttributeName':'%s','KeyType':'%s'}".formatted(attribute.split(":", -1)[0], type);
   }
 }

@@ -4,6 +4,8 @@ import static dev.evenkeel.tools.client.JsonText.object;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.kit.Json;
+import dev.evenkeel.kit.NewTable;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.Responses;
@@ -19,16 +21,10 @@ import java.util.Set;
 public record SampleTable(DynamoClient client, String name) {
   /// @param more further members of the request, each preceded by a comma
   public SampleTable create(String more) throws ClientException, InterruptedException {
-    call(
-        "CreateTable",
-        """
-        'KeySchema':[{'AttributeName':'p','KeyType':'HASH'},{'AttributeName':'s','KeyType':'RANGE'}],
-        'AttributeDefinitions':[{'AttributeName':'p','AttributeType':'B'},{'AttributeName':'s','AttributeType':'N'}],
-        'GlobalSecondaryIndexes':[{'IndexName':'inverse','Projection':{'ProjectionType':'KEYS_ONLY'},
-          'KeySchema':[{'AttributeName':'s','KeyType':'HASH'}]}],
-        'BillingMode':'PAY_PER_REQUEST'
-        """
-            + more);
+    copy()
+        .callRaw(
+            "CreateTable",
+            NewTable.of(name, "p:B s:N").global("inverse", "s:N", "KEYS_ONLY").with(more).bytes());
     while (!describe().contains("\"TableStatus\":\"ACTIVE\"")) {
       Thread.sleep(10);
     }
@@ -95,7 +91,7 @@ public record SampleTable(DynamoClient client, String name) {
   public String call(String operation, String members)
       throws ClientException, InterruptedException {
     String request = "{'TableName':'" + name + (members.isEmpty() ? "'" : "',") + members + "}";
-    return new String(copy().callRaw(operation, request.replace('\'', '"').getBytes(UTF_8)), UTF_8);
+    return new String(copy().callRaw(operation, Json.bytes(request)), UTF_8);
   }
 
   private DynamoClient copy() {

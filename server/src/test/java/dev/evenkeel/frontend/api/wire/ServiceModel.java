@@ -1,7 +1,11 @@
 package dev.evenkeel.frontend.api.wire;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.evenkeel.kit.Json;
 import java.io.IOException;
 import java.io.InputStream;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,17 +15,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.JsonToken;
-import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.json.JsonFactory;
 
 /// Loads a published AWS service model and compares declared structures with it.
 public final class ServiceModel {
   private final Map<String, Object> operations;
   private final Map<String, Object> shapes;
 
-  private ServiceModel(Map<String, Object> model) {
+  private ServiceModel(Map<?, ?> model) {
     operations = map(model, "operations");
     shapes = map(model, "shapes");
   }
@@ -42,10 +42,16 @@ public final class ServiceModel {
   }
 
   private static ServiceModel load(String resource) {
-    try (InputStream in = Objects.requireNonNull(ServiceModel.class.getResourceAsStream(resource));
-        JsonParser parser = new JsonFactory().createParser(ObjectReadContext.empty(), in)) {
-      parser.nextToken();
-      return new ServiceModel(object(parser));
+    try (InputStream in =
+        Objects.requireNonNull(ServiceModel.class.getResourceAsStream(resource))) {
+      Object model =
+          Json.mapped(
+              Json.object(new String(in.readAllBytes(), UTF_8)),
+              each ->
+                  each instanceof BigDecimal number && number.scale() == 0
+                      ? number.longValueExact()
+                      : each);
+      return new ServiceModel((Map<?, ?>) model);
     } catch (IOException e) {
       throw new java.io.UncheckedIOException(e);
     }
@@ -232,7 +238,7 @@ public final class ServiceModel {
   }
 
   @SuppressWarnings("unchecked")
-  private static Map<String, Object> map(Map<String, Object> parent, String name) {
+  private static Map<String, Object> map(Map<?, ?> parent, String name) {
     return (Map<String, Object>)
         Objects.requireNonNull(parent.get(name), () -> name + " is not in the model");
   }
@@ -245,32 +251,5 @@ public final class ServiceModel {
   @SuppressWarnings("unchecked")
   private static List<Map<String, Object>> elements(@Nullable Object list) {
     return list == null ? List.of() : (List<Map<String, Object>>) list;
-  }
-
-  private static Map<String, Object> object(JsonParser parser) {
-    Map<String, Object> read = new LinkedHashMap<>();
-    while (parser.nextToken() != JsonToken.END_OBJECT) {
-      String name = parser.currentName();
-      parser.nextToken();
-      read.put(name, value(parser));
-    }
-    return read;
-  }
-
-  private static Object value(JsonParser parser) {
-    return switch (parser.currentToken()) {
-      case START_OBJECT -> object(parser);
-      case START_ARRAY -> {
-        List<Object> elements = new ArrayList<>();
-        while (parser.nextToken() != JsonToken.END_ARRAY) {
-          elements.add(value(parser));
-        }
-        yield elements;
-      }
-      case VALUE_NUMBER_INT -> parser.getLongValue();
-      case VALUE_TRUE -> true;
-      case VALUE_FALSE -> false;
-      default -> parser.getString();
-    };
   }
 }

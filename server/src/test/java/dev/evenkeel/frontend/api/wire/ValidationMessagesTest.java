@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.evenkeel.data.model.ApiException;
-import java.nio.charset.StandardCharsets;
+import dev.evenkeel.kit.Json;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +26,7 @@ final class ValidationMessagesTest {
   }
 
   private static String rejection(String operation, String members) {
-    byte[] body = members.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
+    byte[] body = Json.bytes(members);
     return String.valueOf(
         catchThrowableOfType(ApiException.class, () -> input(operation).read(body)).getMessage());
   }
