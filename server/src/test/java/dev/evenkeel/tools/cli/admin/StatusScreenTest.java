@@ -2,6 +2,9 @@ package dev.evenkeel.tools.cli.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.data.admin.GoldenResponsesTest;
+import dev.evenkeel.data.admin.StatusReport;
+import dev.evenkeel.tools.client.Fields;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.Responses;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,14 +15,12 @@ class StatusScreenTest {
   @CsvSource({"here, true", "away, false", "routes, false"})
   void reportsAMissingArchiveOnlyIfAStorageNodeIsReachable(String state, boolean isReported)
       throws Exception {
-    String status =
-        """
-        {"region":"local","state":"failing","problems":[],"archive":{},"fleet":[
-          {"node":1,"zone":"a","state":"STATE","replicas":3,"leads":1,"bytes":0,"address":""}]}
-        """
-            .replace("STATE", state);
+    String fleet =
+        "'fleet':[{'node':1,'zone':'a','state':'%s','replicas':3,'leads':1,'bytes':0,'address':''}]";
+    String json = GoldenResponsesTest.status("'state':'failing'," + fleet.formatted(state));
+    Fields status = new Fields("test", Responses.members(JsonText.parse(json)));
 
-    assertThat(StatusScreen.lines(Responses.members(JsonText.parse(status))))
+    assertThat(StatusScreen.lines(status.as(StatusReport.class)))
         .filteredOn(line -> line.contains("no archive"))
         .hasSize(isReported ? 1 : 0);
   }
