@@ -85,6 +85,7 @@ final class ArchiveWiring {
   private final Environment environment;
   private final RegionView region;
   private final Options options;
+private final Supplier<ArchiveOptions> live;
   private final RetentionLimits retention;
   private final ClusterVersion version;
   private final SpaceMonitor space;
@@ -106,15 +107,14 @@ final class ArchiveWiring {
   ArchiveWiring(
       ArchiveGuard.Setup setup,
       RegionView region,
-      Options options,
-      RetentionLimits retention,
-      ScrubStore scrubs,
+      Options options, Supplier<ArchiveOptions> live, RetentionLimits retention, ScrubStore scrubs,
       DeletionMarks marks) {
     this.marks = marks;
     this.scrubs = scrubs;
     this.environment = setup.environment();
     this.region = region;
     this.options = options;
+this.live = live;
     this.retention = retention;
     this.version = setup.version();
     this.records = setup.records();
@@ -404,9 +404,7 @@ final class ArchiveWiring {
             objects,
             records,
             readers,
-            options.log,
-            retention,
-            options.stores,
+            live, retention, options.stores,
             scheduler,
             scheduler.newPace(Work.BACKUP, options.log.backupLimit()),
             region::isSystemLeader,
@@ -439,7 +437,7 @@ final class ArchiveWiring {
   private long referenceMicros() {
     long verified = scrubs.verified().cached().archiveMillis();
     long earliest =
-        region.peers().time().wallMillis() - 2 * options.log.timing().verifyInterval().toMillis();
+        region.peers().time().wallMillis() - 2 * live.get().timing().verifyInterval().toMillis();
     return TimeUnit.MILLISECONDS.toMicros(
         difference().isEmpty() ? Math.max(verified, earliest) : verified);
   }

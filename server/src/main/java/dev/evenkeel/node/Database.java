@@ -1,5 +1,7 @@
 package dev.evenkeel.node;
 
+import dev.evenkeel.data.admin.StatusReport;
+import dev.evenkeel.control.settings.SettingsSurvey;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.routing.Zones;
@@ -66,7 +68,8 @@ public final class Database implements AutoCloseable {
   private final ClusterVersion version;
   private final Monitoring monitoring;
   private final CrashGuard crashes;
-  private final Iam iam;
+  private final SettingsSurvey settings;
+private final Iam iam;
   private final GlobalTables globalTables;
 
   /// Settings for a database.
@@ -84,6 +87,7 @@ public final class Database implements AutoCloseable {
   /// @param repairs one for each local node, or none if the nodes have no files
   /// @param crashPauses the lengths of the pauses of the [CrashGuard]
   /// @param hasTestControls whether clients may request faults and resets
+/// @param settings overrides some of the other options; see [LiveOptions]
   public record Options(
       String region,
       TableOperations.Endpoint endpoint,
@@ -106,7 +110,7 @@ public final class Database implements AutoCloseable {
       TriggerOptions triggers,
       VectorMemory.Limits vectors,
       Backoff crashPauses,
-      boolean hasTestControls) {
+      boolean hasTestControls, LiveSettings settings) {
     RetentionLimits retention() {
       return storage.retention();
     }
@@ -131,7 +135,8 @@ public final class Database implements AutoCloseable {
       GlobalTables globalTables,
       EncryptionStatus encryption,
       ClusterVersion version,
-      CrashGuard crashes) {
+      CrashGuard crashes, SettingsSurvey settings) {
+this.settings = settings;
     this.crashes = crashes;
     this.encryption = encryption;
     this.version = version;
@@ -246,6 +251,11 @@ public final class Database implements AutoCloseable {
         new ReplicationStatus(globalTables),
         limits,
         encryption);
+  }
+
+  /// Returns the settings in which the processes differ. Blocks.
+  public StatusReport.Settings compareSettings() {
+    return settings.compare();
   }
 
   /// Returns the operator's view of the region's nodes and jobs.

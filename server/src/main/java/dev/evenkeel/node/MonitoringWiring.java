@@ -1,5 +1,7 @@
 package dev.evenkeel.node;
 
+import java.util.function.BooleanSupplier;
+import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.config.MemberSettings;
 import dev.evenkeel.config.MonitoringSettings;
 import dev.evenkeel.config.Settings;
@@ -73,6 +75,14 @@ record MonitoringWiring(
         Logs.THRESHOLD);
   }
 
+  /// Registers the gauges of the memory pools.
+  static void registerGauges(Environment environment, Telemetry telemetry) {
+    environment.memory().forEach((name, pool) -> {
+      telemetry.gauge("memory.reserved.bytes", "Memory that large work has reserved.", pool::reservedBytes, "pool", name);
+      telemetry.gauge("memory.capacity.bytes", "Memory that large work may share.", pool::capacity, "pool", name);
+    });
+  }
+
   /// Returns null if no collector is configured.
   static @Nullable OtlpExporter exporter(Settings settings, int node) {
     @Nullable URI collector = settings.monitoring().otlpEndpoint();
@@ -116,9 +126,9 @@ record MonitoringWiring(
   /// Starts the task that runs the zone's canary while it is this node's turn.
   ///
   /// @return stops the task
-  AutoCloseable startCanary(Monitoring monitoring, AccessKeys keys, Clock time, TaskRunner runner) {
+  AutoCloseable startCanary(BooleanSupplier isDue, AccessKeys keys, Clock time, TaskRunner runner) {
     MemberSettings member = settings.member();
-    if (member == null || !settings.monitoring().runsCanary()) {
+    if (member == null) {
       return () -> {};
     }
     Canary canary =
@@ -129,7 +139,7 @@ record MonitoringWiring(
             "canary",
             Canary.INTERVAL,
             () -> {
-              if (monitoring.runsCanary()) {
+              if (isDue.getAsBoolean()) {
                 canary.run();
               }
             });

@@ -1,5 +1,7 @@
 package dev.evenkeel.node;
 
+import dev.evenkeel.replication.storagenode.StorageOptions;
+import java.util.function.Supplier;
 import dev.evenkeel.cluster.message.Roster;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.MemberSettings;
@@ -81,6 +83,9 @@ final class Node implements Launcher.Running {
 
   private final Settings settings;
   private final NodeEncryption encryption;
+private final LiveSettings live;
+private final StorageOptions storage;
+private final Supplier<Boolean> hasNoCanary;
 
   /// Null unless the process runs several regions.
   private final @Nullable LocalRegions neighbours;
@@ -120,6 +125,10 @@ final class Node implements Launcher.Running {
     this.resettable = resettable;
     this.neighbours = neighbours;
     this.settings = settings;
+this.live = new LiveSettings(settings.shown());
+this.storage = LiveOptions.storage(live, ArchiveWiring.storage(settings));
+this.hasNoCanary = live.follow(SettingKeys.NO_CANARY, !settings.monitoring().runsCanary());
+LiveOptions.compareLocal(live, settings, encryption);
   }
 
   /// Opens all components and returns once the node serves requests.
@@ -313,7 +322,7 @@ final class Node implements Launcher.Running {
     // Added last so that they run first on shutdown, while the node still serves requests.
     AutoCloseable drainLeadership = database::drainLeadership;
     lifecycle.add(drainLeadership);
-    lifecycle.add(monitoring.startCanary(database.monitoring(), accessKeys, time, runner));
+    lifecycle.add(monitoring.startCanary(() -> !hasNoCanary.get() && database.monitoring().runsCanary(), accessKeys, time, runner));
     if (warmsUp) {
       lifecycle.add(monitoring.startWarmUp(database, accessKeys, time));
     }
@@ -463,7 +472,7 @@ final class Node implements Launcher.Running {
         ? new SingleProcessTopology(
             settings,
             ArchiveWiring.log(settings),
-            ArchiveWiring.storage(settings),
+            storage,
             directory,
             telemetry,
             stopHandlers,
@@ -475,7 +484,7 @@ final class Node implements Launcher.Running {
                 directory,
                 telemetry,
                 ArchiveWiring.log(settings),
-                ArchiveWiring.storage(settings),
+                storage,
                 start),
             stopHandlers,
             lifecycle);
@@ -511,7 +520,7 @@ final class Node implements Launcher.Running {
         new TableOperations.Endpoint(this::hostAndPort, () -> accessKeys() > 0),
         telemetry,
         ArchiveWiring.log(settings),
-        ArchiveWiring.storage(settings),
+        storage,
         settings.indexWait(),
         settings.partitions(),
         settings.partitionBytesMax(),
@@ -538,8 +547,7 @@ final class Node implements Launcher.Running {
         triggers,
         VectorMemory.Limits.of(Runtime.getRuntime().maxMemory()),
         CrashGuard.PAUSES,
-        resettable != null);
-  }
+        resettable != null, live); }
 
   private static Clock agreedTime(Topology.Opened opened) {
     return opened.nodes().getFirst().peers().agreedTime();

@@ -86,7 +86,7 @@ final class ServingState implements NodeState {
 
   @Override
   public String status() {
-    return region.json(database.verdicts().fresh());
+    return region.json(database.verdicts().fresh(), database.compareSettings());
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.evenkeel.node;
 
+import dev.evenkeel.cluster.catalogue.SettingStore;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.RegionHistory;
@@ -34,7 +35,7 @@ record StartupState(
     Tombstones tombstones,
     boolean enforces,
     RegionHistory history,
-    ArchiveRecords archiveRecords) {
+    ArchiveRecords archiveRecords, SettingStore settings) {
   private static final System.Logger LOGGER = System.getLogger(Database.class.getName());
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
@@ -77,7 +78,7 @@ record StartupState(
         tombstones,
         enforces,
         history,
-        new ArchiveRecords(system, history, time, options.retention()));
+        new ArchiveRecords(system, history, time, options.retention()), new SettingStore(system, catalogue, options.settings()::apply));
   }
 
   /// Waits until the system partition exists and has a leader, then reads the startup state.

@@ -1,5 +1,6 @@
 package dev.evenkeel.node;
 
+import dev.evenkeel.control.settings.SettingOperations;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.CatalogueRefresher;
 import dev.evenkeel.cluster.catalogue.CatalogueWatch;
@@ -138,7 +139,8 @@ final class Wiring {
   private final LocalNodes nodes;
   private final Zones zones;
   private final Options options;
-  private final Arns arns;
+  private final LiveOptions live;
+private final Arns arns;
 
   /// Whether the region spans several processes.
   private final boolean isMultiProcess;
@@ -182,7 +184,8 @@ final class Wiring {
     this.system = new SystemPartition(router, nodes.routeService()::catalogueUpdates);
     this.startupState =
         StartupState.await(environment, nodes, zones, system, options, isMultiProcess);
-    this.catalogue = startupState.catalogue();
+    this.live = LiveOptions.of(options);
+this.catalogue = startupState.catalogue();
     this.region = new RegionView(nodes, zones, catalogue);
     this.lifecycle = lifecycle;
     this.runner =
@@ -214,7 +217,7 @@ final class Wiring {
                 router,
                 system,
                 startupState.tombstones(),
-                options.partitionBytesMax(),
+                live.partitionBytesMax(),
                 options.retention(),
                 isMultiProcess,
                 archived(archive -> archive::awaitEnd),
@@ -235,7 +238,7 @@ final class Wiring {
             archive.log(),
             options.triggers().fingerprint());
     return new ArchiveWiring(
-        setup, region, archive, options.retention(), scrubs, new DeletionMarks(system));
+        setup, region, archive, live.archive(), options.retention(), scrubs, new DeletionMarks(system));
   }
 
   private BackgroundScheduler startScheduler(CrashGuard crashes) {
@@ -330,9 +333,8 @@ final class Wiring {
                 scrub::problems,
                 disaster.archive()::problems,
                 List.of(global.status()::symptoms, triggers::symptoms, schedules::symptoms)));
-    List<Operation> admin =
-        adminOperations(
-            fleet, upgrades, disaster, propagator, monitoring, global, tables, schedules);
+    SettingOperations settings = SettingsWiring.start(environment, region, startupState, options, runner);
+List<Operation> admin = adminOperations(fleet, upgrades, disaster, propagator, monitoring, global, tables, schedules, settings);
     Dispatcher dispatcher =
         operations(tables, global, items, transactions, admin, admission, monitoring);
     return new Database(
@@ -348,17 +350,16 @@ final class Wiring {
         new Readiness(environment, catalogue, router),
         upgrades,
         catalogue,
-        new LimitWarnings(catalogue, options.tablesMax()),
+        new LimitWarnings(catalogue, live.tablesMax()),
         monitoring,
         iam,
         global.tables(),
         new EncryptionStatus(
             options.encryption(), catalogue, options.endpoint().requiresAccessKey()),
         startupState.version(),
-        scheduler.crashes());
-  }
+        scheduler.crashes(), settings.survey()); }
 
-  private TransactionService startTransactions() {
+ private TransactionService startTransactions() {
     TransactionService transactions =
         TransactionService.of(
             environment,
@@ -393,14 +394,14 @@ final class Wiring {
                 () ->
                     !options.endpoint().requiresAccessKey().getAsBoolean()
                         && startupState.version().allows(Feature.ENCRYPTION)),
-            options.tablesMax()),
+            live.tablesMax()),
         replicas,
         testing.around(
             TableWaiter.of(
                 environment.tasks(),
                 catalogue,
                 isMultiProcess ? refresher::latestPosition : () -> {})),
-        options.partitions());
+        live.partitions());
   }
 
   private GlobalWiring startGlobalTables(TableService tables, TableAdmission admission) {
@@ -427,7 +428,7 @@ final class Wiring {
         startupState.version(),
         zones,
         nodes.peers().time(),
-        options.scrub().interval());
+        () -> live.scrub().get().interval());
   }
 
   private ScheduleRunner startSchedules(TableService tables) {
@@ -596,7 +597,7 @@ final class Wiring {
             catalogue,
             nodes,
             items.indexWait());
-    environment.memory().forEach(this::registerGauges);
+    MonitoringWiring.registerGauges(environment, options.telemetry());
     MemoryPool memory = environment.memory().requests();
     return new MeteredDispatcher(
         new Operations(served, iam.authorizer(), ErrorMembers::write, Wiring::unexpected, memory),
@@ -612,8 +613,7 @@ final class Wiring {
       Monitoring monitoring,
       GlobalWiring global,
       TableService tables,
-      ScheduleRunner schedules) {
-    ClusterVersion version = startupState.version();
+      ScheduleRunner schedules, SettingOperations settings) { ClusterVersion version = startupState.version();
     Clock time = nodes.peers().time();
     NodeProgress progress = new NodeProgress(region, scheduler, propagator, environment.tasks());
     nodes.first().dispatcher().register(JobMessage.class, progress);
@@ -642,23 +642,11 @@ final class Wiring {
                         autoadmin.backups(),
                         version,
                         time)),
-                monitoring.operations(),
+                monitoring.operations(), settings.all(),
                 iam.adminOperations(global::pairingSecrets),
                 global.adminOperations())
             .flatMap(List::stream)
             .toList());
-  }
-
-  private void registerGauges(String name, MemoryPool pool) {
-    Telemetry telemetry = options.telemetry();
-    telemetry.gauge(
-        "memory.reserved.bytes",
-        "Memory that large work has reserved.",
-        pool::reservedBytes,
-        "pool",
-        name);
-    telemetry.gauge(
-        "memory.capacity.bytes", "Memory that large work may share.", pool::capacity, "pool", name);
   }
 
   private List<Operation> onItems(ItemService items, TransactionService transactions) {
@@ -731,7 +719,7 @@ final class Wiring {
               environment,
               options.telemetry(),
               scheduler,
-              options.scrub(),
+              live.scrub(),
               nodes,
               zones,
               replicas,
@@ -757,7 +745,7 @@ final class Wiring {
             new Monitoring.Setup(
                 environment,
                 options.telemetry(),
-                options.monitoring(),
+                live.monitoring(), live.slowRequest(),
                 options.retention(),
                 region,
                 replicas,

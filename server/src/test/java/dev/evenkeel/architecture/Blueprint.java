@@ -184,7 +184,8 @@ final class Blueprint {
     allow("control.slow", "control.membership", "frontend.api.admin");
     allow("control.backups", "control.fleet", "frontend.api.backup");
     allow("control.jobs", "control.membership", "frontend.api.admin", "service.index");
-    allow("control.monitor", "control.alarm", "control.activity", "control.slow");
+    allow("control.settings", "control.membership", "frontend.api.admin");
+allow("control.monitor", "control.alarm", "control.activity", "control.slow");
     allow(
         "control.status",
         "control.fleet",

@@ -55,6 +55,7 @@ final class SystemRecordSamples {
           Map.entry("iam/*/*", "cluster.catalogue.IamItem#CODEC"),
           Map.entry("sign-outs/*", "cluster.catalogue.SignOuts#CODEC"),
           Map.entry("job-pace", "cluster.catalogue.JobPaceStore#CODEC"),
+          Map.entry("settings", "cluster.catalogue.SettingStore#CODEC"),
           Map.entry("removed-keys", "cluster.catalogue.RemovedKeys#CODEC"),
           Map.entry("peers", "service.globaltable.peer.PeerStore#CODEC"),
           Map.entry("replica-status/*", "service.globaltable.StatusStore#CODEC"),

@@ -64,6 +64,7 @@ public final class DatabaseBuilder {
   private final Duration indexWait;
   private final long partitionBytesMax;
   private int partitions;
+private LiveSettings settings = new LiveSettings(Map.of());
   private AccessKeys keys = initialKeys();
   private Affiliation affiliation = Affiliation.inMemory();
   private CapacityMode capacity = CapacityMode.COUNT;
@@ -133,7 +134,9 @@ public final class DatabaseBuilder {
     return this;
   }
 
-  public DatabaseBuilder withKeys(AccessKeys shared) {
+  public DatabaseBuilder withSettings(LiveSettings live) { settings = live; return this; }
+
+public DatabaseBuilder withKeys(AccessKeys shared) {
     keys = shared;
     return this;
   }
@@ -241,8 +244,7 @@ public final class DatabaseBuilder {
         global,
         triggers,
         vectors,
-        crashPauses,
-        false);
+        crashPauses, false, settings);
   }
 
   /// Every database has the same cluster secret, as if the nodes had shared it.

@@ -136,7 +136,7 @@ class DatabaseTest {
   void statusReportsGroupsAndIndexes() throws Exception {
     RegionStatus status = database.status("local", new Zones(Map.of(1, "a")));
     createMusic();
-    assertThat(status.json(database.verdicts().fresh()))
+    assertThat(status.json(database.verdicts().fresh(), null))
         .startsWith("{\"region\":\"local\",\"nodes\":[{\"node\":1,")
         .contains("\"zone\":\"a\",\"peers\":[],\"groups\":", "\"repairs\":[],\"restores\":[]}")
         .contains(
@@ -149,7 +149,7 @@ class DatabaseTest {
         "UpdateTable",
         "{'TableName':'Music','AttributeDefinitions':[{'AttributeName':'Song','AttributeType':'S'}],'GlobalSecondaryIndexUpdates':[{'Create':{'IndexName':'by-song','KeySchema':[{'AttributeName':'Song','KeyType':'HASH'}],'Projection':{'ProjectionType':'KEYS_ONLY'}}}]}");
     awaitDescribed("'IndexStatus':'ACTIVE'");
-    assertThat(status.json(database.verdicts().fresh()))
+    assertThat(status.json(database.verdicts().fresh(), null))
         .containsPattern(
             "\"indexes\":\\[\\{\"group\":\\d+,\"table\":\\d+,\"filled\":1.000,\"backlog\":0}]");
   }

@@ -46,7 +46,7 @@ class RebuildStatusTest {
 
   private String status(ZonedNode node, HealthVerdict verdict) {
     Database database = node.machine().service();
-    return database == null ? "" : database.status("local", region.zones()).json(verdict);
+    return database == null ? "" : database.status("local", region.zones()).json(verdict, null);
   }
 
   private static Set<String> groups(Pattern pattern, String status) {

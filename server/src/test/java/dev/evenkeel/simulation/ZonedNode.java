@@ -24,6 +24,8 @@ import dev.evenkeel.frontend.api.table.TableOperations;
 import dev.evenkeel.frontend.auth.Credential;
 import dev.evenkeel.node.Database;
 import dev.evenkeel.node.DatabaseBuilder;
+import dev.evenkeel.node.LiveOptions;
+import dev.evenkeel.node.LiveSettings;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.ObjectStore;
 import dev.evenkeel.platform.task.TaskRunner;
@@ -272,6 +274,7 @@ public final class ZonedNode {
       messenger.onRejection(
           each -> environment.tasks().fork("rejected", () -> observer.accept(each)));
     }
+    LiveSettings settings = new LiveSettings(Map.of());
     StorageNode opened =
         StorageNode.open(
             new StorageNode.Setup(
@@ -282,7 +285,9 @@ public final class ZonedNode {
                 file,
                 zones,
                 region.log(),
-                region.storage().withRoles(hostsPartitionMap(), hostsPartitionMap())));
+                LiveOptions.storage(
+                    settings,
+                    region.storage().withRoles(hostsPartitionMap(), hostsPartitionMap()))));
     storage = opened;
     if (membership == null) {
       zones.zones().keySet().stream().filter(other -> other != number).forEach(messenger::connect);
@@ -295,7 +300,10 @@ public final class ZonedNode {
     try {
       Database database =
           Database.over(
-              environment, List.of(opened), zones, options(environment, affiliation, archive));
+              environment,
+              List.of(opened),
+              zones,
+              options(environment, affiliation, archive, settings));
       start.onAccepted();
       started.accept(database);
       start.onServing(database.nodes()::replicas);
@@ -307,7 +315,10 @@ public final class ZonedNode {
   }
 
   private Database.Options options(
-      Environment environment, Affiliation affiliation, ObjectStore archive) {
+      Environment environment,
+      Affiliation affiliation,
+      ObjectStore archive,
+      LiveSettings settings) {
     return new DatabaseBuilder(
             region.name(),
             new TableOperations.Endpoint(() -> "localhost", () -> false),
@@ -317,6 +328,7 @@ public final class ZonedNode {
             Duration.ZERO,
             region.partitions(),
             region.partitionBytesMax())
+        .withSettings(settings)
         .withCapacity(region.capacity())
         .withScrub(region.scrub())
         .withCrashPauses(region.crashPauses)

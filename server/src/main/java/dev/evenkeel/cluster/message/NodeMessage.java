@@ -19,4 +19,5 @@ public sealed interface NodeMessage
         ScrubMessage,
         SlowRequestMessage,
         JobMessage,
+ SettingsMessage,
         AvailabilityMessage {}

@@ -36,7 +36,8 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
       case ArchiveProgress progress -> progress.encode(out);
       case SlowRequestMessage slow -> SlowRequestMessageCodec.encode(slow, out);
       case JobMessage job -> JobMessageCodec.encode(job, out);
-      case ScrubMessage scrub -> ScrubMessageCodec.encode(scrub, out);
+      case SettingsMessage settings -> SettingsMessageCodec.encode(settings, out);
+case ScrubMessage scrub -> ScrubMessageCodec.encode(scrub, out);
       case AvailabilityMessage availability -> AvailabilityMessageCodec.encode(availability, out);
     }
   }
@@ -95,7 +96,8 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
           SlowRequestMessageCodec.decode(kind, in);
       case JobMessageCodec.GET_READINGS, JobMessageCodec.READINGS ->
           JobMessageCodec.decode(kind, in);
-      case UpgradeMessageCodec.GET_VERSIONS, UpgradeMessageCodec.VERSIONS ->
+      case SettingsMessageCodec.GET_VALUES, SettingsMessageCodec.VALUES -> SettingsMessageCodec.decode(kind, in);
+case UpgradeMessageCodec.GET_VERSIONS, UpgradeMessageCodec.VERSIONS ->
           UpgradeMessageCodec.decode(kind, in);
       case ArchiveMessageCodec.GET_POSITIONS,
           ArchiveMessageCodec.POSITIONS,

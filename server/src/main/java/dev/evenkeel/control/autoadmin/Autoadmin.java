@@ -1,5 +1,6 @@
 package dev.evenkeel.control.autoadmin;
 
+import java.util.function.Supplier;
 import dev.evenkeel.cluster.catalogue.BackupStore;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.DeletedTables;
@@ -73,7 +74,7 @@ public final class Autoadmin {
       RequestRouter router,
       SystemTable items,
       Tombstones tombstones,
-      long partitionBytesMax,
+      Supplier<Long> partitionBytesMax,
       RetentionLimits retention,
       boolean rebalances,
       @Nullable BiPredicate<Table, Long> archive,
@@ -186,10 +187,7 @@ public final class Autoadmin {
     runner.start(new LedgerBootstrap(region, partitions).task());
     runner.start(new OrphanReplicaCleaner(nodes, catalogue, setup.tombstones).task());
     splits.start(setup.environment, runner);
-    if (setup.partitionBytesMax > 0) {
-      runner.start(
-          new SizeSplitter(nodes, catalogue, setup.router, splits, setup.partitionBytesMax).task());
-    }
+    runner.start(new SizeSplitter(nodes, catalogue, setup.router, splits, setup.partitionBytesMax).task());
     runner.start(new LoadSplitter(nodes, catalogue, splits, clock).task());
     runner.start(new PreSplitter(region, splits).task());
     runner.start(new WarmThroughputRecorder(nodes, catalogue).task());

@@ -1,5 +1,6 @@
 package dev.evenkeel.control.availability;
 
+import java.util.function.Supplier;
 import dev.evenkeel.cluster.catalogue.ItemFields;
 import dev.evenkeel.cluster.message.Page;
 import dev.evenkeel.cluster.message.PageRead;
@@ -38,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param retention how long records are kept
 public record History(
-    InternalTables tables, RequestRouter router, Tasks tasks, Bugs bugs, Duration retention) {
+    InternalTables tables, RequestRouter router, Tasks tasks, Bugs bugs, Supplier<Duration> retention) {
   private static final String RECORD = "record";
   private static final int CONCURRENCY = 16;
 
@@ -109,7 +110,7 @@ public record History(
     }
     long expiry =
         Instant.ofEpochMilli(WindowSegment.startMillis(window + 1))
-            .plus(retention)
+            .plus(retention.get())
             .getEpochSecond();
     Map<String, AttributeValue> attributes = new TreeMap<>();
     attributes.put(InternalTable.PARTITION_KEY, partitionKey(table));

@@ -1,5 +1,7 @@
 package dev.evenkeel.control.fleet;
 
+import java.util.Map;
+import dev.evenkeel.cluster.catalogue.SettingStore;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.DeletionMarks;
 import dev.evenkeel.cluster.catalogue.IamStore;
@@ -144,12 +146,22 @@ public final class RegionRestorer {
         + (names.isEmpty() ? "" : ": " + String.join(", ", names))
         + (skipped.isEmpty() ? "" : "; skipped: " + String.join(", ", skipped))
         + resources.summary()
-        + keySummary
+        + keySummary + settings(newest)
         + renaming(system.tables().getFirst())
         + warnings.stream().map(each -> "; " + each).collect(Collectors.joining())
         + (source.coverage().isEstimated()
             ? "; a progress object is damaged, so the writes of the last seconds may be incomplete"
             : "");
+  }
+
+  /// The source's values may not suit this cluster's zones and machines, so they are only named.
+  private static String settings(SystemTable source) {
+    Map<String, String> stored = SettingStore.in(source);
+    return stored.isEmpty()
+        ? ""
+        : stored.entrySet().stream()
+            .map(each -> each.getKey() + "=" + each.getValue())
+            .collect(Collectors.joining(" ", "; cluster settings, which are not restored (see 'evenkeel config set'): ", ""));
   }
 
   private String renaming(Table source) {

@@ -1,5 +1,6 @@
 package dev.evenkeel.control.monitor;
 
+import java.util.function.Supplier;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.control.alarm.BudgetRules;
@@ -40,7 +41,7 @@ record AvailabilityOperations(
     HistoryKeeper keeper,
     CanaryTable canaryTable,
     ClusterVersion version,
-    BudgetRules rules) {
+    Supplier<BudgetRules> rules) {
   /// The availability that global tables are designed for.
   private static final double GLOBAL_TARGET = 0.99999;
 
@@ -85,8 +86,8 @@ record AvailabilityOperations(
     JsonOut out = JsonOut.start().string("table", table).string("history", historyState());
     double target =
         existing == null || existing.global() == null
-            ? rules.target()
-            : Math.max(GLOBAL_TARGET, rules.target());
+            ? rules.get().target()
+            : Math.max(GLOBAL_TARGET, rules.get().target());
     new AvailabilityReport(target, from, now, ofTable, ofRegion)
         .write(out, request.get(WINDOWS, false));
     return out;
@@ -95,7 +96,7 @@ record AvailabilityOperations(
   private String historyState() {
     return keeper.isEnabled()
         ? "on"
-        : history.retention().isZero() ? "off" : "awaiting-finalization";
+        : history.retention().get().isZero() ? "off" : "awaiting-finalization";
   }
 
   private SortedMap<Long, WindowRecord> records(

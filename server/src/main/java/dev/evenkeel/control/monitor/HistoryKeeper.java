@@ -69,7 +69,7 @@ final class HistoryKeeper {
 
   /// Whether the history is stored, now or as soon as there is something to store.
   boolean isEnabled() {
-    return history.retention().isPositive() && version.allows(Feature.AVAILABILITY);
+    return history.retention().get().isPositive() && version.allows(Feature.AVAILABILITY);
   }
 
   /// Stores the segments that are due. Blocks.

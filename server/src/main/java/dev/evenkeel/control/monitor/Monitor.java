@@ -1,5 +1,6 @@
 package dev.evenkeel.control.monitor;
 
+import java.util.function.Supplier;
 import dev.evenkeel.cluster.message.AvailabilityMessage;
 import dev.evenkeel.control.activity.Timeline;
 import dev.evenkeel.control.alarm.AlarmBook;
@@ -50,7 +51,7 @@ final class Monitor {
 
   private final LocalNodes nodes;
   private final Monitors monitors;
-  private final MonitoringOptions options;
+  private final Supplier<MonitoringOptions> options;
   private final LiveReports live;
   private final HistoryKeeper history;
   private final AlarmBook book;
@@ -73,7 +74,7 @@ final class Monitor {
   Monitor(
       RegionView region,
       Monitors monitors,
-      MonitoringOptions options,
+      Supplier<MonitoringOptions> options,
       LiveReports live,
       HistoryKeeper history,
       AlarmBook book,
@@ -132,16 +133,16 @@ final class Monitor {
       case AvailabilityMessage.AvoidLeadership(var duration) ->
           nodes.peers().avoidLeadership(duration);
       case AvailabilityMessage.SetLogLevel(var level) -> {
-        LogLevel.labelled(level).ifPresent(options.logThreshold()::set);
+        LogLevel.labelled(level).ifPresent(options.get().logThreshold()::set);
         return new AvailabilityMessage.CurrentLogLevel(
-            NodeIdentity.node(nodes.self()), options.logThreshold().get().label());
+            NodeIdentity.node(nodes.self()), options.get().logThreshold().get().label());
       }
       case AvailabilityMessage.SendTestAlarm() -> {
         int node = NodeIdentity.node(nodes.self());
         return new AvailabilityMessage.TestAlarmSent(
             node,
             TestDelivery.toAll(
-                options.webhook(), options.alertmanagers(), "node " + node, time.wallMillis()));
+                options.get().webhook(), options.get().alertmanagers(), "node " + node, time.wallMillis()));
       }
       case AvailabilityMessage.Received _,
           AvailabilityMessage.CurrentLogLevel _,
@@ -197,7 +198,7 @@ final class Monitor {
   void evaluate(OperationalRules.Findings health) {
     long now = time.wallMillis();
     AlarmState before = book.get();
-    Evaluation evaluation = Evaluation.of(health, live, history, before, options.rules(), now);
+    Evaluation evaluation = Evaluation.of(health, live, history, before, options.get().rules(), now);
     transitions.observe(evaluation.symptoms(), evaluation.isComplete(), before);
     List<String> firing = before.firing().stream().map(Alarm::id).toList();
     pending = evaluation.symptoms().stream().filter(each -> !firing.contains(each.id())).toList();
@@ -225,7 +226,7 @@ final class Monitor {
   /// Moves leadership away from the node that the failures point to, if they have raised an alarm.
   private AlarmState mitigate(AlarmState state, @Nullable Blame blame, long now) {
     if (blame == null
-        || !options.mitigates()
+        || !options.get().mitigates()
         || now - state.mitigatedMillis() < MITIGATION.toMillis()) {
       return state;
     }

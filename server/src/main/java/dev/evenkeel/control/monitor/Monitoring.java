@@ -77,11 +77,12 @@ public final class Monitoring implements AutoCloseable {
   private final BackgroundTask reporting;
   private final SlowRequestCollector slowRequests;
 
-  /// @param meters the meters of the requests that this process serves
+  /// @param slowRequest the same as in `options`, but cheap enough to read for every request
+/// @param meters the meters of the requests that this process serves
   public record Setup(
       Environment environment,
       Telemetry telemetry,
-      MonitoringOptions options,
+      Supplier<MonitoringOptions> options, Supplier<Duration> slowRequest,
       RetentionLimits retention,
       RegionView region,
       RegionReplicas replicas,
@@ -106,10 +107,10 @@ public final class Monitoring implements AutoCloseable {
             setup.router,
             setup.environment.tasks(),
             setup.telemetry.bugs(),
-            setup.retention.period(setup.options.retention()));
+            () -> setup.retention.period(setup.options.get().retention()));
     this.keeper = new HistoryKeeper(region, setup.version, history, live, setup.isMultiProcess);
     this.book = new AlarmBook(setup.items, setup.retention.counts().resolvedAlarms());
-    this.metrics = new TableMetrics(setup.options.tableLabelsMax());
+    this.metrics = new TableMetrics(setup.options.get().tableLabelsMax());
     this.canaryTable = new CanaryTable(tables, region.zones(), setup.replicas);
     this.reporter =
         new Reporter(
@@ -129,7 +130,7 @@ public final class Monitoring implements AutoCloseable {
                 region.localNodes(),
                 setup.environment.clock(),
                 setup.telemetry,
-                setup.options.slowRequest(),
+                setup.slowRequest,
                 setup.retention.counts().slowRequests()),
             setup.environment.tasks());
   }
@@ -184,8 +185,8 @@ public final class Monitoring implements AutoCloseable {
     runner.start(task("canary-table", this::maintainCanaryTable));
     AlarmDelivery delivery =
         new AlarmDelivery(book, monitor::isEvaluating, monitor::pending, region.peers().time());
-    Optional.ofNullable(setup.options.webhook()).map(delivery::toWebhook).ifPresent(runner::start);
-    List<AlarmReceiver> alertmanagers = setup.options.alertmanagers();
+    Optional.ofNullable(setup.options.get().webhook()).map(delivery::toWebhook).ifPresent(runner::start);
+    List<AlarmReceiver> alertmanagers = setup.options.get().alertmanagers();
     for (int i = 0; i < alertmanagers.size(); i++) {
       runner.start(delivery.toAlertmanager(i + 1, alertmanagers.get(i)));
     }
@@ -260,12 +261,12 @@ public final class Monitoring implements AutoCloseable {
                 keeper,
                 canaryTable,
                 setup.version,
-                setup.options.rules())
+                () -> setup.options.get().rules())
             .all());
     all.addAll(new LogLevelOperations(region, monitors).all());
     all.add(new TestAlarms(region, monitors).operation());
     all.add(new DescribeActivity(region, monitors).operation());
-    all.add(new DescribeSlowRequests(slowRequests, setup.options.slowRequest()).operation());
+    all.add(new DescribeSlowRequests(slowRequests, setup.slowRequest).operation());
     all.add(new ReportObservations(reporter, region.catalogue(), time));
     return all;
   }

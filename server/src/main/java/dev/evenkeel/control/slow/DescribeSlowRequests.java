@@ -1,5 +1,6 @@
 package dev.evenkeel.control.slow;
 
+import java.util.function.Supplier;
 import dev.evenkeel.cluster.message.SlowRequestMessage;
 import dev.evenkeel.frontend.api.admin.JsonOperation;
 import dev.evenkeel.frontend.api.wire.JsonOut;
@@ -13,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 /// The admin operation behind `evenkeel slow`.
 ///
 /// @param threshold a data request that takes this long is slow
-public record DescribeSlowRequests(SlowRequestCollector collector, Duration threshold) {
+public record DescribeSlowRequests(SlowRequestCollector collector, Supplier<Duration> threshold) {
   private static final int LIMIT_DEFAULT = 20;
 
   private static final Structure.Builder BUILDER = Structure.of("DescribeSlowRequestsInput");
@@ -37,7 +38,7 @@ public record DescribeSlowRequests(SlowRequestCollector collector, Duration thre
                 in.get(SINCE, Long.MAX_VALUE),
                 in.get(LIMIT, LIMIT_DEFAULT),
                 !in.get(LOCAL, false)));
-    JsonOut out = JsonOut.start().number("thresholdMillis", threshold.toMillis()).array("causes");
+    JsonOut out = JsonOut.start().number("thresholdMillis", threshold.get().toMillis()).array("causes");
     for (SlowRequestMessage.CauseCount each : found.causes()) {
       out.object()
           .string("cause", each.cause())

@@ -52,7 +52,7 @@ public final class RequestRecorder implements RequestTrace.Listener, AutoCloseab
 
   private final LocalNodes nodes;
   private final LongSupplier clock;
-  private final long slowNanos;
+  private final Supplier<Duration> threshold;
   private final List<LatencyHistogram> stages;
   private final Map<Kind, Channel> channels = new EnumMap<>(Kind.class);
 
@@ -66,10 +66,10 @@ public final class RequestRecorder implements RequestTrace.Listener, AutoCloseab
   /// @param threshold a data request that takes this long is slow
   /// @param keptMax the number of requests that are kept of each kind
   public RequestRecorder(
-      LocalNodes nodes, Clock clock, Telemetry telemetry, Duration threshold, int keptMax) {
+      LocalNodes nodes, Clock clock, Telemetry telemetry, Supplier<Duration> threshold, int keptMax) {
     this.nodes = nodes;
     this.clock = clock::monotonicNanos;
-    this.slowNanos = threshold.toNanos();
+    this.threshold = threshold;
     this.stages =
         Stage.ALL.stream()
             .map(stage ->
@@ -133,7 +133,7 @@ public final class RequestRecorder implements RequestTrace.Listener, AutoCloseab
     if (!error.isEmpty() && THROTTLING.contains(error)) {
       return Kind.THROTTLED;
     }
-    return nanos >= slowNanos ? Kind.SLOW : null;
+    return nanos >= threshold.get().toNanos() ? Kind.SLOW : null;
   }
 
   private void countStages(RequestTrace trace, int weight) {
@@ -172,7 +172,7 @@ public final class RequestRecorder implements RequestTrace.Listener, AutoCloseab
             self(),
             nodes.peers()::delaysOf,
             () -> absentMember(slow.request().call().partition()))
-        .cause(slow.kind(), slowNanos);
+        .cause(slow.kind(), threshold.get().toNanos());
   }
 
   /// Without a route, any unreachable node may be a member.

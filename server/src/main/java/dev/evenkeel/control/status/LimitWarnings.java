@@ -1,5 +1,6 @@
 package dev.evenkeel.control.status;
 
+import java.util.function.Supplier;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.TableSelection;
 import dev.evenkeel.cluster.message.HealthVerdict.Problem;
@@ -11,10 +12,10 @@ import java.util.List;
 /// Reports the catalogue's limits of which at least 80 % are used.
 public final class LimitWarnings {
   private final Catalogue catalogue;
-  private final int tablesMax;
+  private final Supplier<Integer> tablesMax;
   private final TableSelection oftenSplit;
 
-  public LimitWarnings(Catalogue catalogue, int tablesMax) {
+  public LimitWarnings(Catalogue catalogue, Supplier<Integer> tablesMax) {
     this.catalogue = catalogue;
     this.tablesMax = tablesMax;
     this.oftenSplit = catalogue.select(table -> isNear(splits(table), Partitioning.SPLITS_MAX));
@@ -31,7 +32,8 @@ public final class LimitWarnings {
   List<Problem> problems() {
     List<Problem> problems = new ArrayList<>();
     int tables = catalogue.tableCount();
-    if (isNear(tables, tablesMax)) {
+    int limit = tablesMax.get();
+if (isNear(tables, limit)) {
       problems.add(
           new Problem(
               "tables",
@@ -39,7 +41,7 @@ public final class LimitWarnings {
               "the cluster has "
                   + tables
                   + " of at most "
-                  + tablesMax
+                  + limit
                   + " tables: raise --tables-max or delete tables",
               "the number of tables is no longer near its limit"));
     }

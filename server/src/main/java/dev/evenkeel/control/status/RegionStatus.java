@@ -126,16 +126,16 @@ public final class RegionStatus {
     return node.replicas().stream().filter(replica -> !replica.state().isServing());
   }
 
-  public String json(HealthVerdict verdict) {
-    return json(verdict, listed(nodes.stream().map(this::localNode)));
+  public String json(HealthVerdict verdict, StatusReport.@Nullable Settings settings) { return json(verdict, settings, listed(nodes.stream().map(this::localNode)));
   }
 
-  /// Like [#json], but without `nodes`, which takes several passes over the local replicas.
+  /// Like [#json], but without `nodes`, which takes several passes over the local replicas, and
+/// without `settings`.
   public String summaryJson(HealthVerdict verdict) {
-    return json(verdict, null);
+    return json(verdict, null, null);
   }
 
-  private String json(HealthVerdict verdict, @Nullable List<StatusReport.LocalNode> local) {
+  private String json(HealthVerdict verdict, StatusReport.@Nullable Settings settings, @Nullable List<StatusReport.LocalNode> local) {
     RegionHealth.Report report = health.report(verdict);
     return JsonOut.of(
             new StatusReport(
@@ -147,7 +147,7 @@ public final class RegionStatus {
                 disaster.describe(),
                 disaster.backups().describe(),
                 disaster.archive().describe(),
-                encryption.describe(),
+                encryption.describe(), settings,
                 scrub.describe(),
                 replication.describe(),
                 verdict.tolerates().name().toLowerCase(Locale.ROOT),

@@ -1,5 +1,6 @@
 package dev.evenkeel.control.status;
 
+import java.util.function.Supplier;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.Job;
@@ -31,7 +32,7 @@ public record ScrubStatus(
     ClusterVersion version,
     Zones zones,
     Clock time,
-    Duration interval)
+    Supplier<Duration> interval)
     implements JobSource {
   private long verifiedMillis() {
     return store.oldestVerifiedMillis(zones.zones().keySet());
@@ -43,7 +44,7 @@ public record ScrubStatus(
     long firstCycle =
         cycle.number() == 0
             ? time.wallMillis()
-            : cycle.startedMillis() - (cycle.number() - 1) * interval.toMillis();
+            : cycle.startedMillis() - (cycle.number() - 1) * interval.get().toMillis();
     long since = verifiedMillis() == 0 ? firstCycle : verifiedMillis();
     return TimeUnit.MILLISECONDS.toSeconds(Math.max(0, time.wallMillis() - since));
   }
@@ -82,7 +83,7 @@ public record ScrubStatus(
   StatusReport.Scrub describe() {
     ScrubRun request = store.request().cached();
     return new StatusReport.Scrub(
-        !version.allows(Feature.SCRUB) ? "awaiting-finalization" : interval.isZero() ? "off" : "on",
+        !version.allows(Feature.SCRUB) ? "awaiting-finalization" : interval.get().isZero() ? "off" : "on",
         ScrubOperations.time(verifiedMillis()),
         ageSeconds(),
         ScrubOperations.time(store.verified().cached().partitionsMillis()),

@@ -8,6 +8,7 @@ import java.math.BigDecimal;
 /// @param fleet all nodes of the region; like `jobs`, it may be a few seconds old
 /// @param indexes the global indexes that follow a locally led partition
 /// @param disaster missing before release 0.6.0, like `backups`
+/// @param settings missing before release 0.6.0, and from the console's summary
 /// @param tolerates the largest failure that the cluster's layout survives: `zone`, `node` or
 // `nothing`
 /// @param state `sound`, `at risk`, `failing` or `unknown`
@@ -25,6 +26,7 @@ public record StatusReport(
     @Nullable Backups backups,
     Archive archive,
     Encryption encryption,
+@Nullable Settings settings,
     Scrub scrub,
     List<GlobalTableReport> globalTables,
     String tolerates,
@@ -99,6 +101,16 @@ public record StatusReport(
 
   /// @param archiveKey the ID of the key that encrypts new archive objects, or empty
   public record Encryption(String archiveKey, boolean volumesDeclared, String warning) {}
+
+  /// Compares the settings that must be equal in all processes. It has no values, because the
+  /// status may be public.
+  ///
+  /// @param compared the number of nodes and routers that reported their settings
+  /// @param unknown the processes that did not, such as `node 3`
+  public record Settings(int compared, List<String> unknown, List<Difference> differences) {}
+
+  /// @param processes those that do not have the most common value
+  public record Difference(String setting, List<String> processes) {}
 
   /// @param schedule `on`, `off` or `awaiting-finalization`
   /// @param verified the time of the oldest verification, or empty if some data has none

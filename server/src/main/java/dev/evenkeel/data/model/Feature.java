@@ -42,7 +42,8 @@ public enum Feature {
   ARCHIVE_IDENTITY(6, "adopting an archive"),
   DELETION_MARKS(6, "listing, keeping and restoring expired data"),
   KEY_ESCROW(6, "restoring access keys without a master key"),
-  ARCHIVE_PROGRESS(6, "reporting what a disaster would lose");
+  ARCHIVE_PROGRESS(6, "reporting what a disaster would lose"),
+  CLUSTER_SETTINGS(6, "cluster settings");
 
   /// The version of a cluster that has never been finalized, and the oldest that this release
   /// supports.

@@ -114,15 +114,11 @@ public final class Operations implements Dispatcher {
 
   private Consumer<Response> audited(
       Entry called, Members members, Caller caller, Consumer<Response> receiver) {
-    return response ->
-        authorizer
-            .audit()
-            .change(
-                caller.origin(),
-                called.action,
-                members.toTree(),
-                response.error(),
-                () -> receiver.accept(response));
+    return response -> {
+      Map<String, @Nullable Object> parameters = members.toTree();
+      parameters.putAll(response.audited());
+      authorizer.audit().change(caller.origin(), called.action, parameters, response.error(), () -> receiver.accept(response));
+    };
   }
 
   @Override

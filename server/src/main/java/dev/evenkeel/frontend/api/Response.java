@@ -1,5 +1,6 @@
 package dev.evenkeel.frontend.api;
 
+import java.util.Map;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.frontend.api.wire.ResponseBuffer;
 
@@ -8,8 +9,13 @@ import dev.evenkeel.frontend.api.wire.ResponseBuffer;
 /// @param status the HTTP status
 /// @param content the body, as `application/x-amz-json-1.0`; the receiver takes ownership
 /// @param error the error name without its prefix, as used in metrics; empty on success
-public record Response(int status, ResponseBuffer content, String error) {
+/// @param audited what the audit log records about a change, beside the request's parameters
+public record Response(int status, ResponseBuffer content, String error, Map<String, String> audited) {
   private static final byte[] EMPTY = {};
+
+  public Response(int status, ResponseBuffer content, String error) {
+    this(status, content, error, Map.of());
+  }
 
   /// @param body the array that holds the body; no other code may modify it
   /// @param length the number of valid bytes in `body`
@@ -29,6 +35,10 @@ public record Response(int status, ResponseBuffer content, String error) {
   /// Returns a successful response with no body.
   public static Response empty() {
     return new Response(200, EMPTY, 0, "");
+  }
+
+  public Response withAudited(Map<String, String> parameters) {
+    return new Response(status, content, error, parameters);
   }
 
   /// Returns a copy of the whole body.

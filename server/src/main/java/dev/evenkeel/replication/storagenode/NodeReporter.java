@@ -1,5 +1,6 @@
 package dev.evenkeel.replication.storagenode;
 
+import java.util.function.IntSupplier;
 import dev.evenkeel.cluster.admission.NodeLimits;
 import dev.evenkeel.cluster.message.ArchiveReport;
 import dev.evenkeel.cluster.message.NodeReport;
@@ -48,7 +49,7 @@ final class NodeReporter {
   private final boolean admits;
   private final long slowNanos;
   private final long roundTripNanos;
-  private final int leaderRank;
+  private final IntSupplier leaderRank;
   private final PacketLoss packetLoss = new PacketLoss();
 
   private final BusyPartitions busyPartitions = new BusyPartitions();
@@ -77,7 +78,7 @@ final class NodeReporter {
     this.clock = node.environment().clock();
     this.environment = node.environment();
     this.roundTripNanos = options.protocol().roundTrip().toNanos();
-    this.leaderRank = options.leaderRank(zone);
+    this.leaderRank = () -> options.leaderRank(zone);
     this.delays =
         new DelayMonitor(
             NodeIdentity.node(node.self()), roundTripNanos, telemetry, clock.monotonicNanos());
@@ -121,8 +122,7 @@ final class NodeReporter {
         NodeReport.VERSION,
         avoidsLeadership() || isStopping,
         reserve.spareBytes(),
-        delays.delays(),
-        leaderRank);
+        delays.delays(), leaderRank.getAsInt());
   }
 
   /// See [Peers#setArchiveReportSource].

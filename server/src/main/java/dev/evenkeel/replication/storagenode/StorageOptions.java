@@ -1,5 +1,6 @@
 package dev.evenkeel.replication.storagenode;
 
+import java.util.function.Supplier;
 import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.engine.paxos.Options;
 import dev.evenkeel.platform.task.Pace;
@@ -29,7 +30,7 @@ public record StorageOptions(
     ArchiveBacklog backlog,
     Options protocol,
     RetentionLimits retention,
-    List<String> leaderZones) {
+    Supplier<List<String>> leaderZones) {
   private static final Pace.Limit COPY_LIMIT = Pace.Limit.always(16 << 20);
 
   public static final StorageOptions DEFAULT =
@@ -46,8 +47,7 @@ public record StorageOptions(
         true,
         ArchiveBacklog.NONE,
         protocol,
-        RetentionLimits.DEFAULT,
-        List.of());
+        RetentionLimits.DEFAULT, List::of);
   }
 
   public StorageOptions(Duration checkpointInterval, int logSegmentsMax) {
@@ -122,12 +122,15 @@ public record StorageOptions(
         admits,
         backlog,
         protocol.withRoundTrip(roundTrip),
-        retention,
-        leaders);
+        retention, () -> leaders); }
+
+  public StorageOptions withLeaderZones(Supplier<List<String>> leaders) {
+    return new StorageOptions(checkpointInterval, logSegmentsMax, failedAfter, copyLimit, queriesRoutes, admits, backlog, protocol, retention, leaders);
   }
 
   /// Returns the position of a zone among the leader zones. All others share the last position.
   int leaderRank(String zone) {
-    return leaderZones.contains(zone) ? leaderZones.indexOf(zone) : leaderZones.size();
+    List<String> leaders = leaderZones.get();
+return leaders.contains(zone) ? leaders.indexOf(zone) : leaders.size();
   }
 }

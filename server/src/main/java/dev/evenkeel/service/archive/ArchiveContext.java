@@ -1,5 +1,6 @@
 package dev.evenkeel.service.archive;
 
+import java.util.function.Supplier;
 import dev.evenkeel.cluster.catalogue.BackupStore;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
@@ -47,7 +48,7 @@ public record ArchiveContext(
     ObjectStore objects,
     ArchiveRecords records,
     ArchiveReaders readers,
-    ArchiveOptions options,
+    Supplier<ArchiveOptions> liveOptions,
     RetentionLimits retention,
     ScratchStore.Opener stores,
     BackgroundScheduler scheduler,
@@ -65,6 +66,11 @@ public record ArchiveContext(
   }
 
   /// Returns the partitioning of the transaction ledger.
+  /// Returns the current options, which follow the cluster settings.
+  public ArchiveOptions options() {
+    return liveOptions.get();
+  }
+
   Partitioning ledger() {
     return catalogue.ledger();
   }
@@ -89,7 +95,7 @@ public record ArchiveContext(
         Stream.concat(restoreSources, exportSources)
             .distinct()
             .flatMap(arn -> Stream.ofNullable(catalogue.find(arn)))
-            .filter(table -> !options.covers(table));
+            .filter(table -> !options().covers(table));
     return Stream.concat(covered.tables().stream(), sources).toList();
   }
 }

@@ -17,7 +17,9 @@ import java.util.List;
 ///   while it serves clients
 public record ArchiveOptions(
     boolean archivesAll, Timing timing, long snapshotBytes, Pace.Limit backupLimit) {
-  public static final ArchiveOptions DEFAULT =
+  private static final int TAKEOVER_INTERVALS = 3;
+
+public static final ArchiveOptions DEFAULT =
       new ArchiveOptions(true, Timing.DEFAULT, 256L << 20, 16L << 20);
 
   public ArchiveOptions(
@@ -70,12 +72,14 @@ public record ArchiveOptions(
   /// @param verifyInterval zero disables verification
   public ArchiveOptions withIntervals(Duration archiveInterval, Duration verifyInterval) {
     Duration takeoverDelay =
-        archiveInterval.multipliedBy(timing.takeoverDelay.dividedBy(timing.archiveInterval));
-    Timing next =
+        archiveInterval.equals(timing.archiveInterval)
+            ? timing.takeoverDelay
+            : Collections.max(List.of(archiveInterval.multipliedBy(TAKEOVER_INTERVALS), Timing.DEFAULT.takeoverDelay));
+Timing next =
         new Timing(
             archiveInterval,
             timing.compactionInterval,
-            Collections.max(List.of(takeoverDelay, timing.takeoverDelay)),
+            takeoverDelay,
             timing.retention,
             timing.deletionWait,
             timing.cleanupInterval,

@@ -61,9 +61,7 @@ public final class Scrub {
               }));
     }
     runner.start(new ScrubCoordinator(context, server.client(), false).task());
-    if (!context.options().interval().isZero()) {
-      runner.start(new ScrubCoordinator(context, server.client(), true).task());
-    }
+    runner.start(new ScrubCoordinator(context, server.client(), true).task());
   }
 
   /// Returns the receiver that counts and paces the reads of all tasks.

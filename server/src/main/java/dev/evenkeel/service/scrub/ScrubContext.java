@@ -1,5 +1,6 @@
 package dev.evenkeel.service.scrub;
 
+import java.util.function.Supplier;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.ReservedGroups;
@@ -29,7 +30,7 @@ public record ScrubContext(
     Environment environment,
     Telemetry telemetry,
     BackgroundScheduler scheduler,
-    ScrubOptions options,
+    Supplier<ScrubOptions> liveOptions,
     LocalNodes nodes,
     Zones zones,
     ReplicaLocator replicas,
@@ -38,6 +39,11 @@ public record ScrubContext(
     ScrubStore store,
     Propagator propagator,
     @Nullable ReferenceReplicas references) {
+  /// Returns the current options, which follow the cluster settings.
+  ScrubOptions options() {
+    return liveOptions.get();
+  }
+
   boolean isEnabled() {
     return version.allows(Feature.SCRUB);
   }

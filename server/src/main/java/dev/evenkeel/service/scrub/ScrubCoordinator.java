@@ -92,7 +92,7 @@ final class ScrubCoordinator {
   }
 
   private void runOnce() throws IOException {
-    if (!context.isEnabled()) {
+    if (!context.isEnabled() || isOff()) {
       return;
     }
     if (isScheduled && isCycleDue(record.cached())) {
@@ -107,8 +107,12 @@ final class ScrubCoordinator {
     }
   }
 
+  private boolean isOff() {
+    return isScheduled && context.options().interval().isZero();
+  }
+
   private boolean isAbandoned() {
-    return task.isStopped() || context.nodes().leader(SystemPartition.ID) == null;
+    return task.isStopped() || isOff() || context.nodes().leader(SystemPartition.ID) == null;
   }
 
   private boolean isCycleDue(ScrubRun last) {

@@ -23,6 +23,10 @@ public record ScrubOptions(
     this(interval, bytesPerSecond, true, pollInterval);
   }
 
+  public ScrubOptions withInterval(Duration next) {
+    return new ScrubOptions(next, bytesPerSecond, isLimitedWhenIdle, pollInterval);
+  }
+
   Pace.Limit limit() {
     return isLimitedWhenIdle
         ? Pace.Limit.always((double) bytesPerSecond)

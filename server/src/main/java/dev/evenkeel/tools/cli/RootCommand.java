@@ -1,5 +1,6 @@
 package dev.evenkeel.tools.cli;
 
+import dev.evenkeel.tools.cli.admin.ConfigCommand;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.config.SettingValue;
@@ -207,7 +208,8 @@ public final class RootCommand implements Runnable {
     commands.add("status", () -> new StatusCommand(context));
     commands.add("health", () -> new HealthCommand(context));
     commands.add("alarms", () -> AlarmsCommand.line(context));
-    commands.add("log-level", () -> new LogLevelCommand(context));
+    commands.add("config", () -> ConfigCommand.line(context));
+commands.add("log-level", () -> new LogLevelCommand(context));
     commands.add("availability", () -> new AvailabilityCommand(context));
     commands.add("slow", () -> new SlowCommand(context));
     commands.add("hot", () -> new HotCommand(context));

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class LimitWarningsTest {
   private final Catalogue catalogue = Catalogue.open(new InMemorySystemTable());
-  private final LimitWarnings warnings = new LimitWarnings(catalogue, 5);
+  private final LimitWarnings warnings = new LimitWarnings(catalogue, () -> 5);
 
   @Test
   void tableQuotaIsReportedFromEightyPercent() {

@@ -67,10 +67,10 @@ public final class TestTables {
   private final TableService service =
       new TableService(
           environment,
-          new TableResolver(catalogue, new Arns("local"), Limits.TABLES_MAX),
+          new TableResolver(catalogue, new Arns("local"), () -> Limits.TABLES_MAX),
           statistics,
           (_, _, _) -> false,
-          1);
+          () -> 1);
 
   final List<Operation> all =
       Stream.of(

@@ -115,6 +115,7 @@ public final class AllFeaturesScenario {
     cluster.tables.values().forEach(CheckedTable::checkItems);
     cluster.resources.check();
     cluster.housekeeping.check();
+    cluster.settings.checkIn(cluster);
     cluster.finishJobs();
   }
 

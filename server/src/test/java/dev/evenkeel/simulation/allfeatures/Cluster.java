@@ -55,6 +55,7 @@ final class Cluster {
   final Resources resources;
   final CheckedTriggers triggers;
   final Housekeeping housekeeping;
+  final SettingChanges settings;
 
   /// All tables that the cluster has had in its current history.
   final List<CheckedTable> everUsed = new ArrayList<>();
@@ -105,6 +106,7 @@ final class Cluster {
     this.resources = new Resources(this);
     this.triggers = new CheckedTriggers(this);
     this.housekeeping = new Housekeeping(this);
+    this.settings = new SettingChanges(this);
     region.clockError(deployment.advancedMicros());
     region.hasStartGuards = true;
     region.retention(deployment.retention);

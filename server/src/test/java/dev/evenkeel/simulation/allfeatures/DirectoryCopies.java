@@ -41,6 +41,7 @@ final class DirectoryCopies {
         new Cluster(
             all, cluster.region.namesake(), Cluster.ArchiveBucket.create(all.simulator), false);
     copy.startIn(clone.region);
+    cluster.settings.checkIn(clone);
     for (String table : cluster.tables.keySet()) {
       for (String key : Site.items(clone.definite("Scan", Calls.named(table))).keySet()) {
         String item = Items.key(key);

@@ -39,7 +39,8 @@ public enum Procedure {
   RETIRE_KEY(cluster -> new KeyRetirement(cluster).run()),
   MISTYPE_ARCHIVE(cluster -> new ArchiveChanges(cluster).mistype()),
   MOVE_ARCHIVE(cluster -> new ArchiveChanges(cluster).move()),
-  RESTORE_DAMAGED(cluster -> new DamagedArchive(cluster).run());
+  RESTORE_DAMAGED(cluster -> new DamagedArchive(cluster).run()),
+  CHANGE_SETTINGS(cluster -> cluster.settings.run());
 
   @SuppressWarnings("ImmutableEnumChecker") // The lambdas have no state.
   private final Consumer<Cluster> action;

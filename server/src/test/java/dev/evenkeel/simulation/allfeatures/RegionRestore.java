@@ -83,6 +83,9 @@ final class RegionRestore {
     if (!summary.isEmpty()) {
       restored.calls.ok("RestoreRegion", request);
       checkTables(restored, summary, seconds, end);
+      if (end.from() > lost.settings.changedAt) {
+        lost.settings.checkNamedIn(summary);
+      }
       Map<String, String> resources = restored.resources.list();
       lost.resources.view.checkCopy(resources, end);
       restored.resources.view = lost.resources.view.fork(resources, restored.clock);

@@ -63,6 +63,9 @@ final class Operator {
   /// the health of older nodes is only an estimate.
   void actAmidUpgrade() {
     calls.once("SetLogLevel", "{'Level':'warn'}");
+    admin.tryOnce("SetSetting", "{'Name':'slow-request','Value':'1s'}");
+    admin.tryOnce("ResetSetting", "{'Name':'tables-max'}");
+    calls.once("ListSettings", "{}");
     new SizeLimits(calls).checkOldImages();
     witness.split();
     witness.checkBackup();
@@ -117,6 +120,9 @@ final class Operator {
     calls.ok("TestAlarms", "{}");
     calls.ok("SetLogLevel", "{'Level':'debug'}");
     calls.ok("ListLogLevels", "{}");
+    calls.okOr("ValidationException", "SetSetting", "{'Name':'latency-target','Value':'1s'}");
+    calls.ok("ListSettings", "{}");
+    calls.ok("ResetSetting", "{'Name':'latency-target'}");
     calls.ok("SilenceAlarm", "{'Alarm':'CanarySilent','Seconds':600}");
     for (ZonedNode process : region.nodes()) {
       calls.until(

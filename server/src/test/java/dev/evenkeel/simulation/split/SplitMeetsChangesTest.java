@@ -148,7 +148,7 @@ class SplitMeetsChangesTest {
     return group.region.nodes().stream()
         .map(node -> Objects.requireNonNull(node.machine().service()))
         .map(database -> database.status("local", group.region.zones()))
-        .map(status -> status.json(HealthVerdict.unknown("")))
+        .map(status -> status.json(HealthVerdict.unknown(""), null))
         .collect(Collectors.joining());
   }
 

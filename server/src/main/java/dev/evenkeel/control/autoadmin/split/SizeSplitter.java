@@ -1,5 +1,6 @@
 package dev.evenkeel.control.autoadmin.split;
 
+import java.util.function.Supplier;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.router.RequestRouter;
@@ -35,7 +36,7 @@ public final class SizeSplitter {
   private final Catalogue catalogue;
   private final RequestRouter router;
   private final SplitCoordinator splits;
-  private final long bytesMax;
+  private final Supplier<Long> bytesMax;
   private final BackgroundTask task;
 
   /// The size of each group at its last failed split. Accessed only by the background task.
@@ -44,13 +45,13 @@ public final class SizeSplitter {
   /// Creates the splitter.
   ///
   /// @param localNodes the storage nodes in this process
-  /// @param bytesMax the partition size limit
+  /// @param bytesMax the partition size limit; 0 disables all splits by size
   public SizeSplitter(
       LocalNodes localNodes,
       Catalogue catalogue,
       RequestRouter router,
       SplitCoordinator splits,
-      long bytesMax) {
+      Supplier<Long> bytesMax) {
     this.localNodes = localNodes;
     this.catalogue = catalogue;
     this.router = router;
@@ -64,10 +65,12 @@ public final class SizeSplitter {
   }
 
   private void runOnce() {
+long limit = bytesMax.get();
+if (limit == 0) {return;}
     failedAtBytes.keySet().removeIf(group -> localNodes.leader(group) == null);
     for (StorageReplica replica : localNodes.replicas()) {
       long bytes = replica.state().items().bytes();
-      if ((bytes > bytesMax || fillsDisks(replica, bytes))
+      if ((bytes > limit || fillsDisks(replica, bytes))
           && replica.serves()
           && !task.isStopped()) {
         splitIfGrown(replica.partition().table(), replica.group(), bytes);

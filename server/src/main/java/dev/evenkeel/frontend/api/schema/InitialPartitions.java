@@ -1,5 +1,6 @@
 package dev.evenkeel.frontend.api.schema;
 
+import java.util.function.Supplier;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.TableCapacity.Warm;
 
@@ -9,7 +10,7 @@ import dev.evenkeel.data.model.TableCapacity.Warm;
 /// distribution](https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/HowItWorks.Partitions.html)
 ///
 /// @param min the minimum count, regardless of capacity
-public record InitialPartitions(int min) {
+public record InitialPartitions(Supplier<Integer> min) {
   /// The throughput of one partition, per second.
   private static final long READ_UNITS = 3_000;
 
@@ -27,6 +28,6 @@ public record InitialPartitions(int min) {
             : Math.ceilDiv(
                 requested.readUnits() * WRITE_UNITS + requested.writeUnits() * READ_UNITS,
                 READ_UNITS * WRITE_UNITS);
-    return (int) Math.min(Partitioning.COUNT_MAX, Math.max(min, Math.min(needed, BY_CAPACITY_MAX)));
+    return (int) Math.min(Partitioning.COUNT_MAX, Math.max(min.get(), Math.min(needed, BY_CAPACITY_MAX)));
   }
 }

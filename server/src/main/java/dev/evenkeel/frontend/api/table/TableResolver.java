@@ -1,5 +1,6 @@
 package dev.evenkeel.frontend.api.table;
 
+import java.util.function.Supplier;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Table;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// accept only ARNs. Invalid names and ARNs are rejected as on AWS.
 ///
 /// @param tablesMax the table quota
-public record TableResolver(Catalogue catalogue, Arns arns, int tablesMax) {
+public record TableResolver(Catalogue catalogue, Arns arns, Supplier<Integer> tablesMax) {
   /// @throws ApiException a ResourceNotFoundException if the table does not exist
   public Table named(String nameOrArn) {
     return catalogue.named(arns.tableName(nameOrArn));
@@ -23,10 +24,11 @@ public record TableResolver(Catalogue catalogue, Arns arns, int tablesMax) {
 
   /// @throws ApiException a LimitExceededException if the table quota has been reached
   public void checkTableQuota() {
-    if (catalogue.tableCount() >= tablesMax) {
+    int limit = tablesMax.get();
+if (catalogue.tableCount() >= limit) {
       throw ApiException.of(
           ApiException.Kind.LIMIT_EXCEEDED,
-          "Subscriber limit exceeded: There is a limit of " + tablesMax + " tables per subscriber");
+          "Subscriber limit exceeded: There is a limit of " + limit + " tables per subscriber");
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.evenkeel.frontend.api.table;
 
+import java.util.function.Supplier;
 import dev.evenkeel.cluster.catalogue.TableStatistics;
 import dev.evenkeel.frontend.api.schema.InitialPartitions;
 import dev.evenkeel.platform.environment.Environment;
@@ -21,7 +22,7 @@ public final class TableService {
       TableResolver tables,
       TableStatistics statistics,
       TableWaiter waiter,
-      int partitions) {
+      Supplier<Integer> partitions) {
     this.environment = environment;
     this.tables = tables;
     this.json = new TableJson(statistics, environment.clock(), tables.arns());

@@ -1,5 +1,6 @@
 package dev.evenkeel.tools.cli.admin;
 
+import org.jspecify.annotations.Nullable;
 import dev.evenkeel.data.admin.GlobalTableReport;
 import dev.evenkeel.data.admin.JobList;
 import dev.evenkeel.data.admin.NodeList;
@@ -53,7 +54,8 @@ final class StatusScreen {
     }
     disaster.lines().forEach(line -> lines.add("  " + line));
     encryption();
-    scrub();
+settingWarnings(status).forEach(warning -> lines.add("  " + warning));
+scrub();
     globalTables();
     lines.add("");
     lines.addAll((nodes.size() > NODES_MAX ? byZone(nodes) : NodesCommand.table(nodes)).lines());
@@ -80,7 +82,7 @@ final class StatusScreen {
   private void encryption() {
     StatusReport.Encryption encryption = status.encryption();
     if (!encryption.archiveKey().isEmpty()) {
-      lines.add("  new archive objects are encrypted with key " + encryption.archiveKey());
+      lines.add("  new archive objects are encrypted with key " + encryption.archiveKey() + (isKeyEverywhere() ? " on every node" : ""));
     }
     if (encryption.volumesDeclared()) {
       lines.add("  volume encryption is declared, not verified");
@@ -88,6 +90,23 @@ final class StatusScreen {
     if (!encryption.warning().isEmpty()) {
       lines.add("  warning: " + encryption.warning());
     }
+  }
+
+  private boolean isKeyEverywhere() {
+    StatusReport.@Nullable Settings settings = status.settings();
+    return settings != null
+        && settings.compared() > 1
+        && settings.unknown().isEmpty()
+        && settings.differences().stream().noneMatch(each -> each.setting().contains("encryption-key"));
+  }
+
+  /// Returns one line for each setting in which the processes differ.
+  static List<String> settingWarnings(StatusReport status) {
+    return Stream.ofNullable(status.settings())
+        .flatMap(settings -> settings.differences().stream())
+        .map(each ->
+            "warning: " + each.setting() + " differs on " + String.join(", ", each.processes()) + ": see 'evenkeel config get " + each.setting() + "'")
+        .toList();
   }
 
   private void archive(DisasterSummary disaster) {
