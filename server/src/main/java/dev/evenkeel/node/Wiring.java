@@ -1,6 +1,5 @@
 package dev.evenkeel.node;
 
-import dev.evenkeel.control.settings.SettingOperations;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.CatalogueRefresher;
 import dev.evenkeel.cluster.catalogue.CatalogueWatch;
@@ -36,6 +35,7 @@ import dev.evenkeel.control.membership.NodeRegistry;
 import dev.evenkeel.control.membership.RegionReplicas;
 import dev.evenkeel.control.membership.RegionView;
 import dev.evenkeel.control.monitor.Monitoring;
+import dev.evenkeel.control.settings.SettingOperations;
 import dev.evenkeel.control.status.ArchiveAdmin;
 import dev.evenkeel.control.status.ArchiveStatus;
 import dev.evenkeel.control.status.BackupAges;
@@ -97,12 +97,9 @@ import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.CrashGuard;
 import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.platform.task.TaskRunner;
-import dev.evenkeel.platform.telemetry.Telemetry;
-import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.storagenode.ChangeRetention;
 import dev.evenkeel.replication.storagenode.HotKeyCollector;
 import dev.evenkeel.replication.storagenode.LocalNodes;
-import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.replication.storagenode.StreamRetention;
 import dev.evenkeel.replication.vector.VectorMemory;
 import dev.evenkeel.service.archive.ArchiveGuard;
@@ -140,7 +137,7 @@ final class Wiring {
   private final Zones zones;
   private final Options options;
   private final LiveOptions live;
-private final Arns arns;
+  private final Arns arns;
 
   /// Whether the region spans several processes.
   private final boolean isMultiProcess;
@@ -163,6 +160,7 @@ private final Arns arns;
 
   private final Lifecycle lifecycle;
   private final TaskRunner runner;
+  private final SettingOperations settings;
   private final JobPaceStore paces;
   private final BackgroundScheduler scheduler;
 
@@ -185,11 +183,12 @@ private final Arns arns;
     this.startupState =
         StartupState.await(environment, nodes, zones, system, options, isMultiProcess);
     this.live = LiveOptions.of(options);
-this.catalogue = startupState.catalogue();
+    this.catalogue = startupState.catalogue();
     this.region = new RegionView(nodes, zones, catalogue);
     this.lifecycle = lifecycle;
     this.runner =
         lifecycle.add(new TaskRunner(environment, options.telemetry(), region::isSystemLeader));
+    this.settings = SettingsWiring.start(environment, region, startupState, options, runner);
     // In single-process mode, only the storage nodes have a real disk.
     CrashGuard crashes =
         CrashGuard.open(
@@ -238,7 +237,13 @@ this.catalogue = startupState.catalogue();
             archive.log(),
             options.triggers().fingerprint());
     return new ArchiveWiring(
-        setup, region, archive, live.archive(), options.retention(), scrubs, new DeletionMarks(system));
+        setup,
+        region,
+        archive,
+        live.archive(),
+        options.retention(),
+        scrubs,
+        new DeletionMarks(system));
   }
 
   private BackgroundScheduler startScheduler(CrashGuard crashes) {
@@ -333,8 +338,10 @@ this.catalogue = startupState.catalogue();
                 scrub::problems,
                 disaster.archive()::problems,
                 List.of(global.status()::symptoms, triggers::symptoms, schedules::symptoms)));
-    SettingOperations settings = SettingsWiring.start(environment, region, startupState, options, runner);
-List<Operation> admin = adminOperations(fleet, upgrades, disaster, propagator, monitoring, global, tables, schedules, settings);
+
+    List<Operation> admin =
+        adminOperations(
+            fleet, upgrades, disaster, propagator, monitoring, global, tables, schedules);
     Dispatcher dispatcher =
         operations(tables, global, items, transactions, admin, admission, monitoring);
     return new Database(
@@ -357,9 +364,11 @@ List<Operation> admin = adminOperations(fleet, upgrades, disaster, propagator, m
         new EncryptionStatus(
             options.encryption(), catalogue, options.endpoint().requiresAccessKey()),
         startupState.version(),
-        scheduler.crashes(), settings.survey()); }
+        scheduler.crashes(),
+        settings.survey());
+  }
 
- private TransactionService startTransactions() {
+  private TransactionService startTransactions() {
     TransactionService transactions =
         TransactionService.of(
             environment,
@@ -506,9 +515,7 @@ List<Operation> admin = adminOperations(fleet, upgrades, disaster, propagator, m
     // been dropped since, no replica redirects the request, so its retries follow the catalogue.
     catalogue.onSplit(replicas::onSplit);
     if (isMultiProcess) {
-      runner.start(
-          new CatalogueWatch(listener -> applied(nodes.first(), listener), catalogue, refresher)
-              .task());
+      runner.start(new CatalogueWatch(region::watchSystemReplica, catalogue, refresher).task());
     }
     int number = NodeIdentity.node(nodes.self());
     NodeRegistry nodeRegistry = new NodeRegistry(system, zones, number, autoadmin.jobs()::all);
@@ -613,7 +620,8 @@ List<Operation> admin = adminOperations(fleet, upgrades, disaster, propagator, m
       Monitoring monitoring,
       GlobalWiring global,
       TableService tables,
-      ScheduleRunner schedules, SettingOperations settings) { ClusterVersion version = startupState.version();
+      ScheduleRunner schedules) {
+    ClusterVersion version = startupState.version();
     Clock time = nodes.peers().time();
     NodeProgress progress = new NodeProgress(region, scheduler, propagator, environment.tasks());
     nodes.first().dispatcher().register(JobMessage.class, progress);
@@ -642,7 +650,8 @@ List<Operation> admin = adminOperations(fleet, upgrades, disaster, propagator, m
                         autoadmin.backups(),
                         version,
                         time)),
-                monitoring.operations(), settings.all(),
+                monitoring.operations(),
+                settings.all(),
                 iam.adminOperations(global::pairingSecrets),
                 global.adminOperations())
             .flatMap(List::stream)
@@ -745,7 +754,8 @@ List<Operation> admin = adminOperations(fleet, upgrades, disaster, propagator, m
             new Monitoring.Setup(
                 environment,
                 options.telemetry(),
-                live.monitoring(), live.slowRequest(),
+                live.monitoring(),
+                live.slowRequest(),
                 options.retention(),
                 region,
                 replicas,
@@ -764,20 +774,6 @@ List<Operation> admin = adminOperations(fleet, upgrades, disaster, propagator, m
   /// Whether this process stores replicas. A router-only process belongs to no replica zone.
   private boolean storesReplicas() {
     return nodes.stream().anyMatch(node -> !zones.of(node.self()).isEmpty());
-  }
-
-  /// Returns the applied slot of the node's system partition replica, or −1 if it has none or that
-  /// replica is far behind.
-  private static long applied(StorageNode node, Runnable listener) {
-    StorageReplica system = node.replica(SystemPartition.ID);
-    if (system != null) {
-      // Track changed items, so that other nodes can keep refreshing incrementally if this replica
-      // becomes leader.
-      system.trackChangedItems(listener);
-    }
-    return system != null && system.state().isServing() && !system.lag().isFarBehind()
-        ? system.state().appliedSlot()
-        : -1;
   }
 
   private static void unexpected(String operation, Throwable cause) {

@@ -118,6 +118,25 @@ class AccessLifecycleTest {
   }
 
   @Test
+  void aChangeOfASettingIsAuditedWithBothValuesAndSurvivesARestart() throws Exception {
+    try (KeyedNode node = new KeyedNode(directory, "tables-max=7")) {
+      assertThat(node.run(node.root(), "config", "set", "tables-max", "9").status()).isZero();
+      assertThat(node.run(node.root(), "config", "set", "alarm-webhook", "http://private").status())
+          .isOne();
+      node.restart();
+      assertThat(node.run(node.root(), "config", "reset", "tables-max").status()).isZero();
+
+      assertThat(node.auditLog())
+          .filteredOn(line -> line.contains("Setting"))
+          .map(line -> line.replaceAll(".*\"parameters\":", "").replace("\"", ""))
+          .containsExactly(
+              "{Name:tables-max,Value:9,OldValue:7,OldSource:flag,Source:cluster}}",
+              "{Name:alarm-webhook,Value:null}}",
+              "{Name:tables-max,OldValue:9,OldSource:cluster,Value:7,Source:flag}}");
+    }
+  }
+
+  @Test
   void aStoredPolicyIsCheckedAtStartup() throws Exception {
     try (KeyedNode node = new KeyedNode(directory)) {
       node.root().newUser("migrated", allow("*", "arn:aws:dynamodb:*:111122223333:table/wages"));

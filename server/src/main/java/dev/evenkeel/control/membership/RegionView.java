@@ -10,6 +10,7 @@ import dev.evenkeel.data.model.Table;
 import dev.evenkeel.engine.paxos.Configuration;
 import dev.evenkeel.engine.paxos.Member;
 import dev.evenkeel.engine.rpc.NodeIdentity;
+import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.replication.storagenode.Peers;
 import java.util.Collection;
@@ -29,6 +30,20 @@ public record RegionView(LocalNodes localNodes, Zones zones, Catalogue catalogue
   /// tasks.
   public boolean isSystemLeader() {
     return localNodes.leader(SystemPartition.ID) != null;
+  }
+
+  /// Returns the applied slot of the local system partition replica, or −1 if there is none or it
+  /// is far behind. The replica calls the listener after each later change.
+  public long watchSystemReplica(Runnable listener) {
+    StorageReplica system = localNodes.first().replica(SystemPartition.ID);
+    if (system != null) {
+      // Track changed items, so that other nodes can keep refreshing incrementally if this replica
+      // becomes leader.
+      system.trackChangedItems(listener);
+    }
+    return system != null && system.state().isServing() && !system.lag().isFarBehind()
+        ? system.state().appliedSlot()
+        : -1;
   }
 
   public Peers peers() {

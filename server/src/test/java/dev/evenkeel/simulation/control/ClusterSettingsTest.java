@@ -18,6 +18,7 @@ import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
+import dev.evenkeel.tools.client.Responses;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -90,11 +91,11 @@ class ClusterSettingsTest {
     calls.sleep(10 * SECOND);
     calls.ok("ResetSetting", "{'Name':'scrub-interval'}");
     calls.sleep(2 * SECOND);
-    long cycles = calls.ok("DescribeScrub", "{}").integer("number");
+    long cycles = scrubCycle();
     calls.sleep(10 * SECOND);
 
     assertThat(cycles).isGreaterThan(2);
-    assertThat(calls.ok("DescribeScrub", "{}").integer("number")).isEqualTo(cycles);
+    assertThat(scrubCycle()).isEqualTo(cycles);
   }
 
   @Test
@@ -141,7 +142,7 @@ class ClusterSettingsTest {
 
     for (ZonedNode process : region.nodes()) {
       assertThat(calls.once(process, "DescribeAvailability", "{}").body())
-          .contains("\"target\":0.95", "\"history\":\"on\"");
+          .contains("\"target\":95.0000", "\"history\":\"on\"");
     }
   }
 
@@ -197,6 +198,11 @@ class ClusterSettingsTest {
   private void set(String name, String value) {
     calls.ok("SetSetting", "{'Name':'%s','Value':'%s'}".formatted(name, value));
     calls.sleep(2 * SECOND);
+  }
+
+  private long scrubCycle() {
+    return Responses.number(
+        Responses.members(calls.ok("DescribeScrub", "{}").json().get("cycle")).get("number"));
   }
 
   private int partitions(String table) {
