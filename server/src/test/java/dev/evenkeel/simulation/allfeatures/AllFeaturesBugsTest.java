@@ -23,6 +23,16 @@ class AllFeaturesBugsTest extends MutantSuite {
                 "(group, id, commits, micros)",
                 "(group, id, commits && entry.groups().getFirst() == group, micros)")
             .caughtBy(plan(Procedure.CLONE).seed(1), broken(Guarantee.READS)),
+        mutant("a process serves before it has read the stored settings")
+            .patch("cluster/catalogue/SettingStore.java", "    refresh();\n", "")
+            .patch(
+                "node/SettingsWiring.java",
+                "runner.start(state.settings().task());",
+                "environment.tasks().after(java.time.Duration.ofSeconds(1), () -> runner.start(state.settings().task()));")
+            .caughtBy(plan(Procedure.CHANGE_SETTINGS).seed(1), broken(Guarantee.DURABLE)),
+        mutant("a process does not follow the changes of the settings")
+            .patch("cluster/catalogue/SettingStore.java", "KEY::equals", "_ -> false")
+            .caughtBy(inLargeRegion(Procedure.CHANGE_SETTINGS).seed(1), broken(Guarantee.DURABLE)),
         mutant("a peer accepts a clone")
             .patch(
                 "service/globaltable/HistoryGate.java",

@@ -30,11 +30,12 @@ final class SettingChanges {
 
   void run() {
     Deployment all = cluster.deployment;
-    changeSlowRequest(all.random.nextLong(101, 5_000));
+
     set("scrub-interval", all.any(List.of("0", "20s", "1h")));
     set("leader-zones", all.any(cluster.storageNodes()).zone());
     set("tables-max", "1");
-    cluster.region.nodes().forEach(this::awaitTableQuota);
+    changeSlowRequest(Math.max(slowMillis, OWN_SLOW_MILLIS) + all.random.nextLong(1, 1_000));
+    cluster.region.nodes().forEach(this::checkTableQuota);
     restart(all.any(cluster.region.nodes()));
     reset("tables-max");
     for (String name : List.of("scrub-interval", "leader-zones")) {
@@ -42,10 +43,12 @@ final class SettingChanges {
         reset(name);
       }
     }
-    // The processes follow one record, so this change also shows that the quota has ended.
+
     changeSlowRequest(all.random.nextInt(3) == 0 ? 0 : slowMillis + 1);
   }
 
+  /// Waits until every process has the value. All settings are in one record, so each process then
+  /// has the earlier changes too.
   private void changeSlowRequest(long millis) {
     if (millis == 0) {
       reset("slow-request");
@@ -70,28 +73,18 @@ final class SettingChanges {
     cluster.deployment.sleepUpTo(SECOND);
     process.resume(false);
     checkSlowRequest(process, this);
-    ClientResponse response = createExisting(process);
-    Guarantee.DURABLE.require(isOverQuota(response), "tables-max after a restart:", response);
+    checkTableQuota(process);
   }
 
-  private void awaitTableQuota(ZonedNode process) {
-    cluster.deployment.eventually(() -> {
-      ClientResponse response = createExisting(process);
-      Guarantee.DURABLE.require(isOverQuota(response), "tables-max on", process.number(), response);
-    });
-  }
-
-  /// The quota is checked before the name, so this request creates nothing in either case.
-  private ClientResponse createExisting(ZonedNode process) {
-    return cluster.calls.until(
-        () -> process,
-        "CreateTable",
-        Calls.creation(Cluster.PLAIN, ""),
-        response -> !response.error().isEmpty() && !response.isServerError());
-  }
-
-  private static boolean isOverQuota(ClientResponse response) {
-    return response.body().contains("limit of 1 tables");
+  private void checkTableQuota(ZonedNode process) {
+    ClientResponse response =
+        cluster.calls.until(
+            () -> process,
+            "CreateTable",
+            Calls.creation("over-quota", ""),
+            each -> each.isOk() || (!each.error().isEmpty() && !each.isServerError()));
+    Guarantee.DURABLE.require(
+        response.body().contains("limit of 1 tables"), "tables-max on", process.number(), response);
   }
 
   /// Checks that every process of a cluster has the values that were stored in this one.
