@@ -35,6 +35,7 @@ import dev.evenkeel.control.membership.NodeRegistry;
 import dev.evenkeel.control.membership.RegionReplicas;
 import dev.evenkeel.control.membership.RegionView;
 import dev.evenkeel.control.monitor.Monitoring;
+import dev.evenkeel.control.settings.SettingOperations;
 import dev.evenkeel.control.status.ArchiveAdmin;
 import dev.evenkeel.control.status.ArchiveStatus;
 import dev.evenkeel.control.status.BackupAges;
@@ -96,12 +97,9 @@ import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.CrashGuard;
 import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.platform.task.TaskRunner;
-import dev.evenkeel.platform.telemetry.Telemetry;
-import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.storagenode.ChangeRetention;
 import dev.evenkeel.replication.storagenode.HotKeyCollector;
 import dev.evenkeel.replication.storagenode.LocalNodes;
-import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.replication.storagenode.StreamRetention;
 import dev.evenkeel.replication.vector.VectorMemory;
 import dev.evenkeel.service.archive.ArchiveGuard;
@@ -138,6 +136,7 @@ final class Wiring {
   private final LocalNodes nodes;
   private final Zones zones;
   private final Options options;
+  private final LiveOptions live;
   private final Arns arns;
 
   /// Whether the region spans several processes.
@@ -161,6 +160,7 @@ final class Wiring {
 
   private final Lifecycle lifecycle;
   private final TaskRunner runner;
+  private final SettingOperations settings;
   private final JobPaceStore paces;
   private final BackgroundScheduler scheduler;
 
@@ -182,11 +182,13 @@ final class Wiring {
     this.system = new SystemPartition(router, nodes.routeService()::catalogueUpdates);
     this.startupState =
         StartupState.await(environment, nodes, zones, system, options, isMultiProcess);
+    this.live = LiveOptions.of(options);
     this.catalogue = startupState.catalogue();
     this.region = new RegionView(nodes, zones, catalogue);
     this.lifecycle = lifecycle;
     this.runner =
         lifecycle.add(new TaskRunner(environment, options.telemetry(), region::isSystemLeader));
+    this.settings = SettingsWiring.start(environment, region, startupState, options, runner);
     // In single-process mode, only the storage nodes have a real disk.
     CrashGuard crashes =
         CrashGuard.open(
@@ -214,7 +216,7 @@ final class Wiring {
                 router,
                 system,
                 startupState.tombstones(),
-                options.partitionBytesMax(),
+                live.partitionBytesMax(),
                 options.retention(),
                 isMultiProcess,
                 archived(archive -> archive::awaitEnd),
@@ -235,7 +237,13 @@ final class Wiring {
             archive.log(),
             options.triggers().fingerprint());
     return new ArchiveWiring(
-        setup, region, archive, options.retention(), scrubs, new DeletionMarks(system));
+        setup,
+        region,
+        archive,
+        live.archive(),
+        options.retention(),
+        scrubs,
+        new DeletionMarks(system));
   }
 
   private BackgroundScheduler startScheduler(CrashGuard crashes) {
@@ -333,6 +341,7 @@ final class Wiring {
                 scrub::problems,
                 disaster.archive()::problems,
                 List.of(global.status()::symptoms, triggers::symptoms, schedules::symptoms)));
+
     List<Operation> admin =
         adminOperations(
             fleet, upgrades, disaster, propagator, monitoring, global, tables, schedules);
@@ -351,14 +360,15 @@ final class Wiring {
         new Readiness(environment, catalogue, router),
         upgrades,
         catalogue,
-        new LimitWarnings(catalogue, options.tablesMax()),
+        new LimitWarnings(catalogue, live.tablesMax()),
         monitoring,
         iam,
         global.tables(),
         new EncryptionStatus(
             options.encryption(), catalogue, options.endpoint().requiresAccessKey()),
         startupState.version(),
-        scheduler.crashes());
+        scheduler.crashes(),
+        settings.survey());
   }
 
   private TransactionService startTransactions() {
@@ -396,14 +406,14 @@ final class Wiring {
                 () ->
                     !options.endpoint().requiresAccessKey().getAsBoolean()
                         && startupState.version().allows(Feature.ENCRYPTION)),
-            options.tablesMax()),
+            live.tablesMax()),
         replicas,
         testing.around(
             TableWaiter.of(
                 environment.tasks(),
                 catalogue,
                 isMultiProcess ? refresher::latestPosition : () -> {})),
-        options.partitions());
+        live.partitions());
   }
 
   private GlobalWiring startGlobalTables(TableService tables, TableAdmission admission) {
@@ -430,7 +440,7 @@ final class Wiring {
         startupState.version(),
         zones,
         nodes.peers().time(),
-        options.scrub().interval());
+        () -> live.scrub().get().interval());
   }
 
   private ScheduleRunner startSchedules(TableService tables) {
@@ -508,9 +518,7 @@ final class Wiring {
     // been dropped since, no replica redirects the request, so its retries follow the catalogue.
     catalogue.onSplit(replicas::onSplit);
     if (isMultiProcess) {
-      runner.start(
-          new CatalogueWatch(listener -> applied(nodes.first(), listener), catalogue, refresher)
-              .task());
+      runner.start(new CatalogueWatch(region::watchSystemReplica, catalogue, refresher).task());
     }
     int number = NodeIdentity.node(nodes.self());
     NodeRegistry nodeRegistry = new NodeRegistry(system, zones, number, autoadmin.jobs()::all);
@@ -599,7 +607,7 @@ final class Wiring {
             catalogue,
             nodes,
             items.indexWait());
-    environment.memory().forEach(this::registerGauges);
+    MonitoringWiring.registerGauges(environment, options.telemetry());
     MemoryPool memory = environment.memory().requests();
     return new MeteredDispatcher(
         new Operations(served, iam.authorizer(), ErrorMembers::write, Wiring::unexpected, memory),
@@ -646,22 +654,11 @@ final class Wiring {
                         version,
                         time)),
                 monitoring.operations(),
+                settings.all(),
                 iam.adminOperations(global::pairingSecrets),
                 global.adminOperations())
             .flatMap(List::stream)
             .toList());
-  }
-
-  private void registerGauges(String name, MemoryPool pool) {
-    Telemetry telemetry = options.telemetry();
-    telemetry.gauge(
-        "memory.reserved.bytes",
-        "Memory that large work has reserved.",
-        pool::reservedBytes,
-        "pool",
-        name);
-    telemetry.gauge(
-        "memory.capacity.bytes", "Memory that large work may share.", pool::capacity, "pool", name);
   }
 
   private List<Operation> onItems(ItemService items, TransactionService transactions) {
@@ -734,7 +731,7 @@ final class Wiring {
               environment,
               options.telemetry(),
               scheduler,
-              options.scrub(),
+              live.scrub(),
               nodes,
               zones,
               replicas,
@@ -760,7 +757,8 @@ final class Wiring {
             new Monitoring.Setup(
                 environment,
                 options.telemetry(),
-                options.monitoring(),
+                live.monitoring(),
+                live.slowRequest(),
                 options.retention(),
                 region,
                 replicas,
@@ -779,20 +777,6 @@ final class Wiring {
   /// Whether this process stores replicas. A router-only process belongs to no replica zone.
   private boolean storesReplicas() {
     return nodes.stream().anyMatch(node -> !zones.of(node.self()).isEmpty());
-  }
-
-  /// Returns the applied slot of the node's system partition replica, or −1 if it has none or that
-  /// replica is far behind.
-  private static long applied(StorageNode node, Runnable listener) {
-    StorageReplica system = node.replica(SystemPartition.ID);
-    if (system != null) {
-      // Track changed items, so that other nodes can keep refreshing incrementally if this replica
-      // becomes leader.
-      system.trackChangedItems(listener);
-    }
-    return system != null && system.state().isServing() && !system.lag().isFarBehind()
-        ? system.state().appliedSlot()
-        : -1;
   }
 
   private static void unexpected(String operation, Throwable cause) {
