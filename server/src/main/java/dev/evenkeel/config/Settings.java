@@ -48,7 +48,7 @@ public record Settings(
     int partitions,
     long partitionBytesMax,
     long copiedPerSecond,
- Duration rebuildAfter,
+    Duration rebuildAfter,
     CapacityMode capacity,
     ArchiveLocation archive,
     ArchiveLimits archiveLimits,
@@ -92,7 +92,9 @@ public record Settings(
         indexWait,
         partitions,
         partitionBytesMax,
-        copiedPerSecond, rebuildAfter, capacity,
+        copiedPerSecond,
+        rebuildAfter,
+        capacity,
         inMemory || !archive.equals(defaultArchive(dataDirectory))
             ? archive
             : defaultArchive(directory),

@@ -24,7 +24,6 @@ import static dev.evenkeel.config.SettingKeys.CERT;
 import static dev.evenkeel.config.SettingKeys.CLIENT_URL;
 import static dev.evenkeel.config.SettingKeys.CONFIG;
 import static dev.evenkeel.config.SettingKeys.COPY_MAX;
-import static dev.evenkeel.config.SettingKeys.REBUILD_AFTER;
 import static dev.evenkeel.config.SettingKeys.CORS_ORIGIN;
 import static dev.evenkeel.config.SettingKeys.DATA_DIR;
 import static dev.evenkeel.config.SettingKeys.ENCRYPTED_VOLUMES;
@@ -64,6 +63,7 @@ import static dev.evenkeel.config.SettingKeys.PARTITION_MAX;
 import static dev.evenkeel.config.SettingKeys.PORT;
 import static dev.evenkeel.config.SettingKeys.PRIVATE_MONITORING;
 import static dev.evenkeel.config.SettingKeys.READY_FILE;
+import static dev.evenkeel.config.SettingKeys.REBUILD_AFTER;
 import static dev.evenkeel.config.SettingKeys.REGION;
 import static dev.evenkeel.config.SettingKeys.REGIONS;
 import static dev.evenkeel.config.SettingKeys.RESTORE_SOURCES;
@@ -164,7 +164,8 @@ public final class SettingsReader {
         isMultiNode ? multiNodeIndexWait() : get(INDEX_WAIT),
         needsPartitions ? getOr(PARTITIONS, PARTITIONS_ON_DEMAND) : get(PARTITIONS),
         get(PARTITION_MAX),
-        get(COPY_MAX), get(REBUILD_AFTER),
+        get(COPY_MAX),
+        get(REBUILD_AFTER),
         capacity,
         archive,
         archiveLimits(archive),

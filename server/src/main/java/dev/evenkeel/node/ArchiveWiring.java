@@ -85,7 +85,7 @@ final class ArchiveWiring {
   private final Environment environment;
   private final RegionView region;
   private final Options options;
-private final Supplier<ArchiveOptions> live;
+  private final Supplier<ArchiveOptions> live;
   private final RetentionLimits retention;
   private final ClusterVersion version;
   private final SpaceMonitor space;
@@ -107,14 +107,17 @@ private final Supplier<ArchiveOptions> live;
   ArchiveWiring(
       ArchiveGuard.Setup setup,
       RegionView region,
-      Options options, Supplier<ArchiveOptions> live, RetentionLimits retention, ScrubStore scrubs,
+      Options options,
+      Supplier<ArchiveOptions> live,
+      RetentionLimits retention,
+      ScrubStore scrubs,
       DeletionMarks marks) {
     this.marks = marks;
     this.scrubs = scrubs;
     this.environment = setup.environment();
     this.region = region;
     this.options = options;
-this.live = live;
+    this.live = live;
     this.retention = retention;
     this.version = setup.version();
     this.records = setup.records();
@@ -191,7 +194,7 @@ this.live = live;
                     : Pace.Limit.underLoad(copied),
                 StorageOptions.DEFAULT.logSegmentsMax() * segmentDivisor(settings))
             .withRebuildAfter(settings::rebuildAfter)
-.withSites(settings.sites().roundTrip(), settings.sites().leaderZones())
+            .withSites(settings.sites().roundTrip(), settings.sites().leaderZones())
             .withRetention(
                 settings.testing().hasShortRetention()
                     ? RetentionLimits.SHORT
@@ -405,7 +408,9 @@ this.live = live;
             objects,
             records,
             readers,
-            live, retention, options.stores,
+            live,
+            retention,
+            options.stores,
             scheduler,
             scheduler.newPace(Work.BACKUP, options.log.backupLimit()),
             region::isSystemLeader,

@@ -1,7 +1,5 @@
 package dev.evenkeel.node;
 
-import dev.evenkeel.data.admin.StatusReport;
-import dev.evenkeel.control.settings.SettingsSurvey;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.routing.Zones;
@@ -10,6 +8,7 @@ import dev.evenkeel.control.health.UpdateReadiness;
 import dev.evenkeel.control.health.VerdictService;
 import dev.evenkeel.control.monitor.Monitoring;
 import dev.evenkeel.control.monitor.MonitoringOptions;
+import dev.evenkeel.control.settings.SettingsSurvey;
 import dev.evenkeel.control.status.ArchiveStatus;
 import dev.evenkeel.control.status.DisasterStatus;
 import dev.evenkeel.control.status.EncryptionStatus;
@@ -19,6 +18,7 @@ import dev.evenkeel.control.status.RegionStatus;
 import dev.evenkeel.control.status.ReplicationStatus;
 import dev.evenkeel.control.status.ScrubStatus;
 import dev.evenkeel.control.trigger.TriggerOptions;
+import dev.evenkeel.data.admin.StatusReport;
 import dev.evenkeel.data.model.CapacityMode;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.RetentionLimits;
@@ -69,7 +69,7 @@ public final class Database implements AutoCloseable {
   private final Monitoring monitoring;
   private final CrashGuard crashes;
   private final SettingsSurvey settings;
-private final Iam iam;
+  private final Iam iam;
   private final GlobalTables globalTables;
 
   /// Settings for a database.
@@ -87,7 +87,7 @@ private final Iam iam;
   /// @param repairs one for each local node, or none if the nodes have no files
   /// @param crashPauses the lengths of the pauses of the [CrashGuard]
   /// @param hasTestControls whether clients may request faults and resets
-/// @param settings overrides some of the other options; see [LiveOptions]
+  /// @param settings overrides some of the other options; see [LiveOptions]
   public record Options(
       String region,
       TableOperations.Endpoint endpoint,
@@ -110,7 +110,8 @@ private final Iam iam;
       TriggerOptions triggers,
       VectorMemory.Limits vectors,
       Backoff crashPauses,
-      boolean hasTestControls, LiveSettings settings) {
+      boolean hasTestControls,
+      LiveSettings settings) {
     RetentionLimits retention() {
       return storage.retention();
     }
@@ -135,8 +136,9 @@ private final Iam iam;
       GlobalTables globalTables,
       EncryptionStatus encryption,
       ClusterVersion version,
-      CrashGuard crashes, SettingsSurvey settings) {
-this.settings = settings;
+      CrashGuard crashes,
+      SettingsSurvey settings) {
+    this.settings = settings;
     this.crashes = crashes;
     this.encryption = encryption;
     this.version = version;

@@ -1,30 +1,30 @@
 package dev.evenkeel.node;
 
-import java.util.UUID;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.util.function.Supplier;
-import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.cluster.message.SettingsMessage.Value;
+import dev.evenkeel.config.ArchiveLocation;
+import dev.evenkeel.config.CommandException;
+import dev.evenkeel.config.SettingKey;
+import dev.evenkeel.config.SettingKeys;
 import dev.evenkeel.config.SettingValue;
 import dev.evenkeel.config.SiteSettings;
-import java.time.Duration;
-import java.util.function.IntFunction;
-import java.util.ArrayList;
-import dev.evenkeel.config.ArchiveLocation;
-import org.jspecify.annotations.Nullable;
 import dev.evenkeel.control.settings.ProcessSettings;
 import dev.evenkeel.control.settings.ProcessSettings.Own;
-import dev.evenkeel.config.CommandException;
-import java.util.concurrent.locks.ReentrantLock;
-import dev.evenkeel.config.SettingKeys;
+import dev.evenkeel.data.model.ApiException;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
-import dev.evenkeel.config.SettingKey;
-import java.util.stream.Stream;
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListMap;
-import dev.evenkeel.cluster.message.SettingsMessage.Value;
-import static java.nio.charset.StandardCharsets.UTF_8;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The settings of this process that must be equal in the whole cluster. [LiveOptions] lists them.
 /// Thread-safe.
@@ -74,7 +74,15 @@ public final class LiveSettings implements ProcessSettings {
         LOGGER.log(System.Logger.Level.WARNING, "ignoring the stored setting " + e.getMessage());
       }
       if (!next.equals(current)) {
-        LOGGER.log(System.Logger.Level.INFO, "setting " + key.name() + " is now '" + next.shown.text() + "' (source: " + next.shown.source() + ")");
+        LOGGER.log(
+            System.Logger.Level.INFO,
+            "setting "
+                + key.name()
+                + " is now '"
+                + next.shown.text()
+                + "' (source: "
+                + next.shown.source()
+                + ")");
       }
       current = next;
     }
@@ -118,7 +126,12 @@ public final class LiveSettings implements ProcessSettings {
   ///
   /// @param origins the settings of which at most one is its source
   void compare(String name, Supplier<String> current, SettingKey<?>... origins) {
-    String source = Stream.of(origins).filter(key -> configured.containsKey(key.name())).map(key -> describe(key, null).source()).findFirst().orElse("default");
+    String source =
+        Stream.of(origins)
+            .filter(key -> configured.containsKey(key.name()))
+            .map(key -> describe(key, null).source())
+            .findFirst()
+            .orElse("default");
     compared.put(
         name,
         node -> {
@@ -173,7 +186,8 @@ public final class LiveSettings implements ProcessSettings {
     try {
       var _ = live.parse(value);
       if (live.key.equals(SettingKeys.LEADER_ZONES)) {
-        List<String> leaders = SettingKeys.LEADER_ZONES.parser().parse(new SettingValue(name, value));
+        List<String> leaders =
+            SettingKeys.LEADER_ZONES.parser().parse(new SettingValue(name, value));
         new SiteSettings(Duration.ZERO, leaders).requireAmong(zones);
       }
     } catch (CommandException e) {
@@ -188,7 +202,9 @@ public final class LiveSettings implements ProcessSettings {
     }
     return new Own(
         set.value(),
-        set.source().equals(key.flag()) ? "flag" : set.source().equals(key.variable()) ? "variable" : "file");
+        set.source().equals(key.flag())
+            ? "flag"
+            : set.source().equals(key.variable()) ? "variable" : "file");
   }
 
   /// Some defaults depend on other settings, and then differ from the documented one.
@@ -201,7 +217,8 @@ public final class LiveSettings implements ProcessSettings {
       // The setting has no fixed default.
     }
     return switch (own) {
-      case Duration time -> time.toMillisPart() == 0 ? time.toSeconds() + "s" : time.toMillis() + "ms";
+      case Duration time ->
+          time.toMillisPart() == 0 ? time.toSeconds() + "s" : time.toMillis() + "ms";
       case Number number -> number.toString();
       case ArchiveLocation.Directory(var path) -> "file:" + path;
       case null, default -> "";

@@ -1,7 +1,5 @@
 package dev.evenkeel.node;
 
-import java.util.function.BooleanSupplier;
-import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.config.MemberSettings;
 import dev.evenkeel.config.MonitoringSettings;
 import dev.evenkeel.config.Settings;
@@ -15,6 +13,7 @@ import dev.evenkeel.data.monitoring.Symptom;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.frontend.auth.AccessKeys;
 import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.runtime.EndpointTls;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.task.BackgroundTask;
@@ -44,6 +43,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -77,10 +77,22 @@ record MonitoringWiring(
 
   /// Registers the gauges of the memory pools.
   static void registerGauges(Environment environment, Telemetry telemetry) {
-    environment.memory().forEach((name, pool) -> {
-      telemetry.gauge("memory.reserved.bytes", "Memory that large work has reserved.", pool::reservedBytes, "pool", name);
-      telemetry.gauge("memory.capacity.bytes", "Memory that large work may share.", pool::capacity, "pool", name);
-    });
+    environment
+        .memory()
+        .forEach((name, pool) -> {
+          telemetry.gauge(
+              "memory.reserved.bytes",
+              "Memory that large work has reserved.",
+              pool::reservedBytes,
+              "pool",
+              name);
+          telemetry.gauge(
+              "memory.capacity.bytes",
+              "Memory that large work may share.",
+              pool::capacity,
+              "pool",
+              name);
+        });
   }
 
   /// Returns null if no collector is configured.

@@ -1,10 +1,10 @@
 package dev.evenkeel.node;
 
-import dev.evenkeel.cluster.catalogue.SettingStore;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.RegionHistory;
 import dev.evenkeel.cluster.catalogue.RegionId;
+import dev.evenkeel.cluster.catalogue.SettingStore;
 import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.cluster.catalogue.Tombstones;
 import dev.evenkeel.cluster.routing.Zones;
@@ -35,7 +35,8 @@ record StartupState(
     Tombstones tombstones,
     boolean enforces,
     RegionHistory history,
-    ArchiveRecords archiveRecords, SettingStore settings) {
+    ArchiveRecords archiveRecords,
+    SettingStore settings) {
   private static final System.Logger LOGGER = System.getLogger(Database.class.getName());
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
@@ -78,7 +79,8 @@ record StartupState(
         tombstones,
         enforces,
         history,
-        new ArchiveRecords(system, history, time, options.retention()), new SettingStore(system, catalogue, options.settings()::apply));
+        new ArchiveRecords(system, history, time, options.retention()),
+        new SettingStore(system, catalogue, options.settings()::apply));
   }
 
   /// Waits until the system partition exists and has a leader, then reads the startup state.

@@ -318,9 +318,9 @@ final class Wiring {
     ScrubStatus scrub = newScrubStatus();
     ScheduleRunner schedules = startSchedules(tables);
     RegionFleet fleet = newFleet(nodeRegistry, scrub, schedules);
- if (isMultiProcess && storesReplicas()) {
- runner.start(fleet.permitTask());
- }
+    if (isMultiProcess && storesReplicas()) {
+      runner.start(fleet.permitTask());
+    }
     ItemService items =
         new ItemService(
             catalogue,

@@ -185,7 +185,7 @@ final class Blueprint {
     allow("control.backups", "control.fleet", "frontend.api.backup");
     allow("control.jobs", "control.membership", "frontend.api.admin", "service.index");
     allow("control.settings", "control.membership", "frontend.api.admin");
-allow("control.monitor", "control.alarm", "control.activity", "control.slow");
+    allow("control.monitor", "control.alarm", "control.activity", "control.slow");
     allow(
         "control.status",
         "control.fleet",

@@ -37,7 +37,9 @@ class SettingsReaderTest {
                 Duration.ofMillis(100),
                 1,
                 10L << 30,
-                (4L << 20) * Runtime.getRuntime().availableProcessors(), Duration.ofMinutes(10), CapacityMode.AS_FOUNDED,
+                (4L << 20) * Runtime.getRuntime().availableProcessors(),
+                Duration.ofMinutes(10),
+                CapacityMode.AS_FOUNDED,
                 new ArchiveLocation.Directory(Path.of("evenkeel-data", "archive").toAbsolutePath()),
                 new ArchiveLimits(
                     0,

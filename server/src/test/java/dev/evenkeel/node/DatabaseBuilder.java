@@ -64,7 +64,7 @@ public final class DatabaseBuilder {
   private final Duration indexWait;
   private final long partitionBytesMax;
   private int partitions;
-private LiveSettings settings = new LiveSettings(Map.of());
+  private LiveSettings settings = new LiveSettings(Map.of());
   private AccessKeys keys = initialKeys();
   private Affiliation affiliation = Affiliation.inMemory();
   private CapacityMode capacity = CapacityMode.COUNT;
@@ -134,9 +134,12 @@ private LiveSettings settings = new LiveSettings(Map.of());
     return this;
   }
 
-  public DatabaseBuilder withSettings(LiveSettings live) { settings = live; return this; }
+  public DatabaseBuilder withSettings(LiveSettings live) {
+    settings = live;
+    return this;
+  }
 
-public DatabaseBuilder withKeys(AccessKeys shared) {
+  public DatabaseBuilder withKeys(AccessKeys shared) {
     keys = shared;
     return this;
   }
@@ -244,7 +247,9 @@ public DatabaseBuilder withKeys(AccessKeys shared) {
         global,
         triggers,
         vectors,
-        crashPauses, false, settings);
+        crashPauses,
+        false,
+        settings);
   }
 
   /// Every database has the same cluster secret, as if the nodes had shared it.

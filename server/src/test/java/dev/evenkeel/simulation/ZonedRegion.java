@@ -389,7 +389,8 @@ public final class ZonedRegion implements FaultTarget {
 
   /// Makes the seed choose whether absent nodes tend to return before, during or after a rebuild.
   public void drawRebuildAfter() {
-    rebuildAfter(Duration.ofSeconds(List.of(0, 2, 10).get(simulator.stream("rebuild-after").nextInt(3))));
+    rebuildAfter(
+        Duration.ofSeconds(List.of(0, 2, 10).get(simulator.stream("rebuild-after").nextInt(3))));
   }
 
   public void retention(RetentionLimits limits) {

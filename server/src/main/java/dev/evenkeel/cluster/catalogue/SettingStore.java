@@ -1,13 +1,14 @@
 package dev.evenkeel.cluster.catalogue;
 
 import dev.evenkeel.platform.task.BackgroundTask;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import java.util.SortedMap;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.TreeMap;
-import java.util.Map;
-import java.util.function.Consumer;
+
 /// Stores the values of the cluster settings in the system item `settings`, from cluster version 6
 /// on, and passes every change to this process. Thread-safe.
 ///
@@ -58,14 +59,13 @@ public final class SettingStore {
   public @Nullable String put(String name, @Nullable String value) {
     Map<String, String> before = new TreeMap<>();
     try {
-      update(
-          stored -> {
-            before.clear();
-            before.putAll(stored);
-            SortedMap<String, String> next = new TreeMap<>(stored);
-            next.compute(name, (_, _) -> value);
-            return next;
-          });
+      update(stored -> {
+        before.clear();
+        before.putAll(stored);
+        SortedMap<String, String> next = new TreeMap<>(stored);
+        next.compute(name, (_, _) -> value);
+        return next;
+      });
     } finally {
       // A write that has failed may still have taken effect.
       task.wake();

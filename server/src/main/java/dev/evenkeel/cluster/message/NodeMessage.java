@@ -19,5 +19,5 @@ public sealed interface NodeMessage
         ScrubMessage,
         SlowRequestMessage,
         JobMessage,
- SettingsMessage,
+        SettingsMessage,
         AvailabilityMessage {}

@@ -37,7 +37,7 @@ public final class NodeMessageCodec implements MessageCodec<NodeMessage> {
       case SlowRequestMessage slow -> SlowRequestMessageCodec.encode(slow, out);
       case JobMessage job -> JobMessageCodec.encode(job, out);
       case SettingsMessage settings -> SettingsMessageCodec.encode(settings, out);
-case ScrubMessage scrub -> ScrubMessageCodec.encode(scrub, out);
+      case ScrubMessage scrub -> ScrubMessageCodec.encode(scrub, out);
       case AvailabilityMessage availability -> AvailabilityMessageCodec.encode(availability, out);
     }
   }
@@ -96,8 +96,9 @@ case ScrubMessage scrub -> ScrubMessageCodec.encode(scrub, out);
           SlowRequestMessageCodec.decode(kind, in);
       case JobMessageCodec.GET_READINGS, JobMessageCodec.READINGS ->
           JobMessageCodec.decode(kind, in);
-      case SettingsMessageCodec.GET_VALUES, SettingsMessageCodec.VALUES -> SettingsMessageCodec.decode(kind, in);
-case UpgradeMessageCodec.GET_VERSIONS, UpgradeMessageCodec.VERSIONS ->
+      case SettingsMessageCodec.GET_VALUES, SettingsMessageCodec.VALUES ->
+          SettingsMessageCodec.decode(kind, in);
+      case UpgradeMessageCodec.GET_VERSIONS, UpgradeMessageCodec.VERSIONS ->
           UpgradeMessageCodec.decode(kind, in);
       case ArchiveMessageCodec.GET_POSITIONS,
           ArchiveMessageCodec.POSITIONS,

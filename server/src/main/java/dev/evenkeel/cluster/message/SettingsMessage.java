@@ -1,6 +1,7 @@
 package dev.evenkeel.cluster.message;
 
 import java.util.List;
+
 /// Collects the settings that must be equal in all processes. Since cluster version 6.
 public sealed interface SettingsMessage extends NodeMessage {
   /// Requests the [Values] of the receiver's process.

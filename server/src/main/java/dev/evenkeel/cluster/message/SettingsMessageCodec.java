@@ -1,10 +1,11 @@
 package dev.evenkeel.cluster.message;
 
-import java.io.IOException;
-import dev.evenkeel.engine.rpc.MessageInput;
-import dev.evenkeel.data.codec.WireWriter;
-import dev.evenkeel.engine.rpc.MessageOutput;
 import dev.evenkeel.data.codec.WireReader;
+import dev.evenkeel.data.codec.WireWriter;
+import dev.evenkeel.engine.rpc.MessageInput;
+import dev.evenkeel.engine.rpc.MessageOutput;
+import java.io.IOException;
+
 /// Encodes the [SettingsMessage] family. A body holds the record's components in order, and
 /// whatever follows them is ignored.
 final class SettingsMessageCodec {
@@ -26,7 +27,12 @@ final class SettingsMessageCodec {
           case SettingsMessage.Values(var values) -> {
             body.list(
                 values,
-                each -> body.int64(each.node()).text(each.name()).text(each.text()).text(each.source()).text(each.digest()));
+                each ->
+                    body.int64(each.node())
+                        .text(each.name())
+                        .text(each.text())
+                        .text(each.source())
+                        .text(each.digest()));
             yield VALUES;
           }
         };
@@ -40,6 +46,8 @@ final class SettingsMessageCodec {
         : new SettingsMessage.Values(
             in.list(
                 VALUES_MAX,
-                () -> new SettingsMessage.Value((int) in.int64(), in.text(), in.text(), in.text(), in.text())));
+                () ->
+                    new SettingsMessage.Value(
+                        (int) in.int64(), in.text(), in.text(), in.text(), in.text())));
   }
 }

@@ -1,6 +1,5 @@
 package dev.evenkeel.control.autoadmin;
 
-import java.util.function.Supplier;
 import dev.evenkeel.cluster.catalogue.BackupStore;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.DeletedTables;
@@ -41,6 +40,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -187,7 +187,8 @@ public final class Autoadmin {
     runner.start(new LedgerBootstrap(region, partitions).task());
     runner.start(new OrphanReplicaCleaner(nodes, catalogue, setup.tombstones).task());
     splits.start(setup.environment, runner);
-    runner.start(new SizeSplitter(nodes, catalogue, setup.router, splits, setup.partitionBytesMax).task());
+    runner.start(
+        new SizeSplitter(nodes, catalogue, setup.router, splits, setup.partitionBytesMax).task());
     runner.start(new LoadSplitter(nodes, catalogue, splits, clock).task());
     runner.start(new PreSplitter(region, splits).task());
     runner.start(new WarmThroughputRecorder(nodes, catalogue).task());

@@ -1,6 +1,5 @@
 package dev.evenkeel.control.availability;
 
-import java.util.function.Supplier;
 import dev.evenkeel.cluster.catalogue.ItemFields;
 import dev.evenkeel.cluster.message.Page;
 import dev.evenkeel.cluster.message.PageRead;
@@ -29,6 +28,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Stores one [WindowRecord] per table and window in [InternalTable#AVAILABILITY]. TTL deletes old
@@ -39,7 +39,11 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param retention how long records are kept
 public record History(
-    InternalTables tables, RequestRouter router, Tasks tasks, Bugs bugs, Supplier<Duration> retention) {
+    InternalTables tables,
+    RequestRouter router,
+    Tasks tasks,
+    Bugs bugs,
+    Supplier<Duration> retention) {
   private static final String RECORD = "record";
   private static final int CONCURRENCY = 16;
 

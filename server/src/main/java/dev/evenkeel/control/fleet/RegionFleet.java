@@ -1,6 +1,5 @@
 package dev.evenkeel.control.fleet;
 
-import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.cluster.catalogue.Job.Kind;
 import dev.evenkeel.cluster.catalogue.Job.Subject;
 import dev.evenkeel.cluster.catalogue.JobSource;
@@ -28,6 +27,7 @@ import dev.evenkeel.engine.paxos.Configuration;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.frontend.api.admin.Fleet;
 import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.replication.storagenode.Peers;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import java.io.IOException;
@@ -91,10 +91,10 @@ public final class RegionFleet implements Fleet {
   }
 
   public BackgroundTask permitTask() {
- return permits.task();
- }
+    return permits.task();
+  }
 
- public UpdateReadiness updateReadiness() {
+  public UpdateReadiness updateReadiness() {
     return updateReadiness;
   }
 

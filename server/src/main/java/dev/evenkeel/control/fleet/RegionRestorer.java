@@ -1,12 +1,11 @@
 package dev.evenkeel.control.fleet;
 
-import java.util.Map;
-import dev.evenkeel.cluster.catalogue.SettingStore;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.DeletionMarks;
 import dev.evenkeel.cluster.catalogue.IamStore;
 import dev.evenkeel.cluster.catalogue.RegionId;
 import dev.evenkeel.cluster.catalogue.ScalingStore;
+import dev.evenkeel.cluster.catalogue.SettingStore;
 import dev.evenkeel.cluster.catalogue.SystemTable;
 import dev.evenkeel.cluster.catalogue.SystemTableSnapshot;
 import dev.evenkeel.cluster.catalogue.TriggerStore;
@@ -40,6 +39,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -146,7 +146,8 @@ public final class RegionRestorer {
         + (names.isEmpty() ? "" : ": " + String.join(", ", names))
         + (skipped.isEmpty() ? "" : "; skipped: " + String.join(", ", skipped))
         + resources.summary()
-        + keySummary + settings(newest)
+        + keySummary
+        + settings(newest)
         + renaming(system.tables().getFirst())
         + warnings.stream().map(each -> "; " + each).collect(Collectors.joining())
         + (source.coverage().isEstimated()
@@ -161,7 +162,11 @@ public final class RegionRestorer {
         ? ""
         : stored.entrySet().stream()
             .map(each -> each.getKey() + "=" + each.getValue())
-            .collect(Collectors.joining(" ", "; cluster settings, which are not restored (see 'evenkeel config set'): ", ""));
+            .collect(
+                Collectors.joining(
+                    " ",
+                    "; cluster settings, which are not restored (see 'evenkeel config set'): ",
+                    ""));
   }
 
   private String renaming(Table source) {

@@ -1,7 +1,5 @@
 package dev.evenkeel.control.fleet;
 
-import dev.evenkeel.platform.task.BackgroundTask;
-import dev.evenkeel.replication.storagenode.StorageNode;
 import dev.evenkeel.cluster.catalogue.ItemFields;
 import dev.evenkeel.cluster.catalogue.SystemRecord;
 import dev.evenkeel.cluster.catalogue.SystemRecord.Codec;
@@ -12,6 +10,8 @@ import dev.evenkeel.control.health.VerdictService;
 import dev.evenkeel.control.membership.RegionView;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.engine.rpc.NodeIdentity;
+import dev.evenkeel.platform.task.BackgroundTask;
+import dev.evenkeel.replication.storagenode.StorageNode;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -59,9 +59,17 @@ final class StopPermits {
   /// Returns the task that makes this node's groups wait for the holder of the permit. It reads the
   /// permit only while a node is missing.
   BackgroundTask task() {
-    return BackgroundTask.every("stop-permit", Duration.ofMillis(500), () -> {
+    return BackgroundTask.every(
+        "stop-permit",
+        Duration.ofMillis(500),
+        () -> {
           StorageNode self = region.localNodes().first();
-          if (region.connected().stream().filter(each -> isStorageNode(NodeIdentity.node(each)) && (each == self.self() || self.isReachable(each))).count() < region.zones().places().size()) {
+          if (region.connected().stream()
+                  .filter(each ->
+                      isStorageNode(NodeIdentity.node(each))
+                          && (each == self.self() || self.isReachable(each)))
+                  .count()
+              < region.zones().places().size()) {
             readPermit();
           }
         });
@@ -131,8 +139,9 @@ final class StopPermits {
   }
 
   private @Nullable String conflict(Permit held, int node) {
- if (held.node == node || remaining(held).isZero()
-|| region.zones().published().removed().contains(held.node)) {
+    if (held.node == node
+        || remaining(held).isZero()
+        || region.zones().published().removed().contains(held.node)) {
       return null;
     }
     return "node "

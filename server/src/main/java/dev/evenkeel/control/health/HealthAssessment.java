@@ -1,9 +1,5 @@
 package dev.evenkeel.control.health;
 
-import java.util.Optional;
-import java.util.HashSet;
-import java.util.function.LongFunction;
-import java.util.Set;
 import dev.evenkeel.cluster.message.HealthVerdict;
 import dev.evenkeel.cluster.message.HealthVerdict.FailureDomain;
 import dev.evenkeel.cluster.message.HealthVerdict.Problem;
@@ -15,14 +11,18 @@ import dev.evenkeel.engine.paxos.Configuration;
 import dev.evenkeel.engine.paxos.Member;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +36,7 @@ final class HealthAssessment {
   private final Survey survey;
   private final Zones zones;
   private final Map<Long, Long> targetSlots;
- private final LongFunction<Optional<HealthProblems.Absence>> absences;
+  private final LongFunction<Optional<HealthProblems.Absence>> absences;
 
   private final SortedSet<Long> unavailable = new TreeSet<>();
 
@@ -66,8 +66,12 @@ final class HealthAssessment {
   ///   groups are added with their leader's applied slot, so that a later survey can show that the
   ///   followers have reached it
   /// @param absences describes the wait for a missing node, unless it has ended
- HealthAssessment(Survey survey, Zones zones, Map<Long, Long> targetSlots, LongFunction<Optional<HealthProblems.Absence>> absences) {
- this.absences = absences;
+  HealthAssessment(
+      Survey survey,
+      Zones zones,
+      Map<Long, Long> targetSlots,
+      LongFunction<Optional<HealthProblems.Absence>> absences) {
+    this.absences = absences;
     this.survey = survey;
     this.zones = zones;
     this.targetSlots = targetSlots;
@@ -156,7 +160,10 @@ final class HealthAssessment {
             : zones.zones().size() > 1 ? FailureDomain.NODE : FailureDomain.NOTHING;
     List<Problem> waits = new ArrayList<>();
     Set<Long> waiting = new HashSet<>();
-    awaited.forEach((node, groups) -> absences.apply(node).ifPresent(absence -> {
+    awaited.forEach((node, groups) ->
+        absences
+            .apply(node)
+            .ifPresent(absence -> {
               waits.add(HealthProblems.absent(NodeIdentity.node(node), absence, groups));
               waiting.addAll(groups);
             }));
@@ -182,7 +189,7 @@ final class HealthAssessment {
     }
     State state = problems.isEmpty() ? State.HEALTHY : State.AT_RISK;
     problems.addAll(0, waits);
- incomplete.forEach((node, groups) -> problems.add(HealthProblems.incomplete(node, groups)));
+    incomplete.forEach((node, groups) -> problems.add(HealthProblems.incomplete(node, groups)));
     if (!unavailable.isEmpty()) {
       problems.addFirst(HealthProblems.unavailable(unavailable));
       state = State.FAILING;

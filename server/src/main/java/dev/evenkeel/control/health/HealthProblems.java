@@ -1,10 +1,10 @@
 package dev.evenkeel.control.health;
 
-import java.time.temporal.ChronoUnit;
-import java.time.Instant;
 import dev.evenkeel.cluster.catalogue.ReservedGroups;
 import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.cluster.message.HealthVerdict.Problem;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedSet;
@@ -40,10 +40,16 @@ public final class HealthProblems {
     return new Problem(
         LOSS_OF + domain,
         "must not be lost",
-        "the loss of " + domain + (isPassing
-            ? " would leave too few complete replicas of " + text(groups) + ": stop no node there until the missing node has returned"
-            : " would stop " + text(groups) + ": repair failed nodes, disks or network links, wait for replicas that are being rebuilt, or add a node"),
-"the region would survive the loss of " + domain);
+        "the loss of "
+            + domain
+            + (isPassing
+                ? " would leave too few complete replicas of "
+                    + text(groups)
+                    + ": stop no node there until the missing node has returned"
+                : " would stop "
+                    + text(groups)
+                    + ": repair failed nodes, disks or network links, wait for replicas that are being rebuilt, or add a node"),
+        "the region would survive the loss of " + domain);
   }
 
   /// The wait for a missing node.
@@ -55,7 +61,13 @@ public final class HealthProblems {
     return new Problem(
         "wait for node " + node,
         "waiting",
-        "node " + node + (absence.isRestart ? " is restarting" : " is missing") + "; its replicas of " + text(groups) + " are rebuilt on other nodes only if it has not returned by " + absence.until.truncatedTo(ChronoUnit.SECONDS),
+        "node "
+            + node
+            + (absence.isRestart ? " is restarting" : " is missing")
+            + "; its replicas of "
+            + text(groups)
+            + " are rebuilt on other nodes only if it has not returned by "
+            + absence.until.truncatedTo(ChronoUnit.SECONDS),
         "no group waits for node " + node + " any more");
   }
 

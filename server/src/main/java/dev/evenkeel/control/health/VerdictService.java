@@ -1,6 +1,5 @@
 package dev.evenkeel.control.health;
 
-import java.time.Instant;
 import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.cluster.message.HealthVerdict;
 import dev.evenkeel.cluster.message.MonitoringMessage;
@@ -16,6 +15,7 @@ import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -174,7 +174,8 @@ public final class VerdictService {
     try {
       while (true) {
         Survey survey = surveyor.survey();
-        HealthAssessment assessment = new HealthAssessment(survey, region.zones(), targetSlots, this::absence);
+        HealthAssessment assessment =
+            new HealthAssessment(survey, region.zones(), targetSlots, this::absence);
         if (!assessment.isTransient() || !pause(delays)) {
           return new Computed(assessment.verdict(), startedAt, survey.groups().size());
         }
@@ -186,7 +187,10 @@ public final class VerdictService {
 
   private Optional<HealthProblems.Absence> absence(long node) {
     Instant now = Instant.ofEpochMilli(region.peers().time().wallMillis());
-    return region.absences().waitFor(node).map(wait -> new HealthProblems.Absence(wait.isRestart(), now.plus(wait.remaining())));
+    return region
+        .absences()
+        .waitFor(node)
+        .map(wait -> new HealthProblems.Absence(wait.isRestart(), now.plus(wait.remaining())));
   }
 
   /// Waits for the next delay.

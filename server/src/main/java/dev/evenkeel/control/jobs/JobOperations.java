@@ -165,7 +165,7 @@ public final class JobOperations {
     List<JobStatus> jobs = new ArrayList<>();
     for (int node : nodes.region().zones().zones().keySet()) {
       NodeWaits.job(node, readings).ifPresent(jobs::add);
- @Nullable Reading copied = readings.get(NodeProgress.rebuildMeter(node));
+      @Nullable Reading copied = readings.get(NodeProgress.rebuildMeter(node));
       if (copied != null) {
         jobs.add(
             JobStatus.running(

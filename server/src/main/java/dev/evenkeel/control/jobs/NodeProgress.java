@@ -88,7 +88,7 @@ public record NodeProgress(
         .forEach(all::add);
     for (StorageNode node : region.localNodes()) {
       all.addAll(NodeWaits.readings(node, region.peers().time().wallMillis()));
- List<Rebuild> rebuilds = new ArrayList<>();
+      List<Rebuild> rebuilds = new ArrayList<>();
       for (StorageReplica replica : node.replicas()) {
         @Nullable Table table = region.catalogue().owner(replica.partition().table());
         if (table != null && table.isLoading()) {

@@ -1,20 +1,20 @@
 package dev.evenkeel.control.jobs;
 
-import java.util.Map;
-import java.util.stream.Stream;
-import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.cluster.catalogue.Job;
-import java.util.ArrayList;
-import dev.evenkeel.engine.rpc.NodeIdentity;
-import java.util.Optional;
-import java.util.stream.Collectors;
-import dev.evenkeel.replication.storagenode.StorageNode;
-import java.util.List;
-import java.util.TreeMap;
 import dev.evenkeel.cluster.catalogue.JobStatus;
 import dev.evenkeel.engine.paxos.Member;
+import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.platform.task.JobMeters.Reading;
+import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.storagenode.StorageNode;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Lists the waits for missing nodes as jobs. Only a group's leader knows whether the group waits,
@@ -28,18 +28,31 @@ final class NodeWaits {
   private NodeWaits() {}
 
   static List<Reading> readings(StorageNode node, long nowMillis) {
-    Map<Long, Long> groups = node.replicas().stream()
+    Map<Long, Long> groups =
+        node.replicas().stream()
             .filter(StorageReplica::serves)
             .flatMap(replica -> replica.configuration().members().stream())
-            .filter(member -> member.waits() || (member.node() != node.self() && !node.isReachable(member.node())))
+            .filter(member ->
+                member.waits()
+                    || (member.node() != node.self() && !node.isReachable(member.node())))
             .collect(Collectors.groupingBy(Member::awaited, TreeMap::new, Collectors.counting()));
 
     List<Reading> readings = new ArrayList<>();
-    groups.forEach((absent, count) -> node.healer().absences().waitFor(absent).ifPresent(wait -> {
-                  int number = NodeIdentity.node(absent);
-                  readings.add(new Reading((wait.isRestart() ? "restart " : "wait ") + number, count, 0, nowMillis - wait.elapsed().toMillis()));
-                  readings.add(new Reading(untilMeter(number), 0, 0, nowMillis + wait.remaining().toMillis()));
-                }));
+    groups.forEach((absent, count) ->
+        node.healer()
+            .absences()
+            .waitFor(absent)
+            .ifPresent(wait -> {
+              int number = NodeIdentity.node(absent);
+              readings.add(
+                  new Reading(
+                      (wait.isRestart() ? "restart " : "wait ") + number,
+                      count,
+                      0,
+                      nowMillis - wait.elapsed().toMillis()));
+              readings.add(
+                  new Reading(untilMeter(number), 0, 0, nowMillis + wait.remaining().toMillis()));
+            }));
     return readings;
   }
 
@@ -55,8 +68,17 @@ final class NodeWaits {
     }
 
     String kind = readings.containsKey("restart " + node) ? "restart" : "wait";
-    Reading groups = Stream.of("restart ", "wait ").flatMap(each -> Stream.ofNullable(readings.get(each + node))).reduce(Reading::plus).orElse(until);
-    return Optional.of(JobStatus.running(0, kind, Job.Subject.node(node), groups.sinceMillis(), "")
-            .withProblem(groups.doneBytes() + (groups.doneBytes() == 1 ? " replica is" : " replicas are") + " rebuilt on other nodes only if the node has not returned by " + Instant.ofEpochSecond(until.sinceMillis() / 1_000)));
+    Reading groups =
+        Stream.of("restart ", "wait ")
+            .flatMap(each -> Stream.ofNullable(readings.get(each + node)))
+            .reduce(Reading::plus)
+            .orElse(until);
+    return Optional.of(
+        JobStatus.running(0, kind, Job.Subject.node(node), groups.sinceMillis(), "")
+            .withProblem(
+                groups.doneBytes()
+                    + (groups.doneBytes() == 1 ? " replica is" : " replicas are")
+                    + " rebuilt on other nodes only if the node has not returned by "
+                    + Instant.ofEpochSecond(until.sinceMillis() / 1_000)));
   }
 }

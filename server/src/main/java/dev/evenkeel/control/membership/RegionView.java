@@ -1,6 +1,5 @@
 package dev.evenkeel.control.membership;
 
-import dev.evenkeel.replication.storagenode.Absences;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.cluster.message.PlacementMessage;
@@ -12,6 +11,7 @@ import dev.evenkeel.engine.paxos.Configuration;
 import dev.evenkeel.engine.paxos.Member;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.storagenode.Absences;
 import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.replication.storagenode.Peers;
 import java.util.Collection;
@@ -177,7 +177,6 @@ public record RegionView(LocalNodes localNodes, Zones zones, Catalogue catalogue
         .map(NodeIdentity::node)
         .anyMatch(to -> rejectionReason(configuration, from, to) == null);
   }
-
 
   public Absences absences() {
     return localNodes().first().healer().absences();

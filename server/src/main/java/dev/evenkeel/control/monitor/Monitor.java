@@ -1,6 +1,5 @@
 package dev.evenkeel.control.monitor;
 
-import java.util.function.Supplier;
 import dev.evenkeel.cluster.message.AvailabilityMessage;
 import dev.evenkeel.control.activity.Timeline;
 import dev.evenkeel.control.alarm.AlarmBook;
@@ -29,6 +28,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Receives the reports of all processes, evaluates the rules and keeps the alarms. Thread-safe.
@@ -142,7 +142,10 @@ final class Monitor {
         return new AvailabilityMessage.TestAlarmSent(
             node,
             TestDelivery.toAll(
-                options.get().webhook(), options.get().alertmanagers(), "node " + node, time.wallMillis()));
+                options.get().webhook(),
+                options.get().alertmanagers(),
+                "node " + node,
+                time.wallMillis()));
       }
       case AvailabilityMessage.Received _,
           AvailabilityMessage.CurrentLogLevel _,
@@ -198,7 +201,8 @@ final class Monitor {
   void evaluate(OperationalRules.Findings health) {
     long now = time.wallMillis();
     AlarmState before = book.get();
-    Evaluation evaluation = Evaluation.of(health, live, history, before, options.get().rules(), now);
+    Evaluation evaluation =
+        Evaluation.of(health, live, history, before, options.get().rules(), now);
     transitions.observe(evaluation.symptoms(), evaluation.isComplete(), before);
     List<String> firing = before.firing().stream().map(Alarm::id).toList();
     pending = evaluation.symptoms().stream().filter(each -> !firing.contains(each.id())).toList();

@@ -78,11 +78,12 @@ public final class Monitoring implements AutoCloseable {
   private final SlowRequestCollector slowRequests;
 
   /// @param slowRequest the same as in `options`, but cheap enough to read for every request
-/// @param meters the meters of the requests that this process serves
+  /// @param meters the meters of the requests that this process serves
   public record Setup(
       Environment environment,
       Telemetry telemetry,
-      Supplier<MonitoringOptions> options, Supplier<Duration> slowRequest,
+      Supplier<MonitoringOptions> options,
+      Supplier<Duration> slowRequest,
       RetentionLimits retention,
       RegionView region,
       RegionReplicas replicas,
@@ -185,7 +186,9 @@ public final class Monitoring implements AutoCloseable {
     runner.start(task("canary-table", this::maintainCanaryTable));
     AlarmDelivery delivery =
         new AlarmDelivery(book, monitor::isEvaluating, monitor::pending, region.peers().time());
-    Optional.ofNullable(setup.options.get().webhook()).map(delivery::toWebhook).ifPresent(runner::start);
+    Optional.ofNullable(setup.options.get().webhook())
+        .map(delivery::toWebhook)
+        .ifPresent(runner::start);
     List<AlarmReceiver> alertmanagers = setup.options.get().alertmanagers();
     for (int i = 0; i < alertmanagers.size(); i++) {
       runner.start(delivery.toAlertmanager(i + 1, alertmanagers.get(i)));

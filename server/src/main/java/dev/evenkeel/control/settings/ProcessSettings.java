@@ -1,11 +1,11 @@
 package dev.evenkeel.control.settings;
 
+import dev.evenkeel.cluster.message.SettingsMessage.Value;
 import dev.evenkeel.data.model.ApiException;
-import org.jspecify.annotations.Nullable;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import dev.evenkeel.cluster.message.SettingsMessage.Value;
+import org.jspecify.annotations.Nullable;
 
 /// The settings of this process that must be equal in the whole cluster. Methods do not block.
 public interface ProcessSettings {
@@ -30,7 +30,9 @@ public interface ProcessSettings {
   /// Returns the error for a name that is not that of a cluster setting.
   static ApiException notStorable(String name) {
     return ApiException.validation(
-        "'" + name + "' is not a cluster setting; 'evenkeel config list' shows those that are."
+        "'"
+            + name
+            + "' is not a cluster setting; 'evenkeel config list' shows those that are."
             + " To change another setting, restart each process with the new value");
   }
 

@@ -1,35 +1,40 @@
 package dev.evenkeel.control.settings;
 
-import dev.evenkeel.frontend.api.admin.AdminOperation;
-import java.util.List;
-import dev.evenkeel.data.admin.SettingList;
-import java.util.function.Function;
-import java.util.Map;
-import dev.evenkeel.frontend.api.admin.JsonOperation;
-import dev.evenkeel.frontend.api.wire.Structure;
-import java.util.Objects;
-import dev.evenkeel.cluster.routing.Zones;
-import dev.evenkeel.cluster.catalogue.SettingStore;
-import dev.evenkeel.frontend.api.wire.Members;
-import org.jspecify.annotations.Nullable;
-import dev.evenkeel.frontend.api.wire.Shape;
-import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
-import java.util.LinkedHashMap;
+import dev.evenkeel.cluster.catalogue.SettingStore;
+import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.control.settings.ProcessSettings.Own;
+import dev.evenkeel.data.admin.SettingList;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.frontend.api.Response;
+import dev.evenkeel.frontend.api.admin.AdminOperation;
+import dev.evenkeel.frontend.api.admin.JsonOperation;
+import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.frontend.api.wire.Member;
+import dev.evenkeel.frontend.api.wire.Members;
+import dev.evenkeel.frontend.api.wire.Shape;
+import dev.evenkeel.frontend.api.wire.Structure;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// The admin operations that list and change the cluster settings.
 public record SettingOperations(
-    ProcessSettings local, SettingStore store, SettingsSurvey survey, Zones zones, ClusterVersion version) {
+    ProcessSettings local,
+    SettingStore store,
+    SettingsSurvey survey,
+    Zones zones,
+    ClusterVersion version) {
   private static final Structure.Builder SET = Structure.of("SetSettingInput");
   private static final Member<String> SET_NAME = SET.required("Name", Shape.string(1, 64));
 
   /// A rejected value may be a secret that was meant for a local setting, so the audit log records
   /// only a value that was stored.
-  private static final Member<String> VALUE = SET.required("Value", Shape.string(0, 1_024)).sensitive();
+  private static final Member<String> VALUE =
+      SET.required("Value", Shape.string(0, 1_024)).sensitive();
 
   private static final Structure SET_INPUT = SET.build();
 
@@ -40,7 +45,8 @@ public record SettingOperations(
   private static final Structure LIST_INPUT = Structure.of("ListSettingsInput").build();
 
   /// An operation whose response is also recorded in the audit log.
-  private record Audited(Structure input, Function<Members, SettingList.Change> action) implements AdminOperation {
+  private record Audited(Structure input, Function<Members, SettingList.Change> action)
+      implements AdminOperation {
     @Override
     public Response run(Members request) {
       SettingList.Change change = action.apply(request);
@@ -66,7 +72,8 @@ public record SettingOperations(
     return change(name, store.put(name, value), value);
   }
 
-  /// Also removes a value that another release has stored for a setting that this one does not have.
+  /// Also removes a value that another release has stored for a setting that this one does not
+  /// have.
   private SettingList.Change reset(String name) {
     @Nullable String before = store.put(name, null);
     if (before == null && local.own(name) == null) {

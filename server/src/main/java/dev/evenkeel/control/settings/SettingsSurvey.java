@@ -1,36 +1,36 @@
 package dev.evenkeel.control.settings;
 
-import dev.evenkeel.cluster.message.NodeMessage;
-import java.util.Map;
-import java.util.stream.Stream;
-import java.util.function.Consumer;
-import java.util.LinkedHashMap;
-import java.util.List;
-import dev.evenkeel.data.admin.SettingList;
-import dev.evenkeel.engine.rpc.CallOutcome;
-import dev.evenkeel.replication.storagenode.LocalNodes;
-import java.util.TreeSet;
-import java.util.TreeMap;
-import java.util.function.Function;
-import dev.evenkeel.engine.rpc.NodeIdentity;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
-import java.util.SortedSet;
-import java.util.ArrayList;
-import dev.evenkeel.platform.environment.Environment;
-import org.jspecify.annotations.Nullable;
-import java.util.HashSet;
-import java.util.SortedMap;
-import java.util.stream.Collectors;
-import dev.evenkeel.cluster.message.SettingsMessage;
 import dev.evenkeel.cluster.message.MessageHandler;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.Comparator;
-import dev.evenkeel.control.membership.RegionView;
+import dev.evenkeel.cluster.message.NodeMessage;
+import dev.evenkeel.cluster.message.SettingsMessage;
 import dev.evenkeel.cluster.message.SettingsMessage.Value;
+import dev.evenkeel.control.membership.RegionView;
+import dev.evenkeel.data.admin.SettingList;
 import dev.evenkeel.data.admin.StatusReport;
 import dev.evenkeel.data.model.Feature;
+import dev.evenkeel.engine.rpc.CallOutcome;
+import dev.evenkeel.engine.rpc.NodeIdentity;
+import dev.evenkeel.platform.environment.Environment;
+import dev.evenkeel.replication.storagenode.LocalNodes;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Collects the settings of all nodes and routers, and compares them. It needs no quorum.
 /// Thread-safe.
@@ -76,14 +76,18 @@ public final class SettingsSurvey implements MessageHandler<SettingsMessage> {
       if (recent == null || environment.clock().monotonicNanos() - recentNanos > REUSE.toNanos()) {
         List<Value> values = collect();
         List<StatusReport.Difference> differences = new ArrayList<>();
-        byName(values).forEach((name, all) -> {
-          List<List<Value>> groups = groups(all, Value::digest);
-          if (groups.size() > 1) {
-            differences.add(
-                new StatusReport.Difference(name, processes(groups.stream().skip(1).flatMap(List::stream))));
-          }
-        });
-        recent = new StatusReport.Settings(processes(values.stream()).size(), unknown(values), differences);
+        byName(values)
+            .forEach((name, all) -> {
+              List<List<Value>> groups = groups(all, Value::digest);
+              if (groups.size() > 1) {
+                differences.add(
+                    new StatusReport.Difference(
+                        name, processes(groups.stream().skip(1).flatMap(List::stream))));
+              }
+            });
+        recent =
+            new StatusReport.Settings(
+                processes(values.stream()).size(), unknown(values), differences);
         recentNanos = environment.clock().monotonicNanos();
       }
       return recent;
@@ -103,11 +107,17 @@ public final class SettingsSurvey implements MessageHandler<SettingsMessage> {
         settings.add(
             new SettingList.Setting(
                 name,
-                local.own(name) != null ? "cluster" : stored.containsKey(name) ? "unknown" : "local",
+                local.own(name) != null
+                    ? "cluster"
+                    : stored.containsKey(name) ? "unknown" : "local",
                 stored.get(name),
                 groups(all, Value::digest).size() > 1,
                 groups(all, each -> List.of(each.digest(), each.source(), each.text())).stream()
-                    .map(group -> new SettingList.Value(group.getFirst().text(), group.getFirst().source(), processes(group.stream())))
+                    .map(group ->
+                        new SettingList.Value(
+                            group.getFirst().text(),
+                            group.getFirst().source(),
+                            processes(group.stream())))
                     .toList())));
     return new SettingList(settings, unknown(values));
   }
@@ -121,7 +131,8 @@ public final class SettingsSurvey implements MessageHandler<SettingsMessage> {
     LocalNodes nodes = region.localNodes();
     List<Long> peers =
         nodes.messenger().connected().stream()
-            .filter(peer -> nodes.size() == 1 && nodes.messenger().supports(peer, Feature.CLUSTER_SETTINGS))
+            .filter(peer ->
+                nodes.size() == 1 && nodes.messenger().supports(peer, Feature.CLUSTER_SETTINGS))
             .filter(peer -> isRouter(peer) || nodes.first().isReachable(peer))
             .sorted()
             .toList();
@@ -131,11 +142,16 @@ public final class SettingsSurvey implements MessageHandler<SettingsMessage> {
       calls.add(new CompletableFuture<>());
       nodes
           .messenger()
-          .call(peer, new SettingsMessage.GetValues(relays), TIMEOUT.multipliedBy(relays ? 2 : 1), calls.getLast()::complete);
+          .call(
+              peer,
+              new SettingsMessage.GetValues(relays),
+              TIMEOUT.multipliedBy(relays ? 2 : 1),
+              calls.getLast()::complete);
     }
     List<Value> values = new ArrayList<>(own());
     for (CompletableFuture<CallOutcome<NodeMessage>> call : calls) {
-      if (call.join() instanceof CallOutcome.Responded<NodeMessage>(SettingsMessage.Values(var received))) {
+      if (call.join()
+          instanceof CallOutcome.Responded<NodeMessage>(SettingsMessage.Values(var received))) {
         values.addAll(received);
       }
     }
@@ -169,12 +185,16 @@ public final class SettingsSurvey implements MessageHandler<SettingsMessage> {
   }
 
   private static SortedMap<String, List<Value>> byName(List<Value> values) {
-    return values.stream().collect(Collectors.groupingBy(Value::name, TreeMap::new, Collectors.toList()));
+    return values.stream()
+        .collect(Collectors.groupingBy(Value::name, TreeMap::new, Collectors.toList()));
   }
 
   /// Returns the largest group first. Of equally large groups, that with the lowest node is first.
   private static List<List<Value>> groups(List<Value> values, Function<Value, Object> key) {
-    return values.stream().collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList())).values().stream()
+    return values.stream()
+        .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()))
+        .values()
+        .stream()
         .sorted(Comparator.comparingInt(group -> -group.size()))
         .toList();
   }

@@ -1,6 +1,5 @@
 package dev.evenkeel.control.slow;
 
-import java.util.function.Supplier;
 import dev.evenkeel.cluster.message.SlowRequestMessage;
 import dev.evenkeel.frontend.api.admin.JsonOperation;
 import dev.evenkeel.frontend.api.wire.JsonOut;
@@ -10,6 +9,7 @@ import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /// The admin operation behind `evenkeel slow`.
 ///
@@ -38,7 +38,8 @@ public record DescribeSlowRequests(SlowRequestCollector collector, Supplier<Dura
                 in.get(SINCE, Long.MAX_VALUE),
                 in.get(LIMIT, LIMIT_DEFAULT),
                 !in.get(LOCAL, false)));
-    JsonOut out = JsonOut.start().number("thresholdMillis", threshold.get().toMillis()).array("causes");
+    JsonOut out =
+        JsonOut.start().number("thresholdMillis", threshold.get().toMillis()).array("causes");
     for (SlowRequestMessage.CauseCount each : found.causes()) {
       out.object()
           .string("cause", each.cause())

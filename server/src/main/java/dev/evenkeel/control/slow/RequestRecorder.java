@@ -66,7 +66,11 @@ public final class RequestRecorder implements RequestTrace.Listener, AutoCloseab
   /// @param threshold a data request that takes this long is slow
   /// @param keptMax the number of requests that are kept of each kind
   public RequestRecorder(
-      LocalNodes nodes, Clock clock, Telemetry telemetry, Supplier<Duration> threshold, int keptMax) {
+      LocalNodes nodes,
+      Clock clock,
+      Telemetry telemetry,
+      Supplier<Duration> threshold,
+      int keptMax) {
     this.nodes = nodes;
     this.clock = clock::monotonicNanos;
     this.threshold = threshold;

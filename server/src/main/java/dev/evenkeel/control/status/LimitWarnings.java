@@ -1,6 +1,5 @@
 package dev.evenkeel.control.status;
 
-import java.util.function.Supplier;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.TableSelection;
 import dev.evenkeel.cluster.message.HealthVerdict.Problem;
@@ -8,6 +7,7 @@ import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Table;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /// Reports the catalogue's limits of which at least 80 % are used.
 public final class LimitWarnings {
@@ -33,7 +33,7 @@ public final class LimitWarnings {
     List<Problem> problems = new ArrayList<>();
     int tables = catalogue.tableCount();
     int limit = tablesMax.get();
-if (isNear(tables, limit)) {
+    if (isNear(tables, limit)) {
       problems.add(
           new Problem(
               "tables",

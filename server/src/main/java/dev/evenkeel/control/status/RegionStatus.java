@@ -1,6 +1,5 @@
 package dev.evenkeel.control.status;
 
-import dev.evenkeel.replication.replica.Rebuild;
 import dev.evenkeel.cluster.catalogue.JobStatus;
 import dev.evenkeel.cluster.message.HealthVerdict;
 import dev.evenkeel.cluster.routing.Zones;
@@ -14,6 +13,7 @@ import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.engine.rpc.UnreachablePeer;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.platform.telemetry.Telemetry;
+import dev.evenkeel.replication.replica.Rebuild;
 import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.replication.storagenode.QuorumHealth;
@@ -124,19 +124,24 @@ public final class RegionStatus {
   }
 
   private static Stream<StorageReplica> restoring(StorageNode node) {
-    return node.replicas().stream().filter(replica -> Rebuild.of(replica) instanceof Rebuild rebuild && rebuild.isRunning());
+    return node.replicas().stream()
+        .filter(replica -> Rebuild.of(replica) instanceof Rebuild rebuild && rebuild.isRunning());
   }
 
-  public String json(HealthVerdict verdict, StatusReport.@Nullable Settings settings) { return json(verdict, settings, listed(nodes.stream().map(this::localNode)));
+  public String json(HealthVerdict verdict, StatusReport.@Nullable Settings settings) {
+    return json(verdict, settings, listed(nodes.stream().map(this::localNode)));
   }
 
   /// Like [#json], but without `nodes`, which takes several passes over the local replicas, and
-/// without `settings`.
+  /// without `settings`.
   public String summaryJson(HealthVerdict verdict) {
     return json(verdict, null, null);
   }
 
-  private String json(HealthVerdict verdict, StatusReport.@Nullable Settings settings, @Nullable List<StatusReport.LocalNode> local) {
+  private String json(
+      HealthVerdict verdict,
+      StatusReport.@Nullable Settings settings,
+      @Nullable List<StatusReport.LocalNode> local) {
     RegionHealth.Report report = health.report(verdict);
     return JsonOut.of(
             new StatusReport(
@@ -148,7 +153,8 @@ public final class RegionStatus {
                 disaster.describe(),
                 disaster.backups().describe(),
                 disaster.archive().describe(),
-                encryption.describe(), settings,
+                encryption.describe(),
+                settings,
                 scrub.describe(),
                 replication.describe(),
                 verdict.tolerates().name().toLowerCase(Locale.ROOT),

@@ -1,6 +1,5 @@
 package dev.evenkeel.control.status;
 
-import java.util.function.Supplier;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.Job;
@@ -20,6 +19,7 @@ import dev.evenkeel.platform.telemetry.Telemetry;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Reports scrub's cached state in the status, the job list and the metrics. Does not block.
@@ -83,7 +83,9 @@ public record ScrubStatus(
   StatusReport.Scrub describe() {
     ScrubRun request = store.request().cached();
     return new StatusReport.Scrub(
-        !version.allows(Feature.SCRUB) ? "awaiting-finalization" : interval.get().isZero() ? "off" : "on",
+        !version.allows(Feature.SCRUB)
+            ? "awaiting-finalization"
+            : interval.get().isZero() ? "off" : "on",
         ScrubOperations.time(verifiedMillis()),
         ageSeconds(),
         ScrubOperations.time(store.verified().cached().partitionsMillis()),

@@ -1,7 +1,8 @@
 package dev.evenkeel.data.admin;
 
-import org.jspecify.annotations.Nullable;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /// The response to `ListSettings`: the settings that must be equal in all processes.
 ///
 /// @param unknown the processes that did not report their settings, such as `node 3`

@@ -26,7 +26,7 @@ public record StatusReport(
     @Nullable Backups backups,
     Archive archive,
     Encryption encryption,
-@Nullable Settings settings,
+    @Nullable Settings settings,
     Scrub scrub,
     List<GlobalTableReport> globalTables,
     String tolerates,

@@ -43,7 +43,7 @@ public enum Feature {
   DELETION_MARKS(6, "listing, keeping and restoring expired data"),
   KEY_ESCROW(6, "restoring access keys without a master key"),
   ARCHIVE_PROGRESS(6, "reporting what a disaster would lose"),
- STAND_INS(6, "waiting for a failed node before its replicas are rebuilt"),
+  STAND_INS(6, "waiting for a failed node before its replicas are rebuilt"),
   CLUSTER_SETTINGS(6, "cluster settings");
 
   /// The version of a cluster that has never been finalized, and the oldest that this release

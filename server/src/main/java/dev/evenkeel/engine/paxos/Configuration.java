@@ -1,9 +1,9 @@
 package dev.evenkeel.engine.paxos;
 
-import java.util.Objects;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
@@ -64,12 +64,20 @@ public record Configuration(long generation, List<Member> members) {
 
   /// Returns the former members for which log replicas stand in.
   public List<Long> absent() {
-    return members.stream().map(Member::standIn).filter(Objects::nonNull).map(Member.StandIn::absent).toList();
+    return members.stream()
+        .map(Member::standIn)
+        .filter(Objects::nonNull)
+        .map(Member.StandIn::absent)
+        .toList();
   }
 
   /// Returns the same members, without what they stand in for.
   public Configuration votersOnly() {
-    return absent().isEmpty() ? this : new Configuration(generation, members.stream().map(each -> new Member(each.node(), each.kind())).toList());
+    return absent().isEmpty()
+        ? this
+        : new Configuration(
+            generation,
+            members.stream().map(each -> new Member(each.node(), each.kind())).toList());
   }
 
   /// Returns the next configuration, with a member added or changed.

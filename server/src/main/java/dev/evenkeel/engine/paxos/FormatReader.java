@@ -109,12 +109,16 @@ final class FormatReader {
   }
 
   private Member member() throws IOException {
- long node = identity();
+    long node = identity();
     byte value = readByte();
     return switch (value) {
       case FormatWriter.STORAGE -> new Member(node, Member.Kind.STORAGE);
       case FormatWriter.LOG -> new Member(node, Member.Kind.LOG);
-      case FormatWriter.WAITING_STAND_IN, FormatWriter.COPYING_STAND_IN -> new Member(node, Member.Kind.LOG, new Member.StandIn(identity(), value == FormatWriter.WAITING_STAND_IN));
+      case FormatWriter.WAITING_STAND_IN, FormatWriter.COPYING_STAND_IN ->
+          new Member(
+              node,
+              Member.Kind.LOG,
+              new Member.StandIn(identity(), value == FormatWriter.WAITING_STAND_IN));
       default -> throw new IOException("unknown member kind: " + value);
     };
   }

@@ -31,7 +31,6 @@ final class FormatWriter {
 
   static final byte COPYING_STAND_IN = 4;
 
-
   private byte[] buffer;
   private int position;
 

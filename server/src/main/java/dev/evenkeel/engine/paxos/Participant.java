@@ -355,7 +355,8 @@ public final class Participant {
   /// durably, without one that is leaving. Its replacement needs no earlier entries (A2).
   public long storedWithout(long leaving) {
     return configuration().members().stream()
-        .filter(each -> each.kind() == Member.Kind.STORAGE && each.node() != leaving && each.node() != self)
+        .filter(each ->
+            each.kind() == Member.Kind.STORAGE && each.node() != leaving && each.node() != self)
         .mapToLong(each -> storedBy(each.node()))
         .reduce(stored, Math::min);
   }

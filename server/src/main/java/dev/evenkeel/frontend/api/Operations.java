@@ -117,7 +117,14 @@ public final class Operations implements Dispatcher {
     return response -> {
       Map<String, @Nullable Object> parameters = members.toTree();
       parameters.putAll(response.audited());
-      authorizer.audit().change(caller.origin(), called.action, parameters, response.error(), () -> receiver.accept(response));
+      authorizer
+          .audit()
+          .change(
+              caller.origin(),
+              called.action,
+              parameters,
+              response.error(),
+              () -> receiver.accept(response));
     };
   }
 

@@ -1,8 +1,8 @@
 package dev.evenkeel.frontend.api;
 
-import java.util.Map;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.frontend.api.wire.ResponseBuffer;
+import java.util.Map;
 
 /// The response to one request, ready to send.
 ///
@@ -10,7 +10,8 @@ import dev.evenkeel.frontend.api.wire.ResponseBuffer;
 /// @param content the body, as `application/x-amz-json-1.0`; the receiver takes ownership
 /// @param error the error name without its prefix, as used in metrics; empty on success
 /// @param audited what the audit log records about a change, beside the request's parameters
-public record Response(int status, ResponseBuffer content, String error, Map<String, String> audited) {
+public record Response(
+    int status, ResponseBuffer content, String error, Map<String, String> audited) {
   private static final byte[] EMPTY = {};
 
   public Response(int status, ResponseBuffer content, String error) {

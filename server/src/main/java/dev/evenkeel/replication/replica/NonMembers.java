@@ -14,7 +14,10 @@ final class NonMembers {
   static void notify(StorageReplica replica, ReplicaContext node, long from) {
     Participant participant = replica.participant();
     Configuration configuration = participant.configuration();
-    boolean isNonMember = !configuration.contains(from) && !configuration.absent().contains(from) && participant.lag(from) < 0;
+    boolean isNonMember =
+        !configuration.contains(from)
+            && !configuration.absent().contains(from)
+            && participant.lag(from) < 0;
     // In a split group, every replica knows the final members.
     boolean knowsMembers =
         replica.state().isSplit() || (replica.serves() && participant.isSettled());

@@ -180,11 +180,11 @@ final class SnapshotInstaller {
       return fetchedBytes() == 0 ? null : new Rebuild(false, total, total, startedMillis);
     }
     if (!mayCopy()) {
- return null;
- }
+      return null;
+    }
 
- Cursor cursor = Cursor.decode(state.cursor());
- StoredKeys.Range items = PartitionKeys.items(replica.partition());
+    Cursor cursor = Cursor.decode(state.cursor());
+    StoredKeys.Range items = PartitionKeys.items(replica.partition());
     double share =
         cursor.isComplete || Arrays.compareUnsigned(cursor.next, items.to()) >= 0
             ? 1
@@ -273,7 +273,10 @@ final class SnapshotInstaller {
 
   private boolean isFinished() {
     ReplicaState state = replica.state();
-    if (state.isServing() || replica.hasFailed() || state.phase() == ReplicaState.Phase.REMOVED || !mayCopy()) {
+    if (state.isServing()
+        || replica.hasFailed()
+        || state.phase() == ReplicaState.Phase.REMOVED
+        || !mayCopy()) {
       running = false;
       return true;
     }

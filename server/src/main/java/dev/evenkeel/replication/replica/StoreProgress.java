@@ -186,7 +186,8 @@ public final class StoreProgress {
       }
       // An absent member will need the entries from its last slot, and any storage replica may
       // lead by then.
-      long everywhere = participant.configuration().absent().isEmpty() ? participant.storedEverywhere() : 0;
+      long everywhere =
+          participant.configuration().absent().isEmpty() ? participant.storedEverywhere() : 0;
       long others = mustShrink ? participant.storedByQuorum() : everywhere;
       long needed = saved.serves ? Math.min(saved.slot, others) : saved.slot;
       long slot = isArchived ? Math.min(needed, archived.released()) : needed;

@@ -1,22 +1,22 @@
 package dev.evenkeel.replication.storagenode;
 
-import dev.evenkeel.engine.paxos.Member;
-import java.util.Collection;
-import java.util.function.Supplier;
-import java.util.Map;
-import dev.evenkeel.replication.replica.StorageReplica;
-import dev.evenkeel.engine.rpc.NodeIdentity;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.HashSet;
 import dev.evenkeel.cluster.routing.Zones;
-import java.util.List;
-import java.util.Set;
-import dev.evenkeel.replication.replica.ReplicaContext;
 import dev.evenkeel.data.model.Feature;
-import java.util.Collections;
 import dev.evenkeel.engine.paxos.Configuration;
+import dev.evenkeel.engine.paxos.Member;
+import dev.evenkeel.engine.rpc.NodeIdentity;
+import dev.evenkeel.replication.replica.ReplicaContext;
+import dev.evenkeel.replication.replica.StorageReplica;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Decides how long the groups wait for a failed node. Thread-safe.
@@ -43,7 +43,8 @@ public final class Absences {
   /// @param isRestart whether the node has permission to stop
   public record Wait(boolean isRestart, Duration elapsed, Duration remaining) {}
 
-  Absences(ReplicaContext node, Zones zones, FailureDetector detector, Supplier<Duration> rebuildAfter) {
+  Absences(
+      ReplicaContext node, Zones zones, FailureDetector detector, Supplier<Duration> rebuildAfter) {
     this.node = node;
     this.zones = zones;
     this.detector = detector;
@@ -62,11 +63,16 @@ public final class Absences {
 
   private Optional<Wait> remainingWait(long member) {
     long now = now();
-    Duration elapsed = Duration.ofNanos(now - since.computeIfAbsent(member, _ -> detector.lastAlive(member, now)));
+    Duration elapsed =
+        Duration.ofNanos(now - since.computeIfAbsent(member, _ -> detector.lastAlive(member, now)));
     @Nullable Permit held = permit;
-    Duration permitted = Duration.ofNanos(held != null && held.node == NodeIdentity.node(member) ? held.untilNanos - now : 0);
+    Duration permitted =
+        Duration.ofNanos(
+            held != null && held.node == NodeIdentity.node(member) ? held.untilNanos - now : 0);
     Duration remaining = Collections.max(List.of(rebuildAfter.get().minus(elapsed), permitted));
-    return mayReturn(member) && remaining.isPositive() ? Optional.of(new Wait(permitted.isPositive(), elapsed, remaining)) : Optional.empty();
+    return mayReturn(member) && remaining.isPositive()
+        ? Optional.of(new Wait(permitted.isPositive(), elapsed, remaining))
+        : Optional.empty();
   }
 
   /// False if the node has lost its disk, or the operator has drained or decommissioned it.
@@ -95,8 +101,15 @@ public final class Absences {
       return new Member(member.node(), Member.Kind.LOG);
     }
 
-    long stores = configuration.members().stream().filter(each -> each.kind() == Member.Kind.STORAGE && !detector.hasFailed(each.node(), now)).count();
-    return new Member(member.node(), Member.Kind.LOG, new Member.StandIn(absent, waits && stores > 1 && remainingWait(absent).isPresent()));
+    long stores =
+        configuration.members().stream()
+            .filter(
+                each -> each.kind() == Member.Kind.STORAGE && !detector.hasFailed(each.node(), now))
+            .count();
+    return new Member(
+        member.node(),
+        Member.Kind.LOG,
+        new Member.StandIn(absent, waits && stores > 1 && remainingWait(absent).isPresent()));
   }
 
   /// Ends the absences of the stable nodes for which no log replica stands in.

@@ -93,7 +93,8 @@ final class FailureDetector {
 
   /// Whether the node's number has returned with another identity, so its data is lost.
   boolean isReplaced(long member) {
-    return node.messenger().connected().stream().anyMatch(peer -> peer != member && NodeIdentity.node(peer) == NodeIdentity.node(member));
+    return node.messenger().connected().stream()
+        .anyMatch(peer -> peer != member && NodeIdentity.node(peer) == NodeIdentity.node(member));
   }
 
   /// Returns when a node was last reachable, or first expected. Thread-safe.

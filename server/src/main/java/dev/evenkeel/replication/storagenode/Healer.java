@@ -1,9 +1,9 @@
 package dev.evenkeel.replication.storagenode;
 
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.cluster.message.NodeMessage;
 import dev.evenkeel.cluster.message.PlacementMessage;
 import dev.evenkeel.cluster.routing.Zones;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.paxos.Configuration;
 import dev.evenkeel.engine.paxos.Member;
 import dev.evenkeel.engine.paxos.Participant;
@@ -55,7 +55,7 @@ public final class Healer implements AutoCloseable {
   private final ZonePlacement placement;
   private final FailureDetector failureDetector;
   private final Absences absences;
- private final RequestedMoves requestedMoves = new RequestedMoves();
+  private final RequestedMoves requestedMoves = new RequestedMoves();
 
   /// The node that is about to become a member, by group.
   private final Map<Long, Long> joining = new ConcurrentHashMap<>();
@@ -115,7 +115,7 @@ public final class Healer implements AutoCloseable {
     zones.onChange(() -> nodesChanged = true);
     this.failureDetector = new FailureDetector(node, options.failedAfter());
     this.absences = new Absences(node, zones, failureDetector, options.rebuildAfter());
- this.nextPassAt = node.environment().clock().monotonicNanos();
+    this.nextPassAt = node.environment().clock().monotonicNanos();
     this.nextFullScanAt = nextPassAt;
   }
 
@@ -174,8 +174,12 @@ public final class Healer implements AutoCloseable {
         open(replica, member, 0);
       } else if (participant.configuration().absent().contains(member)) {
         // The node has returned without its replica, so there is nothing to wait for.
-        participant.configuration().members().stream().filter(each -> each.standIn() != null && each.standIn().absent() == member)
-            .forEach(each -> participant.reconfigure(participant.configuration().with(new Member(each.node(), Member.Kind.LOG)), now));
+        participant.configuration().members().stream()
+            .filter(each -> each.standIn() != null && each.standIn().absent() == member)
+            .forEach(each ->
+                participant.reconfigure(
+                    participant.configuration().with(new Member(each.node(), Member.Kind.LOG)),
+                    now));
       } else if (participant.mayPropose() && participant.isSettled()) {
         // The node was joining but its replica is gone. The next pass reopens it.
         participant.removeJoiner(member);
@@ -184,10 +188,10 @@ public final class Healer implements AutoCloseable {
   }
 
   public Absences absences() {
- return absences;
- }
+    return absences;
+  }
 
- FailureDetector failureDetector() {
+  FailureDetector failureDetector() {
     return failureDetector;
   }
 
@@ -270,7 +274,7 @@ public final class Healer implements AutoCloseable {
     if (all) {
       // The loop below ends a replacement that is no longer needed, but only in an active group.
       active.addAll(joining.keySet());
- absences.forgetReturned(replicas.values());
+      absences.forgetReturned(replicas.values());
       replicas.values().forEach(each -> activateIfNeeded(each, now));
       delegate.removeNonMembers(
           replicas.values().stream().filter(each -> !each.state().isSplit()).toList());
@@ -312,9 +316,14 @@ public final class Healer implements AutoCloseable {
     nodes.removeIf(peer -> !node.support().disks().acceptsWrites(peer, now));
     nodes.add(node.self());
     List<Long> members = configuration.members().stream().map(Member::node).toList();
-    boolean mayWait = members.stream().filter(each -> !failureDetector.hasFailed(each, now)).count() > 1;
-    members.stream().filter(each -> !failureDetector.hasFailed(each, now) || (mayWait && absences.waitFor(each).isPresent())).forEach(nodes::add);
-placement.copies(parent.group(), configuration, nodes).stream()
+    boolean mayWait =
+        members.stream().filter(each -> !failureDetector.hasFailed(each, now)).count() > 1;
+    members.stream()
+        .filter(each ->
+            !failureDetector.hasFailed(each, now)
+                || (mayWait && absences.waitFor(each).isPresent()))
+        .forEach(nodes::add);
+    placement.copies(parent.group(), configuration, nodes).stream()
         .filter(to -> to != node.self())
         .forEach(to -> delegate.copy(parent, to));
   }
@@ -423,7 +432,7 @@ placement.copies(parent.group(), configuration, nodes).stream()
       }
     }
 
-Optional<Member> failed =
+    Optional<Member> failed =
         configuration.members().stream()
             .filter(member -> failureDetector.hasFailed(member.node(), now))
             .findFirst();
@@ -454,21 +463,39 @@ Optional<Member> failed =
     // Query the log replica's progress. Its report may have been lost or sent to an earlier leader.
     participant.join(member.node(), now);
 
-    if (member.standIn() instanceof Member.StandIn(long absent, _) && hasReturned(participant, absent, now)) {
-      return reconfigure(participant, configuration.replacing(member.node(), new Member(absent, Member.Kind.LOG)), "replica.member-returned", now);
+    if (member.standIn() instanceof Member.StandIn(long absent, _)
+        && hasReturned(participant, absent, now)) {
+      return reconfigure(
+          participant,
+          configuration.replacing(member.node(), new Member(absent, Member.Kind.LOG)),
+          "replica.member-returned",
+          now);
     }
-    if (participant.storedBy(member.node()) > 0 && reconfigure(participant, configuration.with(new Member(member.node(), Member.Kind.STORAGE)), "replica.storage-replica-back", now)) {
+    if (participant.storedBy(member.node()) > 0
+        && reconfigure(
+            participant,
+            configuration.with(new Member(member.node(), Member.Kind.STORAGE)),
+            "replica.storage-replica-back",
+            now)) {
       return true;
     }
 
-    Member next = member.standIn() == null || participant.canCatchUp(member.standIn().absent(), now) ? absences.review(configuration, member, now) : new Member(member.node(), Member.Kind.LOG);
-    return !next.equals(member) && reconfigure(participant, configuration.with(next), "replica.wait-ended", now);
+    Member next =
+        member.standIn() == null || participant.canCatchUp(member.standIn().absent(), now)
+            ? absences.review(configuration, member, now)
+            : new Member(member.node(), Member.Kind.LOG);
+    return !next.equals(member)
+        && reconfigure(participant, configuration.with(next), "replica.wait-ended", now);
   }
 
   /// A member that lags could not vote in time if another one failed, so it catches up first.
   private boolean hasReturned(Participant participant, long absent, long now) {
     long lag = participant.lag(absent);
-    return node.support().isHeld(absent, now) && lag >= 0 && lag <= LAG_MAX && participant.canCatchUp(absent, now) && !zones.isLeaving(absent);
+    return node.support().isHeld(absent, now)
+        && lag >= 0
+        && lag <= LAG_MAX
+        && participant.canCatchUp(absent, now)
+        && !zones.isLeaving(absent);
   }
 
   private boolean reconfigure(Participant participant, Configuration next, String event, long now) {
@@ -486,7 +513,12 @@ Optional<Member> failed =
       Set<Long> candidates = new TreeSet<>(node.messenger().connected());
       // An absent member returns only to its own place.
       configuration.absent().forEach(candidates::remove);
-      Optional<Long> found = placement.spare(replica.group(), configuration, failed.node(), candidates,
+      Optional<Long> found =
+          placement.spare(
+              replica.group(),
+              configuration,
+              failed.node(),
+              candidates,
               declined.getOrDefault(replica.group(), 0L));
       if (found.isEmpty()) {
         return;
@@ -494,7 +526,8 @@ Optional<Member> failed =
       spare = found.get();
       joining.put(replica.group(), spare);
     }
-    if (swapIn(replica, failed.node(), absences.successor(configuration, failed, spare, now), now)) {
+    if (swapIn(
+        replica, failed.node(), absences.successor(configuration, failed, spare, now), now)) {
       node.probes().hit("replica.log-replica-in-place");
     }
   }
@@ -523,7 +556,8 @@ Optional<Member> failed =
     long lag = participant.lag(added.node());
     if (lag < 0) {
       // The archiver of a promoted replica needs the entries that are not archived yet.
-      long needless = Math.min(participant.storedWithout(leaving), replica.progress().archived().released());
+      long needless =
+          Math.min(participant.storedWithout(leaving), replica.progress().archived().released());
       open(replica, added.node(), added.waits() ? needless : 0);
     }
     if (lag < 0 || lag > LAG_MAX) {

@@ -1,6 +1,5 @@
 package dev.evenkeel.replication.storagenode;
 
-import java.util.function.IntSupplier;
 import dev.evenkeel.cluster.admission.NodeLimits;
 import dev.evenkeel.cluster.message.ArchiveReport;
 import dev.evenkeel.cluster.message.NodeReport;
@@ -18,6 +17,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -122,7 +122,8 @@ final class NodeReporter {
         NodeReport.VERSION,
         avoidsLeadership() || isStopping,
         reserve.spareBytes(),
-        delays.delays(), leaderRank.getAsInt());
+        delays.delays(),
+        leaderRank.getAsInt());
   }
 
   /// See [Peers#setArchiveReportSource].

@@ -1,11 +1,11 @@
 package dev.evenkeel.replication.storagenode;
 
-import java.util.function.Supplier;
 import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.engine.paxos.Options;
 import dev.evenkeel.platform.task.Pace;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 
 /// The settings of a storage node.
 ///
@@ -25,7 +25,7 @@ public record StorageOptions(
     Duration checkpointInterval,
     int logSegmentsMax,
     Duration failedAfter,
- Supplier<Duration> rebuildAfter,
+    Supplier<Duration> rebuildAfter,
     Pace.Limit copyLimit,
     boolean queriesRoutes,
     boolean admits,
@@ -36,7 +36,8 @@ public record StorageOptions(
   private static final Pace.Limit COPY_LIMIT = Pace.Limit.always(16 << 20);
 
   public static final StorageOptions DEFAULT =
-      new StorageOptions(Duration.ofSeconds(1), 4, Duration.ofSeconds(4), Options.DEFAULT).withRebuildAfter(() -> Duration.ofMinutes(10));
+      new StorageOptions(Duration.ofSeconds(1), 4, Duration.ofSeconds(4), Options.DEFAULT)
+          .withRebuildAfter(() -> Duration.ofMinutes(10));
 
   public StorageOptions(
       Duration checkpointInterval, int logSegmentsMax, Duration failedAfter, Options protocol) {
@@ -44,13 +45,14 @@ public record StorageOptions(
         checkpointInterval,
         logSegmentsMax,
         failedAfter,
- () -> Duration.ZERO,
+        () -> Duration.ZERO,
         COPY_LIMIT,
         false,
         true,
         ArchiveBacklog.NONE,
         protocol,
-        RetentionLimits.DEFAULT, List::of);
+        RetentionLimits.DEFAULT,
+        List::of);
   }
 
   public StorageOptions(Duration checkpointInterval, int logSegmentsMax) {
@@ -62,7 +64,8 @@ public record StorageOptions(
         checkpointInterval,
         logSegments,
         failedAfter,
-        rebuildAfter, copies,
+        rebuildAfter,
+        copies,
         queriesRoutes,
         admits,
         backlog,
@@ -77,7 +80,8 @@ public record StorageOptions(
         checkpointInterval,
         logSegmentsMax,
         failedAfter,
-        rebuildAfter, copyLimit,
+        rebuildAfter,
+        copyLimit,
         !memds,
         admission,
         backlog,
@@ -92,7 +96,8 @@ public record StorageOptions(
         checkpointInterval,
         logSegmentsMax,
         failedAfter,
-        rebuildAfter, copyLimit,
+        rebuildAfter,
+        copyLimit,
         queriesRoutes,
         admits,
         next,
@@ -102,7 +107,18 @@ public record StorageOptions(
   }
 
   public StorageOptions withRebuildAfter(Supplier<Duration> wait) {
-    return new StorageOptions(checkpointInterval, logSegmentsMax, failedAfter, wait, copyLimit, queriesRoutes, admits, backlog, protocol, retention, leaderZones);
+    return new StorageOptions(
+        checkpointInterval,
+        logSegmentsMax,
+        failedAfter,
+        wait,
+        copyLimit,
+        queriesRoutes,
+        admits,
+        backlog,
+        protocol,
+        retention,
+        leaderZones);
   }
 
   public StorageOptions withRetention(RetentionLimits next) {
@@ -110,7 +126,8 @@ public record StorageOptions(
         checkpointInterval,
         logSegmentsMax,
         failedAfter,
-        rebuildAfter, copyLimit,
+        rebuildAfter,
+        copyLimit,
         queriesRoutes,
         admits,
         backlog,
@@ -124,20 +141,34 @@ public record StorageOptions(
         checkpointInterval,
         logSegmentsMax,
         failedAfter,
-        rebuildAfter, copyLimit,
+        rebuildAfter,
+        copyLimit,
         queriesRoutes,
         admits,
         backlog,
         protocol.withRoundTrip(roundTrip),
-        retention, () -> leaders); }
+        retention,
+        () -> leaders);
+  }
 
   public StorageOptions withLeaderZones(Supplier<List<String>> leaders) {
-    return new StorageOptions(checkpointInterval, logSegmentsMax, failedAfter, copyLimit, queriesRoutes, admits, backlog, protocol, retention, leaders);
+    return new StorageOptions(
+        checkpointInterval,
+        logSegmentsMax,
+        failedAfter,
+        rebuildAfter,
+        copyLimit,
+        queriesRoutes,
+        admits,
+        backlog,
+        protocol,
+        retention,
+        leaders);
   }
 
   /// Returns the position of a zone among the leader zones. All others share the last position.
   int leaderRank(String zone) {
     List<String> leaders = leaderZones.get();
-return leaders.contains(zone) ? leaders.indexOf(zone) : leaders.size();
+    return leaders.contains(zone) ? leaders.indexOf(zone) : leaders.size();
   }
 }

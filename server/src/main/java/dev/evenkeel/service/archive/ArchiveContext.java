@@ -1,6 +1,5 @@
 package dev.evenkeel.service.archive;
 
-import java.util.function.Supplier;
 import dev.evenkeel.cluster.catalogue.BackupStore;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
@@ -22,6 +21,7 @@ import dev.evenkeel.replication.storagenode.LocalNodes;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Dependencies shared by the archive tasks of one process.
@@ -65,8 +65,8 @@ public record ArchiveContext(
     return localNodes.peers().time();
   }
 
-  /// Returns the partitioning of the transaction ledger.
-  /// Returns the current options, which follow the cluster settings.
+  /// Returns the partitioning of the transaction ledger. Returns the current options, which follow
+  /// the cluster settings.
   public ArchiveOptions options() {
     return liveOptions.get();
   }

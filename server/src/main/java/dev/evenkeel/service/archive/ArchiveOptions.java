@@ -19,7 +19,7 @@ public record ArchiveOptions(
     boolean archivesAll, Timing timing, long snapshotBytes, Pace.Limit backupLimit) {
   private static final int TAKEOVER_INTERVALS = 3;
 
-public static final ArchiveOptions DEFAULT =
+  public static final ArchiveOptions DEFAULT =
       new ArchiveOptions(true, Timing.DEFAULT, 256L << 20, 16L << 20);
 
   public ArchiveOptions(
@@ -74,8 +74,11 @@ public static final ArchiveOptions DEFAULT =
     Duration takeoverDelay =
         archiveInterval.equals(timing.archiveInterval)
             ? timing.takeoverDelay
-            : Collections.max(List.of(archiveInterval.multipliedBy(TAKEOVER_INTERVALS), Timing.DEFAULT.takeoverDelay));
-Timing next =
+            : Collections.max(
+                List.of(
+                    archiveInterval.multipliedBy(TAKEOVER_INTERVALS),
+                    Timing.DEFAULT.takeoverDelay));
+    Timing next =
         new Timing(
             archiveInterval,
             timing.compactionInterval,

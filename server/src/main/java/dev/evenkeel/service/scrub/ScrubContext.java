@@ -1,6 +1,5 @@
 package dev.evenkeel.service.scrub;
 
-import java.util.function.Supplier;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.ReservedGroups;
@@ -20,6 +19,7 @@ import dev.evenkeel.service.archive.ReferenceReplicas;
 import dev.evenkeel.service.index.Propagator;
 import java.io.IOException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 

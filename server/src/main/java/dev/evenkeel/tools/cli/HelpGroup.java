@@ -20,7 +20,8 @@ record HelpGroup(String heading, String everyday, String others) {
               "Monitor a cluster",
               "status nodes jobs alarms",
               "health slow hot availability log-level canary csm-agent"),
-          new HelpGroup("Maintain a cluster", "config safe-to-stop drain decommission upgrade", "rollout"),
+          new HelpGroup(
+              "Maintain a cluster", "config safe-to-stop drain decommission upgrade", "rollout"),
           new HelpGroup("Protect data", "backup restore keys", "archive policy encryption"),
           new HelpGroup("Replicate tables between regions", "", "peers replicas"),
           new HelpGroup("Place partitions manually", "", "partitions split move transfer"),

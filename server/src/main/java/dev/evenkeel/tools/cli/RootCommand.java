@@ -1,6 +1,5 @@
 package dev.evenkeel.tools.cli;
 
-import dev.evenkeel.tools.cli.admin.ConfigCommand;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.config.SettingValue;
@@ -10,6 +9,7 @@ import dev.evenkeel.tools.cli.admin.ArchiveCommand;
 import dev.evenkeel.tools.cli.admin.AvailabilityCommand;
 import dev.evenkeel.tools.cli.admin.BackupCommand;
 import dev.evenkeel.tools.cli.admin.CanaryCommand;
+import dev.evenkeel.tools.cli.admin.ConfigCommand;
 import dev.evenkeel.tools.cli.admin.CsmAgentCommand;
 import dev.evenkeel.tools.cli.admin.DecommissionCommand;
 import dev.evenkeel.tools.cli.admin.DrainCommand;
@@ -201,7 +201,7 @@ public final class RootCommand implements Runnable {
     commands.add("health", () -> new HealthCommand(context));
     commands.add("alarms", () -> AlarmsCommand.line(context));
     commands.add("config", () -> ConfigCommand.line(context));
-commands.add("log-level", () -> new LogLevelCommand(context));
+    commands.add("log-level", () -> new LogLevelCommand(context));
     commands.add("availability", () -> new AvailabilityCommand(context));
     commands.add("slow", () -> new SlowCommand(context));
     commands.add("hot", () -> new HotCommand(context));

@@ -109,7 +109,7 @@ final class Cluster {
     this.settings = new SettingChanges(this);
     region.clockError(deployment.advancedMicros());
     region.hasStartGuards = true;
- region.drawRebuildAfter();
+    region.drawRebuildAfter();
     region.retention(deployment.retention);
     region.archiveAll(bucket.link);
     region.encryption = bucket.keys::of;

@@ -1,6 +1,7 @@
 package dev.evenkeel.simulation.allfeatures;
 
 import static dev.evenkeel.simulation.control.Calls.SECOND;
+
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.guarantees.Guarantee;
 import dev.evenkeel.simulation.ZonedNode;
@@ -65,12 +66,17 @@ final class NodeChanges {
   /// Gives one zone a second node, or each zone. Then takes nodes away for a short or a long time.
   void beAbsent() {
     if (cluster.storageNodes().size() == 3) {
-      (all.random.nextBoolean() ? List.of("a") : List.of("a", "b", "c")).forEach(cluster.region::join);
+      (all.random.nextBoolean() ? List.of("a") : List.of("a", "b", "c"))
+          .forEach(cluster.region::join);
       calls.await("the new nodes serve", cluster.region::serves);
     }
     for (int round = 0; round < 3 && hasThreeZones(); round++) {
       String zone = all.any(cluster.storageNodes()).zone();
-      List<ZonedNode> absent = cluster.storageNodes().stream().filter(node -> node.zone().equals(zone)).limit(all.random.nextInt(1, 3)).toList();
+      List<ZonedNode> absent =
+          cluster.storageNodes().stream()
+              .filter(node -> node.zone().equals(zone))
+              .limit(all.random.nextInt(1, 3))
+              .toList();
       // Otherwise a node fails again before it has its places back.
       if (all.random.nextBoolean()) {
         cluster.admin.awaitHealthy();

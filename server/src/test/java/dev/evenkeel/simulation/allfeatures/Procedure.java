@@ -25,7 +25,7 @@ public enum Procedure {
   ROLLING_RESTART(cluster -> new NodeChanges(cluster).restartAll()),
   COMPETING_RESTARTS(cluster -> new CompetingRestarts(cluster).run()),
   BE_ABSENT(cluster -> new NodeChanges(cluster).beAbsent()),
- DRAIN(cluster -> new NodeChanges(cluster).drain()),
+  DRAIN(cluster -> new NodeChanges(cluster).drain()),
   REPLACE_NODE(cluster -> new NodeChanges(cluster).replace()),
   FREE_DISK_SPACE(FullDisks::run),
   RECOVER(cluster -> new QuorumLoss(cluster).run()),

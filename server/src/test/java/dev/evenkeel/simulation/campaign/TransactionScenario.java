@@ -55,7 +55,7 @@ final class TransactionScenario {
     this.random = simulator.stream("scenario");
     this.quiet = faults.areDrawn() && Math.floorMod(seed, QUIET_ONE_IN) == 0;
     this.region = new ZonedRegion(simulator, seed % 3 == 1 ? 5 : 3, ZonedRegion.LOG, telemetry);
- region.drawRebuildAfter();
+    region.drawRebuildAfter();
     region.partitions(TestPartitions.pick(simulator.stream("partitions")));
     this.histories = new Histories(region);
     this.session = new Session(region, histories, 1_000, quiet);

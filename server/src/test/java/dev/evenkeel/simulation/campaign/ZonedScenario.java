@@ -121,7 +121,7 @@ public final class ZonedScenario {
     int nodes = random.nextInt(3) == 0 ? 4 + random.nextInt(2) : 3;
     this.region = new ZonedRegion(simulator, nodes, ZonedRegion.LOG, telemetry);
     region.drawRebuildAfter();
- region.partitions(TestPartitions.pick(simulator.stream("partitions")));
+    region.partitions(TestPartitions.pick(simulator.stream("partitions")));
     boolean isUpgraded = indexed && simulator.stream("upgrade").nextInt(UPGRADED_ONE_IN) == 0;
     this.finalization = isUpgraded ? new Finalization(region) : null;
     this.histories = new Histories(region);

@@ -66,7 +66,7 @@ public final class ControlPlaneScenario {
     Simulator simulator = new Simulator(seed);
     this.random = simulator.stream("scenario");
     this.calls = new Calls(ZonedRegion.growing(simulator, startsWithOneNode(seed) ? 1 : 3, LOG));
- calls.region.drawRebuildAfter();
+    calls.region.drawRebuildAfter();
   }
 
   /// @throws AssertionError if a check fails

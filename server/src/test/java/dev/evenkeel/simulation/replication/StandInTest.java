@@ -218,7 +218,7 @@ class StandInTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"lost disk", "drain", "second failure"})
+  @ValueSource(strings = {"lost disk", "drain", "new setting", "second failure"})
   void itemsAreCopiedAtOnceAfter(String event) {
     start(_ -> {});
     follower.stop();
@@ -228,6 +228,7 @@ class StandInTest {
     switch (event) {
       case "lost disk" -> follower.resume(true);
       case "drain" -> calls.ok("DrainNode", "{'Node':%d}".formatted(follower.number()));
+      case "new setting" -> calls.ok("SetSetting", "{'Name':'rebuild-after','Value':'0'}");
       default -> storageReplicas().getFirst().stop();
     }
 

@@ -1,6 +1,5 @@
 package dev.evenkeel.control.autoadmin.balance;
 
-import java.util.HashSet;
 import dev.evenkeel.cluster.catalogue.Job;
 import dev.evenkeel.cluster.catalogue.Job.Kind;
 import dev.evenkeel.cluster.catalogue.Job.State;
@@ -23,6 +22,7 @@ import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.replication.storagenode.Peers;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -46,7 +46,7 @@ public final class Rebalancer {
   private static final int GROUPS_PER_TRANSFER = 100;
 
   /// A node unreachable for longer than this is being replaced, unless its groups wait for it. The
- /// replacement is tracked as a repair job.
+  /// replacement is tracked as a repair job.
   private static final long LOST_NANOS = Duration.ofSeconds(10).toNanos();
 
   /// Forces a full check after this many idle polls, because sizes change even when routes do not.
@@ -185,7 +185,7 @@ public final class Rebalancer {
   private void addRepairJobs(SortedMap<Long, Route> routes) {
     Set<Long> connected = region.connected();
     Map<Integer, Long> missing = new TreeMap<>();
- Set<Integer> awaited = new HashSet<>();
+    Set<Integer> awaited = new HashSet<>();
     for (Route route : routes.values()) {
       for (Member member : route.configuration().members()) {
         if (!connected.contains(member.node())) {
@@ -199,7 +199,8 @@ public final class Rebalancer {
     missingSince.keySet().retainAll(missing.keySet());
     long now = clock.monotonicNanos();
     missing.forEach((node, replicas) -> {
-      if (now - missingSince.computeIfAbsent(node, _ -> now) >= LOST_NANOS && !awaited.contains(node)) {
+      if (now - missingSince.computeIfAbsent(node, _ -> now) >= LOST_NANOS
+          && !awaited.contains(node)) {
         jobs.add(Kind.REPAIR, Subject.node(node), replicas, "the node is unreachable");
       }
     });

@@ -1,6 +1,5 @@
 package dev.evenkeel.control.autoadmin.split;
 
-import java.util.function.Supplier;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.router.RequestRouter;
@@ -14,6 +13,7 @@ import dev.evenkeel.replication.storagenode.LocalNodes;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Splits locally led partitions that exceed the size limit. While the disks are nearly full, also
@@ -65,14 +65,14 @@ public final class SizeSplitter {
   }
 
   private void runOnce() {
-long limit = bytesMax.get();
-if (limit == 0) {return;}
+    long limit = bytesMax.get();
+    if (limit == 0) {
+      return;
+    }
     failedAtBytes.keySet().removeIf(group -> localNodes.leader(group) == null);
     for (StorageReplica replica : localNodes.replicas()) {
       long bytes = replica.state().items().bytes();
-      if ((bytes > limit || fillsDisks(replica, bytes))
-          && replica.serves()
-          && !task.isStopped()) {
+      if ((bytes > limit || fillsDisks(replica, bytes)) && replica.serves() && !task.isStopped()) {
         splitIfGrown(replica.partition().table(), replica.group(), bytes);
       }
     }

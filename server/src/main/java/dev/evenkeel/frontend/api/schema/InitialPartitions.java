@@ -1,8 +1,8 @@
 package dev.evenkeel.frontend.api.schema;
 
-import java.util.function.Supplier;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.TableCapacity.Warm;
+import java.util.function.Supplier;
 
 /// Computes the initial partition count of a new table or global index.
 ///
@@ -28,6 +28,7 @@ public record InitialPartitions(Supplier<Integer> min) {
             : Math.ceilDiv(
                 requested.readUnits() * WRITE_UNITS + requested.writeUnits() * READ_UNITS,
                 READ_UNITS * WRITE_UNITS);
-    return (int) Math.min(Partitioning.COUNT_MAX, Math.max(min.get(), Math.min(needed, BY_CAPACITY_MAX)));
+    return (int)
+        Math.min(Partitioning.COUNT_MAX, Math.max(min.get(), Math.min(needed, BY_CAPACITY_MAX)));
   }
 }

@@ -1,10 +1,10 @@
 package dev.evenkeel.frontend.api.table;
 
-import java.util.function.Supplier;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.frontend.api.Arns;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +25,7 @@ public record TableResolver(Catalogue catalogue, Arns arns, Supplier<Integer> ta
   /// @throws ApiException a LimitExceededException if the table quota has been reached
   public void checkTableQuota() {
     int limit = tablesMax.get();
-if (catalogue.tableCount() >= limit) {
+    if (catalogue.tableCount() >= limit) {
       throw ApiException.of(
           ApiException.Kind.LIMIT_EXCEEDED,
           "Subscriber limit exceeded: There is a limit of " + limit + " tables per subscriber");

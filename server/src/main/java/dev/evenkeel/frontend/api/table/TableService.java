@@ -1,9 +1,9 @@
 package dev.evenkeel.frontend.api.table;
 
-import java.util.function.Supplier;
 import dev.evenkeel.cluster.catalogue.TableStatistics;
 import dev.evenkeel.frontend.api.schema.InitialPartitions;
 import dev.evenkeel.platform.environment.Environment;
+import java.util.function.Supplier;
 
 /// Dependencies shared by the table and backup operations.
 public final class TableService {

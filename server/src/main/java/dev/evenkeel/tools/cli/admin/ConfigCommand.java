@@ -1,25 +1,25 @@
 package dev.evenkeel.tools.cli.admin;
 
-import dev.evenkeel.tools.client.JsonText;
-import org.jspecify.annotations.Nullable;
-import dev.evenkeel.config.Suggestions;
 import dev.evenkeel.config.CommandException;
-import dev.evenkeel.tools.cluster.ClusterClient;
-import dev.evenkeel.tools.cli.shell.TextTable;
-import dev.evenkeel.tools.client.DynamoClient;
+import dev.evenkeel.config.ExitCodes;
+import dev.evenkeel.config.Suggestions;
+import dev.evenkeel.data.admin.SettingList;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.tools.cli.shell.ClientCommand;
-import dev.evenkeel.tools.client.ClientException;
-import java.util.List;
-import dev.evenkeel.data.admin.SettingList;
 import dev.evenkeel.tools.cli.shell.CommandContext;
-import picocli.CommandLine;
-import dev.evenkeel.config.ExitCodes;
-import java.util.ArrayList;
+import dev.evenkeel.tools.cli.shell.TextTable;
+import dev.evenkeel.tools.client.ClientException;
+import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.Fields;
+import dev.evenkeel.tools.client.JsonText;
+import dev.evenkeel.tools.cluster.ClusterClient;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Command;
 
 /// `evenkeel config`: shows and changes the settings that must be equal in the whole cluster.
 @Command(
@@ -64,8 +64,14 @@ public final class ConfigCommand {
         if (setting.differs()) {
           notes.add("The processes differ in " + setting.name() + ".");
         }
-        if (setting.stored() != null && setting.values().stream().noneMatch(each -> each.source().equals("cluster"))) {
-          notes.add("No process uses the stored value '" + setting.stored() + "' of " + setting.name() + ".");
+        if (setting.stored() != null
+            && setting.values().stream().noneMatch(each -> each.source().equals("cluster"))) {
+          notes.add(
+              "No process uses the stored value '"
+                  + setting.stored()
+                  + "' of "
+                  + setting.name()
+                  + ".");
         }
       }
       if (!unknown.isEmpty()) {
@@ -84,7 +90,16 @@ public final class ConfigCommand {
       }
       SettingList.Change change = response.as(SettingList.Change.class);
       print(
-          change.name() + ": '" + change.oldValue() + "' (" + change.oldSource() + ") -> '" + change.newValue() + "' (" + change.newSource() + ")");
+          change.name()
+              + ": '"
+              + change.oldValue()
+              + "' ("
+              + change.oldSource()
+              + ") -> '"
+              + change.newValue()
+              + "' ("
+              + change.newSource()
+              + ")");
       print(
           change.newSource().equals("cluster")
               ? "All nodes and routers apply it within seconds."
@@ -125,7 +140,8 @@ public final class ConfigCommand {
     }
 
     @Override
-    protected int run(DynamoClient client) throws ClientException, CommandException, InterruptedException {
+    protected int run(DynamoClient client)
+        throws ClientException, CommandException, InterruptedException {
       Fields response = ClusterClient.of(client).read("ListSettings");
       SettingList list = response.as(SettingList.class);
       List<String> names = list.settings().stream().map(SettingList.Setting::name).toList();
@@ -134,8 +150,12 @@ public final class ConfigCommand {
         @Nullable String closest = Suggestions.closest(name, names);
         throw CommandException.withExitCode(
             ExitCodes.NOT_FOUND,
-            "'" + name + "' is not a setting that the processes share; "
-                + (closest == null ? "run 'evenkeel config list'" : "did you mean '" + closest + "'?"));
+            "'"
+                + name
+                + "' is not a setting that the processes share; "
+                + (closest == null
+                    ? "run 'evenkeel config list'"
+                    : "did you mean '" + closest + "'?"));
       }
       return json
           ? showJson(response.elements("settings").get(index))
@@ -148,7 +168,10 @@ public final class ConfigCommand {
     @Parameters(index = "0", paramLabel = "NAME", description = "The setting, such as tables-max.")
     private String name = "";
 
-    @Parameters(index = "1", paramLabel = "VALUE", description = "The value, written as in the configuration file.")
+    @Parameters(
+        index = "1",
+        paramLabel = "VALUE",
+        description = "The value, written as in the configuration file.")
     private String value = "";
 
     Store(CommandContext context) {
@@ -161,7 +184,9 @@ public final class ConfigCommand {
     }
   }
 
-  @Command(name = "reset", description = "Remove a stored value, so that each process uses its own.")
+  @Command(
+      name = "reset",
+      description = "Remove a stored value, so that each process uses its own.")
   private static final class Reset extends Subcommand {
     @Parameters(paramLabel = "NAME", description = "The setting, such as tables-max.")
     private String name = "";

@@ -47,8 +47,8 @@ final class JobLines {
       case "move" -> "move " + partition + ", " + from + " to " + job.to();
       case "drain" -> "drain " + from;
       case "restart" -> "restart of " + from;
- case "wait" -> "wait for " + from;
- case "repair" -> "replace " + from;
+      case "wait" -> "wait for " + from;
+      case "repair" -> "replace " + from;
       case "rebuild" -> "rebuild node " + job.to();
       case "scrub" ->
           "scrub "

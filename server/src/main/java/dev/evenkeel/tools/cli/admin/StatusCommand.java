@@ -104,8 +104,9 @@ public final class StatusCommand implements Callable<Integer> {
       context.out().flush();
       StatusReport report = parse(status);
       report.problems().forEach(problem -> context.err().println("evenkeel: " + problem));
-      StatusScreen.settingWarnings(report).forEach(each -> context.err().println("evenkeel: " + each));
-if (report.archive().equals(StatusReport.Archive.NONE)) {
+      StatusScreen.settingWarnings(report)
+          .forEach(each -> context.err().println("evenkeel: " + each));
+      if (report.archive().equals(StatusReport.Archive.NONE)) {
         context.err().println("evenkeel: " + StatusScreen.NO_ARCHIVE);
       }
     }

@@ -1,6 +1,5 @@
 package dev.evenkeel.tools.cli.admin;
 
-import org.jspecify.annotations.Nullable;
 import dev.evenkeel.data.admin.GlobalTableReport;
 import dev.evenkeel.data.admin.JobList;
 import dev.evenkeel.data.admin.NodeList;
@@ -14,6 +13,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Formats the cluster's status as a one-screen summary, with problems first.
 final class StatusScreen {
@@ -54,8 +54,8 @@ final class StatusScreen {
     }
     disaster.lines().forEach(line -> lines.add("  " + line));
     encryption();
-settingWarnings(status).forEach(warning -> lines.add("  " + warning));
-scrub();
+    settingWarnings(status).forEach(warning -> lines.add("  " + warning));
+    scrub();
     globalTables();
     lines.add("");
     lines.addAll((nodes.size() > NODES_MAX ? byZone(nodes) : NodesCommand.table(nodes)).lines());
@@ -82,7 +82,10 @@ scrub();
   private void encryption() {
     StatusReport.Encryption encryption = status.encryption();
     if (!encryption.archiveKey().isEmpty()) {
-      lines.add("  new archive objects are encrypted with key " + encryption.archiveKey() + (isKeyEverywhere() ? " on every node" : ""));
+      lines.add(
+          "  new archive objects are encrypted with key "
+              + encryption.archiveKey()
+              + (isKeyEverywhere() ? " on every node" : ""));
     }
     if (encryption.volumesDeclared()) {
       lines.add("  volume encryption is declared, not verified");
@@ -97,7 +100,8 @@ scrub();
     return settings != null
         && settings.compared() > 1
         && settings.unknown().isEmpty()
-        && settings.differences().stream().noneMatch(each -> each.setting().contains("encryption-key"));
+        && settings.differences().stream()
+            .noneMatch(each -> each.setting().contains("encryption-key"));
   }
 
   /// Returns one line for each setting in which the processes differ.
@@ -105,7 +109,13 @@ scrub();
     return Stream.ofNullable(status.settings())
         .flatMap(settings -> settings.differences().stream())
         .map(each ->
-            "warning: " + each.setting() + " differs on " + String.join(", ", each.processes()) + ": see 'evenkeel config get " + each.setting() + "'")
+            "warning: "
+                + each.setting()
+                + " differs on "
+                + String.join(", ", each.processes())
+                + ": see 'evenkeel config get "
+                + each.setting()
+                + "'")
         .toList();
   }
 
