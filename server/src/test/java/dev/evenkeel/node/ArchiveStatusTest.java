@@ -51,7 +51,7 @@ class ArchiveStatusTest {
 
   private String status(ZonedNode node) {
     Database database = Objects.requireNonNull(node.machine().service());
-    String json = database.status("local", calls.region.zones()).json(HEALTHY);
+    String json = database.status("local", calls.region.zones()).json(HEALTHY, null);
     return json.substring(json.indexOf("\"archive\":"));
   }
 
