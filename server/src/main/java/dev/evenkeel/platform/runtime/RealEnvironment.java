@@ -1,6 +1,5 @@
 package dev.evenkeel.platform.runtime;
 
-import com.sun.management.OperatingSystemMXBean;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Disk;
 import dev.evenkeel.platform.environment.Entropy;
@@ -9,7 +8,6 @@ import dev.evenkeel.platform.environment.Network;
 import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.platform.memory.Memory;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
@@ -146,14 +144,12 @@ public final class RealEnvironment implements Environment, AutoCloseable {
 
   @Override
   public double idleCpuShare() {
-    double load = Machine.SYSTEM.getCpuLoad();
-    return load >= 0 ? 1 - load : 0;
+    return Machine.CPU.share();
   }
 
   /// Loaded on first use, which keeps it out of the startup.
   private static final class Machine {
-    static final OperatingSystemMXBean SYSTEM =
-        ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+    static final IdleCpu CPU = IdleCpu.ofThisMachine();
 
     private Machine() {}
   }

@@ -92,6 +92,10 @@ final class Operator {
       pruneArchive();
     }
     admin.tryOnce("AdoptArchive", "{}");
+    String own = Calls.member(calls.ok("DescribeArchive", "{}"), "timeline");
+    assertThat(calls.once("DeleteTimeline", "{'Timeline':'%s'}".formatted(own)).isOk())
+        .as("the cluster offers to delete its own timeline")
+        .isFalse();
     admin.request("SnapshotArchive", "snapshotsUpTo");
     admin.request("VerifyArchive", "auditsUpTo");
     assertThat(calls.ok("DescribeArchive", "{}").body()).contains("\"findings\":[]");
