@@ -1,47 +1,48 @@
 package dev.evenkeel.node;
 
-import java.net.URI;
+import static dev.evenkeel.config.SettingKeys.ALARM_WEBHOOK;
+import static dev.evenkeel.config.SettingKeys.ALERTMANAGER;
+import static dev.evenkeel.config.SettingKeys.ARCHIVE;
+import static dev.evenkeel.config.SettingKeys.ARCHIVE_COMPARED;
+import static dev.evenkeel.config.SettingKeys.ARCHIVE_FULL;
+import static dev.evenkeel.config.SettingKeys.ARCHIVE_INTERVAL;
+import static dev.evenkeel.config.SettingKeys.AVAILABILITY_DAYS;
+import static dev.evenkeel.config.SettingKeys.AVAILABILITY_TARGET;
+import static dev.evenkeel.config.SettingKeys.BUCKETS;
+import static dev.evenkeel.config.SettingKeys.FUNCTIONS;
+import static dev.evenkeel.config.SettingKeys.FUNCTION_TIMEOUT;
+import static dev.evenkeel.config.SettingKeys.LATENCY_TARGET;
+import static dev.evenkeel.config.SettingKeys.LEADER_ZONES;
+import static dev.evenkeel.config.SettingKeys.LOAD_BALANCER;
+import static dev.evenkeel.config.SettingKeys.METRICS_TABLES_MAX;
+import static dev.evenkeel.config.SettingKeys.NO_CANARY;
+import static dev.evenkeel.config.SettingKeys.NO_MITIGATION;
+import static dev.evenkeel.config.SettingKeys.OTLP_ENDPOINT;
+import static dev.evenkeel.config.SettingKeys.OTLP_TRACES;
+import static dev.evenkeel.config.SettingKeys.PARTITIONS;
+import static dev.evenkeel.config.SettingKeys.PARTITION_MAX;
+import static dev.evenkeel.config.SettingKeys.RESTORE_SOURCES;
+import static dev.evenkeel.config.SettingKeys.SCRUB_INTERVAL;
+import static dev.evenkeel.config.SettingKeys.SHORT_RETENTION;
+import static dev.evenkeel.config.SettingKeys.SLOW_REQUEST;
+import static dev.evenkeel.config.SettingKeys.TABLES_MAX;
+import static dev.evenkeel.config.SettingKeys.ZONE_ROUND_TRIP;
 
-import dev.evenkeel.platform.encryption.EncryptionKey;
-import java.time.Duration;
-import dev.evenkeel.data.model.RetentionLimits;
-import dev.evenkeel.control.monitor.MonitoringOptions;
+import dev.evenkeel.config.MonitoringSettings;
 import dev.evenkeel.config.SettingKeys;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.control.alarm.BudgetRules;
-import dev.evenkeel.config.MonitoringSettings;
-import java.util.stream.Collectors;
-import dev.evenkeel.service.archive.ArchiveOptions;
-import java.util.List;
+import dev.evenkeel.control.monitor.MonitoringOptions;
+import dev.evenkeel.data.model.RetentionLimits;
+import dev.evenkeel.platform.encryption.EncryptionKey;
 import dev.evenkeel.replication.storagenode.StorageOptions;
+import dev.evenkeel.service.archive.ArchiveOptions;
 import dev.evenkeel.service.scrub.ScrubOptions;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
 import java.util.function.Supplier;
-import static dev.evenkeel.config.SettingKeys.TABLES_MAX;
-import static dev.evenkeel.config.SettingKeys.PARTITIONS;
-import static dev.evenkeel.config.SettingKeys.PARTITION_MAX;
-import static dev.evenkeel.config.SettingKeys.SCRUB_INTERVAL;
-import static dev.evenkeel.config.SettingKeys.ARCHIVE_INTERVAL;
-import static dev.evenkeel.config.SettingKeys.ARCHIVE_COMPARED;
-import static dev.evenkeel.config.SettingKeys.AVAILABILITY_TARGET;
-import static dev.evenkeel.config.SettingKeys.LATENCY_TARGET;
-import static dev.evenkeel.config.SettingKeys.AVAILABILITY_DAYS;
-import static dev.evenkeel.config.SettingKeys.NO_MITIGATION;
-import static dev.evenkeel.config.SettingKeys.SLOW_REQUEST;
-import static dev.evenkeel.config.SettingKeys.LEADER_ZONES;
-import static dev.evenkeel.config.SettingKeys.ARCHIVE;
-import static dev.evenkeel.config.SettingKeys.ARCHIVE_FULL;
-import static dev.evenkeel.config.SettingKeys.BUCKETS;
-import static dev.evenkeel.config.SettingKeys.RESTORE_SOURCES;
-import static dev.evenkeel.config.SettingKeys.FUNCTIONS;
-import static dev.evenkeel.config.SettingKeys.FUNCTION_TIMEOUT;
-import static dev.evenkeel.config.SettingKeys.ZONE_ROUND_TRIP;
-import static dev.evenkeel.config.SettingKeys.METRICS_TABLES_MAX;
-import static dev.evenkeel.config.SettingKeys.LOAD_BALANCER;
-import static dev.evenkeel.config.SettingKeys.ALARM_WEBHOOK;
-import static dev.evenkeel.config.SettingKeys.ALERTMANAGER;
-import static dev.evenkeel.config.SettingKeys.OTLP_ENDPOINT;
-import static dev.evenkeel.config.SettingKeys.OTLP_TRACES;
-import static dev.evenkeel.config.SettingKeys.SHORT_RETENTION;
+import java.util.stream.Collectors;
 
 /// The options that follow the cluster settings. Components call a supplier at each use.
 ///
@@ -64,7 +65,10 @@ public record LiveOptions(
         settings.follow(PARTITIONS, own.partitions()),
         settings.follow(PARTITION_MAX, own.partitionBytesMax()),
         () -> own.scrub().withInterval(scrubInterval.get()),
-        archive(settings, own.archive() == null ? ArchiveOptions.DEFAULT : own.archive().log(), own.retention()),
+        archive(
+            settings,
+            own.archive() == null ? ArchiveOptions.DEFAULT : own.archive().log(),
+            own.retention()),
         monitoring(settings, own.monitoring(), slowRequest),
         slowRequest);
   }
@@ -74,13 +78,15 @@ public record LiveOptions(
     return own.withLeaderZones(settings.follow(LEADER_ZONES, own.leaderZones().get()));
   }
 
-  private static Supplier<ArchiveOptions> archive(LiveSettings settings, ArchiveOptions own, RetentionLimits limits) {
+  private static Supplier<ArchiveOptions> archive(
+      LiveSettings settings, ArchiveOptions own, RetentionLimits limits) {
     Supplier<Duration> interval = settings.follow(ARCHIVE_INTERVAL, own.timing().archiveInterval());
     Supplier<Duration> compared = settings.follow(ARCHIVE_COMPARED, own.timing().verifyInterval());
     return () -> own.withIntervals(interval.get(), limits.period(compared.get()));
   }
 
-  private static Supplier<MonitoringOptions> monitoring(LiveSettings settings, MonitoringOptions own, Supplier<Duration> slowRequest) {
+  private static Supplier<MonitoringOptions> monitoring(
+      LiveSettings settings, MonitoringOptions own, Supplier<Duration> slowRequest) {
     Supplier<Double> target = settings.follow(AVAILABILITY_TARGET, own.rules().target());
     Supplier<Duration> latency = settings.follow(LATENCY_TARGET, own.rules().latencyTarget());
     Supplier<Duration> retention = settings.follow(AVAILABILITY_DAYS, own.retention());
@@ -99,8 +105,17 @@ public record LiveOptions(
 
   /// Compares the local settings that must agree. The cluster cannot store them: they are addresses
   /// or may contain secrets, or a node needs them before it can read the stored values.
-  static void compareLocal(LiveSettings settings, Settings own, NodeEncryption encryption) { MonitoringSettings monitoring = own.monitoring();
-settings.compare("encryption-keys", () -> encryption.current().all().stream().map(EncryptionKey::id).sorted().collect(Collectors.joining(",")), SettingKeys.ENCRYPTION_KEYS, SettingKeys.ENCRYPTION_KEYS_COMMAND);
+  static void compareLocal(LiveSettings settings, Settings own, NodeEncryption encryption) {
+    MonitoringSettings monitoring = own.monitoring();
+    settings.compare(
+        "encryption-keys",
+        () ->
+            encryption.current().all().stream()
+                .map(EncryptionKey::id)
+                .sorted()
+                .collect(Collectors.joining(",")),
+        SettingKeys.ENCRYPTION_KEYS,
+        SettingKeys.ENCRYPTION_KEYS_COMMAND);
     settings.compare(ARCHIVE, own.archive());
     settings.compare(ARCHIVE_FULL, own.archiveLimits().rejectsWrites());
     settings.compare(BUCKETS, own.buckets().allowed());
@@ -110,6 +125,8 @@ settings.compare("encryption-keys", () -> encryption.current().all().stream().ma
     settings.compare(ZONE_ROUND_TRIP, own.sites().roundTrip());
     settings.compare(SHORT_RETENTION, own.testing().hasShortRetention());
     settings.compare(METRICS_TABLES_MAX, monitoring.tableLabelsMax());
+    // A canary that stopped without its process would raise the alarm CanarySilent.
+    settings.compare(NO_CANARY, !monitoring.runsCanary());
     settings.compare(LOAD_BALANCER, sorted(monitoring.loadBalancers()));
     settings.compare(ALARM_WEBHOOK, monitoring.webhook());
     settings.compare(ALERTMANAGER, sorted(monitoring.alertmanagers()));

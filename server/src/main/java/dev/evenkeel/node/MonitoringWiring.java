@@ -1,7 +1,5 @@
 package dev.evenkeel.node;
 
-import java.util.function.BooleanSupplier;
-import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.config.MemberSettings;
 import dev.evenkeel.config.MonitoringSettings;
 import dev.evenkeel.config.Settings;
@@ -15,6 +13,7 @@ import dev.evenkeel.data.monitoring.Symptom;
 import dev.evenkeel.engine.rpc.NodeIdentity;
 import dev.evenkeel.frontend.auth.AccessKeys;
 import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.runtime.EndpointTls;
 import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.platform.task.BackgroundTask;
@@ -77,10 +76,22 @@ record MonitoringWiring(
 
   /// Registers the gauges of the memory pools.
   static void registerGauges(Environment environment, Telemetry telemetry) {
-    environment.memory().forEach((name, pool) -> {
-      telemetry.gauge("memory.reserved.bytes", "Memory that large work has reserved.", pool::reservedBytes, "pool", name);
-      telemetry.gauge("memory.capacity.bytes", "Memory that large work may share.", pool::capacity, "pool", name);
-    });
+    environment
+        .memory()
+        .forEach((name, pool) -> {
+          telemetry.gauge(
+              "memory.reserved.bytes",
+              "Memory that large work has reserved.",
+              pool::reservedBytes,
+              "pool",
+              name);
+          telemetry.gauge(
+              "memory.capacity.bytes",
+              "Memory that large work may share.",
+              pool::capacity,
+              "pool",
+              name);
+        });
   }
 
   /// Returns null if no collector is configured.
@@ -126,9 +137,9 @@ record MonitoringWiring(
   /// Starts the task that runs the zone's canary while it is this node's turn.
   ///
   /// @return stops the task
-  AutoCloseable startCanary(BooleanSupplier isDue, AccessKeys keys, Clock time, TaskRunner runner) {
+  AutoCloseable startCanary(Monitoring monitoring, AccessKeys keys, Clock time, TaskRunner runner) {
     MemberSettings member = settings.member();
-    if (member == null) {
+    if (member == null || !settings.monitoring().runsCanary()) {
       return () -> {};
     }
     Canary canary =
@@ -139,7 +150,7 @@ record MonitoringWiring(
             "canary",
             Canary.INTERVAL,
             () -> {
-              if (isDue.getAsBoolean()) {
+              if (monitoring.runsCanary()) {
                 canary.run();
               }
             });

@@ -1,7 +1,5 @@
 package dev.evenkeel.node;
 
-import dev.evenkeel.replication.storagenode.StorageOptions;
-import java.util.function.Supplier;
 import dev.evenkeel.cluster.message.Roster;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.MemberSettings;
@@ -50,6 +48,7 @@ import dev.evenkeel.platform.telemetry.Logs;
 import dev.evenkeel.platform.telemetry.Repeats;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.StorageNode;
+import dev.evenkeel.replication.storagenode.StorageOptions;
 import dev.evenkeel.replication.vector.VectorMemory;
 import dev.evenkeel.service.globaltable.GlobalTables;
 import dev.evenkeel.service.globaltable.send.SendOptions;
@@ -83,9 +82,8 @@ final class Node implements Launcher.Running {
 
   private final Settings settings;
   private final NodeEncryption encryption;
-private final LiveSettings live;
-private final StorageOptions storage;
-private final Supplier<Boolean> hasNoCanary;
+  private final LiveSettings live;
+  private final StorageOptions storage;
 
   /// Null unless the process runs several regions.
   private final @Nullable LocalRegions neighbours;
@@ -125,10 +123,10 @@ private final Supplier<Boolean> hasNoCanary;
     this.resettable = resettable;
     this.neighbours = neighbours;
     this.settings = settings;
-this.live = new LiveSettings(settings.shown());
-this.storage = LiveOptions.storage(live, ArchiveWiring.storage(settings));
-this.hasNoCanary = live.follow(SettingKeys.NO_CANARY, !settings.monitoring().runsCanary());
-LiveOptions.compareLocal(live, settings, encryption);
+    this.live = new LiveSettings(settings.shown());
+    this.storage = LiveOptions.storage(live, ArchiveWiring.storage(settings));
+
+    LiveOptions.compareLocal(live, settings, encryption);
   }
 
   /// Opens all components and returns once the node serves requests.
@@ -322,7 +320,7 @@ LiveOptions.compareLocal(live, settings, encryption);
     // Added last so that they run first on shutdown, while the node still serves requests.
     AutoCloseable drainLeadership = database::drainLeadership;
     lifecycle.add(drainLeadership);
-    lifecycle.add(monitoring.startCanary(() -> !hasNoCanary.get() && database.monitoring().runsCanary(), accessKeys, time, runner));
+    lifecycle.add(monitoring.startCanary(database.monitoring(), accessKeys, time, runner));
     if (warmsUp) {
       lifecycle.add(monitoring.startWarmUp(database, accessKeys, time));
     }
@@ -547,7 +545,9 @@ LiveOptions.compareLocal(live, settings, encryption);
         triggers,
         VectorMemory.Limits.of(Runtime.getRuntime().maxMemory()),
         CrashGuard.PAUSES,
-        resettable != null, live); }
+        resettable != null,
+        live);
+  }
 
   private static Clock agreedTime(Topology.Opened opened) {
     return opened.nodes().getFirst().peers().agreedTime();

@@ -1,6 +1,5 @@
 package dev.evenkeel.control.status;
 
-import java.util.function.Supplier;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.TableSelection;
 import dev.evenkeel.cluster.message.HealthVerdict.Problem;
@@ -8,6 +7,7 @@ import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Table;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /// Reports the catalogue's limits of which at least 80 % are used.
 public final class LimitWarnings {
@@ -33,7 +33,7 @@ public final class LimitWarnings {
     List<Problem> problems = new ArrayList<>();
     int tables = catalogue.tableCount();
     int limit = tablesMax.get();
-if (isNear(tables, limit)) {
+    if (isNear(tables, limit)) {
       problems.add(
           new Problem(
               "tables",
@@ -42,7 +42,7 @@ if (isNear(tables, limit)) {
                   + tables
                   + " of at most "
                   + limit
-                  + " tables: raise --tables-max or delete tables",
+                  + " tables: delete tables, or raise tables-max with 'evenkeel config set'",
               "the number of tables is no longer near its limit"));
     }
     for (Table table : oftenSplit.tables()) {
@@ -56,7 +56,7 @@ if (isNear(tables, limit)) {
                   + splits(table)
                   + " of at most "
                   + Partitioning.SPLITS_MAX
-                  + " splits: raise --partition-max",
+                  + " splits: raise partition-max with 'evenkeel config set'",
               "table " + table.name() + " is no longer near its split limit"));
     }
     return problems;
