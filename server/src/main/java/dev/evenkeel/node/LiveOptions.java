@@ -15,6 +15,7 @@ import static dev.evenkeel.config.SettingKeys.LATENCY_TARGET;
 import static dev.evenkeel.config.SettingKeys.LEADER_ZONES;
 import static dev.evenkeel.config.SettingKeys.LOAD_BALANCER;
 import static dev.evenkeel.config.SettingKeys.METRICS_TABLES_MAX;
+import static dev.evenkeel.config.SettingKeys.NO_CANARY;
 import static dev.evenkeel.config.SettingKeys.NO_MITIGATION;
 import static dev.evenkeel.config.SettingKeys.OTLP_ENDPOINT;
 import static dev.evenkeel.config.SettingKeys.OTLP_TRACES;
@@ -126,6 +127,8 @@ public record LiveOptions(
     settings.compare(ZONE_ROUND_TRIP, own.sites().roundTrip());
     settings.compare(SHORT_RETENTION, own.testing().hasShortRetention());
     settings.compare(METRICS_TABLES_MAX, monitoring.tableLabelsMax());
+    // A canary that stopped without its process would raise the alarm CanarySilent.
+    settings.compare(NO_CANARY, !monitoring.runsCanary());
     settings.compare(LOAD_BALANCER, sorted(monitoring.loadBalancers()));
     settings.compare(ALARM_WEBHOOK, monitoring.webhook());
     settings.compare(ALERTMANAGER, sorted(monitoring.alertmanagers()));

@@ -138,9 +138,9 @@ record MonitoringWiring(
   /// Starts the task that runs the zone's canary while it is this node's turn.
   ///
   /// @return stops the task
-  AutoCloseable startCanary(BooleanSupplier isDue, AccessKeys keys, Clock time, TaskRunner runner) {
+  AutoCloseable startCanary(Monitoring monitoring, AccessKeys keys, Clock time, TaskRunner runner) {
     MemberSettings member = settings.member();
-    if (member == null) {
+    if (member == null || !settings.monitoring().runsCanary()) {
       return () -> {};
     }
     Canary canary =
@@ -151,7 +151,7 @@ record MonitoringWiring(
             "canary",
             Canary.INTERVAL,
             () -> {
-              if (isDue.getAsBoolean()) {
+              if (monitoring.runsCanary()) {
                 canary.run();
               }
             });

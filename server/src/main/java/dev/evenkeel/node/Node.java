@@ -85,7 +85,6 @@ final class Node implements Launcher.Running {
   private final NodeEncryption encryption;
   private final LiveSettings live;
   private final StorageOptions storage;
-  private final Supplier<Boolean> hasNoCanary;
 
   /// Null unless the process runs several regions.
   private final @Nullable LocalRegions neighbours;
@@ -127,7 +126,7 @@ final class Node implements Launcher.Running {
     this.settings = settings;
     this.live = new LiveSettings(settings.shown());
     this.storage = LiveOptions.storage(live, ArchiveWiring.storage(settings));
-    this.hasNoCanary = live.follow(SettingKeys.NO_CANARY, !settings.monitoring().runsCanary());
+
     LiveOptions.compareLocal(live, settings, encryption);
   }
 
@@ -322,12 +321,7 @@ final class Node implements Launcher.Running {
     // Added last so that they run first on shutdown, while the node still serves requests.
     AutoCloseable drainLeadership = database::drainLeadership;
     lifecycle.add(drainLeadership);
-    lifecycle.add(
-        monitoring.startCanary(
-            () -> !hasNoCanary.get() && database.monitoring().runsCanary(),
-            accessKeys,
-            time,
-            runner));
+    lifecycle.add(monitoring.startCanary(database.monitoring(), accessKeys, time, runner));
     if (warmsUp) {
       lifecycle.add(monitoring.startWarmUp(database, accessKeys, time));
     }

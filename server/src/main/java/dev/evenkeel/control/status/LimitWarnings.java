@@ -42,7 +42,7 @@ public final class LimitWarnings {
                   + tables
                   + " of at most "
                   + limit
-                  + " tables: raise --tables-max or delete tables",
+                  + " tables: delete tables, or raise tables-max with 'evenkeel config set'",
               "the number of tables is no longer near its limit"));
     }
     for (Table table : oftenSplit.tables()) {
@@ -56,7 +56,7 @@ public final class LimitWarnings {
                   + splits(table)
                   + " of at most "
                   + Partitioning.SPLITS_MAX
-                  + " splits: raise --partition-max",
+                  + " splits: raise partition-max with 'evenkeel config set'",
               "table " + table.name() + " is no longer near its split limit"));
     }
     return problems;
