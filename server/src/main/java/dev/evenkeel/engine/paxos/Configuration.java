@@ -19,7 +19,8 @@ public record Configuration(long generation, List<Member> members) {
       throw new IllegalArgumentException("a configuration must have at least one member");
     }
     if (members.stream().map(Member::node).distinct().count() != members.size()) {
-      throw new IllegalArgumentException("duplicate node in configuration: " + members);
+      throw new IllegalArgumentException(
+          "duplicate node in configuration: " + members.stream().map(Member::node).toList());
     }
   }
 

@@ -536,10 +536,11 @@ final class Leader implements Role {
   /// See [Participant#canCatchUp].
   boolean canCatchUp(long absent, long now) {
     Progress progress = others.get(absent);
+    if (progress != null && progress.responded && participant.support.isHeld(absent, now)) {
+      return progress.next > participant.log.truncated();
+    }
     // Until the node responds, it is known only to be missing the entry that removed it.
-    return progress != null && progress.responded && participant.support.isHeld(absent, now)
-        ? progress.next > participant.log.truncated()
-        : participant.configurations.slot() > participant.log.truncated();
+    return participant.configurations.slot() > participant.log.truncated();
   }
 
   /// Returns the highest slot that a quorum of members holds durably in their stores. The log may

@@ -2,7 +2,6 @@ package dev.evenkeel.engine.storage;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
@@ -80,7 +79,7 @@ final class FullCompaction implements AutoCloseable {
     } catch (RocksDBException e) {
       // These statuses mean that an automatic compaction has taken the file.
       if (e.getStatus() == null
-          || !Set.of(Status.Code.Aborted, Status.Code.InvalidArgument)
+          || !List.of(Status.Code.Aborted, Status.Code.InvalidArgument)
               .contains(e.getStatus().getCode())) {
         throw e;
       }
