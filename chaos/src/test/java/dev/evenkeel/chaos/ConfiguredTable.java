@@ -93,7 +93,7 @@ record ConfiguredTable(String name) {
         LIMIT,
         "the tags of " + name,
         tags,
-        () -> client.call("ListTagsOfResource", resource).get("Tags"));
+        () -> Objects.requireNonNull(client.call("ListTagsOfResource", resource).get("Tags")));
   }
 
   private void assertSetting(Object expected, Object description, String... path) {

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.StringJoiner;
 import java.util.concurrent.Callable;
@@ -88,7 +89,8 @@ final class LargeJobs {
     String request =
         "{'S3BucketSource':{'S3Bucket':'files','S3KeyPrefix':'items'},'InputFormat':'CSV','TableCreationParameters':%s}"
             .formatted(NewTable.of("source", "id:S").json());
-    Object started = Json.at(call("ImportTable", request), "ImportTableDescription");
+    Object started =
+        Objects.requireNonNull(Json.at(call("ImportTable", request), "ImportTableDescription"));
     arn = String.valueOf(Json.at(started, "TableArn"));
     await(
         "import",

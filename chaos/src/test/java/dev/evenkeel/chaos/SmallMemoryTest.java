@@ -40,6 +40,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("chaos")
 @Tag("deep")
 @Tag("timed")
+@SuppressWarnings("NullAway.Init")
 class SmallMemoryTest {
   private static final int CLIENTS = 64;
   private static final int MIXED_ROUNDS = 6;

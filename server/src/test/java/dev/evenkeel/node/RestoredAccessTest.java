@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Tests which applications can still connect after a cluster has been restored from its archive.
 @Tag("extended")
+@SuppressWarnings("NullAway.Init")
 class RestoredAccessTest {
   private static final String UNKNOWN = "UnrecognizedClientException";
 

@@ -22,6 +22,7 @@ import dev.evenkeel.service.index.Propagator;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -125,7 +126,8 @@ public final class RegionStatus {
 
   private static Stream<StorageReplica> restoring(StorageNode node) {
     return node.replicas().stream()
-        .filter(replica -> Rebuild.of(replica) instanceof Rebuild rebuild && rebuild.isRunning());
+        .filter(replica ->
+            Optional.ofNullable(Rebuild.of(replica)).filter(Rebuild::isRunning).isPresent());
   }
 
   public String json(HealthVerdict verdict, StatusReport.@Nullable Settings settings) {

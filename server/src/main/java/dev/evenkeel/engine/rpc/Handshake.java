@@ -16,13 +16,6 @@ final class Handshake {
   /// Numbers from this value up denote seed addresses whose node is not known yet.
   static final int FIRST_SEED = NodeIdentity.NODES_MAX;
 
-  /// Releases 0.3.0 and 0.4.0 replace everything after the last colon with their own advice, so
-  /// this message has no colon.
-  private static final String TOO_OLD =
-      "%s runs a release before 0.5.0, which cannot share a cluster with the release of %s;"
-          + " upgrade one release at a time, or stop all processes and start them with the new"
-          + " release (see Upgrades in the manual)";
-
   private static final String FOREIGN_ADVICE = ": check --data-dir, --nodes and --join";
 
   private final Hello ours;
@@ -41,9 +34,14 @@ final class Handshake {
           : rejection(Reason.OTHER_REGION, foreign);
     }
     if (isTooOld(theirs)) {
+      // Releases 0.3.0 and 0.4.0 replace everything after the last colon with their own advice, so
+      // this message has no colon.
       return rejection(
           Reason.UNKNOWN_VERSION,
-          String.format(Locale.ROOT, TOO_OLD, describe(theirs), describe(ours)));
+          describe(theirs)
+              + " runs a release before 0.5.0, which cannot share a cluster with the release of "
+              + describe(ours)
+              + "; upgrade one release at a time, or stop all processes and start them with the new release (see Upgrades in the manual)");
     }
     if (!sharesVersion(theirs)) {
       return rejection(

@@ -49,6 +49,8 @@ record ArchiveIdentity(String id, List<User> users) {
         users.stream().filter(each -> each.node != user.node && members.contains(each.node));
     return new ArchiveIdentity(
         id,
-        Stream.concat(others, Stream.of(user)).sorted(Comparator.comparing(User::node)).toList());
+        Stream.concat(others, Stream.of(user))
+            .sorted(Comparator.comparingInt(User::node))
+            .toList());
   }
 }

@@ -1,6 +1,7 @@
 package dev.evenkeel.simulation.allfeatures;
 
 import static dev.evenkeel.simulation.control.Calls.SECOND;
+import static java.util.Objects.requireNonNull;
 
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.guarantees.Guarantee;
@@ -162,7 +163,7 @@ final class Housekeeping {
         backupId(Responses.text(summary.get("BackupArn"))),
         Responses.text(summary.get("BackupName")),
         Responses.text(summary.get("TableId")),
-        ((AttributeValue.N) summary.get("BackupCreationDateTime"))
+        ((AttributeValue.N) requireNonNull(summary.get("BackupCreationDateTime")))
             .value()
             .movePointRight(6)
             .longValue(),

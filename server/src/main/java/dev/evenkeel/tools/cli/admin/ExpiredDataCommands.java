@@ -107,7 +107,7 @@ final class ExpiredDataCommands {
     }
   }
 
-  private abstract static class OnIds extends ClientCommand {
+  abstract static class OnIds extends ClientCommand {
     @Parameters(arity = "1..*", paramLabel = "ID", description = "From 'evenkeel archive expired'.")
     private List<String> ids = new ArrayList<>();
 

@@ -16,9 +16,10 @@ class StatusScreenTest {
   @CsvSource({"here, true", "away, false", "routes, false"})
   void reportsAMissingArchiveOnlyIfAStorageNodeIsReachable(String state, boolean isReported)
       throws Exception {
-    String fleet =
-        "'fleet':[{'node':1,'zone':'a','state':'%s','replicas':3,'leads':1,'bytes':0,'address':''}]";
-    String json = GoldenResponsesTest.status("'state':'failing'," + fleet.formatted(state));
+    String json =
+        GoldenResponsesTest.status(
+            "'state':'failing','fleet':[{'node':1,'zone':'a','state':'%s','replicas':3,'leads':1,'bytes':0,'address':''}]"
+                .formatted(state));
     Fields status = new Fields("test", Responses.members(JsonText.parse(json)));
 
     assertThat(StatusScreen.lines(status.as(StatusReport.class)))
