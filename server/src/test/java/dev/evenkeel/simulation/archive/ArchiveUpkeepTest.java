@@ -55,15 +55,16 @@ class ArchiveUpkeepTest {
             });
     region.create("tab");
 
+    // A group takes a snapshot after about 256 objects, and adds some more until the earlier ones
+    // are deleted. Without snapshots, the table would reach over 500.
     for (int i = 0; i < 400; i++) {
       write(region, 1);
       region.sleep(3 * Calls.SECOND);
+      Map<String, Long> objectsByGroup =
+          archive.names("/log/").stream()
+              .collect(groupingBy(name -> name.substring(0, name.lastIndexOf('/')), counting()));
+      assertThat(objectsByGroup.values()).isNotEmpty().allMatch(count -> count < 370);
     }
-
-    Map<String, Long> objectsByGroup =
-        archive.names("/log/").stream()
-            .collect(groupingBy(name -> name.substring(0, name.lastIndexOf('/')), counting()));
-    assertThat(objectsByGroup.values()).isNotEmpty().allMatch(count -> count < 300);
   }
 
   /// The cleaner deletes objects that were still needed when the audit's pass began.
