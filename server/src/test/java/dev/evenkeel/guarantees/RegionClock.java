@@ -117,6 +117,16 @@ public final class RegionClock {
                 && shown <= shownAt(step - 1) + TOLERANCE);
   }
 
+  /// Whether the clocks jumped ahead within five seconds after a time, and were set back later. A
+  /// restore needs the transactions of the next seconds, whose times are then unreliable.
+  public boolean isJustBeforeError(long shown) {
+    return steps()
+        .anyMatch(step ->
+            shown <= shownAt(step - 1)
+                && shownAt(step - 1) - shown <= 5 * TOLERANCE
+                && steps().anyMatch(back -> back >= step && shownAt(back) < shownAt(back - 1)));
+  }
+
   /// Whether a step came so soon after a time that the region cannot tell which was first.
   public boolean isNearStep(long shown) {
     return steps().anyMatch(step -> Math.abs(shownAt(step - 1) - shown) <= 10 * TOLERANCE);

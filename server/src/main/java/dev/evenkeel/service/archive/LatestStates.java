@@ -5,7 +5,6 @@ import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.LogCut;
-import dev.evenkeel.data.model.RecoveryWindow;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.environment.Environment;
@@ -34,12 +33,16 @@ public record LatestStates(
   public Backup.Moment of(Table table, boolean isExport) {
     LiveCuts cuts =
         new LiveCuts(environment, router, table.schema().partitioning(), catalogue.ledger());
-    LogCut cut = isExport ? cuts.atNextSecond() : cuts.current();
-    long now = TimeUnit.MILLISECONDS.toMicros(time.wallMillis());
+    LogCut cut = isExport ? cuts.atNextSecond(nowMicros()) : cuts.current();
+    long now = nowMicros();
     // Commit times stay ahead of a clock that has been set back.
     long micros =
-        cut.commitMicros() - now > RecoveryWindow.CLOCK_STEP_MAX ? now : cut.commitMicros();
+        cut.commitMicros() - now > TimeUnit.SECONDS.toMicros(1) ? now : cut.commitMicros();
     return Backup.Moment.of(records.timeline().id(), catalogue.ledger(), micros).with(cut);
+  }
+
+  private long nowMicros() {
+    return TimeUnit.MILLISECONDS.toMicros(time.wallMillis());
   }
 
   /// Returns the state in which a table was deleted, or null if the archive does not have it.

@@ -9,6 +9,7 @@ import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.LogCut;
 import dev.evenkeel.data.model.Partitioning;
+import dev.evenkeel.data.model.RecoveryWindow;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.task.Backoff;
 import java.time.Duration;
@@ -53,9 +54,18 @@ final class LiveCuts {
 
   /// Waits for the next whole second of commit time, and cuts there. Some SDKs drop the fraction of
   /// a time that they send back.
-  LogCut atNextSecond() {
-    long now = leaderTime();
-    long micros = Math.ceilDiv(now, SECOND) * SECOND;
+  ///
+  /// Commit times stay ahead of a clock that has been set back, so that second may be in the
+  /// future. If it is near, this waits until the clock shows it.
+  ///
+  /// @param clockMicros the time on the region clock
+  LogCut atNextSecond(long clockMicros) {
+    long committed = leaderTime();
+    long micros = Math.ceilDiv(committed, SECOND) * SECOND;
+    long now =
+        committed - clockMicros > RecoveryWindow.CLOCK_STEP_MAX
+            ? committed
+            : Math.min(committed, clockMicros);
     var _ = pause(Duration.of(micros - now, ChronoUnit.MICROS));
     return at(micros);
   }

@@ -445,8 +445,13 @@ final class Copies {
   private boolean accepted(ClientResponse response, @Nullable Long seconds) {
     all.note("asked for " + seconds + " in " + cluster.name() + ": " + response.kind());
     return response.isOk()
-        || (!(isAmbiguous(seconds) && response.error().matches("Invalid\\w+TimeException"))
+        || (!((isAmbiguous(seconds) || precedesGap(seconds))
+                && response.error().matches("Invalid\\w+TimeException"))
             && succeeded(false, response));
+  }
+
+  private boolean precedesGap(@Nullable Long seconds) {
+    return seconds != null && cluster.clock.isJustBeforeError(seconds * 1_000_000);
   }
 
   private boolean isAmbiguous(@Nullable Long seconds) {
