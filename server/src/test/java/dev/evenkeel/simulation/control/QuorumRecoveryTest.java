@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -121,9 +122,18 @@ public class QuorumRecoveryTest {
     var _ = new Canaries(run.calls.region);
     run.calls.startRegion();
     run.calls.sleep(30 * SECOND);
-    long behind = run.groups("evenkeel.internal.canary").getFirst();
+    List<Long> groups = run.groups("evenkeel.internal.canary");
+    // Node 1 falls behind in the first group for which it receives a lock.
+    AtomicLong behind = new AtomicLong();
     List<Value> missed = new ArrayList<>();
-    run.withhold(1, (group, entry) -> group == behind && missed.add(entry));
+    run.withhold(
+        1,
+        (group, entry) -> {
+          if (groups.contains(group) && LostQuorum.locks(entry)) {
+            behind.compareAndSet(0, group);
+          }
+          return group == behind.get() && missed.add(entry);
+        });
     run.calls.sleep(20 * SECOND);
 
     assertThat(missed).anyMatch(LostQuorum::locks);

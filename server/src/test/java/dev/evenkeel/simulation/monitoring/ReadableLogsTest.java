@@ -110,6 +110,7 @@ class ReadableLogsTest {
   @Test
   void aDeadNodeIsNeverLoggedAsRecovered() {
     ObservedRegion observed = start();
+    observed.calls.ok("SetSetting", "{'Name':'rebuild-after','Value':'0'}");
     ZonedNode dead = observed.nodes.getLast();
     dead.machine().disk().fillUpTo(0);
     observed.calls.sleep(20 * SECOND);

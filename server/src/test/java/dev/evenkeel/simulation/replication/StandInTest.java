@@ -44,7 +44,7 @@ class StandInTest {
   private void start(Consumer<ZonedRegion> before) {
     calls =
         Calls.start(
-            new ZonedRegion(new Simulator(TestSeed.VALUE), 6),
+            ZonedRegion.growing(new Simulator(TestSeed.VALUE), 6, ZonedRegion.LOG),
             1,
             region -> {
               region.rebuildAfter(Duration.ofNanos(WAIT));
@@ -224,6 +224,7 @@ class StandInTest {
     follower.stop();
     awaitStandIn();
     calls.sleep(SECOND);
+    long start = calls.simulator.nowNanos();
 
     switch (event) {
       case "lost disk" -> follower.resume(true);
@@ -232,8 +233,9 @@ class StandInTest {
       default -> storageReplicas().getFirst().stop();
     }
 
-    assertThat(nanosUntilCopy()).isLessThan(5 * SECOND);
     calls.untilOk("ListPartitions", Calls.named("tab"), body -> !body.contains("\"log\""));
+    assertThat(calls.simulator.nowNanos() - start).isLessThan(WAIT / 2);
+    assertThat(storageReplicas()).hasSize(3);
     assertComplete();
   }
 

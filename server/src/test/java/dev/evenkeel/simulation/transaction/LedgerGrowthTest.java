@@ -14,6 +14,7 @@ import dev.evenkeel.simulation.ZonedRegion;
 import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.simulation.invariant.FormatsAreGated;
 import dev.evenkeel.simulation.invariant.LedgerGrowth;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -67,6 +68,8 @@ class LedgerGrowthTest {
 
   @Test
   void spreadsOverNewNodesAndKeepsItsTokens() {
+    // The stopped zone at the end leaves all groups at risk only until they are rebuilt.
+    region.rebuildAfter(Duration.ofHours(1));
     start();
     calls.sleep(3 * SECOND);
     assertThat(ledger.leaders()).hasSize(1);
