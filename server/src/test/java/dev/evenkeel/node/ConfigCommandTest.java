@@ -51,15 +51,10 @@ class ConfigCommandTest extends NodeCommands {
     for (String scope : List.of("cluster", "local")) {
       String row =
           manual.stream()
-              .filter(line -> line.startsWith("| `" + scope + "` |"))
+              .filter(line -> line.matches("(?i)\\| " + scope + " \\|.*"))
               .findFirst()
               .orElseThrow();
-      assertThat(
-              Pattern.compile("`([a-z-]+)`")
-                  .matcher(row)
-                  .results()
-                  .skip(1)
-                  .map(each -> each.group(1)))
+      assertThat(Pattern.compile("`([a-z-]+)`").matcher(row).results().map(each -> each.group(1)))
           .containsExactlyInAnyOrderElementsOf(
               rows.stream().filter(each -> each[1].equals(scope)).map(each -> each[0]).toList());
     }

@@ -228,8 +228,8 @@ class ArchiveBugsTest extends MutantSuite {
         mutant("an export's time has a fraction")
             .patch(
                 "service/archive/LiveCuts.java",
-                "Math.ceilDiv(now, SECOND) * SECOND",
-                "Math.ceilDiv(now, MILLI) * MILLI")
+                "Math.ceilDiv(committed, SECOND) * SECOND",
+                "Math.ceilDiv(committed, MILLI) * MILLI")
             .caughtBy(
                 "LatestStateTest.exportEndsAtAWholeSecond",
                 "the AWS CLI drops the fraction of ExportTime"),
