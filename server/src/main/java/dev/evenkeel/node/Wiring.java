@@ -689,7 +689,7 @@ final class Wiring {
     Clock time = nodes.peers().time();
     Duration interval =
         Objects.requireNonNullElse(log, ArchiveOptions.DEFAULT).timing().archiveInterval();
-    RecoveryPoint point = new RecoveryPoint(catalogue, time, interval);
+    RecoveryPoint point = new RecoveryPoint(catalogue, startupState.version(), time, interval);
     nodes.first().dispatcher().register(ArchiveProgress.class, point);
     BackupAges backups = new BackupAges(catalogue, autoadmin.backups(), schedules::known, time);
     runner.start(backups.task());

@@ -50,6 +50,9 @@ final class HealthAssessment {
   /// The groups that wait for a missing node instead of replacing its replica, by its identity.
   private final SortedMap<Long, SortedSet<Long>> awaited = new TreeMap<>();
 
+  /// The unavailable groups that have a quorum of writable replicas, but no leader yet.
+  private final Set<Long> electing = new HashSet<>();
+
   private boolean isTransient;
 
   /// The replica set of a group.
@@ -105,6 +108,11 @@ final class HealthAssessment {
     if (configuration == null || leaders.isEmpty()) {
       // Before the first election, a new region's ledger has no replicas either.
       isTransient |= configuration == null || !survey.lacksQuorum(group);
+      if (configuration != null
+          && configuration.isQuorum(
+              node -> group.replicas().containsKey(node) && inventory(node).isWritable())) {
+        electing.add(group.number());
+      }
       return null;
     }
     long leader = leaders.getFirst();
@@ -159,21 +167,24 @@ final class HealthAssessment {
             ? FailureDomain.ZONE
             : zones.zones().size() > 1 ? FailureDomain.NODE : FailureDomain.NOTHING;
     List<Problem> waits = new ArrayList<>();
-    Set<Long> waiting = new HashSet<>();
-    awaited.forEach((node, groups) ->
-        absences
-            .apply(node)
-            .ifPresent(absence -> {
-              waits.add(HealthProblems.absent(NodeIdentity.node(node), absence, groups));
-              waiting.addAll(groups);
-            }));
+    // These groups need no repair: their replicas are catching up, or their node may return.
+    Set<Long> passing = new HashSet<>();
+    Set<Long> overdue = new HashSet<>();
+    incomplete.values().forEach(passing::addAll);
+    awaited.forEach((node, groups) -> {
+      Optional<HealthProblems.Absence> absence = absences.apply(node);
+      absence.ifPresent(
+          each -> waits.add(HealthProblems.absent(NodeIdentity.node(node), each, groups)));
+      (absence.isPresent() ? passing : overdue).addAll(groups);
+    });
+    passing.removeAll(overdue);
 
     List<Problem> problems = new ArrayList<>();
     SortedMap<Integer, String> indispensable = new TreeMap<>();
     for (int number : zones.zones().keySet()) {
       SortedSet<Long> groups = unavailableWithout(node -> NodeIdentity.node(node) == number);
       if (domain == FailureDomain.NODE && !groups.isEmpty()) {
-        problems.add(HealthProblems.atRisk("node " + number, groups, waiting.containsAll(groups)));
+        problems.add(HealthProblems.atRisk("node " + number, groups, passing.containsAll(groups)));
       }
       if (!unavailable.isEmpty()) {
         indispensable.put(number, HealthProblems.unavailable(unavailable).message());
@@ -184,14 +195,17 @@ final class HealthAssessment {
     for (String zone : domain == FailureDomain.ZONE ? allZones : List.<String>of()) {
       SortedSet<Long> groups = unavailableWithout(node -> zones.of(node).equals(zone));
       if (!groups.isEmpty()) {
-        problems.add(HealthProblems.atRisk("zone " + zone, groups, waiting.containsAll(groups)));
+        problems.add(HealthProblems.atRisk("zone " + zone, groups, passing.containsAll(groups)));
       }
     }
     State state = problems.isEmpty() ? State.HEALTHY : State.AT_RISK;
     problems.addAll(0, waits);
     incomplete.forEach((node, groups) -> problems.add(HealthProblems.incomplete(node, groups)));
     if (!unavailable.isEmpty()) {
-      problems.addFirst(HealthProblems.unavailable(unavailable));
+      problems.addFirst(
+          electing.containsAll(unavailable)
+              ? HealthProblems.electing(unavailable)
+              : HealthProblems.unavailable(unavailable));
       state = State.FAILING;
     }
     return new HealthVerdict(state, domain, problems, indispensable);

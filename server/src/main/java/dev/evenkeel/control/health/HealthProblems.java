@@ -12,10 +12,12 @@ import java.util.SortedSet;
 
 /// Builds the problem messages of a [HealthAssessment].
 public final class HealthProblems {
-  /// The beginnings of two kinds of subject.
+  /// The beginnings of three kinds of subject.
   public static final String LOSS_OF = "loss of ";
 
   public static final String REPLICAS_OF = "replicas of ";
+
+  public static final String WAIT_FOR = "wait for ";
 
   private static final int GROUPS_NAMED = 10;
 
@@ -32,10 +34,21 @@ public final class HealthProblems {
         "every group is available again");
   }
 
+  /// Like [#unavailable], for groups that have a quorum.
+  static Problem electing(SortedSet<Long> groups) {
+    return new Problem(
+        "groups",
+        "unavailable",
+        text(groups)
+            + " can be neither written nor read consistently until a leader is elected, which takes a few seconds: if this lasts, check the network and bring back the nodes that are unreachable",
+        "every group is available again");
+  }
+
   /// Reports groups that would not survive the loss of a failure domain, such as `zone a` or `node
   /// 1`.
   ///
-  /// @param isPassing whether all these groups wait for a node that may return
+  /// @param isPassing whether all these groups only wait for a node to return or a replica to catch
+  ///   up
   static Problem atRisk(String domain, SortedSet<Long> groups, boolean isPassing) {
     return new Problem(
         LOSS_OF + domain,
@@ -45,7 +58,7 @@ public final class HealthProblems {
             + (isPassing
                 ? " would leave too few complete replicas of "
                     + text(groups)
-                    + ": stop no node there until the missing node has returned"
+                    + ": stop no node there until all replicas are complete again"
                 : " would stop "
                     + text(groups)
                     + ": repair failed nodes, disks or network links, wait for replicas that are being rebuilt, or add a node"),
@@ -59,7 +72,7 @@ public final class HealthProblems {
 
   static Problem absent(int node, Absence absence, SortedSet<Long> groups) {
     return new Problem(
-        "wait for node " + node,
+        WAIT_FOR + "node " + node,
         "waiting",
         "node "
             + node

@@ -85,7 +85,14 @@ public final class RegionHealth {
   public Report report(HealthVerdict verdict) {
     List<Problem> problems = new ArrayList<>(verdict.problems());
     // Unreachable nodes usually cause the other problems, so list them before the at-risk warnings.
-    int index = verdict.state() == State.AT_RISK ? 0 : Math.min(1, problems.size());
+    // A wait comes before them, because it shows that no action is needed yet.
+    int index =
+        verdict.state() == State.AT_RISK
+            ? (int)
+                problems.stream()
+                    .takeWhile(each -> each.subject().startsWith(HealthProblems.WAIT_FOR))
+                    .count()
+            : Math.min(1, problems.size());
     problems.addAll(index, problemsOfNodes());
     if (verdict.state() == State.UNKNOWN) {
       // Without a verdict, at least report the groups for which this process cannot reach a quorum.

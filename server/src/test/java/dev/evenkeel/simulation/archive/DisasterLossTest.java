@@ -279,6 +279,20 @@ class DisasterLossTest {
   }
 
   @Test
+  void finalizingRaisesNoWarning() {
+    start(region -> region.nodes().forEach(node -> node.runVersion(Feature.NEWEST - 1)));
+    calls.stopRegion();
+    calls.region.nodes().forEach(node -> node.runVersion(Feature.NEWEST));
+    calls.startRegion();
+    calls.sleep(70 * SECOND);
+    statuses();
+
+    calls.ok("FinalizeUpgrade", "{}");
+
+    assertThat(statuses()).noneMatch(each -> each.contains("could lose whole tables"));
+  }
+
+  @Test
   void onlyACompleteAndIntactBackupOfTheSameTableIsGood() {
     String none = "\"missing\":1,\"tables\":[{\"table\":\"tab\"}]";
     start(_ -> {});

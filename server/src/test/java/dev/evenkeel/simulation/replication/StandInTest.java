@@ -5,10 +5,12 @@ import static dev.evenkeel.simulation.control.Calls.SECOND;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.cluster.catalogue.SystemPartition;
 import dev.evenkeel.data.admin.AdminJson;
 import dev.evenkeel.data.admin.PartitionList;
 import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.platform.task.Pace;
+import dev.evenkeel.replication.storagenode.StorageOptions;
 import dev.evenkeel.simulation.Silence;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.TestSeed;
@@ -165,6 +167,13 @@ class StandInTest {
       write(100, 1_000);
       calls.sleep(WAIT / 4);
       away.forEach(node -> node.resume(false));
+      calls.untilOk(
+          "DescribeHealth",
+          "{}",
+          body -> {
+            assertThat(body).doesNotContain("repair failed", "recover");
+            return body.contains("sound");
+          });
       awaitHealthy();
       assertThat(members()).isEqualTo(original);
     }
@@ -172,6 +181,27 @@ class StandInTest {
 
     assertThat(copied()).isEqualTo(before);
     assertComplete();
+  }
+
+  @Test
+  void electionIsNotReportedAsLostData() {
+    start(region -> region.storage(StorageOptions.DEFAULT));
+    int system = requireNonNull(calls.region.leader(SystemPartition.ID)).number();
+    calls.region.nodes().stream()
+        .filter(node -> node.number() != system)
+        .forEach(node -> {
+          node.machine().kill();
+          assertThat(
+                  calls
+                      .once(
+                          requireNonNull(calls.region.leader(SystemPartition.ID)),
+                          "DescribeHealth",
+                          "{}")
+                      .body())
+              .doesNotContain("recover", "repair failed");
+          node.resume(false);
+          awaitHealthy();
+        });
   }
 
   @Test
