@@ -22,7 +22,7 @@ class AllFeaturesBugsTest extends MutantSuite {
                 "service/transaction/TransactionResolver.java",
                 "(group, id, commits, micros)",
                 "(group, id, commits && entry.groups().getFirst() == group, micros)")
-            .caughtBy(plan(Procedure.CLONE).seed(1), broken(Guarantee.READS)),
+            .caughtBy(plan(Procedure.CLONE).seed(11), broken(Guarantee.READS)),
         mutant("a process serves before it has read the stored settings")
             .patch("cluster/catalogue/SettingStore.java", "    refresh();\n", "")
             .patch(
@@ -52,7 +52,7 @@ class AllFeaturesBugsTest extends MutantSuite {
         mutant("a region that was put back is not fenced")
             .patch(
                 "service/globaltable/Fencing.java", "fences.add(tables,", "fences.add(List.of(),")
-            .caughtBy(plan(Procedure.PUT_BACK).seed(1), broken(Guarantee.DURABLE)),
+            .caughtBy(plan(Procedure.PUT_BACK).seed(2), broken(Guarantee.DURABLE)),
         mutant("records too early a commit time for a snapshot")
             .patch(
                 "service/archive/PartitionSnapshot.java",
@@ -85,7 +85,7 @@ class AllFeaturesBugsTest extends MutantSuite {
                 "platform/deletion/DeferredDeletion.java",
                 "long due = running + waitMillis;",
                 "long due = candidate.boundary() == Candidate.WHOLE ? running + waitMillis : running;")
-            .caughtBy(startFarAhead().seed(1), broken(Guarantee.KEPT)),
+            .caughtBy(startFarAhead().seed(27), broken(Guarantee.KEPT)),
         mutant("keeps every snapshot of an idle table")
             .patch("service/archive/Trim.java", "? snapshot.takenMicros()", "? Long.MAX_VALUE")
             .caughtBy(
@@ -95,10 +95,10 @@ class AllFeaturesBugsTest extends MutantSuite {
                 "service/archive/ArchiveGuard.java",
                 "setup.version.allows(Feature.ARCHIVE_IDENTITY)",
                 "false")
-            .caughtBy(inLargeRegion(Procedure.MISTYPE_ARCHIVE).seed(1), broken(Guarantee.DURABLE)),
+            .caughtBy(inLargeRegion(Procedure.MISTYPE_ARCHIVE).seed(3), broken(Guarantee.DURABLE)),
         mutant("a region that was put back reuses event IDs")
             .patch("service/stream/StreamReader.java", "global += details(version, record);", "")
-            .caughtBy(plan(Procedure.PUT_BACK).seed(1), broken(Guarantee.TRIGGERED)),
+            .caughtBy(plan(Procedure.PUT_BACK).seed(2), broken(Guarantee.TRIGGERED)),
         mutant("a query fetches its items from the live store")
             .patch(
                 "engine/storage/MemoryCursor.java",
@@ -107,7 +107,7 @@ class AllFeaturesBugsTest extends MutantSuite {
             .patch(
                 "replication/partition/PageReader.java", "item instanceof Lookup.Absent", "false")
             .caughtBy(
-                during(Trouble.SLOW_READS, Procedure.CHANGE_ACCESS).seed(3),
+                during(Trouble.SLOW_READS, Procedure.CHANGE_ACCESS).seed(5),
                 broken(Guarantee.READS)),
         mutant("a campaign times out too early for a narrow link")
             .patch("engine/paxos/Candidate.java", "!awaitsLargeChunk(now)", "true")

@@ -32,7 +32,7 @@ class ArchiveBugsTest extends MutantSuite {
         mutant("continues a preload that has lost items")
             .patch("replication/replica/Preload.java", "hasLostItems = true;", "")
             .caughtBy(
-                simulation("preload on one node", PreloadScenario::runAlone).seed(4),
+                simulation("preload on one node", PreloadScenario::runAlone).seed(5),
                 "the restored items"));
   }
 

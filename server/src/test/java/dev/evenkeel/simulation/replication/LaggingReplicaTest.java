@@ -33,7 +33,7 @@ class LaggingReplicaTest {
   /// The items written during the rebuild, which the replica must apply after the snapshot.
   private static final int ITEMS_MEANWHILE = 60;
 
-  private final OneGroup group = new OneGroup(LIMIT);
+  private final OneGroup group = new OneGroup(2, LIMIT);
   private final ZonedRegion region = group.region;
   private int wanted;
   private int written;

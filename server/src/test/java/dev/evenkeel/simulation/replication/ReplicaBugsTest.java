@@ -339,7 +339,8 @@ class ReplicaBugsTest extends MutantSuite {
                 "replication/replica/StoreProgress.java",
                 "participant.configuration().absent().isEmpty() ?",
                 "true ?")
-            .caughtBy("StandInTest.returningNodeTakesItsPlaceBackWithoutACopy", "assertThat("),
+            .caughtBy(
+                "StandInTest.returningNodeTakesItsPlaceBackWithoutACopy", "isEqualTo(original)"),
         mutant("leaves two members of a group in one zone")
             .patch(
                 "replication/storagenode/ZonePlacement.java",
@@ -385,7 +386,7 @@ class ReplicaBugsTest extends MutantSuite {
                 "replication/storagenode/ReplicaRemover.java",
                 ".forEach(other -> requestRemoval(replica, other));",
                 ".forEach(_ -> {});")
-            .caughtBy("ZoneLossTest.replacedMemberDeletesItsReplica", "group.await(() -> {"),
+            .caughtBy("ZoneLossTest.replacedMemberDeletesItsReplica", "group.calls.await(() -> {"),
         mutant("never deletes a replica that missed its removal")
             .patch(
                 "replication/storagenode/ReplicaRemover.java",

@@ -144,7 +144,7 @@ class StandInTest {
   @ParameterizedTest
   @ValueSource(strings = {"follower", "leader", "zone"})
   void returningNodeTakesItsPlaceBackWithoutACopy(String failure) {
-    start(_ -> {});
+    start(region -> region.storage(region.storage().withLimits(region.storage().copyLimit(), 3)));
     int leader = partition().leader();
     List<ZonedNode> away =
         calls.region.nodes().stream()
@@ -164,7 +164,8 @@ class StandInTest {
     for (int time = 0; time < 2; time++) {
       away.forEach(ZonedNode::stop);
       awaitStandIn();
-      write(100, 1_000);
+      // Enough for checkpoints, which must keep the entries that the absent member needs.
+      write(100, 40_000);
       calls.sleep(WAIT / 4);
       away.forEach(node -> node.resume(false));
       calls.untilOk(

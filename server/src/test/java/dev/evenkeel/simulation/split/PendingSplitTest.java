@@ -19,7 +19,7 @@ class PendingSplitTest {
       "{'TableName':'tab','Key':{'p':{'S':'k%d'}},'UpdateExpression':'ADD n :one',"
           + "'ExpressionAttributeValues':{':one':{'N':'1'}},'ReturnValues':'ALL_NEW'}";
 
-  private final Calls calls = new Calls(Calls.start(1, 3, 1).region);
+  private final Calls calls = new Calls(Calls.start(2, 3, 1).region);
 
   @Test
   void thePartitionStaysOpenUntilTheNodeIsBack() {
@@ -50,11 +50,12 @@ class PendingSplitTest {
     calls.region.machines().forEach(each -> each.delayReads(Calls.SECOND));
     calls.send(calls.anyProcess(), "SplitPartition", "{'TableName':'tab','At':'ffff'}", _ -> {});
 
-    for (int i = 0; i < 20; i++) {
+    // The count lasts less than a second, and a write must fall into it.
+    for (int i = 0; i < 200; i++) {
       calls.region.machines().forEach(each -> each.store().readFailures(1));
       ClientResponse first = calls.once("UpdateItem", INCREMENT.formatted(i));
       calls.region.machines().forEach(each -> each.store().readFailures(0));
-      calls.sleep(500 * Calls.MILLI);
+      calls.sleep(20 * Calls.MILLI);
       assertThat(calls.ok("UpdateItem", INCREMENT.formatted(i)).number("n"))
           .as("the counter after %s", first)
           .isEqualTo(first.isOk() ? "2" : "1");

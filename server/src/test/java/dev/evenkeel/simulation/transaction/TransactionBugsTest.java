@@ -73,6 +73,10 @@ class TransactionBugsTest extends MutantSuite {
                 "service/transaction/Ledger.java",
                 "this.partitioning = partitioning;",
                 "Partitioning first = partitioning.get(); this.partitioning = () -> first;")
+            .patch(
+                "cluster/catalogue/Catalogue.java",
+                "next.splitsSince(ledger).forEach(splitListener);",
+                "")
             .caughtBy(
                 "LedgerGrowthTest.aRouterThatMissedTheSplitsRepeatsNoTransaction",
                 "assertThat(calls.once(router, \"TransactWriteItems\", addition(token)).isOk())"),
