@@ -74,6 +74,13 @@ env:
   {{- else if or (eq (last .) "canary") (not $.Values.settings.memory) }}
   - {name: EVENKEEL_HEAP, value: {{ quote $own.heap }}}
   {{- end }}
+  {{- /* Without a CPU limit, Java sizes its threads for the whole machine. Two cores let a pod with a small request work while one thread is busy. */}}
+  {{- $resources := $own.resources | default dict }}
+  {{- $request := toString (dig "requests" "cpu" "" $resources) }}
+  {{- if and $request (not (dig "limits" "cpu" "" $resources)) }}
+  {{- $cores := divf (trimSuffix "m" $request) (ternary 1000 1 (hasSuffix "m" $request)) }}
+  - {name: EVENKEEL_JAVA_OPTIONS, value: "-XX:ActiveProcessorCount={{ max 2 (ceil $cores) }}"}
+  {{- end }}
   - name: EVENKEEL_ZONE
     {{- if $.Values.zones.single }}
     value: default

@@ -116,6 +116,22 @@ class ChartTest {
     assertThat(helm(command, OWN_SECRETS).orFail().output()).doesNotContain("EVENKEEL_CLIENT_URL");
   }
 
+  @ParameterizedTest
+  @CsvSource({"requests.cpu=50m, 2", "requests.cpu=2500m, 3", "requests.cpu=6, 6", "limits.cpu=4,"})
+  void podsCountOnlyTheirOwnCores(String resource, String cores) throws Exception {
+    String pods =
+        helm(
+                "template cores --show-only templates/router.yaml",
+                "router.resources." + resource + "," + OWN_SECRETS)
+            .orFail()
+            .output();
+    if (cores == null) {
+      assertThat(pods).doesNotContain("ActiveProcessorCount");
+    } else {
+      assertThat(pods).contains("-XX:ActiveProcessorCount=" + cores + "\"");
+    }
+  }
+
   @Test
   void podsGetTheirArchiveMemoryAndAddress() throws Exception {
     helm(
