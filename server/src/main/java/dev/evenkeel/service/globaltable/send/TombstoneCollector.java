@@ -21,7 +21,7 @@ final class TombstoneCollector {
   /// Set after a failure, so that an unreachable third region delays the pass only once.
   private volatile boolean skipsOtherPeers;
 
-  /// @param isOwed whether the pass fills or resynchronizes its peer. The floor stands still until
+  /// @param isOwed whether the pass fills or resynchronizes its peer. The floor does not rise until
   ///   such a pass ends, so it must not wait for a third region.
   TombstoneCollector(Sender sender, boolean isOwed) {
     this.sender = sender;
