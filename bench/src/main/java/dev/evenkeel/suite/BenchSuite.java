@@ -35,8 +35,7 @@ public final class BenchSuite {
   /// Parts that run only on request, because they take long or build another commit.
   private static final Set<String> EXTRA =
       Set.of(
-          "emptied",
-          "against",
+          "curves", "emptied", "against",
           "warm-up-against",
           "encryption",
           "sites",
@@ -83,7 +82,8 @@ public final class BenchSuite {
     parts.put("many", few -> ManyItems.measure(plan, few));
     parts.put("tls", few -> SignedTls.measure(plan, few));
     parts.put("peer", _ -> Peer.measure(plan));
-    parts.put("tests", _ -> TestServer.measure(plan));
+    parts.put("curves", _ -> LoadCurves.measure(plan));
+ parts.put("tests", _ -> TestServer.measure(plan));
     parts.put("cluster", _ -> Clusters.againstEtcd(plan));
     parts.put("cores", _ -> SerialShare.measure(plan));
     parts.put("routers", _ -> Routers.measure(plan));

@@ -6,76 +6,122 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /// Measures three nodes in separate processes: against etcd, and against another commit.
 final class Clusters {
   private static final int PARTITIONS = 3;
   private static final List<Integer> CONNECTIONS = List.of(32, 1);
   private static final double WRITE_COST_MAX = 0.7;
+  private static final double LOAD_COST_MAX = 0.6;
+  private static final double READ_COST_MAX = 1.05;
+  private static final double WRITE_RATE_MIN = 1.5;
+
+  /// Several memtables, so that each round has about the same share of flushes.
+  private static final int ROUND_MEGABYTES = 120;
 
   /// Three JVMs share the cores, so their compilers need longer than those of one.
   private static final int WARM_UP_FACTOR = 6;
 
   private Clusters() {}
 
-  /// Compares a secure cluster with three members of etcd.
+  /// Compares a secure cluster with three members of etcd, without TLS and with it.
   static List<Figure> againstEtcd(Plan plan) throws IOException, BenchFailure {
     if (!Etcd.isInstalled()) {
       return List.of(Figure.note("a secure cluster, against etcd", "skipped", "install etcd"));
     }
     List<Figure> figures = new ArrayList<>();
-    try (SecureCluster cluster = new SecureCluster(plan, "secure", 3, PARTITIONS);
-        Etcd etcd = new Etcd(plan)) {
+    try (SecureCluster cluster = new SecureCluster(plan, "secure", 3, PARTITIONS)) {
       Load ours = warm(plan, cluster.load(1, Workload.LOAD));
-      for (int connections : CONNECTIONS) {
-        for (Workload workload : List.of(Workload.GET, Workload.WRITE_ONLY)) {
-          Rounds rounds =
-              Rounds.of(
-                  plan.withWarmup(plan.round()),
-                  etcd.load(plan, workload == Workload.WRITE_ONLY, connections),
-                  ours.withWorkload(workload).withConnections(connections));
-          figures.add(
-              Figure.note(
-                  Text.of(
-                      "%s/s of a secure cluster with --connections %d, against %s",
-                      Text.operation(workload), connections, etcd.name()),
-                  Text.of("%.2f ×", rounds.throughputRatio()),
-                  String.join(
-                      "; ",
-                      rounds.throughputSpread(),
-                      rounds.throughputDetail("etcd", "Evenkeel"),
-                      "CPU " + rounds.cpuDetail("etcd", "Evenkeel"))));
+      for (boolean hasTls : List.of(false, true)) {
+        try (Etcd etcd = new Etcd(plan, hasTls)) {
+          for (int connections : CONNECTIONS) {
+            for (Workload workload : List.of(Workload.GET, Workload.WRITE_ONLY)) {
+              figures.add(compare(plan, ours.withWorkload(workload), etcd, connections));
+            }
+          }
         }
       }
     }
     return figures;
   }
 
-  /// Compares the CPU time that three nodes without TLS spend on a write with another commit's.
+  private static Figure compare(Plan plan, Load ours, Etcd etcd, int connections)
+      throws IOException, BenchFailure {
+    Workload workload = ours.options().workload();
+    Rounds rounds =
+        Rounds.of(
+            plan.withWarmup(plan.round()),
+            etcd.load(plan, workload == Workload.WRITE_ONLY, connections),
+            ours.withConnections(connections));
+    boolean hasTarget = workload == Workload.WRITE_ONLY && connections > 1 && !etcd.hasTls();
+    return new Figure(
+        Text.of(
+            "%s/s of a secure cluster with --connections %d, against %s",
+            Text.operation(workload), connections, etcd.name()),
+        Text.of("%.2f ×", rounds.throughputRatio()),
+        hasTarget ? Text.of("≥ %.1f ×", WRITE_RATE_MIN) : "",
+        rounds.throughputRatio() >= WRITE_RATE_MIN,
+        String.join(
+            "; ",
+            rounds.throughputSpread(),
+            rounds.throughputDetail("etcd", "Evenkeel"),
+            "CPU " + rounds.cpuDetail("etcd", "Evenkeel")));
+  }
+
+  /// Compares the CPU time that a secure cluster spends on writes and reads with another commit's.
   static List<Figure> againstCommit(Plan plan, String commit) throws IOException, BenchFailure {
     List<Figure> figures = new ArrayList<>();
     try (Checkout checkout = Checkout.of(plan, commit);
-        Nodes there = new Nodes(plan.in(checkout.root()), "cluster-there");
-        Nodes here = new Nodes(plan, "cluster-here")) {
-      Load theirs = warm(plan, start(plan, there));
-      Load ours = warm(plan, start(plan, here));
-      for (int connections : CONNECTIONS) {
+        SecureCluster there = new SecureCluster(plan.in(checkout.root()), "there", 3, PARTITIONS);
+        SecureCluster here = new SecureCluster(plan, "here", 3, PARTITIONS)) {
+      Load theirs = warm(plan, there.load(1, Workload.LOAD));
+      Load ours = warm(plan, here.load(1, Workload.LOAD));
+      for (Workload workload : List.of(Workload.WRITE_ONLY, Workload.GET)) {
         Rounds rounds =
-            Rounds.inShortPairs(
-                plan, theirs.withConnections(connections), ours.withConnections(connections));
+            Rounds.of(
+                plan.withRounds(plan.longPairs()),
+                theirs.withWorkload(workload).withConnections(32),
+                ours.withWorkload(workload).withConnections(32));
         figures.add(
             rounds
                 .cpuFigure(
-                    Text.of(
-                        "CPU of three nodes per PutItem with --connections %d, against %s",
-                        connections, commit),
-                    WRITE_COST_MAX,
+                    Text.of("CPU of three nodes per %s, against %s", Text.operation(workload), commit),
+                    workload == Workload.GET ? READ_COST_MAX : WRITE_COST_MAX,
                     commit,
                     "here")
                 .with(rounds.throughputDetail(commit, "here")));
       }
+      Rounds rounds = Rounds.of(plan.withRounds(plan.longPairs()), loading(there), loading(here));
+      figures.add(
+          rounds
+              .cpuFigure(
+                  "CPU of three nodes per KB of new 4 KB items by BatchWriteItem, against " + commit,
+                  LOAD_COST_MAX,
+                  commit,
+                  "here")
+              .with("KB: " + rounds.throughputDetail(commit, "here")));
     }
     return figures;
+  }
+
+  /// Returns a load whose rounds each add the same amount of data, and whose operations are
+  /// kilobytes. The CPU time includes the flushes, compactions and archiving that follow a round.
+  private static Rounds.Side loading(SecureCluster cluster) throws IOException, BenchFailure {
+    SignedClient client = cluster.client(1, Duration.ofMinutes(1));
+    client.call("CreateTable", Requests.table("loaded", false));
+    client.await("DescribeTable", Tables.named("loaded"), text -> text.contains("\"ACTIVE\""));
+    LargeItems items = new LargeItems(cluster, ROUND_MEGABYTES);
+    AtomicInteger rounds = new AtomicInteger();
+    return _ -> {
+      long before = ChildProcess.totalCpuNanos(cluster.processes());
+      long start = System.nanoTime();
+      items.write("loaded", rounds.getAndIncrement());
+      double seconds = (System.nanoTime() - start) / 1e9;
+      cluster.awaitIdle();
+      double micros = (ChildProcess.totalCpuNanos(cluster.processes()) - before) / 1e3;
+      return new Rounds.Cost(micros / (ROUND_MEGABYTES * 1e3), ROUND_MEGABYTES * 1e3 / seconds);
+    };
   }
 
   /// Compares the writes in the first minute of a new cluster with another commit's.

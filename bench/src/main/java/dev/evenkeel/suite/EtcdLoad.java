@@ -25,6 +25,13 @@ import io.netty.handler.codec.http2.Http2MultiplexHandler;
 import io.netty.handler.codec.http2.Http2StreamChannelBootstrap;
 import io.netty.handler.codec.http2.Http2StreamFrame;
 import java.io.ByteArrayOutputStream;
+import io.netty.handler.ssl.ApplicationProtocolConfig;
+import io.netty.handler.ssl.ApplicationProtocolNames;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslHandler;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
@@ -42,7 +49,7 @@ import java.util.function.LongSupplier;
 /// A third of the requests go to the leader, as they do for a table of three partitions.
 @SuppressWarnings("FutureReturnValueIgnored")
 record EtcdLoad(
-    List<ChildProcess> members, List<Integer> ports, long keys, boolean writes, int connections)
+    List<ChildProcess> members, List<Integer> ports, @Nullable SslContext tls, long keys, boolean writes, int connections)
     implements Rounds.Side {
   private static final int VALUE_BYTES = 1_024;
 
@@ -51,6 +58,19 @@ record EtcdLoad(
 
   /// The field `kvs` of `RangeResponse`.
   private static final int FOUND_FIELD = 2;
+
+  /// Returns the TLS settings of a gRPC client that trusts the given CA.
+  static SslContext trusting(Path authority) throws IOException {
+    return SslContextBuilder.forClient()
+        .trustManager(authority.toFile())
+        .applicationProtocolConfig(
+            new ApplicationProtocolConfig(
+                ApplicationProtocolConfig.Protocol.ALPN,
+                ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
+                ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
+                ApplicationProtocolNames.HTTP_2))
+        .build();
+  }
 
   /// Writes every key once.
   void fill() throws IOException {
@@ -100,7 +120,7 @@ record EtcdLoad(
     }
   }
 
-  private static Channel connect(EventLoopGroup loop, int port) throws IOException {
+  private Channel connect(EventLoopGroup loop, int port) throws IOException {
     var connected =
         new Bootstrap()
             .group(loop)
@@ -109,6 +129,7 @@ record EtcdLoad(
                 new ChannelInitializer<>() {
                   @Override
                   protected void initChannel(Channel channel) {
+ if (tls != null && channel.parent() == null) { channel.pipeline().addLast(tls.newHandler(channel.alloc(), "localhost", port)); }
                     channel
                         .pipeline()
                         .addLast(
@@ -120,6 +141,10 @@ record EtcdLoad(
             .awaitUninterruptibly();
     if (!connected.isSuccess()) {
       throw new IOException("cannot connect to etcd", connected.cause());
+    }
+    @Nullable SslHandler handshake = connected.channel().pipeline().get(SslHandler.class);
+    if (handshake != null && !handshake.handshakeFuture().awaitUninterruptibly().isSuccess()) {
+      throw new IOException("cannot secure a connection to etcd", handshake.handshakeFuture().cause());
     }
     return connected.channel();
   }
@@ -177,7 +202,7 @@ record EtcdLoad(
         Http2Headers headers =
             new DefaultHttp2Headers(false)
                 .method("POST")
-                .scheme("http")
+                .scheme(tls == null ? "http" : "https")
                 .authority("localhost")
                 .path(writes ? "/etcdserverpb.KV/Put" : "/etcdserverpb.KV/Range")
                 .add("content-type", "application/grpc")

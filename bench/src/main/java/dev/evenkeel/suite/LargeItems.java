@@ -10,7 +10,7 @@ import java.util.function.IntFunction;
 
 /// Writes and verifies items with 4 KB of random Base64, which is derived from their keys.
 record LargeItems(SecureCluster cluster, int megabytes) {
-  private static final int PER_MEGABYTE = 250;
+  static final int PER_MEGABYTE = 250;
   private static final int RANDOM_BYTES = 3_000;
   private static final int CLIENTS = 6;
   private static final Duration RETRY_TIMEOUT = Duration.ofMinutes(2);
@@ -24,8 +24,13 @@ record LargeItems(SecureCluster cluster, int megabytes) {
 
   /// The attributes are in the order in which the server returns them.
   private static String item(int number) {
+    return item(number, 0);
+  }
+
+  /// @param version selects another value for the same key
+  static String item(int number, long version) {
     byte[] value = new byte[RANDOM_BYTES];
-    new SplittableRandom(number).nextBytes(value);
+    new SplittableRandom(version << Integer.SIZE | number).nextBytes(value);
     return NUMBER
         + number
         + "\"},"
@@ -36,13 +41,19 @@ record LargeItems(SecureCluster cluster, int megabytes) {
   }
 
   void write(String table) throws IOException {
+    write(table, 0);
+  }
+
+  /// Writes the items whose numbers follow those of the given number of earlier calls.
+  void write(String table, int earlierCalls) throws IOException {
+    int from = earlierCalls * count();
     Concurrently.run(
         0,
         CLIENTS,
         number -> {
           SignedClient client = cluster.client(1 + number % 3, RETRY_TIMEOUT);
-          for (int first = number * Requests.BATCH;
-              first < count();
+          for (int first = from + number * Requests.BATCH;
+              first < from + count();
               first += CLIENTS * Requests.BATCH) {
             String batch = Requests.batch(table, first, i -> Requests.putRequest(item(i)));
             while (client.call("BatchWriteItem", batch).contains("PutRequest")) {

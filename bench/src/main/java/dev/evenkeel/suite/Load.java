@@ -22,6 +22,7 @@ record Load(List<ChildProcess> processes, BenchOptions options) implements Round
   private static final PrintStream SILENT =
       new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
   private static final int CONNECTIONS = 64;
+  private static final Duration LEAD_IN = Duration.ofMillis(300);
 
   /// The result of one run.
   ///
@@ -128,6 +129,11 @@ record Load(List<ChildProcess> processes, BenchOptions options) implements Round
   /// Runs at a fixed rate.
   Sample run(Duration length, double rate) throws BenchFailure, IOException {
     return run(pace(options.pace().connections(), rate, length));
+  }
+
+  /// Runs at a fixed rate, and leaves out the first requests on the new connections.
+  Sample runAfterLeadIn(Duration length, double rate) throws BenchFailure, IOException {
+    return run(new BenchOptions.Pace(options.pace().connections(), 1, 1, rate, LEAD_IN, length, 0));
   }
 
   /// Runs the given number of operations at maximum throughput.

@@ -112,15 +112,8 @@ final class Procedures {
       client.await("DescribeTable", NAMED, text -> !text.contains("IndexStatus"));
     }
     client.await(ADMIN + "ListJobs", "{}", text -> !text.contains("\"running\""));
-    Tables.awaitLong(
-        "idle nodes",
-        () -> {
-          long before = ChildProcess.totalCpuNanos(cluster.processes());
-          Traffic.pause(Duration.ofSeconds(1));
-          return ChildProcess.totalCpuNanos(cluster.processes()) - before
-              < Duration.ofMillis(300).toNanos();
-        });
-    cluster.syncDisk();
+    cluster.awaitIdle();
+cluster.syncDisk();
   }
 
   private void delete(String table) throws IOException, BenchFailure {

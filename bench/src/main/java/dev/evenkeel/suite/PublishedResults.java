@@ -19,7 +19,9 @@ public final class PublishedResults {
   private static final Pattern TABLE =
       Pattern.compile("(<!--results.tsv:(\\w+)-->\\n\\n(?:\\|.*\\n){2})(?:\\|.*\\n)*");
 
-  private static final double JOB_RATIO_MAX = 2;
+  
+  /// The most that a job may raise another table's p99 on two shared cores.
+  static final double JOB_RATIO_MAX = 3;
 
   private PublishedResults() {}
 

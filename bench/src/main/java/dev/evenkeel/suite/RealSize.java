@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -46,15 +48,16 @@ record RealSize(Plan plan, String part, Path directory, Set<String> rows, Consum
 
   private static final int MEMORY_MEGABYTES = 1_024;
   private static final double GROWTH_MAX = 1.3;
-  private static final int QUIET_RATE = 100;
-  private static final int QUIET_ITEMS = 1_000;
-  private static final String BUSY = "-busy";
+  private static final String AGEING = "ageing";
+
+  /// The runs of a job beside traffic. The results are their medians.
+  private static final List<String> BUSY_RUNS = List.of("-busy-1", "-busy-2", "-busy-3");
+
   private static final String STEADY = " steady";
   private static final String P99 = " p99";
-  private static final String CLOSED_P99 = " closed-loop p99";
-
-  /// Three compilers share the cores with the requests.
-  private static final Duration WARM_UP = Duration.ofSeconds(45);
+  private static final String P99_OF_ALL = " p99 of all";
+  private static final String WINDOWS = " windows";
+  private static final String LEFT_OUT = " windows left out";
 
   /// @param commit the commit to measure instead of this checkout, or empty
   static void measure(
@@ -85,6 +88,13 @@ record RealSize(Plan plan, String part, Path directory, Set<String> rows, Consum
 
   private void compareSizes(int megabytes) throws IOException, BenchFailure {
     requireDisk(megabytes);
+    if (rows.isEmpty() || rows.contains(AGEING)) {
+      Ageing.compare(plan, megabytes, new SavedResults(directory.resolve(AGEING + ".properties")))
+          .forEach(report);
+    }
+    if (rows.equals(Set.of(AGEING))) {
+      return;
+    }
     SavedResults small = run(megabytes / 10, SIZE_ROWS);
     SavedResults large = run(megabytes, SIZE_ROWS);
     for (String row : SIZE_ROWS) {
@@ -106,30 +116,47 @@ record RealSize(Plan plan, String part, Path directory, Set<String> rows, Consum
 
   private void compareLoads(int megabytes) throws IOException, BenchFailure {
     requireDisk(2 * megabytes);
-    SavedResults results =
-        run(
-            megabytes,
-            Stream.concat(
-                    Stream.of("load"), JOB_ROWS.stream().flatMap(row -> Stream.of(row, row + BUSY)))
-                .toList());
-    double[] steady = steady(results, P99);
-    for (String row : JOB_ROWS) {
-      if (!results.get(row).isEmpty() && !results.get(row + BUSY).isEmpty()) {
-        double speed = results.number(row) / results.number(row + BUSY);
-        double p99 = results.number(row + BUSY + P99) / Median.of(steady);
+    List<String> all = new ArrayList<>(List.of("load"));
+    for (String job : JOB_ROWS) {
+      all.add(job);
+      BUSY_RUNS.forEach(run -> all.add(job + run));
+    }
+    SavedResults results = run(megabytes, all);
+    double[] steady =
+        JOB_ROWS.stream()
+            .flatMapToDouble(job -> Arrays.stream(ofRuns(results, job, STEADY)))
+            .toArray();
+    for (String job : JOB_ROWS) {
+      if (!results.get(job).isEmpty() && ofRuns(results, job, "").length > 0) {
+        double speed = results.number(job) / Median.of(ofRuns(results, job, ""));
+        double[] ratios =
+            Arrays.stream(ofRuns(results, job, P99)).map(p99 -> p99 / Median.of(steady)).toArray();
         report.accept(
             new Figure(
-                row + " beside light traffic: speed and the other table's p99",
-                Text.of("%.2f × and %.1f ×", speed, p99),
-                "≥ 0.5 × and ≤ 2 ×",
-                speed >= 0.5 && p99 <= 2,
+                job + " beside light traffic: speed and the other table's p99",
+                Text.of("%.2f × and %.1f ×", speed, Median.of(ratios)),
+                Text.of("≥ 0.5 × and ≤ %.0f ×", PublishedResults.JOB_RATIO_MAX),
+                speed >= 0.5 && Median.of(ratios) <= PublishedResults.JOB_RATIO_MAX,
                 Text.of(
-                    "steady p99 %.1f ms (%s), or %.1f ms since sending",
+                    "range %s; %.1f × with the %.0f of %.0f windows in which the control stalled;"
+                        + " %.0f MB/s; steady p99 %.1f ms (%s)",
+                    Text.range(ratios),
+                    Median.of(ofRuns(results, job, P99_OF_ALL)) / Median.of(steady),
+                    Arrays.stream(ofRuns(results, job, LEFT_OUT)).sum(),
+                    Arrays.stream(ofRuns(results, job, WINDOWS)).sum(),
+                    megabytes / Median.of(ofRuns(results, job, "")),
                     Median.of(steady),
-                    Text.range(steady),
-                    Median.of(steady(results, CLOSED_P99)))));
+                    Text.range(steady))));
       }
     }
+  }
+
+  /// Returns a measurement of each finished run of a job beside traffic.
+  private static double[] ofRuns(SavedResults results, String job, String measurement) {
+    return BUSY_RUNS.stream()
+        .filter(run -> !results.get(job + run).isEmpty())
+        .mapToDouble(run -> results.number(job + run + measurement))
+        .toArray();
   }
 
   private void requireDisk(int megabytes) throws IOException, BenchFailure {
@@ -145,7 +172,7 @@ record RealSize(Plan plan, String part, Path directory, Set<String> rows, Consum
   }
 
   private SavedResults run(int megabytes, List<String> all) throws IOException, BenchFailure {
-    if (!all.containsAll(rows)) {
+    if (!rows.stream().allMatch(row -> all.contains(row) || row.equals(AGEING))) {
       throw new BenchFailure("the rows of this part are %s", String.join(", ", all));
     }
     SavedResults results = new SavedResults(directory.resolve(megabytes + ".properties"));
@@ -156,7 +183,8 @@ record RealSize(Plan plan, String part, Path directory, Set<String> rows, Consum
             "EVENKEEL_PARTITIONS=1",
             "EVENKEEL_PARTITION_MAX=256MB",
             "EVENKEEL_BUCKETS=bench=file:" + Files.createDirectories(data.resolve("bucket")));
-    try (SecureCluster cluster = new SecureCluster(plan, data.resolve("large"), 3, variables)) {
+    try (SecureCluster cluster = new SecureCluster(plan, data.resolve("large"), 3, variables);
+ ControlProcess control = new ControlProcess(plan)) {
       if (part.equals(JOBS)) {
         cluster.removeTls();
       }
@@ -164,14 +192,22 @@ record RealSize(Plan plan, String part, Path directory, Set<String> rows, Consum
       boolean isWarm = false;
       for (String row : all) {
         if (rows.isEmpty() ? results.get(row).isEmpty() : rows.contains(row)) {
-          Procedures.Procedure procedure = procedures.named(row.replace(BUSY, ""));
-          if (row.endsWith(BUSY)) {
+          String job = row.replaceFirst("-busy-.", "");
+          boolean isBusy = !job.equals(row);
+          if (isBusy) {
             procedures.settle();
-            measureSteady(cluster, isWarm, row + STEADY, results);
-            isWarm = true;
+            if (!isWarm) {
+              QuietTable.warmUp(cluster);
+              isWarm = true;
+            }
+            try (QuietTable quiet = new QuietTable(cluster, control)) {
+              Traffic.pause(Duration.ofSeconds(10));
+              results.put(row + STEADY, quiet.result().p99());
+            }
           }
+          Procedures.Procedure procedure = procedures.named(job);
           procedure.preparation().run();
-          time(cluster, procedure, row, results);
+          time(cluster, procedure, isBusy ? control : null, row, results);
         }
         if (!results.get(row).isEmpty() && (rows.isEmpty() || rows.contains(row))) {
           report.accept(
@@ -188,46 +224,20 @@ record RealSize(Plan plan, String part, Path directory, Set<String> rows, Consum
     return results;
   }
 
-  private static void measureSteady(
-      SecureCluster cluster, boolean isWarm, String name, SavedResults results) throws IOException {
-    if (!isWarm) {
-      try (Traffic _ = traffic(cluster, 15 * QUIET_RATE)) {
-        Traffic.pause(WARM_UP);
-      }
-    }
-    try (Traffic traffic = traffic(cluster, QUIET_RATE)) {
-      Traffic.pause(Duration.ofSeconds(isWarm ? 2 : 10));
-      int first = traffic.position();
-      Traffic.pause(Duration.ofSeconds(10));
-      saveP99(traffic, first, name, results);
-    }
-  }
-
-  private static void saveP99(Traffic traffic, int first, String name, SavedResults results)
-      throws IOException {
-    int last = traffic.position();
-    results.put(name + P99, traffic.between(first, last).percentile(99));
-    results.put(name + CLOSED_P99, traffic.sinceSent(first, last).percentile(99));
-  }
-
-  private static double[] steady(SavedResults results, String measure) {
-    return JOB_ROWS.stream()
-        .map(row -> results.get(row + BUSY + STEADY + measure))
-        .filter(each -> !each.isEmpty())
-        .mapToDouble(Double::parseDouble)
-        .toArray();
-  }
-
+  /// @param control null to run the procedure without traffic
   private static void time(
-      SecureCluster cluster, Procedures.Procedure procedure, String row, SavedResults results)
+      SecureCluster cluster,
+      Procedures.Procedure procedure,
+      @Nullable ControlProcess control,
+      String row,
+      SavedResults results)
       throws IOException, BenchFailure {
     double seconds;
     String detail;
-    try (@Nullable Traffic traffic = row.endsWith(BUSY) ? traffic(cluster, QUIET_RATE) : null) {
-      Traffic.pause(Duration.ofSeconds(2));
-      double idle = idleSeconds();
+    try (@Nullable QuietTable quiet = control == null ? null : new QuietTable(cluster, control)) {
+double idle = idleSeconds();
       long from = System.nanoTime();
-      int first = traffic == null ? 0 : traffic.position();
+      
       procedure.work().run();
       seconds = (System.nanoTime() - from) / 1e9;
       detail =
@@ -235,14 +245,20 @@ record RealSize(Plan plan, String part, Path directory, Set<String> rows, Consum
               "%.1f s; machine %.0f %% idle",
               seconds,
               100 * (idleSeconds() - idle) / seconds / Runtime.getRuntime().availableProcessors());
-      if (traffic != null) {
-        saveP99(traffic, first, row, results);
+      if (quiet != null) {
+        QuietTable.Result latency = quiet.result();
+        results.put(row + P99, latency.p99());
+        results.put(row + P99_OF_ALL, latency.p99OfAll());
+        results.put(row + WINDOWS, latency.windows());
+        results.put(row + LEFT_OUT, latency.windowsLeftOut());
         detail +=
             Text.of(
-                "; p99 %.1f ms, or %.1f ms since sending; p99 of each 2 s: %s",
-                results.number(row + P99),
-                results.number(row + CLOSED_P99),
-                traffic.between(first, traffic.position()).timeline(2 * QUIET_RATE, 99));
+                "; p99 %.1f ms, or %.1f ms with %d stalled windows; steady %.1f ms; p99 of each 2 s: %s",
+                latency.p99(),
+                latency.p99OfAll(),
+                latency.windowsLeftOut(),
+                results.number(row + STEADY),
+                latency.timeline());
       }
     }
     procedure.check().run();
@@ -257,30 +273,5 @@ record RealSize(Plan plan, String part, Path directory, Set<String> rows, Consum
 
   private static double idleSeconds() throws IOException {
     return Double.parseDouble(Files.readString(Path.of("/proc/uptime")).split(" ", -1)[1]);
-  }
-
-  /// Reads and writes another table through the nodes that are never replaced.
-  private static Traffic traffic(SecureCluster cluster, int rate) throws IOException {
-    List<SignedClient> nodes =
-        List.of(cluster.client(1, Duration.ZERO), cluster.client(2, Duration.ZERO));
-    Map<Client, SignedClient> clients = new ConcurrentHashMap<>();
-    return new Traffic(
-        _ -> 0,
-        4,
-        rate,
-        (thread, step) -> {
-          SignedClient client =
-              clients.computeIfAbsent(
-                  thread,
-                  _ ->
-                      new SignedClient(
-                          nodes.get(step % 2).client().withRetryTimeout(Duration.ofSeconds(10))));
-          int number = Requests.random(QUIET_ITEMS);
-          if (step % 2 == 0) {
-            client.call("GetItem", Requests.get(Testbed.QUIET, Requests.key(number)));
-          } else {
-            client.call("PutItem", Requests.put(Testbed.QUIET, Requests.item(number)));
-          }
-        });
   }
 }

@@ -28,7 +28,7 @@ final class SavedResults {
     return Double.parseDouble(get(name));
   }
 
-  void put(String name, Object value) throws IOException {
+  synchronized void put(String name, Object value) throws IOException {
     values.setProperty(name, value.toString());
     StringWriter text = new StringWriter();
     values.store(text, null);

@@ -208,6 +208,18 @@ final class SecureCluster implements AutoCloseable {
     }
   }
 
+  /// Waits until the nodes have finished the work that earlier requests have caused.
+  void awaitIdle() throws IOException, BenchFailure {
+    Tables.awaitLong(
+        "idle nodes",
+        () -> {
+          long before = ChildProcess.totalCpuNanos(processes());
+          Traffic.pause(Duration.ofSeconds(1));
+          return ChildProcess.totalCpuNanos(processes()) - before
+              < Duration.ofMillis(300).toNanos();
+        });
+  }
+
   /// Waits until the file system has freed the blocks of deleted files.
   void syncDisk() throws IOException, BenchFailure {
     ChildProcess.run(List.of("sync"), log(""));

@@ -39,9 +39,6 @@ final class Traffic implements AutoCloseable {
   /// The latency of each step, or 0 until it ends.
   private final AtomicIntegerArray micros;
 
-  /// How long each step waited for a free client.
-  private final AtomicIntegerArray waitedMicros;
-
   private volatile @Nullable IOException failure;
   private volatile boolean isClosed;
 
@@ -51,7 +48,7 @@ final class Traffic implements AutoCloseable {
     this.rate = rate;
     this.script = script;
     micros = new AtomicIntegerArray(rate * SECONDS_MAX);
-    waitedMicros = new AtomicIntegerArray(micros.length());
+    
     start = System.nanoTime();
     for (int i = 0; i < clients; i++) {
       int number = i;
@@ -62,7 +59,7 @@ final class Traffic implements AutoCloseable {
   private void run(IntSupplier port) {
     try (Client client = new Client(port)) {
       for (int step = next.getAndIncrement(); awaitTurn(step); step = next.getAndIncrement()) {
-        int waited = (int) ((System.nanoTime() - due(step)) / 1_000);
+        
         int result = FAILED;
         try {
           script.run(client, step);
@@ -72,7 +69,7 @@ final class Traffic implements AutoCloseable {
           failure = e;
         }
         if (step < micros.length()) {
-          waitedMicros.set(step, waited);
+          
           micros.set(step, result);
         }
       }
@@ -86,7 +83,8 @@ final class Traffic implements AutoCloseable {
     return !isClosed;
   }
 
-  private long due(int step) {
+  /// Returns the time at which a step is due, on the monotonic clock.
+  long due(int step) {
     return rate == UNLIMITED ? start : start + step * 1_000_000_000L / rate;
   }
 
@@ -104,15 +102,6 @@ final class Traffic implements AutoCloseable {
 
   /// Returns the steps between two positions, once they have ended.
   Latencies between(int from, int to) {
-    return between(from, to, _ -> 0);
-  }
-
-  /// Like [#between(int, int)], but as closed-loop clients measure: from the time of sending.
-  Latencies sinceSent(int from, int to) {
-    return between(from, to, waitedMicros::get);
-  }
-
-  private Latencies between(int from, int to, IntUnaryOperator ignoredMicros) {
     long deadline = due(to) + LATE.toNanos();
     double[] millis = new double[to - from];
     for (int step = from; step < to; step++) {
@@ -121,7 +110,7 @@ final class Traffic implements AutoCloseable {
       }
       millis[step - from] =
           micros.get(step) > 0
-              ? (micros.get(step) - ignoredMicros.applyAsInt(step)) / 1e3
+              ? micros.get(step) / 1e3
               : Double.POSITIVE_INFINITY;
     }
     return new Latencies(millis);
