@@ -42,6 +42,7 @@ public enum Feature {
   ARCHIVE_IDENTITY(6, "adopting an archive"),
   DELETION_MARKS(6, "listing, keeping and restoring expired data"),
   KEY_ESCROW(6, "restoring access keys without a master key"),
+  CHECKSUM_CHAINS(6, "archived logs that are chained by checksums"),
   ARCHIVE_PROGRESS(6, "reporting what a disaster would lose"),
   STAND_INS(6, "waiting for a failed node before its replicas are rebuilt"),
   CLUSTER_SETTINGS(6, "cluster settings");

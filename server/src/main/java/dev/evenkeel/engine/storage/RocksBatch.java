@@ -3,6 +3,7 @@ package dev.evenkeel.engine.storage;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
@@ -10,6 +11,10 @@ import org.rocksdb.WriteBatch;
 final class RocksBatch implements Batch {
   private final WriteBatch changes = new WriteBatch();
   private final List<KeyRange> keys = new ArrayList<>();
+
+  /// What a lookup of each changed key returns afterwards, in the order of `keys`.
+  private final List<Lookup> results = new ArrayList<>();
+
   private final List<KeyRange> deletedRanges = new ArrayList<>();
 
   /// Returns the keys that each change affects.
@@ -21,6 +26,13 @@ final class RocksBatch implements Batch {
     return deletedRanges;
   }
 
+  /// Adds the changes to a map. The batch must not delete a range.
+  void copyTo(Map<byte[], Lookup> target) {
+    for (int i = 0; i < results.size(); i++) {
+      target.put(keys.get(i).from(), results.get(i));
+    }
+  }
+
   WriteBatch changesForWrite() {
     return changes;
   }
@@ -29,6 +41,7 @@ final class RocksBatch implements Batch {
   public void put(byte[] key, byte[] value) {
     try {
       changes.put(key, value);
+      results.add(new Lookup.Found(value));
       keys.add(KeyRange.closed(key, key));
     } catch (RocksDBException e) {
       throw rejected(e);
@@ -39,6 +52,7 @@ final class RocksBatch implements Batch {
   public void delete(byte[] key) {
     try {
       changes.delete(key);
+      results.add(Lookup.ABSENT);
       keys.add(KeyRange.closed(key, key));
     } catch (RocksDBException e) {
       throw rejected(e);
@@ -68,6 +82,7 @@ final class RocksBatch implements Batch {
   public void clear() {
     changes.clear();
     keys.clear();
+    results.clear();
     deletedRanges.clear();
   }
 

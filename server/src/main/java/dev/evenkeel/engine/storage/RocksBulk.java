@@ -28,17 +28,24 @@ final class RocksBulk implements BulkWriter {
   private final Path file;
   private final SstFileWriter writer;
   private final EmptyRanges empty;
+  private final DeferredWrites deferred;
   private byte @Nullable [] firstKey;
   private byte[] lastKey = new byte[0];
 
   /// @param references the reference count of the database, which may be closed while this writer
   ///   is open
   RocksBulk(
-      RocksDB database, ReferenceCount references, EmptyRanges empty, Options options, Path file)
+      RocksDB database,
+      ReferenceCount references,
+      EmptyRanges empty,
+      DeferredWrites deferred,
+      Options options,
+      Path file)
       throws IOException {
     this.database = database;
     this.references = references;
     this.empty = empty;
+    this.deferred = deferred;
     this.file = file;
     try (EnvOptions files = new EnvOptions().setBytesPerSync(options.bytesPerSync());
         CompressionOptions quick = new CompressionOptions().setLevel(-ACCELERATION);
@@ -90,6 +97,10 @@ final class RocksBulk implements BulkWriter {
 
   @Override
   public void commit() throws IOException {
+    deferred.during(this::ingest);
+  }
+
+  private void ingest() throws IOException {
     if (!references.acquire()) {
       throw new IOException("the ordered store is closed");
     }

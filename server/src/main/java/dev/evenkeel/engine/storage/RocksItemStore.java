@@ -54,6 +54,7 @@ public final class RocksItemStore implements ItemStore {
   private final LongAdder bulkFiles = new LongAdder();
   private final CompactionPace pace = new CompactionPace();
   private final EmptyRanges empty = new EmptyRanges();
+  private final DeferredWrites deferred = new DeferredWrites(batch -> write(batch, nonBlocking));
 
   /// The deleted ranges that `deletedRangeBytes` does not include yet. Measuring may read the disk.
   private final Queue<KeyRange> unmeasured = new LinkedBlockingQueue<>(UNMEASURED_RANGES_MAX);
@@ -133,6 +134,10 @@ public final class RocksItemStore implements ItemStore {
   public byte @Nullable [] get(byte[] key) throws IOException {
     begin();
     try {
+      @Nullable Lookup recent = deferred.lookup(key);
+      if (recent != null) {
+        return recent instanceof Lookup.Found found ? found.value() : null;
+      }
       return database.get(anyTier, key);
     } catch (RocksDBException e) {
       throw failure.of("read", e);
@@ -147,7 +152,8 @@ public final class RocksItemStore implements ItemStore {
       return Lookup.ON_DISK;
     }
     try {
-      Lookup result = lookups.lookup(key);
+      @Nullable Lookup recent = deferred.lookup(key);
+      Lookup result = recent == null ? lookups.lookup(key) : recent;
       cache.count(!result.equals(Lookup.ON_DISK));
       return result;
     } finally {
@@ -166,7 +172,7 @@ public final class RocksItemStore implements ItemStore {
     try {
       bulkFiles.increment();
       return new RocksBulk(
-          database, references, empty, tuning.options(), RocksBulk.file(directory));
+          database, references, empty, deferred, tuning.options(), RocksBulk.file(directory));
     } finally {
       references.release();
     }
@@ -174,11 +180,15 @@ public final class RocksItemStore implements ItemStore {
 
   @Override
   public void write(Batch batch) throws IOException {
-    write((RocksBatch) batch, nonBlocking);
+    if (!deferred.offer((RocksBatch) batch)) {
+      deferred.tryDrain();
+      write((RocksBatch) batch, nonBlocking);
+    }
   }
 
   @Override
   public void writeBlocking(Batch batch) throws IOException {
+    deferred.drain();
     write((RocksBatch) batch, blocking);
   }
 
@@ -208,6 +218,9 @@ public final class RocksItemStore implements ItemStore {
   }
 
   private Cursor scan(RocksCursor.ScanRange range, boolean hasLookups) throws IOException {
+    if (deferred.affects(range, hasLookups)) {
+      deferred.drain();
+    }
     begin();
     calls.increment();
     return cursor(new ReadOptions(), range, empty, hasLookups);
@@ -222,10 +235,14 @@ public final class RocksItemStore implements ItemStore {
 
   @Override
   public Cursor scanOnce(byte[] from, byte[] to) throws IOException {
+    RocksCursor.ScanRange range = new RocksCursor.ScanRange(from, to, false);
+    if (deferred.affects(range, false)) {
+      deferred.drain();
+    }
     begin();
     return cursor(
         new ReadOptions().setFillCache(false).setReadaheadSize(READ_AHEAD_BYTES),
-        new RocksCursor.ScanRange(from, to, false),
+        range,
         null,
         false);
   }
@@ -238,7 +255,7 @@ public final class RocksItemStore implements ItemStore {
   }
 
   private Cursor scanMemory(RocksCursor.ScanRange range, boolean hasLookups) {
-    if (!references.acquire()) {
+    if (deferred.affects(range, hasLookups) || !references.acquire()) {
       return new CacheMissCursor();
     }
     ReadOptions options =
@@ -264,6 +281,7 @@ public final class RocksItemStore implements ItemStore {
 
   @Override
   public void flush() throws IOException {
+    deferred.drain();
     begin();
     try {
       requireWritable();

@@ -167,8 +167,14 @@ final class SegmentReader {
   /// Fills the window. If the file is shorter than the segment, the missing bytes read as zeros.
   private void load(int position, int length) throws IOException {
     if (window.capacity() < length) {
+      // A small window is for single records, often between those of other groups. Reading far
+      // ahead would then mostly fetch bytes that the caller skips.
+      boolean isSmall = window.capacity() > 0 && window.capacity() < WINDOW_BYTES;
       int grown = Math.max(WINDOW_BYTES, 2 * window.capacity());
-      window = segment.file().buffer(Math.max(length, grown));
+      window =
+          isSmall
+              ? ByteBuffer.allocate(length + length / 8)
+              : segment.file().buffer(Math.max(length, grown));
     }
     from = position;
     to = Math.min(segment.bytes(), position + window.capacity());

@@ -59,6 +59,14 @@ public interface Tasks {
   /// the end of the iteration.
   default void registerEventLoop(Executor loop) {}
 
+  /// Runs a task after the other work of an event loop's current iteration, or at once on any other
+  /// thread. The work of one iteration can then share the task.
+  ///
+  /// @param task must not block or throw
+  default void atEndOfIteration(Runnable task) {
+    task.run();
+  }
+
   /// A scheduled task.
   interface Timer {
     /// Prevents the task from starting. A task that has already started runs to completion.

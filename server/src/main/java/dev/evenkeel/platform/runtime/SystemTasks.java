@@ -117,6 +117,11 @@ final class SystemTasks implements Tasks, AutoCloseable {
   }
 
   @Override
+  public void atEndOfIteration(Runnable task) {
+    WakeupBatch.wake(task);
+  }
+
+  @Override
   public void registerEventLoop(Executor loop) {
     WakeupBatch.register(loop);
   }

@@ -1,8 +1,8 @@
 package dev.evenkeel.platform.runtime;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.SequencedSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -20,7 +20,8 @@ final class WakeupBatch {
   private static final Map<Thread, QueueProbe> PROBES = new ConcurrentHashMap<>();
 
   private final Executor loop;
-  private final List<Runnable> pending = new ArrayList<>();
+  private final SequencedSet<Runnable> pending = new LinkedHashSet<>();
+  private boolean isScheduled;
 
   private WakeupBatch(Executor loop) {
     this.loop = loop;
@@ -54,11 +55,9 @@ final class WakeupBatch {
   }
 
   private void add(Runnable wakeUp) {
-    if (pending.contains(wakeUp)) {
-      return;
-    }
     pending.add(wakeUp);
-    if (pending.size() == 1) {
+    if (!isScheduled) {
+      isScheduled = true;
       try {
         loop.execute(this::flush);
       } catch (RejectedExecutionException _) {
@@ -68,7 +67,10 @@ final class WakeupBatch {
   }
 
   private void flush() {
-    pending.forEach(Runnable::run);
-    pending.clear();
+    // A wake-up may request others, including one that has already run.
+    while (!pending.isEmpty()) {
+      pending.removeFirst().run();
+    }
+    isScheduled = false;
   }
 }

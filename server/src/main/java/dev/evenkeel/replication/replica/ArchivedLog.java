@@ -2,7 +2,10 @@ package dev.evenkeel.replication.replica;
 
 import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.codec.StoredKeys;
+import dev.evenkeel.engine.paxos.AcceptorRecord;
+import dev.evenkeel.engine.paxos.Ballot;
 import dev.evenkeel.engine.paxos.Entry;
+import dev.evenkeel.engine.paxos.RecordFormat;
 import dev.evenkeel.engine.storage.Cursor;
 import dev.evenkeel.replication.partition.ParentRecord;
 import java.io.IOException;
@@ -16,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 public final class ArchivedLog {
   private final StorageReplica replica;
   private final ReplicaContext node;
+
+  private final ChosenChecksums checksums = new ChosenChecksums();
 
   /// The archive does not need the log up to this slot.
   private volatile long upTo;
@@ -64,6 +69,28 @@ public final class ArchivedLog {
     }
     LogFetch.Found found = LogFetch.read(replica.log(), from, to + 1, bytesMax);
     return new Part(found.gone(), found.entries());
+  }
+
+  /// Encodes an entry as the archive stores it: without its ballot, which may differ between
+  /// replicas.
+  public static byte[] encode(Entry entry) {
+    return RecordFormat.encode(
+        new AcceptorRecord.Accepted(new Entry(entry.slot(), Ballot.NONE, entry.value()), 0));
+  }
+
+  /// Returns a [HashChain#checksum] for each of the first entries in a range of slots, or none if
+  /// the caller must read the log. Each checksum is returned only once. Blocks.
+  public long[] takeChecksums(long from, long to) {
+    return onSerial(() -> checksums.take(from, to));
+  }
+
+  /// A leader reads its entries from the log to upload them, so it needs no checksums.
+  void onChosen(Entry entry, boolean isLeader) {
+    if (isLeader) {
+      checksums.stop();
+    } else {
+      checksums.add(entry);
+    }
   }
 
   /// Returns the slot after which the group's log starts: that of the split that created it, or 0.

@@ -554,6 +554,7 @@ public final class StorageReplica implements LocalReplica, LogListener {
       delivered = entry.slot();
       configuration = participant.configuration();
       lineage.onChosen(entry);
+      progress.archived().onChosen(entry, participant.leads());
       if (snapshotInstaller.hasPendingState()) {
         snapshotInstaller.onChosen(entry);
       } else if (state().isServing()) {

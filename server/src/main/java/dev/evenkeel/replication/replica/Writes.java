@@ -75,6 +75,8 @@ final class Writes {
   /// The error with which item writes are rejected, or null. May be set on any thread.
   private volatile @Nullable ApiException overloadError;
 
+  private boolean isFlushScheduled;
+
   // State of the current leadership; see lead().
 
   /// The slot of the barrier that started the leadership.
@@ -610,8 +612,22 @@ final class Writes {
             commit,
             () -> commitDelay.record(environment.clock().monotonicNanos() - now)));
     evaluator.onProposed(proposal);
-    replica.participant().flush(now);
+    scheduleFlush();
     commitTimes.watch(commit, slot, records.sequence());
     replica.afterStep(now);
+  }
+
+  /// The writes that arrive together share one message to each follower.
+  private void scheduleFlush() {
+    if (!isFlushScheduled) {
+      isFlushScheduled = true;
+      environment
+          .tasks()
+          .atEndOfIteration(() ->
+              replica.step(now -> {
+                isFlushScheduled = false;
+                replica.participant().flush(now);
+              }));
+    }
   }
 }

@@ -2,10 +2,10 @@ package dev.evenkeel.service.archive;
 
 import dev.evenkeel.cluster.message.HashChain;
 import dev.evenkeel.engine.paxos.AcceptorRecord;
-import dev.evenkeel.engine.paxos.Ballot;
 import dev.evenkeel.engine.paxos.Entry;
 import dev.evenkeel.engine.paxos.RecordFormat;
 import dev.evenkeel.platform.environment.DamagedObjectException;
+import dev.evenkeel.replication.replica.ArchivedLog;
 import dev.evenkeel.replication.replica.Replay;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -62,14 +62,8 @@ record EncodedBatch(LogBatch header, List<byte[]> records) {
         && Objects.equals(next.header.before(), header.after());
   }
 
-  /// Encodes entries without their ballots, which may differ between replicas.
   static List<byte[]> encode(List<Entry> entries) {
-    return entries.stream()
-        .map(entry ->
-            RecordFormat.encode(
-                new AcceptorRecord.Accepted(
-                    new Entry(entry.slot(), Ballot.NONE, entry.value()), 0)))
-        .toList();
+    return entries.stream().map(ArchivedLog::encode).toList();
   }
 
   static int digest(List<byte[]> records) {

@@ -2,8 +2,10 @@ package dev.evenkeel.service.archive;
 
 import dev.evenkeel.cluster.message.ArchivePosition;
 import dev.evenkeel.cluster.message.HashChain;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.engine.paxos.Entry;
 import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.replication.replica.ArchivedLog;
 import dev.evenkeel.replication.replica.StorageReplica;
 import java.io.IOException;
 import java.time.Duration;
@@ -124,23 +126,23 @@ final class GroupPosition {
     }
     adopt(reported);
     @Nullable HashChain chain = before == null ? null : before.chain();
-    if (before == null || chain == null) {
+    if (before == null || chain == null || reported.slot() > replica.state().appliedSlot()) {
       return true;
     }
+    ArchivedLog log = replica.progress().archived();
     for (long slot = before.slot(); slot < reported.slot(); ) {
-      List<byte[]> own =
-          reported.slot() > replica.state().appliedSlot()
-              ? List.of()
-              : EncodedBatch.encode(
-                  replica
-                      .progress()
-                      .archived()
-                      .read(slot + 1, EncodedBatch.BYTES_TARGET, reported.slot())
-                      .entries());
+      long[] checksums =
+          chain.usesChecksums() ? log.takeChecksums(slot + 1, reported.slot()) : new long[0];
+      if (checksums.length > 0) {
+        chain = chain.plusChecksums(checksums);
+        slot += checksums.length;
+        continue;
+      }
+      List<Entry> own = log.read(slot + 1, EncodedBatch.BYTES_TARGET, reported.slot()).entries();
       if (own.isEmpty()) {
         return true;
       }
-      chain = chain.plus(own);
+      chain = chain.plus(EncodedBatch.encode(own));
       slot += own.size();
     }
     return !HashChain.differ(chain, reported.chain());
@@ -188,7 +190,12 @@ final class GroupPosition {
   /// Returns the chain at a slot that is at or beyond the position, or null in cluster version 2.
   @Nullable HashChain chainAt(long slot) {
     @Nullable HashChain chain = get().slot() == slot ? get().chain() : null;
-    return chain == null && session.writer().isChained() ? HashChain.startingAfter(slot) : chain;
+    if (chain != null || !session.writer().isChained()) {
+      return chain;
+    }
+    return session.context().version().allows(Feature.CHECKSUM_CHAINS)
+        ? HashChain.ofChecksumsAfter(slot)
+        : HashChain.ofDigestsAfter(slot);
   }
 
   /// Writes entries up to the given slot and returns whether the replica's log still had all of

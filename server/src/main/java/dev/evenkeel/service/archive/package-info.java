@@ -52,7 +52,8 @@
 /// **Timelines.** A copy of a cluster chooses other entries for the same slots. A process therefore
 /// claims its timeline before it writes, and compares the archived log with its own when it
 /// resumes. If either shows another history, the cluster starts a new timeline. As a last defense,
-/// every reader follows the hash chain ([ChainCheck]).
+/// every reader follows the hash chain ([ChainCheck]), whose two kinds
+/// [dev.evenkeel.cluster.message.HashChain] defines.
 ///
 /// **Point-in-time recovery.** [SnapshotChoice] selects where a partition's rebuild starts, and
 /// [GroupRebuild] replays the log in a scratch store, using the same code that applies it on

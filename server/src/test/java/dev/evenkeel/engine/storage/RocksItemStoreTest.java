@@ -11,6 +11,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -54,6 +57,52 @@ class RocksItemStoreTest extends ItemStoreContract {
         assertThat(store.get(key("a"))).isNull();
         assertThat(settings.directory()).isDirectoryNotContaining("glob:**.bulk");
       }
+    }
+  }
+
+  @Test
+  void everyKindOfReadSeesTheWritesBesideIngestions() throws Exception {
+    RocksSettings settings = RocksSettings.of(parent.resolve("other"));
+    byte[] key = key("a");
+    byte[] value;
+    try (RocksItemStore store = DiskStores.open(settings);
+        ExecutorService loader = Executors.newSingleThreadExecutor()) {
+      Future<?> loaded =
+          loader.submit(() -> {
+            for (int file = 0; file < 30; file++) {
+              try (BulkWriter bulk = store.bulkWriter()) {
+                bulk.put(key("z" + file), key);
+                bulk.seal();
+                bulk.commit();
+              }
+            }
+            return true;
+          });
+      int round = 0;
+      do {
+        value = key("value " + round);
+        try (Batch batch = store.batch()) {
+          batch.put(key, value);
+          store.write(batch);
+        }
+        assertThat(store.get(key)).isEqualTo(value);
+        if (store.lookup(key) instanceof Lookup.Found found) {
+          assertThat(found.value()).isEqualTo(value);
+        }
+        if (round++ % 8 == 0) {
+          byte[] end = key("b");
+          try (Cursor cursor =
+              round % 16 == 1 ? store.scan(key, end, false) : store.scanOnce(key, end)) {
+            assertThat(cursor.next()).isTrue();
+            assertThat(cursor.value()).isEqualTo(value);
+          }
+        }
+      } while (!loaded.isDone());
+      loaded.get();
+      store.flush();
+    }
+    try (RocksItemStore store = DiskStores.open(settings)) {
+      assertThat(store.get(key)).isEqualTo(value);
     }
   }
 

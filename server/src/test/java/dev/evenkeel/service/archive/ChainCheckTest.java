@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class ChainCheckTest {
-  private static final HashChain START = HashChain.startingAfter(0);
+  private static final HashChain START = HashChain.ofChecksumsAfter(0);
 
   /// Returns a batch of no-ops, or of membership changes that differ by `history`.
   private static EncodedBatch batch(
@@ -63,11 +63,21 @@ class ChainCheckTest {
   }
 
   @Test
+  void chainsOfDifferentKindsAreNotCompared() throws IOException {
+    ChainCheck chain = new ChainCheck(7, 0, null);
+
+    chain.advance(batch(1, 3, 1, HashChain.ofDigestsAfter(0)));
+    chain.advance(batch(1, 5, 1, START));
+
+    assertThat(chain.slot()).isEqualTo(5);
+  }
+
+  @Test
   void chainMayBeginAfterBatchesWithoutOne() throws IOException {
     ChainCheck chain = new ChainCheck(7, 0, null);
 
     chain.advance(batch(1, 3, 1, null));
-    chain.advance(batch(4, 5, 1, HashChain.startingAfter(3)));
+    chain.advance(batch(4, 5, 1, HashChain.ofChecksumsAfter(3)));
 
     assertThat(chain.slot()).isEqualTo(5);
   }

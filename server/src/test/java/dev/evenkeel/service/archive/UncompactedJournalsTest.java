@@ -37,7 +37,7 @@ class UncompactedJournalsTest {
           EncodedBatch.of(
               List.of(new Entry(++slot, Ballot.NONE, new Value.Noop())),
               0,
-              HashChain.startingAfter(0));
+              HashChain.ofChecksumsAfter(0));
       last.write(archive, new byte[0], List.of(new JournalObject.Part(GROUP, batch)));
       if (isCompacted) {
         batch.write(archive.sink(), archive.layout().log(GROUP));

@@ -118,6 +118,12 @@ class ArchiveBugsTest extends MutantSuite {
             .caughtBy(
                 "ArchiveAuditTest.damagedBatchIsExcludedFromTheRecoveryWindow",
                 "assertThat(region.verify())"),
+        mutant("lets a follower choose other entries than those that its leader archives")
+            .patch(
+                "replication/replica/ChosenChecksums.java",
+                "ArchivedLog.encode(entry)",
+                "ArchivedLog.encode(new Entry(entry.slot() + 1, entry.ballot(), entry.value()))")
+            .caughtBy("RestorationTest.followersAgreeWithTheArchivedChain", "faults(\"mismatch\")"),
         mutant("takes no snapshot after a finding")
             .patch("service/archive/GroupArchiver.java", "repair = request;", "")
             .caughtBy(

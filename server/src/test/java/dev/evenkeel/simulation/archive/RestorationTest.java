@@ -201,6 +201,15 @@ class RestorationTest {
   }
 
   @Test
+  void followersAgreeWithTheArchivedChain() {
+    region.recovery("tab", true);
+
+    writeMuch(400);
+
+    assertThat(faults("mismatch")).isZero();
+  }
+
+  @Test
   void restoreIsNotThrottledByTableCapacity() {
     writeMuch(400);
     region.recovery("tab", true);
