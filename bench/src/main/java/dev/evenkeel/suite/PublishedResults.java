@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// Generates the tables and the chart of the documentation from `bench/results.tsv`.
+/// Generates the tables and the charts of the documentation from `bench/results.tsv`.
 public final class PublishedResults {
   private static final List<String> PAGES =
       List.of("README.md", "docs/reference/performance.md", "docs/operate/hardware.md");
@@ -19,7 +19,6 @@ public final class PublishedResults {
   private static final Pattern TABLE =
       Pattern.compile("(<!--results.tsv:(\\w+)-->\\n\\n(?:\\|.*\\n){2})(?:\\|.*\\n)*");
 
-  
   /// The most that a job may raise another table's p99 on two shared cores.
   static final double JOB_RATIO_MAX = 3;
 
@@ -57,7 +56,19 @@ public final class PublishedResults {
           job.get(0), Double.parseDouble(job.get(1).replaceFirst("×.*", "")), "at " + job.get(2));
     }
     files.put(root.resolve("docs/images/predictability.svg"), chart.svg());
+    files.put(
+        root.resolve("docs/images/latency-under-load.svg"),
+        LoadChart.svg(rows(lines, "curves").stream().map(PublishedResults::point).toList()));
     return files;
+  }
+
+  private static LoadChart.Point point(List<String> cells) {
+    return new LoadChart.Point(
+        cells.get(0),
+        cells.get(1),
+        Double.parseDouble(cells.get(2)),
+        Double.parseDouble(cells.get(3)),
+        Double.parseDouble(cells.get(4)));
   }
 
   private static List<List<String>> rows(List<String> lines, String table) {

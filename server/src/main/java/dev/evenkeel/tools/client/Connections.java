@@ -15,6 +15,14 @@ public final class Connections {
   private static final int CONNECT_MILLIS = 5_000;
   private static final int BAD_REQUEST = 400;
 
+  static {
+    // By default, the JDK keeps only five idle connections, however many threads use them.
+    System.setProperty("http.maxConnections", "64");
+    // It also closes them after five seconds, which is the canaries' interval. Every round would
+    // then begin with a burst of TLS handshakes on the nodes' event loops.
+    System.setProperty("http.keepAlive.time.server", "15");
+  }
+
   private Connections() {}
 
   /// Creates and configures a connection without connecting it.

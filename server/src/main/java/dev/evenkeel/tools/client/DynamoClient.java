@@ -28,16 +28,12 @@ public final class DynamoClient {
   private static final int OK = 200;
   private static final int SERVER_ERROR = 500;
 
-  static {
-    // By default, the JDK keeps only five idle connections, however many threads use them.
-    System.setProperty("http.maxConnections", "64");
-  }
-
   private final Target target;
   private final Duration retryTimeout;
   private final Duration readTimeout;
   private final Signer signer;
   private boolean hasResponded;
+  private boolean closesConnections;
 
   /// @param retryTimeout how long to retry a call; connection failures are not retried until the
   ///   server has responded at least once
@@ -63,6 +59,11 @@ public final class DynamoClient {
     DynamoClient client = new DynamoClient(target, retryTimeout);
     client.hasResponded = hasResponded;
     return client;
+  }
+
+  /// Makes this client close each connection after its response.
+  void closeConnections() {
+    closesConnections = true;
   }
 
   /// Calls an idempotent operation.
@@ -140,6 +141,9 @@ public final class DynamoClient {
         Connections.open(target.endpoint().resolve("/"), target.trust(), readTimeout);
     connection.setRequestMethod("POST");
     connection.setDoOutput(true);
+    if (closesConnections) {
+      connection.setRequestProperty("Connection", "close");
+    }
     // Otherwise the JDK silently resends a request whose connection is lost.
     connection.setFixedLengthStreamingMode(body.length);
     String amzTarget = operation.indexOf('.') < 0 ? SERVICE + operation : operation;

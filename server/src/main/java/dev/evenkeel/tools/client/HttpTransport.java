@@ -5,6 +5,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -16,6 +17,10 @@ public record HttpTransport(Function<Transport.Endpoint, Target> targets, Durati
     implements Transport {
   /// Longer than a leader election, and shorter than the interval between a canary's probes.
   private static final Duration TIMEOUT = Duration.ofSeconds(4);
+
+  /// A canary that kept its connection would not notice an endpoint that accepts no new ones. It
+  /// reconnects about once a minute, at random, so that the handshakes do not coincide.
+  private static final int CALLS_PER_CONNECTION = 80;
 
   private static final Pattern IP_ADDRESS_URL =
       Pattern.compile("https://([0-9.]+|\\[.*])(:[0-9]+)?/?");
@@ -48,8 +53,11 @@ public record HttpTransport(Function<Transport.Endpoint, Target> targets, Durati
       Endpoint endpoint, String operation, AttributeValue.M request)
       throws ClientException, InterruptedException {
     try {
-      return new DynamoClient(targets.apply(endpoint), Duration.ZERO, timeout)
-          .callOnce(operation, request.values());
+      DynamoClient client = new DynamoClient(targets.apply(endpoint), Duration.ZERO, timeout);
+      if (ThreadLocalRandom.current().nextInt(CALLS_PER_CONNECTION) == 0) {
+        client.closeConnections();
+      }
+      return client.callOnce(operation, request.values());
     } catch (IllegalArgumentException e) {
       // An endpoint that another process has announced must not stop this one.
       throw new ClientException(
