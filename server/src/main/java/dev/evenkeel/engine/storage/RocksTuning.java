@@ -48,14 +48,15 @@ final class RocksTuning implements AutoCloseable {
   private static final int LEVEL0_SLOWDOWN_FILES = 24;
   private static final int LEVEL0_STOP_FILES = 40;
 
-  /// Matches the size of level 0 when its compaction starts.
-  private static final long BASE_LEVEL_BYTES = 512L << 20;
+  /// A compaction of level 0 rewrites the whole base level, and needs that space twice. A store
+  /// above this size keeps most of its data in lower levels instead. It is RocksDB's default.
+  private static final long BASE_LEVEL_BYTES = 256L << 20;
 
   static final long FILE_BYTES = 64L << 20;
 
-  /// The input of one compaction, whose output must fit into the disk reserve. It is RocksDB's
-  /// default.
-  static final long COMPACTION_BYTES = 25 * FILE_BYTES;
+  /// The input of one compaction below level 0. Its files are freed only when it ends, so with
+  /// RocksDB's default of 25 files, a store of a gigabyte would briefly take twice its space.
+  static final long COMPACTION_BYTES = 4 * FILE_BYTES;
 
   /// Dirty pages are written back in increments of this size instead of all at the end.
   private static final long WRITE_BACK_BYTES = 256 << 10;
