@@ -97,19 +97,24 @@ final class ChildProcess implements AutoCloseable {
 
   /// Returns the CPU time of each thread that is running now.
   Map<Task, Long> threadNanos() throws IOException {
-    return schedulerNanos(false);
+    return schedulerNanos(true, false);
+ }
+
+ /// Returns how long the threads that are running now have waited for a core, in total.
+ long waitingNanos() throws IOException {
+ return schedulerNanos(false, true).values().stream().mapToLong(Long::longValue).sum();
   }
 
   /// Returns the time so far in which the JIT compilers ran or waited for a core.
   long compilerNanos() throws IOException {
-    return schedulerNanos(true).entrySet().stream()
+    return schedulerNanos(true, true).entrySet().stream()
         .filter(thread -> thread.getKey().isCompiler())
         .mapToLong(Map.Entry::getValue)
         .sum();
   }
 
-  /// @param includesWaiting whether to add the time spent waiting for a core
-  private Map<Task, Long> schedulerNanos(boolean includesWaiting) throws IOException {
+  /// Returns each thread's time on a core, its time waiting for one, or their sum.
+  private Map<Task, Long> schedulerNanos(boolean includesRunning, boolean includesWaiting) throws IOException {
     Map<Task, Long> nanos = new HashMap<>();
     try (DirectoryStream<Path> threads = Files.newDirectoryStream(proc("task"))) {
       for (Path thread : threads) {
@@ -117,7 +122,8 @@ final class ChildProcess implements AutoCloseable {
           String name = Files.readString(thread.resolve("comm"), UTF_8).strip();
           String[] times = Files.readString(thread.resolve("schedstat"), UTF_8).split(" ", -1);
           long waiting = includesWaiting ? Long.parseLong(times[1]) : 0;
-          nanos.put(new Task(thread.toString(), name), Long.parseLong(times[0]) + waiting);
+          long running = includesRunning ? Long.parseLong(times[0]) : 0;
+ nanos.put(new Task(thread.toString(), name), running + waiting);
         } catch (IOException _) {
           // The thread has just ended.
         }

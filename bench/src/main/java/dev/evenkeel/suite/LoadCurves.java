@@ -21,14 +21,20 @@ final class LoadCurves {
 
   private static final double FLAT = 3;
 
-  /// A server's samples, by step and pass.
-  private record Curve(Load load, double saturation, List<List<Load.Sample>> samples) {
+  /// A run at one load, with what could explain its latency.
+  ///
+  /// @param idlePercent of the machine, which also runs the load generator
+  /// @param waitingThreads the mean number of the server's threads that waited for a core
+  private record Run(Load.Sample sample, double idlePercent, double waitingThreads) {}
+
+  /// A server's runs, by step and pass.
+  private record Curve(Load load, double saturation, List<List<Run>> samples) {
     double rate(int step) {
       return saturation * (step + 1) / STEPS;
     }
 
     double millis(int step, double percentile) {
-      return Median.of(samples.get(step), sample -> sample.millis(percentile));
+      return Median.of(samples.get(step), run -> run.sample.millis(percentile));
     }
   }
 
@@ -70,7 +76,7 @@ final class LoadCurves {
     for (int pass = 0; pass < PASSES; pass++) {
       rates[pass] = load.run(plan.round()).throughput();
     }
-    List<List<Load.Sample>> samples = new ArrayList<>();
+    List<List<Run>> samples = new ArrayList<>();
     while (samples.size() < STEPS) {
       samples.add(new ArrayList<>());
     }
@@ -81,22 +87,35 @@ final class LoadCurves {
     for (int pass = 0; pass < PASSES; pass++) {
       for (int step = 0; step < STEPS; step++) {
         for (Curve curve : curves) {
-          curve.samples.get(step).add(curve.load.runAfterLeadIn(plan.round(), curve.rate(step)));
+          curve.samples.get(step).add(run(plan, curve.load, curve.rate(step)));
         }
       }
     }
   }
 
+  private static Run run(Plan plan, Load load, double rate) throws IOException, BenchFailure {
+    ChildProcess process = load.processes().getFirst();
+    long waited = process.waitingNanos();
+    double idle = Report.idleSeconds();
+    long start = System.nanoTime();
+    Load.Sample sample = load.runAfterLeadIn(plan.round(), rate);
+    double nanos = System.nanoTime() - start;
+    return new Run(
+        sample,
+        100 * (Report.idleSeconds() - idle) * 1e9 / nanos,
+        (process.waitingNanos() - waited) / nanos);
+  }
+
   private static void report(
       String workload, String server, Curve curve, String stalls, List<Figure> figures) {
     for (int step = 0; step < STEPS; step++) {
-      List<Load.Sample> samples = curve.samples.get(step);
+      List<Run> samples = curve.samples.get(step);
       figures.add(
           Figure.note(
               Text.of("%s, %s, %.0f per second", workload, server, curve.rate(step)),
               Text.of("p50 %.2f ms, p99 %.2f ms", curve.millis(step, 50), curve.millis(step, 99)),
               Text.of(
-                  "p99 range %s", Text.range(samples.stream().mapToDouble(each -> each.millis(99)).toArray()))));
+                  "p99 range %s; machine %.0f %% idle; %.2f threads waiting for a core", Text.range(samples.stream().mapToDouble(each -> each.sample.millis(99)).toArray()), Median.of(samples, Run::idlePercent), Median.of(samples, Run::waitingThreads))));
     }
     double p50 = curve.millis(FLAT_STEPS - 1, 50) / curve.millis(0, 50);
     double p99 = curve.millis(FLAT_STEPS - 1, 99) / curve.millis(0, 99);

@@ -235,7 +235,7 @@ record RealSize(Plan plan, String part, Path directory, Set<String> rows, Consum
     double seconds;
     String detail;
     try (@Nullable QuietTable quiet = control == null ? null : new QuietTable(cluster, control)) {
-double idle = idleSeconds();
+double idle = Report.idleSeconds();
       long from = System.nanoTime();
       
       procedure.work().run();
@@ -244,7 +244,7 @@ double idle = idleSeconds();
           Text.of(
               "%.1f s; machine %.0f %% idle",
               seconds,
-              100 * (idleSeconds() - idle) / seconds / Runtime.getRuntime().availableProcessors());
+              100 * (Report.idleSeconds() - idle) / seconds);
       if (quiet != null) {
         QuietTable.Result latency = quiet.result();
         results.put(row + P99, latency.p99());
@@ -269,9 +269,5 @@ double idle = idleSeconds();
     results.put(row + " memory", memory);
     results.put(row + " detail", detail);
     results.put(row, seconds);
-  }
-
-  private static double idleSeconds() throws IOException {
-    return Double.parseDouble(Files.readString(Path.of("/proc/uptime")).split(" ", -1)[1]);
   }
 }

@@ -45,6 +45,12 @@ final class Report {
     return Files.readString(Path.of("/proc/loadavg"), UTF_8).split(" ", -1)[0];
   }
 
+  /// Returns how long the machine's average core has been idle.
+  static double idleSeconds() throws IOException {
+    return Double.parseDouble(Files.readString(Path.of("/proc/uptime")).split(" ", -1)[1])
+        / Runtime.getRuntime().availableProcessors();
+  }
+
   private static String machine() throws IOException {
     String cpu = "unknown processor";
     for (String line : Files.readAllLines(Path.of("/proc/cpuinfo"), UTF_8)) {
