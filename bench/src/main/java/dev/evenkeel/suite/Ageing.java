@@ -12,7 +12,10 @@ import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 
 /// Measures what one node's store writes and occupies while every item of a table is replaced.
@@ -23,10 +26,12 @@ import java.util.function.IntFunction;
 /// are the same share of the data.
 final class Ageing {
   private static final String TABLE = "aged";
-  private static final Duration RETENTION = Duration.ofMinutes(6);
+  
+  /// With `short-retention`, a stream lists six minutes, and keeps one more for open iterators.
+  private static final Duration RETENTION = Duration.ofMinutes(7);
 
-  /// The second half runs with a stream that is full and being trimmed.
-  private static final Duration LENGTH = RETENTION.multipliedBy(2);
+  /// The last five minutes run with a stream that is full and being trimmed.
+  private static final Duration LENGTH = Duration.ofMinutes(12);
 
   private static final int KINDS = 3;
 
@@ -43,7 +48,7 @@ final class Ageing {
   /// Much shorter than the life of a data file.
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
-  private static final int LOADERS = 4;
+  private static final int WRITERS = 4;
 
   private final Server server;
   private final Path store;
@@ -53,7 +58,9 @@ final class Ageing {
   /// The greatest size that each data file has had. Replaced files shrink before they are deleted.
   private final Map<String, Long> fileBytes = new HashMap<>();
 
-  private Ageing(Server server, Path store, int megabytes) {
+  private final AtomicInteger replaced = new AtomicInteger();
+
+ private Ageing(Server server, Path store, int megabytes) {
     this.server = server;
     this.store = store;
     this.megabytes = megabytes;
@@ -82,7 +89,7 @@ final class Ageing {
               Text.of("%.2f", saved.number(size + " peak")),
               Text.of("< %.0f", SPACE_MAX),
               saved.number(size + " peak") < SPACE_MAX,
-              Text.of("mean %.2f", saved.number(size + " mean"))));
+              Text.of("mean %.2f; %.0f s", saved.number(size + " mean"), saved.number(size + " seconds"))));
     }
     double small = saved.number(sizes.getFirst() + " written");
     double large = saved.number(sizes.getLast() + " written");
@@ -115,10 +122,10 @@ final class Ageing {
     update("UpdateTimeToLive", "'TimeToLiveSpecification':{'Enabled':true,'AttributeName':'ttl'}");
     Concurrently.run(
         0,
-        LOADERS,
+        WRITERS,
         loader -> {
           try (Client client = new Client(server::port)) {
-            for (int i = loader * Requests.BATCH; i < count; i += LOADERS * Requests.BATCH) {
+            for (int i = loader * Requests.BATCH; i < count; i += WRITERS * Requests.BATCH) {
               send(client, i, Ageing::put);
             }
           }
@@ -138,29 +145,31 @@ final class Ageing {
     pollFiles();
     long before = writtenBytes();
     long start = System.nanoTime();
-    Background writes = new Background(() -> replaceAll(start));
+    Background writes =
+        new Background(() -> Concurrently.run(0, WRITERS, writer -> replace(writer, start)));
     DoubleSummaryStatistics space = new DoubleSummaryStatistics();
+    // A busy machine may fall behind the schedule, so this counts the writes that were made.
+    NavigableMap<Long, Integer> replacedBy = new TreeMap<>(Map.of(-RETENTION.toNanos(), 0));
     while (!writes.isDone()) {
-      long retainedNanos = Math.min(System.nanoTime() - start, RETENTION.toNanos());
-      double retainedShare = IMAGES_PER_ITEM * retainedNanos / LENGTH.toNanos();
-      space.accept(pollFiles() / (megabytes * 1e6 * (1 + retainedShare)));
+      long elapsed = System.nanoTime() - start;
+      replacedBy.put(elapsed, replaced.get());
+      int retained = replaced.get() - replacedBy.floorEntry(elapsed - RETENTION.toNanos()).getValue();
+      space.accept(pollFiles() / (megabytes * 1e6 * (1 + IMAGES_PER_ITEM * retained / count)));
       Traffic.pause(POLL_INTERVAL);
     }
     writes.join();
-    if (System.nanoTime() - start > 1.05 * LENGTH.toNanos()) {
-      throw new BenchFailure("the server did not keep up with the ageing of %d MB", megabytes);
-    }
+    saved.put(megabytes + " seconds", (System.nanoTime() - start) / 1e9);
     double written = writtenBytes() - before;
-    requireCount();
+    requireExpiries();
     saved.put(megabytes + " peak", space.getMax());
     saved.put(megabytes + " mean", space.getAverage());
     saved.put(
         megabytes + " written", written / (megabytes * 1e6 * (PUTS_PER_ITEM + IMAGES_PER_ITEM)));
   }
 
-  private void replaceAll(long start) throws IOException {
+  private void replace(int writer, long start) throws IOException {
     try (Client client = new Client(server::port)) {
-      for (int first = 0; first < count; first += Requests.BATCH) {
+      for (int first = writer * Requests.BATCH; first < count; first += WRITERS * Requests.BATCH) {
         long due = start + LENGTH.toNanos() / count * first;
         Traffic.pause(Duration.ofNanos(due - System.nanoTime()));
         int kind = first / Requests.BATCH % KINDS;
@@ -172,14 +181,14 @@ final class Ageing {
               send(client, first, i -> Requests.putRequest(LargeItems.item(i, 1) + expired));
         }
         if (kind != 0) {
-          send(client, count + first, Ageing::put);
-        }
+          send(client, count + first, Ageing::put); }
+ replaced.addAndGet(Requests.BATCH);
       }
     }
   }
 
   /// Checks that TTL has kept up, because the live bytes would otherwise be wrong.
-  private void requireCount() throws IOException, BenchFailure {
+  private void requireExpiries() throws IOException, BenchFailure {
     double expired = server.metrics(List.of("evenkeel_expiry_deleted_items_total"))[0];
     if (expired < 0.95 * count / KINDS) {
       throw new BenchFailure("TTL deleted only %.0f of %d items", expired, count / KINDS);
