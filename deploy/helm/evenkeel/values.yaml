@@ -12,6 +12,9 @@ image:
 region: local
 clusterDomain: cluster.local
 
+# How long an expired item stays before Time to Live deletes it. AWS takes minutes to days.
+ttlDelay: 15m
+
 # Further settings for all nodes and routers, such as `scrub-interval: 7d`.
 settings: {}
 

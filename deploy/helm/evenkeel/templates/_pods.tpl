@@ -81,6 +81,10 @@ env:
   {{- $cores := divf (trimSuffix "m" $request) (ternary 1000 1 (hasSuffix "m" $request)) }}
   - {name: EVENKEEL_JAVA_OPTIONS, value: "-XX:ActiveProcessorCount={{ max 2 (ceil $cores) }}"}
   {{- end }}
+  {{- /* An image from before this setting ignores the variable, but would reject it in a file. */}}
+  {{- if and $.Values.ttlDelay (ne (last .) "canary") (not (hasKey $.Values.settings "ttl-delay")) }}
+  - {name: EVENKEEL_TTL_DELAY, value: {{ quote $.Values.ttlDelay }}}
+  {{- end }}
   - name: EVENKEEL_ZONE
     {{- if $.Values.zones.single }}
     value: default

@@ -185,6 +185,24 @@ public final class SettingKeys {
           SettingValue::duration,
           "Time that a failed node has to return before its replicas are rebuilt on other nodes (default: {default}).");
 
+  public static final SettingKey<Duration> SHARD_LIFETIME =
+      define(
+          Kind.VALUE,
+          "shard-lifetime",
+          "DURATION",
+          "4h",
+          SettingValue::duration,
+          "Time after its first record at which a stream's shard is closed and gets a child; 0 for never (default: {default}, or 0 for data from before release 0.6.0).");
+
+  public static final SettingKey<Duration> TTL_DELAY =
+      define(
+          Kind.VALUE,
+          "ttl-delay",
+          "DURATION",
+          "0",
+          SettingValue::duration,
+          "Time for which an expired item stays before Time to Live deletes it (default: {default}).");
+
   public static final SettingKey<Duration> SCRUB_INTERVAL =
       define(
           Kind.VALUE,

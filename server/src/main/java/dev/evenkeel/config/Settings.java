@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 /// @param partitions the minimum number of partitions of new tables and global indexes
 /// @param partitionBytesMax the size at which a partition is split; 0 for no limit
 /// @param copiedPerSecond the maximum bytes per second that each node fetches to rebuild replicas
+/// @param shardLifetime zero if shards do not roll over; null if the cluster's age decides
+/// @param ttlDelay how long an expired item stays
 /// @param capacity whether table throughput limits are enforced
 /// @param archive where backups are stored
 /// @param archiveLimits the archive's size limits
@@ -49,6 +51,8 @@ public record Settings(
     long partitionBytesMax,
     long copiedPerSecond,
     Duration rebuildAfter,
+    @Nullable Duration shardLifetime,
+    Duration ttlDelay,
     CapacityMode capacity,
     ArchiveLocation archive,
     ArchiveLimits archiveLimits,
@@ -94,6 +98,8 @@ public record Settings(
         partitionBytesMax,
         copiedPerSecond,
         rebuildAfter,
+        shardLifetime,
+        ttlDelay,
         capacity,
         inMemory || !archive.equals(defaultArchive(dataDirectory))
             ? archive

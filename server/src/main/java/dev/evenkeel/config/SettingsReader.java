@@ -73,11 +73,13 @@ import static dev.evenkeel.config.SettingKeys.ROLES;
 import static dev.evenkeel.config.SettingKeys.ROOT_STATUS;
 import static dev.evenkeel.config.SettingKeys.SCRUB_INTERVAL;
 import static dev.evenkeel.config.SettingKeys.SCRUB_MAX;
+import static dev.evenkeel.config.SettingKeys.SHARD_LIFETIME;
 import static dev.evenkeel.config.SettingKeys.SHORT_RETENTION;
 import static dev.evenkeel.config.SettingKeys.SLOW_REQUEST;
 import static dev.evenkeel.config.SettingKeys.STOP_WAIT;
 import static dev.evenkeel.config.SettingKeys.TABLES_MAX;
 import static dev.evenkeel.config.SettingKeys.TEST_CONTROLS;
+import static dev.evenkeel.config.SettingKeys.TTL_DELAY;
 import static dev.evenkeel.config.SettingKeys.ZONE;
 import static dev.evenkeel.config.SettingKeys.ZONES;
 import static dev.evenkeel.config.SettingKeys.ZONE_ROUND_TRIP;
@@ -166,6 +168,8 @@ public final class SettingsReader {
         get(PARTITION_MAX),
         get(COPY_MAX),
         get(REBUILD_AFTER),
+        isSet(SHARD_LIFETIME) ? get(SHARD_LIFETIME) : null,
+        get(TTL_DELAY),
         capacity,
         archive,
         archiveLimits(archive),

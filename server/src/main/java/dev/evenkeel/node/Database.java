@@ -80,6 +80,8 @@ public final class Database implements AutoCloseable {
   ///   multi-node cluster
   /// @param partitions the minimum partition count of new tables and indexes
   /// @param partitionBytesMax the size above which a partition is split; 0 for no limit
+  /// @param shardLifetime zero if shards do not roll over; null if the cluster's age decides
+  /// @param ttlDelay how long an expired item stays
   /// @param capacity whether table throughput limits are enforced
   /// @param archive the archive for logs and backups; null if there is none
   /// @param affiliation the cluster that this process belongs to; shared with its messenger
@@ -97,6 +99,8 @@ public final class Database implements AutoCloseable {
       Duration indexWait,
       int partitions,
       long partitionBytesMax,
+      @Nullable Duration shardLifetime,
+      Duration ttlDelay,
       CapacityMode capacity,
       ArchiveWiring.@Nullable Options archive,
       EncryptionStatus.Options encryption,

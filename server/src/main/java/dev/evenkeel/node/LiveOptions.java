@@ -24,15 +24,18 @@ import static dev.evenkeel.config.SettingKeys.PARTITION_MAX;
 import static dev.evenkeel.config.SettingKeys.REBUILD_AFTER;
 import static dev.evenkeel.config.SettingKeys.RESTORE_SOURCES;
 import static dev.evenkeel.config.SettingKeys.SCRUB_INTERVAL;
+import static dev.evenkeel.config.SettingKeys.SHARD_LIFETIME;
 import static dev.evenkeel.config.SettingKeys.SHORT_RETENTION;
 import static dev.evenkeel.config.SettingKeys.SLOW_REQUEST;
 import static dev.evenkeel.config.SettingKeys.TABLES_MAX;
+import static dev.evenkeel.config.SettingKeys.TTL_DELAY;
 import static dev.evenkeel.config.SettingKeys.ZONE_ROUND_TRIP;
 
 import dev.evenkeel.config.MonitoringSettings;
 import dev.evenkeel.config.SettingKeys;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.control.alarm.BudgetRules;
+import dev.evenkeel.control.autoadmin.table.RolloverDecision;
 import dev.evenkeel.control.monitor.MonitoringOptions;
 import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.platform.encryption.EncryptionKey;
@@ -42,6 +45,7 @@ import dev.evenkeel.service.scrub.ScrubOptions;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -53,11 +57,17 @@ public record LiveOptions(
     Supplier<Integer> tablesMax,
     Supplier<Integer> partitions,
     Supplier<Long> partitionBytesMax,
+    Supplier<Duration> shardLifetime,
+    Supplier<Duration> ttlDelay,
     Supplier<ScrubOptions> scrub,
     Supplier<ArchiveOptions> archive,
     Supplier<MonitoringOptions> monitoring,
     Supplier<Duration> slowRequest) {
-  static LiveOptions of(Database.Options own) {
+  /// @param rollsShards whether shards roll over in this cluster unless that is configured
+  static LiveOptions of(Database.Options own, boolean rollsShards) {
+    Duration shardLifetime =
+        Objects.requireNonNullElse(
+            own.shardLifetime(), rollsShards ? RolloverDecision.LIFETIME : Duration.ZERO);
     LiveSettings settings = own.settings();
     Supplier<Duration> scrubInterval = settings.follow(SCRUB_INTERVAL, own.scrub().interval());
     Supplier<Duration> slowRequest = settings.follow(SLOW_REQUEST, own.monitoring().slowRequest());
@@ -65,6 +75,8 @@ public record LiveOptions(
         settings.follow(TABLES_MAX, own.tablesMax()),
         settings.follow(PARTITIONS, own.partitions()),
         settings.follow(PARTITION_MAX, own.partitionBytesMax()),
+        settings.follow(SHARD_LIFETIME, shardLifetime),
+        settings.follow(TTL_DELAY, own.ttlDelay()),
         () -> own.scrub().withInterval(scrubInterval.get()),
         archive(
             settings,

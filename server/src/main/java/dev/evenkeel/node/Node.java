@@ -522,6 +522,8 @@ final class Node implements Launcher.Running {
         settings.indexWait(),
         settings.partitions(),
         settings.partitionBytesMax(),
+        settings.shardLifetime(),
+        settings.ttlDelay(),
         settings.capacity(),
         archive == null
             ? null

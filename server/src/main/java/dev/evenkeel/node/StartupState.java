@@ -11,6 +11,7 @@ import dev.evenkeel.cluster.routing.Zones;
 import dev.evenkeel.control.autoadmin.table.Bootstrap;
 import dev.evenkeel.control.autoadmin.table.CapacityDecision;
 import dev.evenkeel.control.autoadmin.table.LedgerBootstrap;
+import dev.evenkeel.control.autoadmin.table.RolloverDecision;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.engine.rpc.ClusterId;
 import dev.evenkeel.engine.rpc.ClusterIdentity;
@@ -28,12 +29,14 @@ import java.util.random.RandomGenerator;
 /// The state that must be read from the system partition before any request is served.
 ///
 /// @param enforces whether table throughput limits are enforced
+/// @param rollsShards see [RolloverDecision]
 record StartupState(
     String regionId,
     ClusterVersion version,
     Catalogue catalogue,
     Tombstones tombstones,
     boolean enforces,
+    boolean rollsShards,
     RegionHistory history,
     ArchiveRecords archiveRecords,
     SettingStore settings) {
@@ -63,6 +66,7 @@ record StartupState(
     Tombstones tombstones = new Tombstones(system);
     tombstones.initialize();
     boolean enforces = CapacityDecision.isEnforced(system, options.capacity(), isMultiProcess);
+    boolean rollsShards = RolloverDecision.isDefault(system, cluster.versionMin());
     LedgerBootstrap.decide(system, options.partitions());
     Catalogue catalogue = Catalogue.open(system);
     RegionHistory history =
@@ -78,6 +82,7 @@ record StartupState(
         catalogue,
         tombstones,
         enforces,
+        rollsShards,
         history,
         new ArchiveRecords(system, history, time, options.retention()),
         new SettingStore(system, catalogue, options.settings()::apply));

@@ -182,7 +182,7 @@ final class Wiring {
     this.system = new SystemPartition(router, nodes.routeService()::catalogueUpdates);
     this.startupState =
         StartupState.await(environment, nodes, zones, system, options, isMultiProcess);
-    this.live = LiveOptions.of(options);
+    this.live = LiveOptions.of(options, startupState.rollsShards());
     this.catalogue = startupState.catalogue();
     this.region = new RegionView(nodes, zones, catalogue);
     this.lifecycle = lifecycle;
@@ -561,7 +561,13 @@ final class Wiring {
     }
     runner.start(
         new ExpirySweeper(
-                environment, options.telemetry(), nodes, catalogue, scheduler, testing::holdsExpiry)
+                environment,
+                options.telemetry(),
+                nodes,
+                catalogue,
+                scheduler,
+                live.ttlDelay(),
+                testing::holdsExpiry)
             .task());
     runner.start(new ExpiryBackfiller(environment, nodes, router, catalogue, scheduler).task());
   }

@@ -39,6 +39,8 @@ class SettingsReaderTest {
                 10L << 30,
                 (4L << 20) * Runtime.getRuntime().availableProcessors(),
                 Duration.ofMinutes(10),
+                null,
+                Duration.ZERO,
                 CapacityMode.AS_FOUNDED,
                 new ArchiveLocation.Directory(Path.of("evenkeel-data", "archive").toAbsolutePath()),
                 new ArchiveLimits(

@@ -68,6 +68,7 @@ final class SystemRecordSamples {
           Map.entry("nodes", "control.membership.NodeRegistry#CODEC"),
           Map.entry("placement/*", "control.autoadmin.table.Placement#CODEC"),
           Map.entry("ledger", "cluster.catalogue.LedgerRecord#CODEC"),
+          Map.entry("shard-rollover", "control.autoadmin.table.RolloverDecision#CODEC"),
           Map.entry("capacity", "control.autoadmin.table.CapacityDecision#CODEC"));
 
   /// The pages of a running cluster by key, as far as they were decoded. If this is unbound, a

@@ -235,6 +235,8 @@ public final class DatabaseBuilder {
         indexWait,
         partitions,
         partitionBytesMax,
+        null,
+        Duration.ZERO,
         capacity,
         archive,
         new EncryptionStatus.Options(encrypted, false),

@@ -44,7 +44,8 @@ public enum Feature {
   KEY_ESCROW(6, "restoring access keys without a master key"),
   ARCHIVE_PROGRESS(6, "reporting what a disaster would lose"),
   STAND_INS(6, "waiting for a failed node before its replicas are rebuilt"),
-  CLUSTER_SETTINGS(6, "cluster settings");
+  CLUSTER_SETTINGS(6, "cluster settings"),
+  SHARD_ROLLOVER(6, "shards that roll over, and unique sequence numbers");
 
   /// The version of a cluster that has never been finalized, and the oldest that this release
   /// supports.

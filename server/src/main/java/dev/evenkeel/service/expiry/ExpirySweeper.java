@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Deletes expired items from locally led partitions. Pauses while the node's wall clock appears to
@@ -41,6 +42,7 @@ public final class ExpirySweeper {
   private final Environment environment;
   private final LocalNodes nodes;
   private final Catalogue catalogue;
+  private final Supplier<Duration> delay;
   private final Predicate<Table> keepsExpired;
   private final Pace pace;
   private final Probes probes;
@@ -51,6 +53,7 @@ public final class ExpirySweeper {
 
   private final BackgroundTask task;
 
+  /// @param delay how long an expired item stays; it is overdue only after that time
   /// @param keepsExpired whether a test wants a table's expired items to stay for now
   public ExpirySweeper(
       Environment environment,
@@ -58,7 +61,9 @@ public final class ExpirySweeper {
       LocalNodes nodes,
       Catalogue catalogue,
       BackgroundScheduler scheduler,
+      Supplier<Duration> delay,
       Predicate<Table> keepsExpired) {
+    this.delay = delay;
     this.keepsExpired = keepsExpired;
     this.environment = environment;
     this.nodes = nodes;
@@ -110,7 +115,7 @@ public final class ExpirySweeper {
     byte[] next = new byte[0];
     try {
       do {
-        long now = ItemExpiry.clock(replica.schema(), replica.global().state().floor(), now());
+        long now = ItemExpiry.clock(replica.schema(), replica.global().state().floor(), cutoff());
         ItemExpiry.Page page =
             ItemExpiry.due(replica.store(), replica.partition(), next, now, PAGE);
         oldest = oldest < 0 ? page.oldestSecond() : oldest;
@@ -120,7 +125,7 @@ public final class ExpirySweeper {
     } catch (IOException e) {
       task.failed("cannot read the expiry entries of table " + table.name(), e);
     }
-    return oldest < 0 ? 0 : Math.max(0, now() - oldest);
+    return oldest < 0 ? 0 : Math.max(0, cutoff() - oldest);
   }
 
   private void delete(StorageReplica replica, TableSchema table, List<BinaryItem> items, long now)
@@ -160,7 +165,9 @@ public final class ExpirySweeper {
     return catalogue.owner(id);
   }
 
-  private long now() {
-    return Math.floorDiv(environment.clock().wallMicros(), MICROS_PER_SECOND);
+  /// Returns the time by which an item must have expired to be deleted now, in epoch seconds.
+  private long cutoff() {
+    return Math.floorDiv(environment.clock().wallMicros(), MICROS_PER_SECOND)
+        - delay.get().toSeconds();
   }
 }

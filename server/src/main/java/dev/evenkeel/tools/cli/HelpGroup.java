@@ -58,7 +58,9 @@ record HelpGroup(String heading, String everyday, String others) {
           new HelpGroup(
               "Encryption", "", "encryption-keys encryption-keys-command encrypted-volumes"),
           new HelpGroup(
-              "Tables and capacity", "", "capacity partitions partition-max tables-max index-wait"),
+              "Tables and capacity",
+              "",
+              "capacity partitions partition-max tables-max index-wait shard-lifetime ttl-delay"),
           new HelpGroup("Repair and scrub", "", "rebuild-after copy-max scrub-interval scrub-max"),
           new HelpGroup(
               "Exports, imports and triggers",

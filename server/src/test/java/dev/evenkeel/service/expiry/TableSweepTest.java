@@ -132,6 +132,7 @@ final class TableSweepTest {
             new LocalNodes(List.of(partition.node())),
             catalogue,
             new BackgroundScheduler(partition.environment(), telemetry, () -> false),
+            () -> Duration.ZERO,
             _ -> false);
     put("past", AttributeValue.N.of(now - 1), 1);
     setPeerClocks((now - Duration.ofDays(1).toSeconds()) * 1_000_000);

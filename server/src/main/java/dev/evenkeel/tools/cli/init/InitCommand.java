@@ -164,6 +164,8 @@ public abstract sealed class InitCommand implements Callable<Integer> {
     private Map<String, String> settings() throws CommandException {
       Map<String, String> settings = new LinkedHashMap<>();
       settings.put(SettingKeys.REGION.name(), region);
+      // AWS takes at least minutes to delete an expired item, and some libraries depend on that.
+      settings.put(SettingKeys.TTL_DELAY.name(), "15m");
       settings.put(SettingKeys.ARCHIVE.name(), archive);
       settings.put(SettingKeys.ARCHIVE_ENDPOINT.name(), archiveEndpoint);
       settings.put(

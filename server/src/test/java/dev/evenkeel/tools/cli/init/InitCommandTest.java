@@ -59,7 +59,8 @@ class InitCommandTest {
   void assignsNumbersZonesAndPorts(String arguments, String machines) throws Exception {
     init(arguments).orFail();
     String inventory = Files.readString(root.resolve("ca/inventory"));
-    assertThat(inventory.lines().skip(2)).containsExactly(machines.split(" ", -1));
+    assertThat(inventory.lines().skip(2))
+        .containsExactly(("ttl-delay=15m " + machines).split(" ", -1));
     assertThat(Inventory.parse(inventory).text()).isEqualTo(inventory);
   }
 
