@@ -59,6 +59,7 @@ function connect(endpoint = process.env.AWS_ENDPOINT_URL_DYNAMODB) {
         Millis: millis,
       }),
     clearFaults: () => call('fault-clear', {}),
+    closeShards: (table) => call('close-shards', { TableName: table }),
   };
 }
 

@@ -49,6 +49,8 @@ export interface Evenkeel {
   fault(kind: FaultKind, options?: FaultOptions): Promise<void>;
   /** Clears all faults. */
   clearFaults(): Promise<void>;
+  /** Closes the shards of a table's stream. Later changes go to their children. */
+  closeShards(table: string): Promise<void>;
 }
 
 export interface Server extends Evenkeel {

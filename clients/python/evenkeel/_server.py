@@ -90,6 +90,10 @@ class Server:
         """Clears all faults."""
         self._post("fault-clear", {})
 
+    def close_shards(self, table: str) -> None:
+        """Closes the shards of a table's stream. Later changes go to their children."""
+        self._post("close-shards", {"TableName": table})
+
     def stop(self) -> None:
         """Stops the server and discards its data. Does nothing in a forked process."""
         if os.getpid() == self._owner:

@@ -1,5 +1,6 @@
 package dev.evenkeel.node;
 
+import dev.evenkeel.service.stream.ShardCloser;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.control.testing.Faults;
 import dev.evenkeel.control.testing.FaultyOperation;
@@ -50,7 +51,7 @@ final class TestWiring {
       Function<Interference, List<Operation>> rebuilt,
       Catalogue catalogue,
       LocalNodes nodes,
-      IndexWait indexWait) {
+      IndexWait indexWait, ShardCloser shards) {
     List<Operation> all = new ArrayList<>();
     Set<String> names = new HashSet<>();
     for (Operation each : operations) {
@@ -61,7 +62,7 @@ final class TestWiring {
         all.add(each);
       }
     }
-    all.addAll(new TestOperations(environment, faults, names, catalogue, nodes, indexWait).all());
+    all.addAll(new TestOperations(environment, faults, names, catalogue, nodes, indexWait, shards).all());
     return all;
   }
 }

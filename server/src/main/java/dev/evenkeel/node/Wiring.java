@@ -1,5 +1,7 @@
 package dev.evenkeel.node;
 
+import dev.evenkeel.service.stream.ShardCloser;
+import dev.evenkeel.service.stream.ShardRollover;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.CatalogueRefresher;
 import dev.evenkeel.cluster.catalogue.CatalogueWatch;
@@ -546,9 +548,12 @@ final class Wiring {
     ChangeRetention retention = new ChangeRetention(nodes, environment);
     propagator.start(runner);
     retention.add(propagator);
-    StreamRetention streams =
-        new StreamRetention(environment.clock(), options.retention().streams());
-    retention.add(streams);
+    StreamRetention streams = new StreamRetention(environment.clock(), options.retention());
+retention.add(streams);
+ShardRollover rollover = new ShardRollover(nodes, catalogue, environment.clock(),
+  () -> startupState.version().allows(Feature.SHARD_ROLLOVER) ? live.shardLifetime().get() : Duration.ZERO, options.retention().streams());
+retention.add(rollover);
+runner.start(rollover.task());
     runner.start(retention.task());
     if (storesReplicas()) {
       autoadmin.start(
@@ -611,8 +616,7 @@ final class Wiring {
             all,
             faults -> onItems(items.with(faults), transactions),
             catalogue,
-            nodes,
-            items.indexWait());
+            nodes, items.indexWait(), new ShardCloser(triggers.context().streams(), router, startupState.version()));
     MonitoringWiring.registerGauges(environment, options.telemetry());
     MemoryPool memory = environment.memory().requests();
     return new MeteredDispatcher(

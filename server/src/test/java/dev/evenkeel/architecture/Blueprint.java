@@ -106,7 +106,7 @@ final class Blueprint {
     allow("replication.storagenode", "replication.replica", "cluster.memds");
 
     allow("service.transaction", "cluster.router");
-    allow("service.stream", "cluster.catalogue", "data.stream");
+    allow("service.stream", "replication.storagenode", "cluster.catalogue", "data.stream");
     allow("service.expiry", "replication.storagenode", "cluster.catalogue");
     allow("service.index", "replication.storagenode", "cluster.catalogue");
     allow(
@@ -175,7 +175,7 @@ final class Blueprint {
         "service.archive",
         "service.globaltable.peer");
     allow("control.startup", "control.recovery");
-    allow("control.testing", "frontend.api.item", "frontend.api.admin", "replication.storagenode");
+    allow("control.testing", "frontend.api.item", "frontend.api.admin", "service.stream");
     allow("control.availability", "frontend.api");
     allow("control.trigger", "control.availability", "control.membership", "frontend.api.stream");
     allow("control.trigger.api", "control.trigger", "frontend.api.admin");

@@ -37,8 +37,9 @@ final class TokenSamples {
         yield new Decoded(iterator).writesText(text, iterator::encode);
       }
       case "sequence number" -> {
-        ChangePosition at = (ChangePosition) Internals.call(SequenceNumber.class, "parse", text);
-        yield new Decoded(at).writesText(text, () -> SequenceNumber.of(at));
+        SequenceNumber number = (SequenceNumber) Internals.call(SequenceNumber.class, "parse", text);
+// The older format holds only a position.
+yield new Decoded(text.startsWith("1") ? number.position() : number).writesText(text, number::text);
       }
       case "statement" -> {
         Class<?> type = Internals.type("frontend.api.statement.StatementToken");

@@ -64,6 +64,7 @@ public final class DatabaseBuilder {
   private final Duration indexWait;
   private final long partitionBytesMax;
   private int partitions;
+  private @Nullable Duration shardLifetime;
   private LiveSettings settings = new LiveSettings(Map.of());
   private AccessKeys keys = initialKeys();
   private Affiliation affiliation = Affiliation.inMemory();
@@ -220,6 +221,11 @@ public final class DatabaseBuilder {
     return this;
   }
 
+  public DatabaseBuilder withShardLifetime(@Nullable Duration lifetime) {
+    shardLifetime = lifetime;
+    return this;
+  }
+
   public DatabaseBuilder withCrashPauses(Backoff pauses) {
     crashPauses = pauses;
     return this;
@@ -235,7 +241,7 @@ public final class DatabaseBuilder {
         indexWait,
         partitions,
         partitionBytesMax,
-        null,
+        shardLifetime,
         Duration.ZERO,
         capacity,
         archive,

@@ -73,6 +73,29 @@ class FaultsTest {
   }
 
   @Test
+  void closesTheShardsOfATable() {
+    assertThat(node.run(client, "close-shards", "things").text()).contains("has no enabled stream");
+    client.call("CreateTable", NewTable.of("followed", "p:S").stream("KEYS_ONLY").json()).ok();
+    client.awaitActive("followed");
+    String arn =
+        client
+            .call("DescribeTable", "{'TableName':'followed'}")
+            .ok()
+            .all("LatestStreamArn")
+            .getFirst();
+    for (int closed : List.of(2, 4)) {
+      assertThat(run("close-shards followed")).isEqualTo("closed 2 shards\n");
+      var stream =
+          client
+              .call("DynamoDBStreams_20120810.DescribeStream", "{'StreamArn':'" + arn + "'}")
+              .ok();
+      assertThat(stream.all("ShardId")).hasSize(closed + 2);
+      assertThat(stream.all("ParentShardId")).hasSize(closed).doesNotHaveDuplicates();
+      assertThat(stream.all("EndingSequenceNumber")).hasSize(closed);
+    }
+  }
+
+  @Test
   void errorStrikesOnlyTheNextMatchingRequestsAndChangesNothing() {
     run("fault error --table things --operation PutItem --count 2");
     assertThat(client.read("things")).isEqualTo("OK");

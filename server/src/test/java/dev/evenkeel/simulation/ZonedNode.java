@@ -331,6 +331,7 @@ public final class ZonedNode {
         .withSettings(settings)
         .withCapacity(region.capacity())
         .withScrub(region.scrub())
+        .withShardLifetime(region.shardLifetime)
         .withCrashPauses(region.crashPauses)
         .withVectors(region.vectorLimits())
         .withKeys(region.keys())

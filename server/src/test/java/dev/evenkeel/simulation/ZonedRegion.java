@@ -139,6 +139,9 @@ public final class ZonedRegion implements FaultTarget {
   /// Whether processes run all [StartGuards]. Takes effect when a node next starts.
   public boolean hasStartGuards;
 
+  /// Null for the default.
+  public @Nullable Duration shardLifetime;
+
   public final Map<String, ObjectStore> restoreSources = new TreeMap<>();
 
   /// Returns the cluster secrets, which all processes share without a delay.

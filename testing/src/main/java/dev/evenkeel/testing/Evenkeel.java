@@ -18,6 +18,11 @@ public record Evenkeel(URI endpoint) {
     AdminClient.call(endpoint, "fault-add", fault.toJson());
   }
 
+  /// Closes the shards of a table's stream. Later changes go to their children.
+  public void closeShards(String table) {
+    AdminClient.call(endpoint, "close-shards", "{\"TableName\":" + Fault.quoted(table) + "}");
+  }
+
   public void clearFaults() {
     AdminClient.call(endpoint, "fault-clear", "{}");
   }

@@ -49,7 +49,7 @@ public final class Fault {
     return new Fault(next);
   }
 
-  private static String quoted(String name) {
+  static String quoted(String name) {
     if (!name.matches("[\\w.-]+")) {
       throw new IllegalArgumentException("not a valid name: " + name);
     }

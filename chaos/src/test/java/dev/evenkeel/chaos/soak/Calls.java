@@ -213,12 +213,21 @@ final class Calls {
   /// Returns nothing if the oldest records expire between two requests.
   private Optional<List<Reply>> readStream(String table) throws Exception {
     String stream = "'StreamArn':'%s'".formatted(describe(table).text("LatestStreamArn"));
-    Reply description = ok("DynamoDBStreams_20120810.DescribeStream", stream);
+    List<Map<String, AttributeValue>> pages = new ArrayList<>();
+    String last = "";
+    do {
+      String from = last.isEmpty() ? "" : ",'ExclusiveStartShardId':'%s'".formatted(last);
+      Reply page = ok("DynamoDBStreams_20120810.DescribeStream", stream + from);
+      pages.add(Responses.members(page.json()));
+      last = page.at("StreamDescription").text("LastEvaluatedShardId");
+    } while (!last.isEmpty());
     List<Reply> records = new ArrayList<>();
-    for (String shard : Shards.inOrder(Responses.members(description.json()))) {
+    for (String shard : Shards.inOrder(pages)) {
       String start = stream + ",'ShardId':'%s','ShardIteratorType':'TRIM_HORIZON'".formatted(shard);
+      // A shard may expire after it was listed.
       String iterator =
-          ok("DynamoDBStreams_20120810.GetShardIterator", start).text("ShardIterator");
+          ok("DynamoDBStreams_20120810.GetShardIterator", start, "ResourceNotFoundException")
+              .text("ShardIterator");
       while (!iterator.isEmpty()) {
         Reply page =
             ok(

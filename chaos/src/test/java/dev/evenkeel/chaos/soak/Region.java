@@ -111,6 +111,7 @@ final class Region implements Site, AutoCloseable {
         List.of(
             "--region=" + apiName(),
             "--short-retention",
+            "--shard-lifetime=1m",
             "--cert=" + tls.resolve("server.crt"),
             "--key=" + tls.resolve("server.key"),
             "--node-cert=" + tls.resolve("node.crt"),

@@ -23,6 +23,11 @@ public record ChangePosition(long slot, int number) implements Comparable<Change
         : new ChangePosition(slot, number + 1);
   }
 
+  /// Returns the highest position before this one.
+  public ChangePosition previous() {
+    return number > 0 ? new ChangePosition(slot, number - 1) : endOf(slot - 1);
+  }
+
   public ChangePosition min(ChangePosition other) {
     return compareTo(other) <= 0 ? this : other;
   }

@@ -59,6 +59,13 @@ public sealed interface Request {
   /// items, keeping only the change records ([PartitionSchema#RETIRED]).
   record Retire(long group) implements Change {}
 
+  /// Closes a stream's open shard and starts its child. The response is `Applied` if the shard is
+  /// closed, and `ConditionFailed` if the stream is not enabled or was just changed. Since cluster
+  /// version 6.
+  ///
+  /// @param millis the time in the ID of the shard to close, so that a repeat closes no other
+  record CloseShard(long group, String label, long millis) implements Change {}
+
   /// Deletes change records that are no longer needed.
   ///
   /// @param upTo the last record to delete
@@ -218,7 +225,9 @@ public sealed interface Request {
     }
   }
 
-  /// Reads the change records after a position.
+  /// Reads the change records after a position. After [ChangePosition#END] there are none, and the
+  /// page instead advertises where the streams begin: its `trimmed` also covers the expired records
+  /// that are kept for existing iterators.
   ///
   /// @param bytesMax the size limit, which only the first record may exceed
   record ReadChanges(

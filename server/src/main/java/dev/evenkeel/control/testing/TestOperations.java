@@ -1,5 +1,6 @@
 package dev.evenkeel.control.testing;
 
+import dev.evenkeel.service.stream.ShardCloser;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.FaultKind;
@@ -35,7 +36,7 @@ public record TestOperations(
     Set<String> operations,
     Catalogue catalogue,
     LocalNodes nodes,
-    IndexWait indexWait) {
+    IndexWait indexWait, ShardCloser shards) {
   /// This operation only authorizes and audits a reset. The process then replaces the database.
   public static final String RESET = "Reset";
 
@@ -53,12 +54,17 @@ public record TestOperations(
       INPUT.optional("Millis", Shape.integer(1, MILLIS_MAX));
   private static final Structure ADD_FAULT = INPUT.build();
 
+  private static final Structure.Builder CLOSE = Structure.of("CloseShardsInput");
+  private static final Member<String> CLOSED_TABLE = CLOSE.required("TableName", Shape.name(3, 255));
+  private static final Structure CLOSE_SHARDS = CLOSE.build();
+
   public List<Operation> all() {
     return Stream.of(
             new JsonOperation("AddFault", ADD_FAULT, this::add),
             withoutInput("ListFaults", TestOperations::list),
             withoutInput("ClearFaults", TestOperations::clear),
-            withoutInput(RESET, _ -> JsonOut.start()))
+            new JsonOperation("CloseShards", CLOSE_SHARDS, this::closeShards),
+withoutInput(RESET, _ -> JsonOut.start()))
         .map(each -> Operation.onVirtualThread(each, environment.tasks()))
         .toList();
   }
@@ -71,9 +77,14 @@ public record TestOperations(
   private Faults enabled() {
     if (faults == null) {
       throw ApiException.validation(
-          "Reset and faults need a server that was started with --in-memory or --test-controls");
+          "Reset, faults and closing shards need a server that was started with --in-memory or --test-controls");
     }
     return faults;
+  }
+
+  private JsonOut closeShards(Members in) {
+    var _ = enabled();
+    return JsonOut.start().number("closed", shards.close(catalogue.named(in.need(CLOSED_TABLE))));
   }
 
   private JsonOut add(Members in) {

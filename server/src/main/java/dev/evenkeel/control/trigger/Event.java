@@ -14,7 +14,8 @@ import java.util.concurrent.TimeUnit;
 
 /// A stream record on its way to a function.
 final class Event {
-  final String sequenceNumber;
+  final String shardId;
+final String sequenceNumber;
   final long commitMillis;
 
   /// The record as the function receives it.
@@ -31,7 +32,8 @@ final class Event {
     AttributeValue key =
         Objects.requireNonNull(
             RecordJson.keys(schema, change.record()).get(schema.attributes().getFirst().name()));
-    this.sequenceNumber = SequenceNumber.of(change.record().position());
+    this.shardId = change.page().shardId(change.record());
+this.sequenceNumber = change.page().sequenceNumber(change.record());
     this.commitMillis = TimeUnit.MICROSECONDS.toMillis(change.record().commitMicros());
     this.json = json;
     this.keyHash = key.hashCode();

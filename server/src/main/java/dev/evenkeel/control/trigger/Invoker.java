@@ -69,7 +69,9 @@ final class Invoker {
     long bytes = 0;
     for (int at = 0; at < events.size(); at++) {
       bytes += events.get(at).json.length;
-      if (at - from == options.batchSize() || (bytes > BATCH_BYTES_MAX && at > from)) {
+      // The report of a discarded batch names one shard, from which its records can be read again.
+boolean isOtherShard = !events.get(at).shardId.equals(events.get(from).shardId);
+if (isOtherShard || at - from == options.batchSize() || (bytes > BATCH_BYTES_MAX && at > from)) {
         batches.add(new Batch(events.subList(from, at), 0, 0));
         from = at;
         bytes = events.get(at).json.length;
@@ -163,7 +165,7 @@ final class Invoker {
   private void discard(Batch batch, int count, String condition) throws InterruptedException {
     List<Event> events = batch.events.subList(0, count);
     try {
-      new DiscardedBatch(worker.shardId(), events, condition, batch.failures, batch.status)
+      new DiscardedBatch(events.getFirst().shardId, events, condition, batch.failures, batch.status)
           .store(context, trigger);
     } catch (IOException e) {
       postpone(batch, "cannot store a discarded batch: " + e.getMessage());

@@ -89,9 +89,7 @@ final class ShardWorker implements Runnable {
     this.savedMillis = context.monotonicMillis() - SAVE_MILLIS;
   }
 
-  String shardId() {
-    return shardId;
-  }
+  
 
   /// Reports that the shard may have new records. Does not block.
   void wake() {

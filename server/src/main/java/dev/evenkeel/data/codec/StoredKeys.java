@@ -231,6 +231,15 @@ public final class StoredKeys {
     return out.toByteArray();
   }
 
+  /// Returns the key that records where a shard starts in a partition's log. It sorts after the
+  /// stream's bounds.
+  public static byte[] shardStart(long group, String label, long millis) {
+    ByteArrayOutputStream out = start(group, Kind.STREAM);
+    out.writeBytes(label.getBytes(StandardCharsets.UTF_8));
+    out.writeBytes(ByteBuffer.allocate(2 + Long.BYTES).putShort((short) 2).putLong(millis).array());
+    return out.toByteArray();
+  }
+
   /// Returns the key of the position up to which a partition has trimmed its change records.
   public static byte[] trimPosition(long group) {
     return start(group, Kind.TRIM_POSITION).toByteArray();

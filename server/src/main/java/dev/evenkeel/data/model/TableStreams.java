@@ -26,7 +26,10 @@ public record TableStreams(
   /// listed.
   public static final Duration RETENTION = Duration.ofHours(24);
 
-  private static final DateTimeFormatter LABEL =
+  /// How long a shard iterator stays valid.
+public static final Duration ITERATOR_LIFETIME = Duration.ofMinutes(15);
+
+private static final DateTimeFormatter LABEL =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS").withZone(ZoneOffset.UTC);
 
   /// A stream that has been disabled.

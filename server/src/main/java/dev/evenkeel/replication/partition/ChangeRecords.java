@@ -57,6 +57,28 @@ public final class ChangeRecords {
     return newest;
   }
 
+  /// Like [#newestUntil], for any number of records. Commit times rise with the slots, so this is a
+  /// binary search. Blocks on disk I/O.
+  public static ChangePosition searchUntil(ItemStore store, long group, ChangePosition position, long micros)
+      throws IOException {
+    ChangePosition found = newestUntil(store, group, position, micros, 1);
+    if (found.equals(position)) {
+      return position;
+    }
+    long high = newest(store, group).slot();
+    while (found.slot() < high) {
+      ChangePosition middle = ChangePosition.endOf(found.slot() + (high - found.slot()) / 2);
+      ChangePosition next = newestUntil(store, group, middle, micros, 1);
+      if (next.equals(middle)) {
+        high = middle.slot();
+      } else {
+        found = next;
+      }
+    }
+    // The remaining records of that slot have the same time.
+    return newestUntil(store, group, found, micros, Integer.MAX_VALUE);
+  }
+
   /// Returns the applied records after a position, oldest first. Returns at least one record if any
   /// exists.
   ///

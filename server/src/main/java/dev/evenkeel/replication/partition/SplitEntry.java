@@ -23,7 +23,7 @@ import java.util.List;
 /// parent's per-group state, so each continues where the parent ended.
 ///
 /// ```
-/// encoded = version (1: 0x01) ‖ group of the first child (8) ‖ commit time (8: epoch µs)
+/// encoded = version (1: 0x01 or 0x02) ‖ group of the first child (8) ‖ commit time (8: epoch µs)
 ///           ‖ totals of the first child ‖ split key
 /// ```
 ///
@@ -31,13 +31,20 @@ import java.util.List;
 /// @param at the first key of the second child
 /// @param micros when the entry was proposed
 /// @param left the first child's part of the parent's totals
-public record SplitEntry(long first, Bytes at, long micros, PartitionStats left) {
+/// @param hasShardStarts whether the children store the starts of their shards even if the parent
+///   does not. Such an entry has version 0x02, since cluster version 6.
+public record SplitEntry(long first, Bytes at, long micros, PartitionStats left, boolean hasShardStarts) {
   private static final byte VERSION = 0x01;
+  private static final byte WITH_SHARD_STARTS = 0x02;
+
+  public SplitEntry(long first, Bytes at, long micros, PartitionStats left) {
+    this(first, at, micros, left, false);
+  }
 
   public byte[] encode() {
     ByteBuffer out =
         ByteBuffer.allocate(1 + 2 * Long.BYTES + left.encodedBytes() + at.length())
-            .put(VERSION)
+            .put(hasShardStarts ? WITH_SHARD_STARTS : VERSION)
             .putLong(first)
             .putLong(micros);
     left.encode(out);
@@ -48,7 +55,7 @@ public record SplitEntry(long first, Bytes at, long micros, PartitionStats left)
   public static SplitEntry decode(byte[] encoded) {
     ByteBuffer in = ByteBuffer.wrap(encoded);
     byte version = in.get();
-    if (version != VERSION) {
+    if (version != VERSION && version != WITH_SHARD_STARTS) {
       throw new IllegalStateException("unknown split format version " + version);
     }
     long first = in.getLong();
@@ -56,7 +63,7 @@ public record SplitEntry(long first, Bytes at, long micros, PartitionStats left)
     PartitionStats left = PartitionStats.decode(in);
     byte[] at = new byte[in.remaining()];
     in.get(at);
-    return new SplitEntry(first, new Bytes(at), micros, left);
+    return new SplitEntry(first, new Bytes(at), micros, left, version == WITH_SHARD_STARTS);
   }
 
   /// Returns the partitions that replace the parent, in key order.
@@ -131,9 +138,14 @@ public record SplitEntry(long first, Bytes at, long micros, PartitionStats left)
     byte[] view = span.settings().view().name().getBytes(UTF_8);
     byte[] bound = ByteBuffer.allocate(2 * Long.BYTES).putLong(slot).putLong(micros).array();
     byte[] start = ByteBuffer.allocate(bound.length + view.length).put(bound).put(view).array();
-    batch.put(StoredKeys.streamBound(parent.group(), label, true), bound);
+    byte[] shard = ByteBuffer.allocate(bound.length + Long.BYTES).put(bound).putLong(span.lastShard().millis()).array();
+batch.put(StoredKeys.streamBound(parent.group(), label, true), bound);
     for (Partition child : children(parent)) {
       batch.put(StoredKeys.streamBound(child.group(), label, false), start);
+// The proposer may not know the cluster version yet, but the children's sequence numbers must not return to the lower format.
+if (hasShardStarts || !span.shards().isEmpty()) {
+batch.put(StoredKeys.shardStart(child.group(), label, StreamSpan.ShardStart.FIRST), shard);
+}
     }
   }
 }

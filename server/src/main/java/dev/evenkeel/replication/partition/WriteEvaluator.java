@@ -1,5 +1,8 @@
 package dev.evenkeel.replication.partition;
 
+import java.util.function.Predicate;
+import dev.evenkeel.data.model.Feature;
+
 import dev.evenkeel.cluster.message.ChangePosition;
 import dev.evenkeel.cluster.message.IndexBatch;
 import dev.evenkeel.cluster.message.ItemWrite;
@@ -34,7 +37,8 @@ public final class WriteEvaluator {
   private final ItemStore store;
   private final SpeculativeState newest;
   private final Supplier<PartitionStats> applied;
-  private final Transactions transactions;
+  private final Predicate<Feature> allows;
+private final Transactions transactions;
   private final ReplicationEvaluator replication;
   private final StepBudget budget = new StepBudget();
 
@@ -54,11 +58,13 @@ public final class WriteEvaluator {
   }
 
   /// @param applied supplies the totals of the applied state
-  public WriteEvaluator(
+/// @param allows whether the cluster version allows a feature's formats
+public WriteEvaluator(
       Partition partition,
       ItemStore store,
       SpeculativeState newest,
-      Supplier<PartitionStats> applied) {
+      Supplier<PartitionStats> applied, Predicate<Feature> allows) {
+this.allows = allows;
     this.partition = partition;
     this.store = store;
     this.newest = newest;
@@ -163,7 +169,8 @@ public final class WriteEvaluator {
       case Request.Retire _ -> (micros, _) -> retire(micros);
       case Request.TrimChanges trimChanges ->
           inLongStep((micros, _) -> trimChanges(trimChanges, micros));
-      case Request.ApplyIndexBatch(_, var batch) ->
+      case Request.CloseShard close -> inLongStep((micros, _) -> StreamBounds.closeShard(close, store, newest, micros));
+case Request.ApplyIndexBatch(_, var batch) ->
           (micros, isLongStep) -> applyIndexBatch(batch, micros, isLongStep);
       case Request.BackfillExpiry backfillExpiry ->
           inLongStep((micros, _) -> backfillExpiry(backfillExpiry, micros));
@@ -327,7 +334,7 @@ public final class WriteEvaluator {
     }
     List<Command.Mutation> mutations = new ArrayList<>();
     mutations.add(new Command.Mutation.Put(key, SchemaCodec.encode(next)));
-    StreamBounds.change(group(), schema.stream(), next.stream(), mutations);
+    StreamBounds.change(group(), schema.stream(), next.stream(), allows.test(Feature.SHARD_ROLLOVER), mutations);
     if (!Objects.equals(schema.expiryAttribute(), next.expiryAttribute())) {
       ExpiryBackfill.begin(partition, next.expiryAttribute() != null, mutations);
     }
@@ -388,7 +395,7 @@ public final class WriteEvaluator {
         group(), batch, newest.value(IndexBatches.positionKey(group(), batch)), micros);
   }
 
-  private static Verdict changed(
+  static Verdict changed(
       long micros, PartitionStats statsDelta, List<Command.Mutation> mutations) {
     return new Verdict.Propose(
         List.of(new Verdict.Entry(micros, statsDelta, mutations)), Verdict.CHANGED);

@@ -118,7 +118,7 @@ public final class OfflinePartition {
   }
 
   private WriteEvaluator evaluator() {
-    return new WriteEvaluator(partition, store, new SpeculativeState(store), state::totals);
+    return new WriteEvaluator(partition, store, new SpeculativeState(store), state::totals, _ -> false);
   }
 
   private void apply(Value value) throws IOException {

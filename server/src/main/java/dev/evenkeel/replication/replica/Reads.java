@@ -361,12 +361,23 @@ final class Reads {
           long applied = replica.state().appliedSlot();
           List<ChangeRecord> records =
               replica.changes(request.after(), request.recordsMax(), request.bytesMax());
-          ChangePosition trimmed = ChangeRecords.trimmed(store, replica.group());
-          List<StreamSpan> streams = StreamBounds.all(replica.group(), store);
-          return new ChangesOutcome.Read(new ChangesPage(records, applied, trimmed, streams));
+          // A shard whose start has been deleted must appear as trimmed.
+List<StreamSpan> streams = StreamBounds.all(replica.group(), store);
+ChangePosition trimmed = ChangeRecords.trimmed(store, replica.group());
+if (request.after().equals(ChangePosition.END) && !streams.isEmpty()) {
+trimmed = ChangeRecords.searchUntil(store, replica.group(), trimmed, expiredMicros());
+}
+return new ChangesOutcome.Read(new ChangesPage(records, applied, trimmed, streams));
         },
         notLeader(),
         ReadFailed::new);
+  }
+
+  /// Returns the commit time up to which stream records have expired. A new reader skips them
+  /// without an error, so both this node's clock and those of the others must agree.
+  private long expiredMicros() {
+    long now = Math.min(node.environment().clock().wallMicros(), replica.clocks().wallMicros());
+    return now - TimeUnit.MICROSECONDS.convert(node.streamRetention());
   }
 
   /// See `Request.Describe`. Blocks on disk I/O.

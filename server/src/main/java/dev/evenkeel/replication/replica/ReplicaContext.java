@@ -1,5 +1,6 @@
 package dev.evenkeel.replication.replica;
 
+import java.time.Duration;
 import dev.evenkeel.cluster.admission.NodeLimits;
 import dev.evenkeel.cluster.message.LivenessMessage;
 import dev.evenkeel.cluster.message.NodeMessage;
@@ -23,6 +24,7 @@ import java.util.List;
 /// The services that all replicas on a node share.
 ///
 /// @param isArchived whether the log retains entries until they are archived
+/// @param streamRetention the age up to which a stream advertises a record
 public record ReplicaContext(
     Environment environment,
     ItemStore store,
@@ -37,7 +39,7 @@ public record ReplicaContext(
     Counter skippedTombstones,
     ReplicaJobs jobs,
     ReplicaVectors vectors,
-    boolean isArchived,
+    boolean isArchived, Duration streamRetention,
     NodeLimits limits,
     DiskReserve reserve,
     ReplicaHost host) {

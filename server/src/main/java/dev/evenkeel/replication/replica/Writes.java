@@ -104,7 +104,7 @@ final class Writes {
     this.isMember = other -> replica.configuration().contains(other);
     this.evaluator =
         new WriteEvaluator(
-            replica.partition(), replica.store(), speculative, () -> replica.state().totals());
+            replica.partition(), replica.store(), speculative, () -> replica.state().totals(), host::allows);
     this.splitProposer = new SplitProposer(replica, node, evaluator, speculative);
   }
 

@@ -1,5 +1,8 @@
 package dev.evenkeel.replication.storagenode;
 
+import dev.evenkeel.replication.replica.ClockOffsets;
+import dev.evenkeel.data.model.TableStreams;
+import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.cluster.message.ChangePosition;
 import dev.evenkeel.cluster.message.StreamSpan;
 import dev.evenkeel.data.model.PartitionSchema;
@@ -18,11 +21,17 @@ import org.jspecify.annotations.Nullable;
 /// Retains the change records that a stream can still return: those within the retention period, if
 /// a stream is enabled or ended within that period. Retains all records while the node's wall clock
 /// is not trusted.
+///
+/// An iterator that starts at the oldest advertised record must stay usable, so records are kept
+/// for a grace period after they have expired.
 public final class StreamRetention implements ChangeRetention.ChangeConsumer {
   /// The maximum number of records scanned per trim.
   private static final int RECORDS_MAX = 10_000;
 
   private static final long NANOS_PER_MICRO = 1_000;
+
+  /// The lifetime of an iterator, and the lead that this node's clock may have.
+  private static final Duration GRACE = TableStreams.ITERATOR_LIFETIME.plus(ClockOffsets.AHEAD_MAX);
 
   private final Clock clock;
   private final Duration retention;
@@ -36,15 +45,14 @@ public final class StreamRetention implements ChangeRetention.ChangeConsumer {
   /// @param sinceMicros the cutoff time used for that scan
   private record ScanProgress(ChangePosition upTo, long sinceMicros) {}
 
-  /// @param retention how long a record remains readable
-  public StreamRetention(Clock clock, Duration retention) {
-    this(clock, retention, RECORDS_MAX);
+  public StreamRetention(Clock clock, RetentionLimits limits) {
+    this(clock, limits, RECORDS_MAX);
   }
 
-  public StreamRetention(Clock clock, Duration retention, int recordsMax) {
+  public StreamRetention(Clock clock, RetentionLimits limits, int recordsMax) {
     this.clock = clock;
-    this.retention = retention;
-    this.recordsMax = recordsMax;
+    this.retention = limits.streams().plus(limits.interval(GRACE));
+this.recordsMax = recordsMax;
   }
 
   @Override

@@ -1,5 +1,7 @@
 package dev.evenkeel.service.stream;
 
+import dev.evenkeel.cluster.message.StreamSpan;
+import dev.evenkeel.cluster.message.ChangesPage;
 import dev.evenkeel.cluster.message.ChangePosition;
 import dev.evenkeel.cluster.message.ChangeRecord;
 import dev.evenkeel.cluster.message.Page;
@@ -16,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /// A stream of this region as a [StreamSource]. It runs the code of the four public operations, but
 /// saves their JSON and can list a part of the shards.
+///
+/// It presents all shards of a partition as one, under the ID of the first. A rollover thus does not
+/// delay a consumer, and a partition needs only one checkpoint.
 public final class LocalStream implements StreamSource<LocalStream.Change> {
   /// Stands for the first record that a shard ever had, so that a listing needs no reads.
   private static final String BEGINNING = "0";
@@ -53,7 +58,8 @@ public final class LocalStream implements StreamSource<LocalStream.Change> {
     List<Shard> shards = new ArrayList<>();
     for (long group : stream.groups()) {
       if (selection.includes(stream, group)) {
-        String parent = StreamReader.parentId(stream, group);
+        @Nullable Long split = stream.parent(group);
+@Nullable String parent = split == null ? null : stream.shardId(split);
         shards.add(new Shard(stream.shardId(group), parent, BEGINNING, !stream.isActive(group)));
       }
     }
@@ -63,23 +69,23 @@ public final class LocalStream implements StreamSource<LocalStream.Change> {
   @Override
   public @Nullable String iterator(String shardId, @Nullable Position position) throws IOException {
     TableStream stream = stream();
-    @Nullable ChangePosition beginning = reader.beginning(stream, shardId);
-    if (beginning == null) {
-      if (stream.isActive(stream.group(shardId))
-          && stream.status() != TableStream.Status.DISABLED) {
+    long group = StreamReader.group(stream, shardId);
+ChangesPage page = reader.advertised(group);
+@Nullable StreamSpan span = stream.span(page);
+if (span == null) {
+if (stream.isActive(group)
+&& stream.status() != TableStream.Status.DISABLED) {
         throw new IOException("the stream has not reached " + shardId + " yet");
       }
       return null;
     }
-    ChangePosition after =
-        switch (position) {
-          case null -> reader.iterator(stream, shardId, StreamReader.Start.LATEST, null, 0).after();
-          case Position.Oldest _ ->
-              reader.iterator(stream, shardId, StreamReader.Start.TRIM_HORIZON, null, 0).after();
-          case Position.At _ -> beginning;
-          case Position.After(String number) ->
-              Objects.requireNonNull(SequenceNumber.parse(number));
-          case Position.Finished _ -> throw new IllegalArgumentException("the shard is finished");
+    ChangePosition beginning = ChangePosition.endOf(span.start().slot());
+ChangePosition after = switch (position) {
+case null -> beginning.max(ChangePosition.endOf(page.applied()));
+case Position.Oldest _ -> beginning.max(page.trimmed());
+case Position.At _ -> beginning;
+case Position.After(String number) -> Objects.requireNonNull(SequenceNumber.parse(number)).position();
+case Position.Finished _ -> throw new IllegalArgumentException("the shard is finished");
         };
     return new ShardIterator(arn, shardId, after, clock.wallMillis()).encode();
   }
@@ -92,8 +98,7 @@ public final class LocalStream implements StreamSource<LocalStream.Change> {
           reader.records(
               stream(),
               Objects.requireNonNull(ShardIterator.parse(iterator)),
-              limit,
-              PAGE_BYTES_MAX);
+              limit, PAGE_BYTES_MAX, true);
     } catch (ApiException e) {
       if (e.kind() == ApiException.Kind.RESOURCE_NOT_FOUND) {
         var _ = stream();
@@ -113,13 +118,13 @@ public final class LocalStream implements StreamSource<LocalStream.Change> {
 
   @Override
   public String sequenceNumber(Change change) {
-    return SequenceNumber.of(change.record.position());
+    return change.page.sequenceNumber(change.record);
   }
 
   @Override
   public Position position(String iterator) {
     return new Position.After(
-        SequenceNumber.of(Objects.requireNonNull(ShardIterator.parse(iterator)).after()));
+        SequenceNumber.local(Objects.requireNonNull(ShardIterator.parse(iterator)).after()).text());
   }
 
   /// A stale catalogue or a wrong clock can hide a stream, so its absence must not count as the

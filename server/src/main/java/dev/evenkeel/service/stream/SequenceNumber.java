@@ -1,35 +1,49 @@
 package dev.evenkeel.service.stream;
 
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
 import dev.evenkeel.cluster.message.ChangePosition;
 import org.jspecify.annotations.Nullable;
+/// A place in a shard, as clients see it. See the package documentation for the formats.
+///
+/// @param isBefore whether the number lies just before the position, so that no record has it
+/// @param partition makes the number unique in its stream; [#LOCAL] in the older format, which is
+///   unique only in a partition and has no numbers between records
+public record SequenceNumber(ChangePosition position, boolean isBefore, long partition) {
+  static final long LOCAL = -1;
 
-/// Converts between positions in a partition's log and stream sequence numbers. See the package
-/// documentation for the format.
-public final class SequenceNumber {
   private static final int SLOT_DIGITS = 19;
-  private static final int NUMBER_DIGITS = 10;
-  private static final int DIGITS = 1 + SLOT_DIGITS + NUMBER_DIGITS;
+  private static final int LOCAL_NUMBER_DIGITS = 10;
+  private static final int NUMBER_DIGITS = 7;
+  private static final int PARTITION_DIGITS = 10;
+  private static final Pattern LOCAL_FORMAT = Pattern.compile("1([0-9]{19})([0-9]{10})");
+  private static final Pattern UNIQUE_FORMAT = Pattern.compile("2([0-9]{19})([0-9]{7})([01])([0-9]{10})");
 
-  private SequenceNumber() {}
+  /// Returns the older format, which can also express a position that is not a record's.
+  static SequenceNumber local(ChangePosition position) {
+    return new SequenceNumber(position, false, LOCAL);
+  }
 
-  public static String of(ChangePosition position) {
-    StringBuilder text = new StringBuilder(DIGITS).append('1');
+  public String text() {
+    StringBuilder text = new StringBuilder().append(partition == LOCAL ? '1' : '2');
     digits(position.slot(), SLOT_DIGITS, text);
-    digits(position.number(), NUMBER_DIGITS, text);
+    digits(position.number(), partition == LOCAL ? LOCAL_NUMBER_DIGITS : NUMBER_DIGITS, text);
+    if (partition != LOCAL) {
+      digits(partition, PARTITION_DIGITS, text.append(isBefore ? '0' : '1'));
+    }
     return text.toString();
   }
 
   /// Parses a sequence number, or returns null if it is malformed.
-  static @Nullable ChangePosition parse(String text) {
-    if (text.length() != DIGITS
-        || text.charAt(0) != '1'
-        || !text.chars().allMatch(at -> at >= '0' && at <= '9')) {
+  static @Nullable SequenceNumber parse(String text) {
+    boolean isLocal = text.startsWith("1");
+    Matcher parts = (isLocal ? LOCAL_FORMAT : UNIQUE_FORMAT).matcher(text);
+    if (!parts.matches()) {
       return null;
     }
     try {
-      return new ChangePosition(
-          Long.parseLong(text, 1, 1 + SLOT_DIGITS, 10),
-          Integer.parseInt(text, 1 + SLOT_DIGITS, DIGITS, 10));
+      ChangePosition position = new ChangePosition(Long.parseLong(parts.group(1)), Integer.parseInt(parts.group(2)));
+      return isLocal ? local(position) : new SequenceNumber(position, parts.group(3).equals("0"), Long.parseLong(parts.group(4)));
     } catch (NumberFormatException _) {
       return null;
     }

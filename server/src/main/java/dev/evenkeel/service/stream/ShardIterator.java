@@ -1,5 +1,6 @@
 package dev.evenkeel.service.stream;
 
+import dev.evenkeel.data.model.TableStreams;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.cluster.message.ChangePosition;
@@ -15,9 +16,6 @@ import org.jspecify.annotations.Nullable;
 /// @param issuedMillis wall-clock milliseconds since the epoch
 public record ShardIterator(
     String streamArn, String shardId, ChangePosition after, long issuedMillis) {
-  /// How long an iterator stays valid.
-  static final Duration LIFETIME = Duration.ofMinutes(15);
-
   private static final byte VERSION = 0x01;
   private static final String SEPARATOR = "|";
   private static final int CHECKED_BYTES = 1 + 2 * Long.BYTES + Integer.BYTES;
@@ -61,7 +59,7 @@ public record ShardIterator(
   }
 
   boolean isExpired(long nowMillis) {
-    return nowMillis - issuedMillis > LIFETIME.toMillis();
+    return nowMillis - issuedMillis > TableStreams.ITERATOR_LIFETIME.toMillis();
   }
 
   private int checksum(byte[] bytes) {

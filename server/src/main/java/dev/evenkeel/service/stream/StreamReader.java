@@ -1,5 +1,8 @@
 package dev.evenkeel.service.stream;
 
+import java.util.NavigableMap;
+import java.util.function.Supplier;
+import java.util.Map;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.github.benmanes.caffeine.cache.Cache;
@@ -38,7 +41,7 @@ public final class StreamReader {
   /// Size limit for one read, counting both images of each record. The first record may exceed it.
   public static final long BYTES_MAX = 1024 * 1024;
 
-  private static final ChangePosition END = new ChangePosition(Long.MAX_VALUE, Integer.MAX_VALUE);
+  
 
   private static final int CACHED_SHARDS_MAX = 10_000;
   private static final int SEARCH_RECORDS = 8;
@@ -72,20 +75,55 @@ public final class StreamReader {
 
   /// A shard as described by the API.
   ///
-  /// @param parent the ID of the shard that this one was split from, or null
-  /// @param first the sequence number of the oldest record that may still exist
+  /// @param parent the ID of the shard that this one continues, or null
+  /// @param first a lower bound of the sequence numbers of the records that have not expired
   /// @param last the sequence number of the last record, or an upper bound if no record is left;
   ///   null while the shard is open
   public record Shard(String id, @Nullable String parent, String first, @Nullable String last) {}
 
-  /// A page of records from a shard.
-  ///
-  /// @param group the group of the shard's partition
-  /// @param next the iterator for the next page; null at the end of a closed shard
-  public record Records(
-      TableStream stream, long group, List<ChangeRecord> records, @Nullable ShardIterator next) {}
+  /// A page of records from one partition.
+  public static final class Records {
+    private final TableStream stream;
+    private final long group;
+    private final List<ShardSpan> shards;
+    private final List<ChangeRecord> records;
+    private final @Nullable ShardIterator next;
 
-  /// Returns the readable streams of one table or of all tables, ordered by table name and then
+    private Records(TableStream stream, long group, List<ShardSpan> shards, List<ChangeRecord> records, @Nullable ShardIterator next) {
+      this.stream = stream;
+      this.group = group;
+      this.shards = shards;
+      this.records = records;
+      this.next = next;
+    }
+
+    public TableStream stream() {
+      return stream;
+    }
+
+    public List<ChangeRecord> records() {
+      return records;
+    }
+
+    /// Returns the iterator for the next page, or null at the end of a closed shard.
+    public @Nullable ShardIterator next() {
+      return next;
+    }
+
+    public String shardId(ChangeRecord record) {
+      return shard(record).id();
+    }
+
+    public String sequenceNumber(ChangeRecord record) {
+      return shard(record).numberAt(record.position());
+    }
+
+    private ShardSpan shard(ChangeRecord record) {
+      return shards.stream().filter(each -> each.contains(record.position())).findFirst().orElseThrow();
+    }
+  }
+
+/// Returns the readable streams of one table or of all tables, ordered by table name and then
   /// newest first.
   ///
   /// @param after the ARN of the stream after which to start, or null
@@ -169,56 +207,48 @@ public final class StreamReader {
   /// @param shardsMax the maximum number of shards to return
   public List<Shard> shards(
       TableStream stream, @Nullable String after, @Nullable String parent, int shardsMax) {
+    // The shards of a partition have rising IDs, so this order can end the search early.
     SortedMap<String, Long> groups = new TreeMap<>();
+    long parentGroup = parent == null ? 0 : stream.group(parent);
     for (long group : stream.groups()) {
-      if (parent == null || parent.equals(parentId(stream, group))) {
+      if (parent == null || group == parentGroup || Objects.equals(stream.parent(group), parentGroup)) {
         groups.put(stream.shardId(group), group);
       }
     }
-    return groups.entrySet().stream()
-        .filter(each -> after == null || each.getKey().compareTo(after) > 0)
-        .map(each -> shard(stream, each.getValue()))
-        .flatMap(Optional::stream)
-        .limit(shardsMax)
-        .toList();
-  }
-
-  static @Nullable String parentId(TableStream stream, long group) {
-    Long parent = stream.parent(group);
-    return parent == null ? null : stream.shardId(parent);
-  }
-
-  private Optional<Shard> shard(TableStream stream, long group) {
-    ChangesPage page = page(group, END, 1, BYTES_MAX);
-    StreamSpan span = span(stream, page);
-    if (span == null) {
-      return Optional.empty();
+    NavigableMap<String, Supplier<Shard>> found = new TreeMap<>();
+    for (Map.Entry<String, Long> partition : groups.entrySet()) {
+      if (found.size() == shardsMax && partition.getKey().compareTo(found.lastKey()) > 0) {
+        break;
+      }
+      ChangesPage page = advertised(partition.getValue());
+      for (ShardSpan shard : ShardSpan.all(stream, partition.getValue(), page)) {
+        if ((after == null || shard.id().compareTo(after) > 0) && (parent == null || parent.equals(shard.parent()))) {
+          found.put(shard.id(), () -> describe(stream, shard, shard.horizon(page)));
+        }
+        if (found.size() > shardsMax) {
+          found.pollLastEntry();
+        }
+      }
     }
-    ChangePosition first = next(span.start());
-    if (first.compareTo(page.trimmed()) <= 0) {
-      first = page.trimmed().next();
-    }
-    StreamSpan.Bound end = span.end();
-    return Optional.of(
-        new Shard(
-            stream.shardId(group),
-            parentId(stream, group),
-            SequenceNumber.of(first),
-            end == null ? null : SequenceNumber.of(last(stream, group, first, end))));
+    return found.values().stream().map(Supplier::get).toList();
   }
 
-  /// Returns the position of a closed shard's last record, or the shard's end if it has no records.
-  private ChangePosition last(
-      TableStream stream, long group, ChangePosition first, StreamSpan.Bound end) {
-    String key = stream.arn() + stream.shardId(group);
-    ChangePosition last = lastRecords.getIfPresent(key);
+  private Shard describe(TableStream stream, ShardSpan shard, ChangePosition horizon) {
+    if (!shard.isClosed()) {
+      return new Shard(shard.id(), shard.parent(), shard.numberBefore(horizon.next()), null);
+    }
+    ChangePosition end = new ChangePosition(shard.end(), 0);
+    String key = stream.arn() + shard.id();
+    @Nullable ChangePosition last = lastRecords.getIfPresent(key);
     if (last == null) {
-      last =
-          lastMatch(
-              group, before(first), end.slot(), record -> record.position().slot() < end.slot());
+      last = lastMatch(shard.group(), horizon, shard.end(), record -> shard.contains(record.position()));
       lastRecords.put(key, last);
     }
-    return last.compareTo(first) < 0 ? new ChangePosition(end.slot(), 0) : last;
+    return new Shard(
+        shard.id(),
+        shard.parent(),
+        shard.numberBefore(horizon.next().min(end)),
+        last.compareTo(horizon) > 0 ? shard.numberAt(last) : shard.numberBefore(end));
   }
 
   /// Finds the last matching record after a position by binary search over the slots. Returns
@@ -272,31 +302,48 @@ public final class StreamReader {
           "One or more parameter values were invalid: Timestamp cannot be in the future");
     }
     long group = group(stream, shardId);
-    ChangesPage page = page(group, END, 1, BYTES_MAX);
-    StreamSpan span = span(stream, page);
-    ChangePosition begin = span == null ? ChangePosition.START : before(next(span.start()));
     ChangePosition after =
         switch (start) {
-          case TRIM_HORIZON -> begin.max(page.trimmed());
-          case AT_TIMESTAMP ->
-              lastMatch(
-                  group,
-                  begin.max(page.trimmed()),
-                  page.applied(),
-                  record -> commitMillis(record) < millis);
-          case LATEST -> new ChangePosition(page.applied(), Integer.MAX_VALUE);
-          case AT_SEQUENCE_NUMBER -> before(position(sequenceNumber, span, page));
-          case AFTER_SEQUENCE_NUMBER -> startAfter(position(sequenceNumber, span, page), page);
+          case TRIM_HORIZON -> horizon(stream, group, shardId, advertised(group));
+          case AT_TIMESTAMP -> {
+            ChangesPage page = advertised(group);
+            yield lastMatch(group, horizon(stream, group, shardId, page), page.applied(), record -> commitMillis(record) < millis);
+          }
+          case LATEST -> {
+            ChangesPage page = advertised(group);
+            yield horizon(stream, group, shardId, page).max(ChangePosition.endOf(page.applied()));
+          }
+          case AT_SEQUENCE_NUMBER -> startAt(stream, group, shardId, sequenceNumber, true);
+          case AFTER_SEQUENCE_NUMBER -> startAt(stream, group, shardId, sequenceNumber, false);
         };
-    requireNotTrimmed(after, page);
     return new ShardIterator(stream.arn(), shardId, after, clock.wallMillis());
   }
 
-  /// Returns the position before the first record that a shard ever had, or null if its partition
-  /// has not been configured with the stream.
-  @Nullable ChangePosition beginning(TableStream stream, String shardId) {
-    StreamSpan span = span(stream, page(group(stream, shardId), END, 1, BYTES_MAX));
-    return span == null ? null : before(next(span.start()));
+  private static ChangePosition horizon(TableStream stream, long group, String shardId, ChangesPage page) {
+    @Nullable ShardSpan shard = shard(stream, group, shardId, page);
+    return shard == null ? page.trimmed() : shard.horizon(page);
+  }
+
+  /// Returns the position after which a reader starts at or after a sequence number.
+  private ChangePosition startAt(TableStream stream, long group, String shardId, @Nullable String text, boolean isIncluded) {
+    // A number that was advertised a moment ago may have expired since, but its record still exists.
+    ChangesPage page = page(group, ChangePosition.END.previous(), 1, BYTES_MAX);
+    @Nullable ShardSpan shard = shard(stream, group, shardId, page);
+    @Nullable SequenceNumber number = text == null ? null : SequenceNumber.parse(text);
+    if (number == null || shard == null || !shard.has(number, page.applied())) {
+      throw ApiException.validation("Invalid SequenceNumber for the shard");
+    }
+    ChangePosition position = number.position();
+    // In the older format, a starting number may belong to a future change, which must not be skipped.
+    boolean isAhead = isIncluded || number.isBefore() || position.slot() > page.applied();
+    ChangePosition after = isAhead ? position.previous() : position;
+    requireNotTrimmed(after, page);
+    return after;
+  }
+
+  /// Returns a page without records that shows where a partition's shards begin and end.
+  ChangesPage advertised(long group) {
+    return page(group, ChangePosition.END, 1, BYTES_MAX);
   }
 
   /// Reads the records that follow an iterator.
@@ -314,10 +361,11 @@ public final class StreamReader {
           ApiException.Kind.EXPIRED_ITERATOR,
           "The shard iterator has expired: it is older than 15 minutes");
     }
-    return records(stream(iterator.streamArn()), iterator, recordsMax, bytesMax);
+    return records(stream(iterator.streamArn()), iterator, recordsMax, bytesMax, false);
   }
 
-  Records records(TableStream stream, ShardIterator iterator, int recordsMax, long bytesMax) {
+  /// @param isWhole whether to read all of the partition's shards as one; see [ShardSpan#whole]
+  Records records(TableStream stream, ShardIterator iterator, int recordsMax, long bytesMax, boolean isWhole) {
     long now = clock.wallMillis();
     long group = group(stream, iterator.shardId());
     ChangesPage page = page(group, iterator.after(), recordsMax, bytesMax);
@@ -328,35 +376,34 @@ public final class StreamReader {
           ApiException.Kind.EXPIRED_ITERATOR,
           "The shard iterator has expired: the shard was put back to an earlier state");
     }
-    StreamSpan span = span(stream, page);
-    if (span == null) {
-      // The partition has not been configured with the stream yet.
-      return new Records(stream, group, List.of(), reissue(iterator, iterator.after(), now));
+    @Nullable StreamSpan span = stream.span(page);
+    @Nullable ShardSpan shard =
+        isWhole && span != null ? ShardSpan.whole(stream, group, span) : shard(stream, group, iterator.shardId(), page);
+    if (shard == null) {
+      return new Records(stream, group, List.of(), List.of(), reissue(iterator, iterator.after(), now));
     }
     List<ChangeRecord> visible =
         page.records().stream()
-            .filter(record -> record.isChange() && span.contains(record.position()))
+            .filter(record -> record.isChange() && shard.contains(record.position()))
             .toList();
     ChangePosition reached =
         page.records().isEmpty() ? iterator.after() : page.records().getLast().position();
     return new Records(
         stream,
         group,
+        isWhole ? ShardSpan.all(stream, group, page) : List.of(shard),
         visible,
-        isAtEnd(span, page, reached) || isLast(group, span, reached)
-            ? null
-            : reissue(iterator, reached, now));
+        isAtEnd(shard, page, reached) || isLast(shard, reached) ? null : reissue(iterator, reached, now));
   }
 
   /// Whether a shard is closed and has no record after the position.
-  private boolean isLast(long group, StreamSpan span, ChangePosition position) {
-    if (span.end() == null) {
+  private boolean isLast(ShardSpan shard, ChangePosition position) {
+    if (!shard.isClosed()) {
       return false;
     }
-    ChangesPage next = page(group, position, 1, BYTES_MAX);
+    ChangesPage next = page(shard.group(), position, 1, BYTES_MAX);
     return position.compareTo(next.trimmed()) >= 0
-        && isAtEnd(
-            span, next, next.records().isEmpty() ? position : next.records().getFirst().position());
+        && isAtEnd(shard, next, next.records().isEmpty() ? position : next.records().getFirst().position());
   }
 
   /// Returns a record's ID, which is the same for every read. See the package documentation.
@@ -400,11 +447,8 @@ public final class StreamReader {
   }
 
   /// Whether a closed shard has been read to its end.
-  private static boolean isAtEnd(StreamSpan span, ChangesPage page, ChangePosition reached) {
-    StreamSpan.Bound end = span.end();
-    return end != null
-        && (reached.slot() >= end.slot()
-            || (page.records().isEmpty() && page.applied() >= end.slot()));
+  private static boolean isAtEnd(ShardSpan shard, ChangesPage page, ChangePosition reached) {
+    return reached.slot() >= shard.end() || (page.records().isEmpty() && page.applied() >= shard.end());
   }
 
   /// Reads change records from the leader. Another replica may lag, and a removed one never catches
@@ -413,22 +457,28 @@ public final class StreamReader {
     return router.changes(new Request.ReadChanges(group, after, recordsMax, bytesMax, true));
   }
 
-  private static @Nullable StreamSpan span(TableStream stream, ChangesPage page) {
-    return page.streams().stream()
-        .filter(span -> span.settings().equals(stream.settings()))
+  /// Returns null for the first shard of a partition that has not been configured with the stream.
+  private static @Nullable ShardSpan shard(TableStream stream, long group, String shardId, ChangesPage page) {
+    if (stream.span(page) == null && shardId.equals(stream.shardId(group))) {
+      return null;
+    }
+    return ShardSpan.all(stream, group, page).stream()
+        .filter(shard -> shard.id().equals(shardId))
         .findFirst()
-        .orElse(null);
+        .orElseThrow(StreamReader::shardNotFound);
   }
 
   /// Returns the group of a shard's partition.
-  private static long group(TableStream stream, String shardId) {
+  static long group(TableStream stream, String shardId) {
     long group = stream.group(shardId);
     if (group == 0) {
-      throw ApiException.of(
-          ApiException.Kind.RESOURCE_NOT_FOUND,
-          "Requested resource not found: Shard does not exist");
+      throw shardNotFound();
     }
     return group;
+  }
+
+  private static ApiException shardNotFound() {
+    return ApiException.of(ApiException.Kind.RESOURCE_NOT_FOUND, "Requested resource not found: Shard does not exist");
   }
 
   /// Throws if records after the given position have been trimmed.
@@ -438,34 +488,5 @@ public final class StreamReader {
           ApiException.Kind.TRIMMED_DATA_ACCESS,
           "The records asked for are older than 24 hours and have been removed from the stream");
     }
-  }
-
-  /// Returns the start position for AFTER_SEQUENCE_NUMBER. A shard's starting sequence number may
-  /// belong to a future change, which must not be skipped.
-  private static ChangePosition startAfter(ChangePosition position, ChangesPage page) {
-    return position.slot() > page.applied() ? before(position) : position;
-  }
-
-  private static ChangePosition position(
-      @Nullable String sequenceNumber, @Nullable StreamSpan span, ChangesPage page) {
-    ChangePosition position = sequenceNumber == null ? null : SequenceNumber.parse(sequenceNumber);
-    if (position == null
-        || span == null
-        || position.compareTo(next(span.start())) < 0
-        || (position.slot() > page.applied() && !position.equals(next(span.start())))) {
-      throw ApiException.validation("Invalid SequenceNumber for the shard");
-    }
-    return position;
-  }
-
-  /// Returns the first position that belongs to a stream.
-  private static ChangePosition next(StreamSpan.Bound start) {
-    return new ChangePosition(start.slot() + 1, 0);
-  }
-
-  private static ChangePosition before(ChangePosition position) {
-    return position.number() > 0
-        ? new ChangePosition(position.slot(), position.number() - 1)
-        : new ChangePosition(position.slot() - 1, Integer.MAX_VALUE);
   }
 }

@@ -1,5 +1,10 @@
 package dev.evenkeel.service.stream;
 
+import dev.evenkeel.cluster.message.StreamSpan;
+import dev.evenkeel.cluster.message.ChangesPage;
+import dev.evenkeel.cluster.message.StreamSpan.ShardStart;
+import dev.evenkeel.cluster.message.Request;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.data.model.Partitioning;
@@ -46,23 +51,43 @@ public record TableStream(Table table, StreamSettings settings) {
     return on ? Status.ENABLING : Status.DISABLING;
   }
 
-  /// Returns the shard ID of a current or former partition. As in DynamoDB, the ID starts with the
-  /// shard's creation time. The Kinesis Client Library adapter derives the shard's age from it and
-  /// keeps the leases of recent shards.
-  ///
-  /// @param group the partition's group
+  /// Returns the ID of the first shard of a current or former partition.
   public String shardId(long group) {
-    Split origin = partitioning().origin(group);
-    long streamStart = TableStreams.createdMillis(settings.label());
+    return shardId(group, ShardStart.FIRST);
+  }
+
+  /// Returns the ID of a partition's shard. As in DynamoDB, the ID starts with the shard's creation
+  /// time. The Kinesis Client Library adapter derives the shard's age from it and keeps the leases of
+  /// recent shards.
+  ///
+  /// @param millis see [ShardStart#millis]
+  String shardId(long group, long millis) {
     StringBuilder id = new StringBuilder(SHARD);
-    SequenceNumber.digits(
-        origin == null ? streamStart : Math.max(streamStart, origin.millis()),
-        TIMESTAMP_DIGITS,
-        id);
+    SequenceNumber.digits(idMillis(group, millis), TIMESTAMP_DIGITS, id);
     return id.append('-').append(HexFormat.of().toHexDigits(checksum() ^ number(group))).toString();
   }
 
-  /// Returns the group of the parent shard, or null if the given group's shard has existed since
+  private long idMillis(long group, long millis) {
+    if (millis != ShardStart.FIRST) {
+      return millis;
+    }
+    Split origin = partitioning().origin(group);
+    long streamStart = TableStreams.createdMillis(settings.label());
+    return origin == null ? streamStart : Math.max(streamStart, origin.millis());
+  }
+
+  /// Returns the request that closes the shard with the given start. The partition must be active,
+  /// because the time of a split is not final before that.
+  Request.CloseShard closing(long group, ShardStart shard) {
+    return new Request.CloseShard(group, settings.label(), idMillis(group, shard.millis()));
+  }
+
+  /// Returns this stream's part of a page's partition, or null if the partition does not have it.
+  @Nullable StreamSpan span(ChangesPage page) {
+    return page.streams().stream().filter(span -> span.settings().equals(settings)).findFirst().orElse(null);
+  }
+
+/// Returns the group of the split parent, or null if the given group's partition has existed since
   /// the stream started.
   public @Nullable Long parent(long group) {
     Split origin = partitioning().origin(group);
@@ -96,7 +121,7 @@ public record TableStream(Table table, StreamSettings settings) {
 
   /// Returns the number encoded in a shard ID: the ordinal for one of the table's initial
   /// partitions, otherwise the group number, which is higher than any ordinal.
-  private int number(long group) {
+  int number(long group) {
     boolean isInitial = group < table.id() + Partitioning.numbers(partitioning().initialCount());
     return (int) (isInitial ? Math.max(0, group - table.id() - 1) : group);
   }
@@ -107,7 +132,8 @@ public record TableStream(Table table, StreamSettings settings) {
     return (int) crc.getValue();
   }
 
-  /// Returns the group of the shard with the given ID, or 0 if the stream has no such shard.
+  /// Returns the group of the partition that a shard ID names, or 0 if there is none. Only the
+/// partition knows whether it has that shard.
   long group(String shardId) {
     String digits = shardId.substring(Math.max(0, shardId.length() - Integer.BYTES * 2));
     if (!digits.matches("[0-9a-f]{8}")) {
@@ -116,7 +142,7 @@ public record TableStream(Table table, StreamSettings settings) {
     int number = HexFormat.fromHexDigits(digits) ^ checksum();
     for (long group : groups()) {
       if (number(group) == number) {
-        return shardId(group).equals(shardId) ? group : 0;
+        return group;
       }
     }
     return 0;

@@ -26,7 +26,7 @@ record HelpGroup(String heading, String everyday, String others) {
           new HelpGroup("Replicate tables between regions", "", "peers replicas"),
           new HelpGroup("Place partitions manually", "", "partitions split move transfer"),
           new HelpGroup("Diagnose and repair", "", "support-bundle scrub recover unblock dump"),
-          new HelpGroup("Test an application", "", "reset fault ttl link isolate"),
+          new HelpGroup("Test an application", "", "reset fault close-shards ttl link isolate"),
           new HelpGroup("Test a cluster", "", "bench gameday forget-routes"),
           new HelpGroup("Use the command line", "", "completion help"));
 

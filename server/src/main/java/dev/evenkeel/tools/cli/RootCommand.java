@@ -1,5 +1,6 @@
 package dev.evenkeel.tools.cli;
 
+import dev.evenkeel.tools.cli.admin.CloseShardsCommand;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.config.SettingValue;
@@ -172,7 +173,8 @@ public final class RootCommand implements Runnable {
     commands.add("bench", () -> new BenchCommand(context));
     commands.add("gameday", () -> new GameDayCommand(context));
     commands.add("reset", () -> new ResetCommand(context));
-    commands.add("fault", () -> new FaultCommand(context));
+    commands.add("close-shards", () -> new CloseShardsCommand(context));
+commands.add("fault", () -> new FaultCommand(context));
     commands.add("ttl", () -> TtlCommand.line(context));
     commands.add("link", () -> new LinkCommand(context));
     commands.add("isolate", () -> new IsolateCommand(context));

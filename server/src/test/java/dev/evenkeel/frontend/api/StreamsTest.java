@@ -122,7 +122,7 @@ final class StreamsTest {
     assertThat(
             records
                 .replaceAll("DateTime':[0-9]+", "DateTime':T")
-                .replaceAll("'SequenceNumber':'[0-9]{30}'", "'SequenceNumber':'S'")
+                .replaceAll("'SequenceNumber':'[0-9]{38}'", "'SequenceNumber':'S'")
                 .replaceAll("],'NextShardIterator':'[^']+'}", "]}"))
         .isEqualTo(
             "{'Records':[{'eventID':'x','eventName':'INSERT"

@@ -1,5 +1,7 @@
 package dev.evenkeel.replication.partition;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.cluster.catalogue.ReservedGroups;
@@ -62,7 +64,8 @@ public final class StoreSamples {
           case "index position" -> StoredKeys.indexPosition(7, 8);
           case "stream start" -> StoredKeys.streamBound(7, "label", false);
           case "stream end" -> StoredKeys.streamBound(7, "label", true);
-          case "trim position" -> StoredKeys.trimPosition(7);
+          case "shard start" -> StoredKeys.shardStart(7, "label", 8);
+case "trim position" -> StoredKeys.trimPosition(7);
           case "split record" -> StoredKeys.splitRecord(7);
           case "replica state" -> StoredKeys.replicaState(7);
           case "item version" -> StoredKeys.version(ITEM);
@@ -195,11 +198,12 @@ public final class StoreSamples {
 
   private static Decoded streamBound(long group, byte[] key, byte[] value) throws IOException {
     ItemStore store = storeOf(key, value);
-    if (key[key.length - 1] != 0) {
-      // The end of a stream is readable only after its start.
-      byte[] start = key.clone();
-      start[start.length - 1] = 0;
-      put(store, start, ("\0".repeat(2 * Long.BYTES) + "KEYS_ONLY").getBytes(UTF_8));
+    int labelEnd = new String(key, ISO_8859_1).indexOf(0, Long.BYTES + 1);
+if (key[labelEnd + 1] != 0) {
+// The other keys of a stream are readable only after its start.
+byte[] start = Arrays.copyOf(key, labelEnd + 2);
+start[labelEnd + 1] = 0;
+put(store, start, ("\0".repeat(2 * Long.BYTES) + "KEYS_ONLY").getBytes(UTF_8));
     }
     return new Decoded(StreamBounds.all(group, store));
   }

@@ -17,6 +17,8 @@ import dev.evenkeel.replication.replica.OnePartition;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -51,7 +53,8 @@ class StreamBoundsTest {
     StreamSpan span =
         page.streams().stream().filter(each -> each.settings().equals(stream)).findFirst().get();
     return page.records().stream()
-        .filter(record -> span.contains(record.position()))
+        .filter(record -> record.position().slot() > span.start().slot())
+        .filter(record -> span.end() == null || record.position().slot() < span.end().slot())
         .map(record -> String.valueOf(Objects.requireNonNull(record.after()).get("pk")))
         .toList();
   }
@@ -156,6 +159,52 @@ class StreamBoundsTest {
   private void trim(ChangePosition upTo) {
     long generation = partition.replica().schema().generation();
     assertThat(partition.change(new Request.TrimChanges(OnePartition.TABLE.id(), upTo, generation)))
+        .isInstanceOf(WriteOutcome.Applied.class);
+  }
+
+  private static Request.CloseShard closing(long millis) {
+    return new Request.CloseShard(OnePartition.TABLE.id(), FIRST.label(), millis);
+  }
+
+  private StreamSpan span() {
+    return partition.page(ChangePosition.START).streams().getFirst();
+  }
+
+  /// The time in each ID is far ahead of the clock, so all attempts would store the same key.
+  @Test
+  void concurrentRequestsCloseAShardOnce() {
+    configure(1, FIRST);
+    long millis = Long.MAX_VALUE / 2;
+    for (int round = 0; round < 20; round++) {
+      long before = partition.replica().state().appliedSlot();
+      long deadline = partition.environment().clock().monotonicNanos() + Request.DEADLINE.toNanos();
+      List<CompletableFuture<WriteOutcome>> outcomes =
+          Stream.generate(CompletableFuture<WriteOutcome>::new).limit(10).toList();
+      for (CompletableFuture<WriteOutcome> outcome : outcomes) {
+        partition.replica().change(closing(millis + round), deadline, outcome::complete);
+      }
+      outcomes.forEach(CompletableFuture::join);
+      assertThat(span().lastShard())
+          .isEqualTo(
+              new StreamSpan.ShardStart(
+                  before + 1, millis + round + 1, round == 0 ? 0 : millis + round));
+    }
+  }
+
+  @Test
+  void shardsAreLimitedUntilTheOldestAreTrimmed() {
+    configure(1, FIRST);
+    WriteOutcome outcome;
+    do {
+      outcome = partition.change(closing(span().lastShard().millis()));
+    } while (outcome instanceof WriteOutcome.Applied && span().shards().size() <= 1_000);
+    assertThat(outcome).isInstanceOf(WriteOutcome.Rejected.class);
+    List<StreamSpan.ShardStart> all = span().shards();
+    partition.change(
+        new Request.TrimChanges(
+            OnePartition.TABLE.id(), ChangePosition.endOf(all.get(10).slot()), 1));
+    assertThat(span().shards()).isEqualTo(all.subList(10, 1_000));
+    assertThat(partition.change(closing(span().lastShard().millis())))
         .isInstanceOf(WriteOutcome.Applied.class);
   }
 }

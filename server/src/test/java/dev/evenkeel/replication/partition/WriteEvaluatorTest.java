@@ -96,7 +96,8 @@ class WriteEvaluatorTest {
               Partition.whole(GROUP),
               store,
               new SpeculativeState(store),
-              () -> PartitionStats.NONE);
+              () -> PartitionStats.NONE,
+              _ -> true);
       assertThat(evaluator.of(change).evaluate(1, false))
           .isInstanceOfSatisfying(
               Verdict.OnDisk.class,
@@ -118,7 +119,8 @@ class WriteEvaluatorTest {
               Partition.whole(GROUP),
               store,
               new SpeculativeState(store),
-              () -> PartitionStats.NONE);
+              () -> PartitionStats.NONE,
+              _ -> true);
       for (int i = 0; i < 1_000; i++) {
         assertThat(evaluator.attempt(evaluator.of(change), 1, false, MemoryPool.UNLIMITED.open()))
             .isInstanceOf(Verdict.Propose.class);

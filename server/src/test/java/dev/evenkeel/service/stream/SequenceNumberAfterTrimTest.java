@@ -10,7 +10,8 @@ class SequenceNumberAfterTrimTest {
 
   @Test
   void followsARecordOrAWholeSlot() {
-    assertThat(SequenceNumber.of(new ChangePosition(7, 2).next())).endsWith("70000000003");
-    assertThat(SequenceNumber.of(ChangePosition.endOf(7).next())).endsWith("80000000000");
+    assertThat(SequenceNumber.local(new ChangePosition(7, 2).next()).text())
+        .endsWith("70000000003");
+    assertThat(SequenceNumber.local(ChangePosition.endOf(7).next()).text()).endsWith("80000000000");
   }
 }

@@ -17,13 +17,16 @@ import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.cluster.router.Tables;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.PartitionSchema;
+import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableStreams;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.replication.replica.OnePartition;
 import dev.evenkeel.replication.storagenode.StreamRetention;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -82,7 +85,7 @@ final class StreamReaderTest {
             new RequestRouter(partition.environment(), replicas),
             clock,
             TableStreams.RETENTION);
-    retention = new StreamRetention(clock, TableStreams.RETENTION);
+    retention = new StreamRetention(clock, RetentionLimits.DEFAULT);
     stream = reader.streams("tab", null).getFirst();
   }
 
@@ -113,6 +116,10 @@ final class StreamReaderTest {
         .records();
   }
 
+  private String number(ChangePosition position) {
+    return ShardSpan.all(stream, GROUP, reader.advertised(GROUP)).getFirst().numberAt(position);
+  }
+
   private void trim(ChangePosition upTo) {
     assertThat(partition.change(new Request.TrimChanges(GROUP, upTo, 1)))
         .isInstanceOf(WriteOutcome.Applied.class);
@@ -139,8 +146,8 @@ final class StreamReaderTest {
   void rejectsReadOfTrimmedRecords() {
     List<ChangeRecord> records = all();
     String early = iterator(StreamReader.Start.TRIM_HORIZON, null);
-    String first = SequenceNumber.of(records.get(0).position());
-    String second = SequenceNumber.of(records.get(1).position());
+    String first = number(records.get(0).position());
+    String second = number(records.get(1).position());
     trim(records.get(1).position());
 
     assertRejected(
@@ -255,7 +262,7 @@ final class StreamReaderTest {
     assertThat(retention.consumedUpTo(partition.replica(), WITH_STREAM))
         .isEqualTo(ChangePosition.START);
     ChangePosition last = all().getLast().position();
-    clockOffset = TableStreams.RETENTION.plusMinutes(1);
+    clockOffset = TableStreams.RETENTION.plusMinutes(21);
     assertThat(retention.consumedUpTo(partition.replica(), WITH_STREAM)).isEqualTo(last);
   }
 
@@ -267,7 +274,7 @@ final class StreamReaderTest {
 
   @Test
   void doesNotTrimWhileClockIsAheadOfPeers() throws IOException {
-    clockOffset = TableStreams.RETENTION.plusMinutes(1);
+    clockOffset = TableStreams.RETENTION.plusMinutes(21);
     long wall = partition.environment().clock().wallMicros();
     setPeerClocks(wall);
     assertThat(retention.consumedUpTo(partition.replica(), WITH_STREAM))
@@ -281,10 +288,10 @@ final class StreamReaderTest {
 
   @Test
   void retentionScanResumesWhereItStopped() throws IOException {
-    StreamRetention bounded = new StreamRetention(clock, TableStreams.RETENTION, 2);
+    StreamRetention bounded = new StreamRetention(clock, RetentionLimits.DEFAULT, 2);
     partition.put("d", "1");
     List<ChangePosition> positions = all().stream().map(ChangeRecord::position).toList();
-    clockOffset = TableStreams.RETENTION.plusMinutes(1);
+    clockOffset = TableStreams.RETENTION.plusMinutes(21);
     assertThat(bounded.consumedUpTo(partition.replica(), WITH_STREAM)).isEqualTo(positions.get(1));
     assertThat(bounded.consumedUpTo(partition.replica(), WITH_STREAM)).isEqualTo(positions.get(3));
     assertThat(bounded.consumedUpTo(partition.replica(), WITH_STREAM)).isEqualTo(positions.get(3));
@@ -299,13 +306,13 @@ final class StreamReaderTest {
 
   @Test
   void clockSetBackRetainsRecords() throws IOException {
-    clockOffset = TableStreams.RETENTION.plusMinutes(1);
+    clockOffset = TableStreams.RETENTION.plusMinutes(21);
     assertThat(retention.consumedUpTo(partition.replica(), WITH_STREAM))
         .isEqualTo(all().getLast().position());
     clockOffset = Duration.ZERO;
     assertThat(retention.consumedUpTo(partition.replica(), WITH_STREAM))
         .isEqualTo(ChangePosition.START);
-    clockOffset = TableStreams.RETENTION.plusMinutes(1);
+    clockOffset = TableStreams.RETENTION.plusMinutes(21);
     assertThat(retention.consumedUpTo(partition.replica(), WITH_STREAM))
         .isEqualTo(all().getLast().position());
   }
@@ -315,7 +322,7 @@ final class StreamReaderTest {
     PartitionSchema off = new PartitionSchema(2, List.of(), null, null);
     partition.change(new Request.Configure(GROUP, off));
     assertThat(retention.consumedUpTo(partition.replica(), off)).isEqualTo(ChangePosition.START);
-    clockOffset = TableStreams.RETENTION.plusMinutes(1);
+    clockOffset = TableStreams.RETENTION.plusMinutes(21);
     assertThat(retention.consumedUpTo(partition.replica(), off)).isEqualTo(ChangePosition.END);
   }
 
@@ -339,9 +346,20 @@ final class StreamReaderTest {
             new ChangePosition(9, Integer.MAX_VALUE),
             new ChangePosition(10, 0),
             ChangePosition.END);
-    List<String> numbers = positions.stream().map(SequenceNumber::of).toList();
-    assertThat(numbers).isSorted().doesNotHaveDuplicates();
-    assertThat(numbers.stream().map(SequenceNumber::parse).toList()).isEqualTo(positions);
+    List<SequenceNumber> all =
+        new ArrayList<>(positions.stream().map(SequenceNumber::local).toList());
+    for (ChangePosition at :
+        List.of(
+            ChangePosition.START,
+            new ChangePosition(0, 10),
+            new ChangePosition(Long.MAX_VALUE, 0))) {
+      all.add(new SequenceNumber(at, true, 0xffffffffL));
+      all.add(new SequenceNumber(at, false, 0));
+    }
+    List<String> numbers = all.stream().map(SequenceNumber::text).toList();
+    assertThat(numbers).isSorted().doesNotHaveDuplicates().allMatch(each -> each.length() <= 38);
+    assertThat(numbers.stream().map(BigInteger::new).toList()).isSorted();
+    assertThat(numbers.stream().map(SequenceNumber::parse).toList()).isEqualTo(all);
     for (String wrong : List.of("", "1".repeat(29), "2" + "0".repeat(29), "1" + "9".repeat(29))) {
       assertThat(SequenceNumber.parse(wrong)).as(wrong).isNull();
     }

@@ -99,6 +99,12 @@ class AllFeaturesBugsTest extends MutantSuite {
         mutant("a region that was put back reuses event IDs")
             .patch("service/stream/StreamReader.java", "global += details(version, record);", "")
             .caughtBy(plan(Procedure.PUT_BACK).seed(2), broken(Guarantee.TRIGGERED)),
+        mutant("a rollover moves the end of the previous shard")
+            .patch(
+                "replication/partition/StreamBounds.java",
+                "request.label(), millis, open)",
+                "request.label(), open == 0 ? millis : open, span.lastShard().parentMillis())")
+            .caughtBy(plan(Procedure.BACK_UP).seed(1), "has gained the record"),
         mutant("a query fetches its items from the live store")
             .patch(
                 "engine/storage/MemoryCursor.java",

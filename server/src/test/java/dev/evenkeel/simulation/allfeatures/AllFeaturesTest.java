@@ -16,6 +16,9 @@ class AllFeaturesTest {
     Plan.Step step = new Plan.Step(0, Procedure.BACK_UP, List.of(Trouble.NODE_CRASH));
 
     assertThat(AllFeaturesScenario.run(new Plan(1, 2, false, List.of(step))).events())
-        .contains("global.tombstones-collected", "expiry.item-deleted");
+        .contains(
+            "global.tombstones-collected",
+            "expiry.item-deleted",
+            "simulation.followed-a-shard-to-its-end");
   }
 }

@@ -6,9 +6,11 @@ import dev.evenkeel.guarantees.Guarantee;
 import dev.evenkeel.guarantees.Period;
 import dev.evenkeel.guarantees.RegionClock;
 import dev.evenkeel.guarantees.ReplicaView;
+import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.tools.client.Responses;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeSet;
 
 /// A table in one cluster, with its clients.
@@ -29,6 +31,7 @@ final class CheckedTable {
   private final Calls calls;
 
   private final WritingClient writer;
+  private final ShardWatcher shards;
   private final List<Client> clients;
 
   /// Values are numbered. A stream that was put back has lower ones, from an earlier client.
@@ -44,7 +47,8 @@ final class CheckedTable {
     this.firstValue = all.names;
     this.schema = Schema.of(all.variant(name));
     this.writer = new WritingClient(this);
-    this.clients = List.of(writer, new ReadingClient(this));
+    this.shards = new ShardWatcher(this);
+    this.clients = List.of(writer, new ReadingClient(this), shards);
   }
 
   boolean hasRecovery() {
@@ -119,8 +123,11 @@ final class CheckedTable {
   /// Checks the stream, and returns its records. All clients must be paused.
   ChangeLog checkStream() {
     String arn = Calls.member(calls.ok("DescribeTable", Calls.named(name)), "LatestStreamArn");
+    Map<String, List<ClientResponse>> pages = calls.readShards(arn);
+    shards.check(pages);
     List<Change> records =
-        calls.readStream(arn).stream()
+        pages.values().stream()
+            .flatMap(List::stream)
             .flatMap(page -> Responses.objects(page.json().get("Records")).stream())
             .map(all.items::change)
             .toList();

@@ -110,6 +110,9 @@ final class Cluster {
     region.clockError(deployment.advancedMicros());
     region.hasStartGuards = true;
     region.drawRebuildAfter();
+    // With the default, shards roll over only when the clocks jump.
+    region.shardLifetime =
+        deployment.seed % 4 == 0 ? null : Duration.ofSeconds(1 + Math.floorMod(deployment.seed, 7));
     region.retention(deployment.retention);
     region.archiveAll(bucket.link);
     region.encryption = bucket.keys::of;

@@ -42,6 +42,9 @@ final class Deployment {
   /// Whether some items and keys have the maximum size, which needs a larger log.
   final boolean hasLargeItems;
 
+  /// Whether the regions start at the previous cluster version.
+  final boolean isUpgraded;
+
   /// What has happened so far, for the report of a failure.
   final List<String> log = new ArrayList<>();
 
@@ -71,6 +74,7 @@ final class Deployment {
     // Large items then wait for memory.
     simulator.heapBytes(64L << 20);
     this.random = simulator.stream("all features");
+    this.isUpgraded = plan.isUpgraded();
     this.world = new World(simulator);
   }
 

@@ -2,13 +2,16 @@ package dev.evenkeel.simulation.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.SimulatedNode;
 import dev.evenkeel.simulation.Simulator;
 import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.ZonedRegion;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -260,23 +263,52 @@ public final class Calls {
 
   /// Returns all pages of a stream, with those of parent shards first.
   public List<ClientResponse> readStream(String arn) {
-    List<ClientResponse> found = new ArrayList<>();
+    return readShards(arn).values().stream().flatMap(List::stream).toList();
+  }
+
+  /// Returns the pages of each shard of a stream, with parent shards first.
+  public Map<String, List<ClientResponse>> readShards(String arn) {
     // The catalogue records a split and its new shards only shortly after the split happens.
     until("ListJobs", "{}", jobs -> jobs.isOk() && !jobs.body().contains("\"split\""));
     sleep(2 * SECOND);
-    for (String shard :
-        Shards.inOrder(ok("DescribeStream", "{'StreamArn':'%s'}".formatted(arn)).json())) {
+    Map<String, List<ClientResponse>> found = new LinkedHashMap<>();
+    for (String shard : Shards.inOrder(describeStream(arn))) {
       String request =
           "{'StreamArn':'%s','ShardId':'%s','ShardIteratorType':'TRIM_HORIZON'}"
               .formatted(arn, shard);
-      String iterator = member(ok("GetShardIterator", request), "ShardIterator");
-      while (!iterator.isEmpty()) {
-        ClientResponse page = ok("GetRecords", "{'ShardIterator':'%s'}".formatted(iterator));
-        found.add(page);
-        iterator = page.strings("p").isEmpty() ? "" : member(page, "NextShardIterator");
-      }
+      // A shard may expire after it was listed.
+      found.put(
+          shard,
+          readShard(
+              member(
+                  okOr("ResourceNotFoundException", "GetShardIterator", request),
+                  "ShardIterator")));
     }
     return found;
+  }
+
+  /// Returns the pages from an iterator up to the end of its shard or the first empty page.
+  public List<ClientResponse> readShard(String from) {
+    List<ClientResponse> pages = new ArrayList<>();
+    for (String iterator = from; !iterator.isEmpty(); ) {
+      ClientResponse page = ok("GetRecords", "{'ShardIterator':'%s'}".formatted(iterator));
+      pages.add(page);
+      iterator = page.strings("p").isEmpty() ? "" : member(page, "NextShardIterator");
+    }
+    return pages;
+  }
+
+  /// Returns all pages of a stream's description.
+  public List<Map<String, AttributeValue>> describeStream(String arn) {
+    List<Map<String, AttributeValue>> pages = new ArrayList<>();
+    String last = "";
+    do {
+      String from = last.isEmpty() ? "" : ",'ExclusiveStartShardId':'%s'".formatted(last);
+      ClientResponse page = ok("DescribeStream", "{'StreamArn':'%s'%s}".formatted(arn, from));
+      pages.add(page.json());
+      last = member(page, "LastEvaluatedShardId");
+    } while (!last.isEmpty());
+    return pages;
   }
 
   /// Backs up a table, and checks the keys of a restored copy. Deletes the backup and the copy.

@@ -153,8 +153,14 @@ final class Operator {
   }
 
   private void checkTestControlsAreRejected() {
-    for (String operation : List.of("Reset", "AddFault", "ListFaults", "ClearFaults")) {
-      String body = operation.equals("AddFault") ? "{'Kind':'error'}" : "{}";
+    for (String operation :
+        List.of("Reset", "AddFault", "ListFaults", "ClearFaults", "CloseShards")) {
+      String body =
+          switch (operation) {
+            case "AddFault" -> "{'Kind':'error'}";
+            case "CloseShards" -> "{'TableName':'any'}";
+            default -> "{}";
+          };
       assertThat(calls.okOr("ValidationException", operation, body).body())
           .contains("--test-controls");
     }

@@ -4,6 +4,7 @@ import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.tools.client.Responses;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -12,11 +13,10 @@ import java.util.stream.Stream;
 public final class Shards {
   private Shards() {}
 
-  /// Returns the shards in a `DescribeStream` response, each after its parent.
-  public static Set<String> inOrder(Map<String, AttributeValue> response) {
+  /// Returns the shards in the pages of `DescribeStream`, each after its parent.
+  public static Set<String> inOrder(List<Map<String, AttributeValue>> pages) {
     Map<String, String> parents = new LinkedHashMap<>();
-    for (var shard :
-        Responses.objects(Responses.members(response.get("StreamDescription")).get("Shards"))) {
+    for (var shard : pages.stream().flatMap(page -> of(page).stream()).toList()) {
       parents.put(Responses.text(shard.get("ShardId")), Responses.text(shard.get("ParentShardId")));
     }
     Set<String> ordered = new LinkedHashSet<>();
@@ -27,5 +27,14 @@ public final class Shards {
               .reversed());
     }
     return ordered;
+  }
+
+  public static List<Map<String, AttributeValue>> of(Map<String, AttributeValue> page) {
+    return Responses.objects(Responses.members(page.get("StreamDescription")).get("Shards"));
+  }
+
+  /// Returns a shard's `StartingSequenceNumber` or `EndingSequenceNumber`, or an empty string.
+  public static String bound(Map<String, AttributeValue> shard, String name) {
+    return Responses.text(Responses.members(shard.get("SequenceNumberRange")).get(name));
   }
 }

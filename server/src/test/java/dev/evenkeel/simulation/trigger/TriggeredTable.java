@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /// A cluster of three nodes with the streamed table `orders`, and the function `audit`.
@@ -34,7 +35,12 @@ final class TriggeredTable {
   SimulatedFunctions.Handler handler = _ -> OK;
 
   TriggeredTable(long seed, int partitions) {
-    region = Calls.start(seed, 3, partitions, it -> it.clockError(0)).region;
+    this(seed, partitions, _ -> {});
+  }
+
+  /// @param before configures the region before its first start
+  TriggeredTable(long seed, int partitions, Consumer<ZonedRegion> before) {
+    region = Calls.start(seed, 3, partitions, before.andThen(it -> it.clockError(0))).region;
     calls = new Calls(region);
     region
         .functions()

@@ -241,6 +241,10 @@ public final class StreamFollower implements Workload {
       case "", "ServiceUnavailable", "InternalServerError" -> {}
       case "ExpiredIteratorException" -> session.region().hit("simulation.iterator-expired");
       case "TrimmedDataAccessException" -> trimmed = true;
+      case "ResourceNotFoundException" -> {
+        require(hasDayPassed, "has expired with its shard too early", step.body);
+        trimmed = true;
+      }
       default -> throw new AssertionError(step + " was answered " + response);
     }
   }

@@ -17,7 +17,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Describes a stream and lists its shards, with pagination. A shard stays open until its stream
-/// ends or its partition splits. A split creates child shards.
+/// ends, it rolls over to one child, or its partition splits into two.
 final class DescribeStream implements Operation.Blocking {
   private static final Structure.Builder FILTER_INPUT = Structure.of("ShardFilter");
 

@@ -59,7 +59,7 @@ public record RecordJson(StreamReader streams, Arns arns) {
     image("Keys", keys, out);
     image("NewImage", after, out);
     image("OldImage", before, out);
-    out.string("SequenceNumber", SequenceNumber.of(record.position()))
+    out.string("SequenceNumber", read.sequenceNumber(record))
         .number(
             "SizeBytes", (long) keys.size() + BinaryItem.sizeOf(after) + BinaryItem.sizeOf(before))
         .string("StreamViewType", view.name())

@@ -1,0 +1,144 @@
+package dev.evenkeel.service.stream;
+
+import dev.evenkeel.cluster.catalogue.Catalogue;
+import java.io.IOException;
+import dev.evenkeel.data.model.PartitionSchema;
+import dev.evenkeel.cluster.message.StreamSpan;
+import java.util.concurrent.TimeUnit;
+import java.util.List;
+import dev.evenkeel.replication.storagenode.StorageNode;
+import java.time.Duration;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import dev.evenkeel.data.model.StreamSettings;
+import dev.evenkeel.replication.partition.StreamBounds;
+import dev.evenkeel.platform.task.BackgroundTask;
+import dev.evenkeel.cluster.message.ChangePosition;
+import java.util.function.Supplier;
+import java.util.Collections;
+import java.util.Map;
+import dev.evenkeel.replication.storagenode.ChangeRetention;
+import dev.evenkeel.replication.partition.ChangeRecords;
+import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.cluster.message.ChangeRecord;
+import org.jspecify.annotations.Nullable;
+import dev.evenkeel.replication.storagenode.LocalNodes;
+import dev.evenkeel.cluster.message.Request;
+import dev.evenkeel.cluster.message.StreamSpan.ShardStart;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.platform.environment.Clock;
+
+/// Closes the shards of locally led partitions when their first record has reached the shard
+/// lifetime.
+///
+/// Consumers such as Flink's take a shard whose checkpoint was trimmed for a finished one, which is
+/// right only if shards end. A shard without records can have no such checkpoint. It stays open, so
+/// an idle partition writes nothing. A wrong clock only changes when a shard is closed.
+public final class ShardRollover implements ChangeRetention.ChangeConsumer {
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+  /// The time of the first record of a shard that has none.
+  private static final long NEVER = Long.MAX_VALUE;
+
+  private final LocalNodes nodes;
+  private final Catalogue catalogue;
+  private final Clock clock;
+  private final Supplier<Duration> lifetime;
+  private final Duration retention;
+  private final BackgroundTask task;
+
+  /// By group. Keeps idle partitions from reading the store.
+  private final Map<Long, OpenShard> known = new ConcurrentHashMap<>();
+
+  /// @param applied the partition's applied slot when the shard was read
+  /// @param firstMicros the commit time of its first record, or 0 if that has been trimmed
+  private record OpenShard(long applied, StreamSettings stream, ShardStart start, long firstMicros) {}
+
+  /// @param lifetime zero while shards must not roll over
+  /// @param retention the retention period of streams, which limits the lifetime
+  public ShardRollover(LocalNodes nodes, Catalogue catalogue, Clock clock, Supplier<Duration> lifetime, Duration retention) {
+    this.nodes = nodes;
+    this.catalogue = catalogue;
+    this.clock = clock;
+    this.lifetime = lifetime;
+    this.retention = retention;
+    this.task = BackgroundTask.every("shard-rollover", POLL_INTERVAL, this::poll);
+  }
+
+  public BackgroundTask task() {
+    return task;
+  }
+
+  /// Keeps the records of an open shard. After a long stop, a consumer could otherwise give up a
+  /// shard that then receives more records.
+  @Override
+  public ChangePosition consumedUpTo(StorageReplica partition, PartitionSchema schema) throws IOException {
+    @Nullable OpenShard shard = lifetime.get().isZero() ? null : openShard(partition);
+    return shard == null ? ChangePosition.END : ChangePosition.endOf(shard.start.slot());
+  }
+
+  @Override
+  public void forget(Predicate<Long> isGone) {
+    known.keySet().removeIf(isGone);
+  }
+
+  private void poll() {
+    Duration age = Collections.min(List.of(lifetime.get(), retention));
+    if (age.isZero()) {
+      return;
+    }
+    for (StorageNode node : nodes) {
+      for (StorageReplica replica : node.needingMaintenance()) {
+        try {
+          if (!task.isStopped() && replica.serves()) {
+            closeIfOlder(replica, age);
+          }
+        } catch (IOException e) {
+          task.failed("cannot read the shards of partition " + replica.group(), e);
+        }
+      }
+    }
+  }
+
+  private void closeIfOlder(StorageReplica replica, Duration age) throws IOException {
+    @Nullable OpenShard shard = openShard(replica);
+    if (shard == null || shard.firstMicros > replica.clocks().wallMicros() - TimeUnit.MICROSECONDS.convert(age)) {
+      return;
+    }
+    @Nullable Table table = catalogue.owner(replica.partition().table());
+    @Nullable TableStream stream = table == null ? null : new TableStream(table, shard.stream);
+    if (stream != null && stream.isActive(replica.group())) {
+      // The next poll repeats a request that has failed.
+      replica.change(
+          stream.closing(replica.group(), shard.start),
+          clock.monotonicNanos() + Request.DEADLINE.toNanos(),
+          _ -> {});
+    }
+  }
+
+  private @Nullable OpenShard openShard(StorageReplica replica) throws IOException {
+    if (replica.schema().stream() == null || replica.state().isSplit()) {
+      return null;
+    }
+    long applied = replica.state().appliedSlot();
+    @Nullable OpenShard shard = known.get(replica.group());
+    if (shard != null && shard.applied == applied) {
+      return shard;
+    }
+    @Nullable StreamSpan span = StreamBounds.enabled(replica.group(), replica.store());
+    if (span == null) {
+      return null;
+    }
+    shard = new OpenShard(applied, span.settings(), span.lastShard(), firstMicros(replica, span.lastShard()));
+    known.put(replica.group(), shard);
+    return shard;
+  }
+
+  private static long firstMicros(StorageReplica replica, ShardStart start) throws IOException {
+    if (ChangeRecords.trimmed(replica.store(), replica.group()).slot() > start.slot()) {
+      return 0;
+    }
+    List<ChangeRecord> first = replica.changes(ChangePosition.endOf(start.slot()), 1, 1);
+    return first.isEmpty() ? NEVER : first.getFirst().commitMicros();
+  }
+}

@@ -1,0 +1,306 @@
+package dev.evenkeel.simulation.trigger;
+
+import static dev.evenkeel.simulation.control.Calls.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.evenkeel.data.model.Feature;
+import dev.evenkeel.simulation.ClientResponse;
+import dev.evenkeel.simulation.Silence;
+import dev.evenkeel.simulation.control.Calls;
+import dev.evenkeel.simulation.control.Shards;
+import dev.evenkeel.tools.client.Responses;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/// Checks what the consumers of a stream see over hours, with the default shard lifetime.
+@ExtendWith(Silence.class)
+class ShardRolloverTest {
+  private static final String LETTERS = "abcdefghijklmnopqrst";
+
+  private TriggeredTable table = new TriggeredTable(1, 1);
+
+  private record Shard(String id, String parent, String first, String last) {}
+
+  private List<Shard> shards() {
+    return table.calls.describeStream(table.stream).stream()
+        .flatMap(page -> Shards.of(page).stream())
+        .map(each ->
+            new Shard(
+                Responses.text(each.get("ShardId")),
+                Responses.text(each.get("ParentShardId")),
+                Shards.bound(each, "StartingSequenceNumber"),
+                Shards.bound(each, "EndingSequenceNumber")))
+        .toList();
+  }
+
+  /// Sets all clocks to this long after their start.
+  private void advanceTo(long hours, long minutes) {
+    table.region.clockError(TimeUnit.MINUTES.toMicros(60 * hours + minutes));
+    table.calls.sleep(5 * SECOND);
+  }
+
+  /// @param number empty if the type needs none
+  private ClientResponse open(Shard shard, String type, String number) {
+    return table.calls.until(
+        "GetShardIterator",
+        "{'StreamArn':'%s','ShardId':'%s','ShardIteratorType':'%s'%s}"
+            .formatted(
+                table.stream,
+                shard.id,
+                type,
+                number.isEmpty() ? "" : ",'SequenceNumber':'" + number + "'"),
+        response -> !response.isServerError());
+  }
+
+  private ClientResponse read(ClientResponse opened) {
+    return table.calls.ok(
+        "GetRecords", "{'ShardIterator':'%s'}".formatted(Calls.member(opened, "ShardIterator")));
+  }
+
+  private ClientResponse read(Shard shard) {
+    return read(open(shard, "TRIM_HORIZON", ""));
+  }
+
+  private static String letters(ClientResponse page) {
+    return String.join("", page.strings("v"));
+  }
+
+  private static List<String> numbers(ClientResponse page) {
+    return Calls.members(page, "SequenceNumber");
+  }
+
+  private static boolean isLast(ClientResponse page) {
+    return Calls.member(page, "NextShardIterator").isEmpty();
+  }
+
+  @Test
+  void aShardClosesFourHoursAfterItsFirstRecord() {
+    advanceTo(10, 0);
+    table.putAll("ab");
+    advanceTo(13, 58);
+    assertThat(shards()).singleElement().extracting(Shard::last).isEqualTo("");
+    ClientResponse before = read(shards().getFirst());
+    advanceTo(14, 0);
+    table.putAll("c");
+
+    assertThat(shards()).hasSize(2);
+    Shard parent = shards().getFirst();
+    Shard child = shards().getLast();
+    assertThat(child.parent).isEqualTo(parent.id);
+    assertThat(numbers(read(parent))).isEqualTo(numbers(before)).endsWith(parent.last);
+    assertThat(new BigInteger(child.first)).isGreaterThan(new BigInteger(parent.last));
+    for (ClientResponse opened :
+        List.of(open(parent, "AFTER_SEQUENCE_NUMBER", parent.last), open(parent, "LATEST", ""))) {
+      assertThat(read(opened)).matches(page -> isLast(page) && letters(page).isEmpty());
+    }
+    assertThat(read(child)).matches(page -> !isLast(page) && letters(page).equals("c"));
+    assertThat(open(parent, "AT_SEQUENCE_NUMBER", numbers(read(child)).getFirst()).error())
+        .isEqualTo("ValidationException");
+    ClientResponse children =
+        table.calls.ok(
+            "DescribeStream",
+            "{'StreamArn':'%s','ShardFilter':{'Type':'CHILD_SHARDS','ShardId':'%s'}}"
+                .formatted(table.stream, parent.id));
+    assertThat(Calls.members(children, "ShardId")).containsExactly(child.id);
+
+    table.calls.ok(
+        "UpdateTable", "{'TableName':'orders','StreamSpecification':{'StreamEnabled':false}}");
+    advanceTo(20, 0);
+    assertThat(shards()).hasSize(2).noneMatch(shard -> shard.last.isEmpty());
+  }
+
+  @Test
+  void anIdlePartitionGetsNoMoreShards() {
+    table.putAll("a");
+    advanceTo(5, 0);
+    List<String> ids = shards().stream().map(Shard::id).toList();
+    for (int hours : List.of(10, 20, 30)) {
+      advanceTo(hours, 0);
+    }
+    assertThat(shards()).extracting(Shard::id).hasSize(2).isEqualTo(ids);
+  }
+
+  @Test
+  void aConsumerThatGivesUpATrimmedShardGetsAllLaterRecords() {
+    table.putAll("ab");
+    Shard first = shards().getFirst();
+    String checkpoint = numbers(read(first)).getFirst();
+    advanceTo(25, 0);
+    assertThat(open(first, "AFTER_SEQUENCE_NUMBER", checkpoint).error())
+        .isEqualTo("TrimmedDataAccessException");
+    table.putAll("cd");
+    advanceTo(30, 0);
+    table.putAll("e");
+    assertThat(
+            shards().stream()
+                .filter(each -> !each.id.equals(first.id))
+                .map(each -> letters(read(each))))
+        .containsExactly("cd", "e");
+
+    advanceTo(50, 0);
+    assertThat(shards()).extracting(Shard::id).doesNotContain(first.id);
+    assertThat(shards().getFirst().parent).isEqualTo(first.id);
+    assertThat(open(first, "AFTER_SEQUENCE_NUMBER", checkpoint).error())
+        .isEqualTo("ResourceNotFoundException");
+  }
+
+  @Test
+  void theStartOfABusyStreamCanBeReadSlowly() {
+    for (int i = 0; i < LETTERS.length(); i++) {
+      advanceTo(0, 10 * i);
+      table.putAll(LETTERS.substring(i, i + 1));
+    }
+    advanceTo(24, 63);
+    Shard shard = shards().getFirst();
+    ClientResponse oldest = open(shard, "TRIM_HORIZON", "");
+    advanceTo(24, 77);
+    assertThat(letters(read(oldest))).isEqualTo(LETTERS.substring(7));
+    assertThat(letters(read(open(shard, "AFTER_SEQUENCE_NUMBER", shard.first))))
+        .isEqualTo(LETTERS.substring(7));
+    assertThat(letters(read(shard))).isEqualTo(LETTERS.substring(8));
+    advanceTo(24, 95);
+    assertThat(open(shard, "AT_SEQUENCE_NUMBER", shard.first).error())
+        .isEqualTo("TrimmedDataAccessException");
+  }
+
+  @Test
+  void sequenceNumbersAreUniqueAndBeginAfterTheStartingNumber() {
+    table = new TriggeredTable(1, 4);
+    List<Shard> shards = shards();
+    table.putAll(LETTERS);
+    List<String> all = new ArrayList<>();
+    for (Shard shard : shards) {
+      List<String> numbers = numbers(read(open(shard, "AFTER_SEQUENCE_NUMBER", shard.first)));
+      assertThat(numbers)
+          .allMatch(each -> new BigInteger(each).compareTo(new BigInteger(shard.first)) > 0);
+      all.addAll(numbers);
+    }
+    assertThat(all).hasSize(LETTERS.length()).doesNotHaveDuplicates();
+    assertThat(open(shards.getLast(), "AT_SEQUENCE_NUMBER", all.getFirst()).error())
+        .isEqualTo("ValidationException");
+  }
+
+  @Test
+  void pagesListEveryShardOnceAndAfterItsParent() {
+    table = new TriggeredTable(1, 3);
+    for (int hours : List.of(5, 10, 15)) {
+      LETTERS.chars().forEach(key -> table.put(Character.toString(key), "at " + hours));
+advanceTo(hours, 0);
+      table.calls.ok("SplitPartition", Calls.named("orders"));
+      table.calls.sleep(10 * SECOND);
+    }
+    List<String> paged = new ArrayList<>();
+    for (String from = ""; paged.isEmpty() || !from.isEmpty(); ) {
+      ClientResponse page =
+          table.calls.ok(
+              "DescribeStream",
+              "{'StreamArn':'%s','Limit':2%s}"
+                  .formatted(
+                      table.stream,
+                      from.isEmpty() ? "" : ",'ExclusiveStartShardId':'" + from + "'"));
+      paged.addAll(Calls.members(page, "ShardId"));
+      from = Calls.member(page, "LastEvaluatedShardId");
+    }
+    List<Shard> shards = shards();
+    assertThat(paged)
+        .isEqualTo(shards.stream().map(Shard::id).toList())
+        .hasSizeGreaterThan(15)
+        .isSorted();
+    for (Shard shard : shards) {
+      assertThat(
+              shard.parent.isEmpty()
+                  || paged.subList(0, paged.indexOf(shard.id)).contains(shard.parent))
+          .isTrue();
+      assertThat(shards.stream().anyMatch(each -> each.parent.equals(shard.id)))
+          .isEqualTo(!shard.last.isEmpty());
+    }
+  }
+
+  @Test
+  void aDiscardedBatchNamesTheShardOfItsRecords() throws IOException {
+    table.putAll("ab");
+    advanceTo(5, 0);
+    table.putAll("cd");
+    table.handler =
+        call ->
+            TriggeredTable.letters(call).contains("c") ? TriggeredTable.ERROR : TriggeredTable.OK;
+    table.map(
+        "audit",
+        "TRIM_HORIZON",
+        ",'MaximumRetryAttempts':0,'DestinationConfig':{'OnFailure':{'Destination':'arn:aws:s3:::failed'}}");
+    table.expectBatches("ab", "cd");
+    Shard child = shards().getLast();
+    assertThat(table.discarded().values())
+        .singleElement()
+        .asString()
+        .contains(
+            "\"shardId\":\"%s\",\"startSequenceNumber\":\"%s\""
+                .formatted(child.id, numbers(read(child)).getFirst()));
+  }
+
+  @Test
+  void consumersContinueThroughAnUpgrade() {
+    table =
+        new TriggeredTable(
+            1,
+            1,
+            region ->
+                region
+                    .nodes()
+                    .forEach(node -> node.runVersion(Feature.SHARD_ROLLOVER.version() - 1)));
+    table.map("audit", "TRIM_HORIZON", "");
+    table.putAll("ab");
+    advanceTo(5, 0);
+    Shard old = shards().getFirst();
+    List<String> oldNumbers = numbers(read(old));
+    ClientResponse oldIterator = open(old, "AFTER_SEQUENCE_NUMBER", oldNumbers.getFirst());
+    assertThat(oldNumbers).hasSize(2).allMatch(each -> each.length() == 30);
+
+    table.calls.stopRegion();
+    table.region.nodes().forEach(node -> node.runVersion(Feature.NEWEST));
+    table.calls.startRegion();
+    table.calls.ok("FinalizeUpgrade", "{}");
+    table.putAll("c");
+    table.calls.sleep(5 * SECOND);
+    assertThat(shards()).as("rollover stays off").containsExactly(old);
+
+    table.calls.ok("SetSetting", "{'Name':'shard-lifetime','Value':'4h'}");
+    table.calls.sleep(5 * SECOND);
+    table.putAll("de");
+    assertThat(read(oldIterator)).matches(page -> isLast(page) && letters(page).equals("bc"));
+    assertThat(numbers(read(old))).startsWith(oldNumbers.toArray(String[]::new));
+    Shard child = shards().getLast();
+    assertThat(child.parent).isEqualTo(old.id);
+    assertThat(letters(read(open(child, "AFTER_SEQUENCE_NUMBER", child.first)))).isEqualTo("de");
+
+    // The trigger resumes at a checkpoint in the newer shard.
+    table.calls.sleep(5 * SECOND);
+    table.calls.stopRegion();
+    table.calls.startRegion();
+    table.putAll("f");
+    table.calls.sleep(10 * SECOND);
+    assertThat(String.join("", table.batches())).isEqualTo("abcdef");
+  }
+
+  @Test
+  void ttlDelayKeepsAnExpiredItem() {
+    table.calls.ok("SetSetting", "{'Name':'ttl-delay','Value':'15m'}");
+    table.calls.ok(
+        "UpdateTimeToLive",
+        "{'TableName':'orders','TimeToLiveSpecification':{'Enabled':true,'AttributeName':'t'}}");
+    table.calls.sleep(5 * SECOND);
+    table.calls.ok(
+        "PutItem",
+        "{'TableName':'orders','Item':{'p':{'S':'a'},'t':{'N':'%d'}}}"
+            .formatted(table.calls.seconds()));
+    advanceTo(0, 14);
+    assertThat(table.calls.scan("orders")).containsExactly("a");
+    advanceTo(0, 15);
+    assertThat(table.calls.scan("orders")).isEmpty();
+  }
+}
