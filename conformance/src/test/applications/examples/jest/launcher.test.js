@@ -23,6 +23,13 @@ test('a fault applies until it is cleared', async () => {
   await dynamodb.scan({ TableName: 'places' });
 });
 
+test('closeShards() closes the shards of a stream', async () => {
+  await expect(connect().closeShards('places')).rejects.toThrow(/Table places has no enabled stream/);
+  const StreamSpecification = { StreamEnabled: true, StreamViewType: 'KEYS_ONLY' };
+  await new DynamoDB({}).updateTable({ TableName: 'places', StreamSpecification });
+  await connect().closeShards('places');
+});
+
 test('an invalid fault is rejected', async () => {
   await expect(connect().fault('latency')).rejects.toThrow(/rejected fault-add: The fault latency needs a delay/);
 });

@@ -43,6 +43,15 @@ def test_fault_applies_until_it_is_cleared(evenkeel):
     places(evenkeel).scan()
 
 
+def test_close_shards_gives_a_shard_a_child(evenkeel):
+    table = places(evenkeel)
+    table.update(StreamSpecification={"StreamEnabled": True, "StreamViewType": "KEYS_ONLY"})
+    evenkeel.close_shards("places")
+    streams = boto3.client("dynamodbstreams", endpoint_url=evenkeel.endpoint)
+    parent, child = streams.describe_stream(StreamArn=table.latest_stream_arn)["StreamDescription"]["Shards"]
+    assert child["ParentShardId"] == parent["ShardId"]
+
+
 def test_invalid_fault_is_rejected(evenkeel):
     with pytest.raises(EvenkeelError, match="rejected fault-add: The fault latency needs a delay"):
         evenkeel.fault("latency")

@@ -36,6 +36,7 @@ final class Connection implements AutoCloseable {
           "ListAlarms",
           "SilenceAlarm",
           "DescribeCanaries",
+          "SetSetting",
           "FinalizeUpgrade");
   private static final Set<String> SCALING_OPERATIONS =
       Set.of(

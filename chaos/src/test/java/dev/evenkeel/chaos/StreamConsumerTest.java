@@ -13,8 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A Kinesis Client Library consumer reads a table's stream through one node and keeps its leases
 /// and checkpoints in the same cluster. Meanwhile the table's leaders are killed, paused and
-/// gracefully restarted, its partitions are split, and the consumer itself is killed.
-/// `-Dchaos.long=true` runs more rounds.
+/// gracefully restarted, its partitions are split, and the consumer itself is killed. Its shards
+/// roll over all the time. `-Dchaos.long=true` runs more rounds.
 @Tag("chaos")
 @Tag("deep")
 class StreamConsumerTest {
@@ -31,7 +31,9 @@ class StreamConsumerTest {
     long seed = Seed.choose();
     try (RegionProcesses region =
         new RegionProcesses(
-            directory, RegionSetup.plain().withEach(List.of("--region", StreamConsumer.REGION)))) {
+            directory,
+            RegionSetup.plain()
+                .withEach(List.of("--region", StreamConsumer.REGION, "--shard-lifetime=30s")))) {
       region.start();
       String arn = createFollowedTable(region);
       try (FollowedVersions followed = new FollowedVersions(directory, region.ports(), arn)) {
@@ -44,6 +46,47 @@ class StreamConsumerTest {
     } catch (Exception | AssertionError e) {
       throw new AssertionError(
           Seed.repeat(StreamConsumerTest.class, seed) + "; " + e.getMessage(), e);
+    }
+  }
+
+  @Test
+  void aConsumerMissesNothingAcrossAnUpgradeAndRollovers() throws Exception {
+    StreamConsumer.fetch(directory);
+    try (RegionProcesses region =
+        new RegionProcesses(
+            directory, RegionSetup.plain().withEach(List.of("--region", StreamConsumer.REGION)))) {
+      region.installEverywhere(Executable.previous());
+      region.start();
+      String arn = createFollowedTable(region);
+      try (FollowedVersions followed = new FollowedVersions(directory, region.ports(), arn)) {
+        followed.awaitProgress();
+        for (int node = 0; node < RegionProcesses.NODES; node++) {
+          region.install(node, Executable.CURRENT);
+          restartGracefully(region, node);
+        }
+        // The new consumer resumes at a checkpoint that the previous release has issued.
+        followed.replaceConsumer("bob");
+        try (RetryingClient client = new RetryingClient(region, 0)) {
+          Await.until(
+              LEADER_LIMIT,
+              "the finalization",
+              () -> client.send("FinalizeUpgrade", "{}").isSuccess());
+          followed.awaitProgress();
+          client.call("SetSetting", "{\"Name\": \"shard-lifetime\", \"Value\": \"10s\"}");
+          String stream = "{\"StreamArn\": \"" + arn + "\"}";
+          Await.until(
+              LEADER_LIMIT,
+              "two rollovers of each partition",
+              () -> {
+                String shards = client.send("DescribeStream", stream).body();
+                int all = shards.split("\"ShardId\"", -1).length - 1;
+                int closed = shards.split("EndingSequenceNumber", -1).length - 1;
+                return closed > 0 && closed >= 2 * (all - closed);
+              });
+        }
+        followed.awaitProgress();
+        followed.finish();
+      }
     }
   }
 

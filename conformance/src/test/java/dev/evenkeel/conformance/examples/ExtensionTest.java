@@ -96,6 +96,9 @@ class ExtensionTest {
       assertThatIllegalStateException()
           .isThrownBy(() -> server.fault(Fault.of("latency")))
           .withMessageContaining("needs a delay");
+      assertThatIllegalStateException()
+          .isThrownBy(() -> server.closeShards("places"))
+          .withMessageContaining("Table places has no enabled stream");
       server.reset();
       assertThat(client.listTables().tableNames()).containsExactly("places");
     }

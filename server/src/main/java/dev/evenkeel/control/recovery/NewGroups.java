@@ -2,13 +2,18 @@ package dev.evenkeel.control.recovery;
 
 import dev.evenkeel.cluster.catalogue.ReservedGroups;
 import dev.evenkeel.cluster.message.Request;
+import dev.evenkeel.cluster.message.StreamSpan;
 import dev.evenkeel.data.model.PartitionSchema;
+import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Replication;
+import dev.evenkeel.data.model.Split;
 import dev.evenkeel.data.model.Table;
+import dev.evenkeel.data.model.TableStreams;
 import dev.evenkeel.engine.paxos.Configuration;
 import dev.evenkeel.engine.paxos.Member;
 import dev.evenkeel.engine.rpc.ClusterId;
 import dev.evenkeel.engine.rpc.NodeIdentity;
+import dev.evenkeel.replication.partition.StreamBounds;
 import dev.evenkeel.replication.replica.OfflinePartition;
 import java.io.IOException;
 import java.util.List;
@@ -18,8 +23,14 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param cluster the ID of the recovered cluster
 /// @param micros the commit time of the first change in an empty partition
+/// @param version the cluster version
 record NewGroups(
-    Workspace work, Reports reports, ClusterId cluster, Settlement settlement, long micros) {
+    Workspace work,
+    Reports reports,
+    ClusterId cluster,
+    Settlement settlement,
+    long micros,
+    int version) {
   /// Each recovery continues all logs at the next multiple of this. Stream readers and backups may
   /// hold positions that the lost nodes had reached, so those must not get another meaning.
   private static final long SLOTS_PER_HISTORY = 1L << 44;
@@ -35,7 +46,7 @@ record NewGroups(
         work.discard(group);
         continue;
       }
-      OfflinePartition partition = new OfflinePartition(work.store(), group.state());
+      OfflinePartition partition = new OfflinePartition(work.store(), group.state(), version);
       partition.skipTo(cluster.recoveries() * SLOTS_PER_HISTORY);
       @Nullable Table owner = table.table();
       if (owner != null) {
@@ -49,6 +60,7 @@ record NewGroups(
       }
       if (table.schema() != null && !group.state().isSplit()) {
         configure(group, partition, table.schema());
+        closeShard(group, partition, table.partitions().partitioning());
       }
       for (Request.Finish finish :
           group.schema().isRetired() ? List.<Request.Finish>of() : settlement.finishes(group)) {
@@ -60,6 +72,24 @@ record NewGroups(
                   .map(node -> new Member(identity(node), Member.Kind.STORAGE))
                   .toList()));
     }
+  }
+
+  /// The lost entries may have closed the shard that is open here. Consumers that have finished it
+  /// would miss its new records, so those go to a child.
+  private void closeShard(
+      SalvagedGroup group, OfflinePartition partition, Partitioning partitioning)
+      throws IOException {
+    @Nullable StreamSpan span = StreamBounds.enabled(group.group(), work.store());
+    if (span == null || span.shards().isEmpty() || group.isComplete()) {
+      return;
+    }
+    // The time in the ID of a first shard is that of its stream or split.
+    String label = span.settings().label();
+    @Nullable Split origin = partitioning.origin(group.group());
+    long first = Math.max(TableStreams.createdMillis(label), origin == null ? 0 : origin.millis());
+    partition.change(
+        new Request.CloseShard(group.group(), label, Math.max(first, span.lastShard().millis())),
+        0);
   }
 
   private void configure(SalvagedGroup group, OfflinePartition partition, PartitionSchema schema)

@@ -192,7 +192,12 @@ public record Recovery(
     beginHistory(system, cluster);
     NewGroups groups =
         new NewGroups(
-            work, reports, cluster, settlement, ofSystem.groups.getFirst().state().newestCommit());
+            work,
+            reports,
+            cluster,
+            settlement,
+            ofSystem.groups.getFirst().state().newestCommit(),
+            new ClusterVersion(system).refresh().current());
     for (TableSalvage.Salvaged table : all) {
       groups.form(table);
     }

@@ -35,10 +35,13 @@ import org.jspecify.annotations.Nullable;
 public final class OfflinePartition {
   private final ItemStore store;
   private final Partition partition;
+  private final int version;
   private ReplicaState state;
 
   /// @param store must contain the partition's data as of the state
-  public OfflinePartition(ItemStore store, ReplicaState state) {
+  /// @param version the cluster version, which limits the formats that requests store
+  public OfflinePartition(ItemStore store, ReplicaState state, int version) {
+    this.version = version;
     this.store = store;
     this.partition = state.partition();
     this.state = state;
@@ -118,7 +121,12 @@ public final class OfflinePartition {
   }
 
   private WriteEvaluator evaluator() {
-    return new WriteEvaluator(partition, store, new SpeculativeState(store), state::totals, _ -> false);
+    return new WriteEvaluator(
+        partition,
+        store,
+        new SpeculativeState(store),
+        state::totals,
+        feature -> feature.isIn(version));
   }
 
   private void apply(Value value) throws IOException {

@@ -2,9 +2,9 @@
 ///
 /// Each partition keeps an expiry entry for every item with a TTL, ordered by expiry second
 /// (`ItemExpiry`). Two loops per node handle the locally led partitions. [ExpirySweeper] deletes
-/// expired items. [ExpiryBackfiller] backfills entries for items that predate the table's TTL
-/// attribute, then marks TTL as ENABLED in the catalogue. [TableSweep] sweeps a single table on
-/// demand.
+/// expired items after `ttl-delay`. [ExpiryBackfiller] backfills entries for items that predate the
+/// table's TTL attribute, then marks TTL as ENABLED in the catalogue. [TableSweep] sweeps a single
+/// table on demand.
 ///
 /// Invariants:
 ///

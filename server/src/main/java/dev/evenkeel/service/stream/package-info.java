@@ -1,15 +1,17 @@
 /// DynamoDB Streams: exposes a table's changes to stream readers.
 ///
 /// Each partition keeps a record of every change, in log order. A stream is the span of that log
-/// from the entry that enabled it to the entry that disabled it. It has one shard per partition of
-/// its table. A deleted table's streams end with the table and are read like any other ended stream
-/// (`DeletedTables`).
+/// from the entry that enabled it to the entry that disabled it. Further entries divide that span
+/// into shards ([ShardSpan], [ShardRollover]). A deleted table's streams end with the table and are
+/// read like any other ended stream (`DeletedTables`).
 ///
 /// ```
 /// stream ARN      = table ARN ‖ "/stream/" ‖ label
 /// shard id        = "shardId-" ‖ creation time (20 digits: ms since the epoch) ‖ "-"
 ///                   ‖ CRC-32 of partition ‖ "/" ‖ label (8 hex digits)
-/// sequence number = "1" ‖ slot (19 digits) ‖ number within the entry (10 digits)
+/// sequence number = "2" ‖ slot (19 digits) ‖ number within the entry (7) ‖ "1", or "0" for the
+///                   place before that record ‖ partition (10). Shards from before
+///                   `Feature.SHARD_ROLLOVER` keep "1" ‖ slot (19) ‖ number within the entry (10).
 /// local event ID  = hex(group (8) ‖ slot (8) ‖ number (4))
 /// event ID        = hex(version 3 UUID of TableId ‖ label ‖ local event ID ‖ "/" ‖
 ///                   commit time (decimal µs) ‖ "/" ‖ decimal CRC-32C of the new item ‖ "/" ‖
@@ -29,6 +31,7 @@
 /// Invariants:
 ///
 /// - For each key, a stream contains exactly the chosen changes, once each and in order.
+/// - A closed shard never gains a record, and sequence numbers rise from parent to child.
 /// - LATEST starts after every change acknowledged before the call. The leader determines that
 ///   position.
 /// - If records were trimmed before a reader got to them, the reader gets an error. It never

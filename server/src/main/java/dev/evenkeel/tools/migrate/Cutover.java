@@ -227,6 +227,11 @@ public record Cutover(
                   + ", because AWS allows one change per hour; enable it for the attribute '"
                   + ttlAttribute
                   + "' after that hour");
+    } else if (!ttlAttribute.isEmpty()) {
+      migration
+          .reporter()
+          .print(
+              "note: AWS deletes expired items after minutes to days, and Evenkeel after its setting ttl-delay (default: 0)");
     }
     migration.target().unmark();
     if (directory.tryLock(StateDirectory.Lock.FOLLOWER)) {

@@ -6,11 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.simulation.ClientResponse;
 import dev.evenkeel.simulation.Silence;
+import dev.evenkeel.simulation.SimulatedRecovery;
+import dev.evenkeel.simulation.ZonedNode;
 import dev.evenkeel.simulation.control.Calls;
 import dev.evenkeel.simulation.control.Shards;
 import dev.evenkeel.tools.client.Responses;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -190,7 +193,7 @@ class ShardRolloverTest {
     table = new TriggeredTable(1, 3);
     for (int hours : List.of(5, 10, 15)) {
       LETTERS.chars().forEach(key -> table.put(Character.toString(key), "at " + hours));
-advanceTo(hours, 0);
+      advanceTo(hours, 0);
       table.calls.ok("SplitPartition", Calls.named("orders"));
       table.calls.sleep(10 * SECOND);
     }
@@ -285,6 +288,27 @@ advanceTo(hours, 0);
     table.putAll("f");
     table.calls.sleep(10 * SECOND);
     assertThat(String.join("", table.batches())).isEqualTo("abcdef");
+  }
+
+  @Test
+  void aRecoveryThatLosesARolloverDoesNotReopenTheShard() {
+    table.putAll("a");
+    table.calls.sleep(5 * SECOND);
+    ZonedNode survivor = table.region.nodes().iterator().next();
+    survivor.stopGracefully();
+    advanceTo(5, 0);
+    table.putAll("b");
+    Shard closed = shards().getFirst();
+    assertThat(closed.last).isNotEmpty();
+    table.region.nodes().forEach(ZonedNode::stop);
+    SimulatedRecovery recovery = new SimulatedRecovery(table.calls, List.of(survivor));
+    recovery.confirm(null);
+    // Otherwise the shard would soon roll over again.
+    table.region.shardLifetime = Duration.ZERO;
+    recovery.startSurvivors();
+    table.putAll("c");
+    assertThat(shards()).hasSize(2).startsWith(closed);
+    assertThat(letters(read(shards().getLast()))).isEqualTo("c");
   }
 
   @Test
