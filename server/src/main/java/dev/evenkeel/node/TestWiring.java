@@ -1,6 +1,5 @@
 package dev.evenkeel.node;
 
-import dev.evenkeel.service.stream.ShardCloser;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.control.testing.Faults;
 import dev.evenkeel.control.testing.FaultyOperation;
@@ -12,6 +11,7 @@ import dev.evenkeel.frontend.api.item.Interference;
 import dev.evenkeel.frontend.api.table.TableWaiter;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.replication.storagenode.LocalNodes;
+import dev.evenkeel.service.stream.ShardCloser;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -51,7 +51,8 @@ final class TestWiring {
       Function<Interference, List<Operation>> rebuilt,
       Catalogue catalogue,
       LocalNodes nodes,
-      IndexWait indexWait, ShardCloser shards) {
+      IndexWait indexWait,
+      ShardCloser shards) {
     List<Operation> all = new ArrayList<>();
     Set<String> names = new HashSet<>();
     for (Operation each : operations) {
@@ -62,7 +63,8 @@ final class TestWiring {
         all.add(each);
       }
     }
-    all.addAll(new TestOperations(environment, faults, names, catalogue, nodes, indexWait, shards).all());
+    all.addAll(
+        new TestOperations(environment, faults, names, catalogue, nodes, indexWait, shards).all());
     return all;
   }
 }

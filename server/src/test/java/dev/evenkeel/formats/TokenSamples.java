@@ -1,7 +1,6 @@
 package dev.evenkeel.formats;
 
 import dev.evenkeel.cluster.catalogue.ItemFields;
-import dev.evenkeel.cluster.message.ChangePosition;
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.StreamSettings;
@@ -37,9 +36,11 @@ final class TokenSamples {
         yield new Decoded(iterator).writesText(text, iterator::encode);
       }
       case "sequence number" -> {
-        SequenceNumber number = (SequenceNumber) Internals.call(SequenceNumber.class, "parse", text);
-// The older format holds only a position.
-yield new Decoded(text.startsWith("1") ? number.position() : number).writesText(text, number::text);
+        SequenceNumber number =
+            (SequenceNumber) Internals.call(SequenceNumber.class, "parse", text);
+        // The older format holds only a position.
+        yield new Decoded(text.startsWith("1") ? number.position() : number)
+            .writesText(text, number::text);
       }
       case "statement" -> {
         Class<?> type = Internals.type("frontend.api.statement.StatementToken");

@@ -40,7 +40,7 @@ public final class OutcomeCodec {
   private static final int VERSIONS = 0x23;
   private static final int FOUND = 0x24;
   private static final int PARTIAL = 0x26;
-private static final int CHANGES_WITH_SHARDS = 0x27;
+  private static final int CHANGES_WITH_SHARDS = 0x27;
   private static final int NOT_LOADED = 0x25;
   private static final int READ_FAILED = 0x31;
   private static final int NOT_LEADER = 0x32;
@@ -173,7 +173,7 @@ private static final int CHANGES_WITH_SHARDS = 0x27;
                           in.varint())));
       case NOT_LOADED -> new SearchOutcome.NotLoaded();
       case CHANGES -> new ChangesOutcome.Read(changes(in, false));
-case CHANGES_WITH_SHARDS -> new ChangesOutcome.Read(changes(in, true));
+      case CHANGES_WITH_SHARDS -> new ChangesOutcome.Read(changes(in, true));
       case VERSIONS -> new VersionsOutcome.Read(VersionPage.read(in));
       case SYNCHRONIZED ->
           new WriteOutcome.Synchronized(ReplicationState.decode(in.bytes()), in.int64());
@@ -392,8 +392,9 @@ case CHANGES_WITH_SHARDS -> new ChangesOutcome.Read(changes(in, true));
       bytes += bytes(record.before()) + bytes(record.after());
     }
     // Shard starts are stored only once every process can read them.
-boolean hasShards = page.streams().stream().anyMatch(span -> !span.shards().isEmpty());
-WireWriter out = start(hasShards ? CHANGES_WITH_SHARDS : CHANGES, bytes).varint(page.records().size());
+    boolean hasShards = page.streams().stream().anyMatch(span -> !span.shards().isEmpty());
+    WireWriter out =
+        start(hasShards ? CHANGES_WITH_SHARDS : CHANGES, bytes).varint(page.records().size());
     for (ChangeRecord record : page.records()) {
       position(record.position(), out).int64(record.commitMicros()).int8(record.flags());
       if (record.outgoing() != null) {
@@ -408,11 +409,14 @@ WireWriter out = start(hasShards ? CHANGES_WITH_SHARDS : CHANGES, bytes).varint(
       StreamSpan.Bound end = span.end();
       out.bool(end != null);
       if (end != null) {
-        bound(end, out); }
-if (hasShards) {
-out.varint(span.shards().size());
-span.shards().forEach(each -> out.int64(each.slot()).int64(each.millis()).int64(each.parentMillis()));
-}
+        bound(end, out);
+      }
+      if (hasShards) {
+        out.varint(span.shards().size());
+        span.shards()
+            .forEach(
+                each -> out.int64(each.slot()).int64(each.millis()).int64(each.parentMillis()));
+      }
     }
     return out.finish();
   }
@@ -445,11 +449,11 @@ span.shards().forEach(each -> out.int64(each.slot()).int64(each.millis()).int64(
     for (int left = in.count(); left > 0; left--) {
       StreamSettings settings = SchemaCodec.stream(in);
       StreamSpan span = new StreamSpan(settings, bound(in), in.bool() ? bound(in) : null);
-List<StreamSpan.ShardStart> shards = new ArrayList<>();
-for (int starts = hasShards ? in.count() : 0; starts > 0; starts--) {
-shards.add(new StreamSpan.ShardStart(in.int64(), in.int64(), in.int64()));
-}
-streams.add(span.withShards(shards));
+      List<StreamSpan.ShardStart> shards = new ArrayList<>();
+      for (int starts = hasShards ? in.count() : 0; starts > 0; starts--) {
+        shards.add(new StreamSpan.ShardStart(in.int64(), in.int64(), in.int64()));
+      }
+      streams.add(span.withShards(shards));
     }
     return new ChangesPage(records, applied, trimmed, streams);
   }

@@ -47,7 +47,7 @@ public final class RequestCodec {
   private static final int READ_VERSIONS = 0x1e;
   private static final int CLOSE_TIME = 0x30;
   private static final int SEARCH_VECTORS = 0x31;
-private static final int CLOSE_SHARD = 0x32;
+  private static final int CLOSE_SHARD = 0x32;
 
   private static final int PUT = 0x01;
   private static final int DELETE = 0x02;
@@ -79,8 +79,9 @@ private static final int CLOSE_SHARD = 0x32;
       case Request.Retire(long group) -> out.int8(RETIRE).int64(group);
       case Request.CloseTime(long group, long micros) ->
           out.int8(CLOSE_TIME).int64(group).int64(micros);
-      case Request.CloseShard(long group, var label, long millis) -> out.int8(CLOSE_SHARD).int64(group).text(label).int64(millis);
-case Request.TrimChanges(long group, var upTo, long generation) ->
+      case Request.CloseShard(long group, var label, long millis) ->
+          out.int8(CLOSE_SHARD).int64(group).text(label).int64(millis);
+      case Request.TrimChanges(long group, var upTo, long generation) ->
           out.int8(TRIM_CHANGES)
               .int64(group)
               .int64(upTo.slot())
@@ -177,7 +178,7 @@ case Request.TrimChanges(long group, var upTo, long generation) ->
           case RETIRE -> new Request.Retire(group);
           case CLOSE_TIME -> new Request.CloseTime(group, in.int64());
           case CLOSE_SHARD -> new Request.CloseShard(group, in.text(), in.int64());
-case TRIM_CHANGES ->
+          case TRIM_CHANGES ->
               new Request.TrimChanges(
                   group, new ChangePosition(in.int64(), in.varint()), in.int64());
           case BACKFILL_EXPIRY -> backfillExpiry(group, in);

@@ -1,6 +1,5 @@
 package dev.evenkeel.control.testing;
 
-import dev.evenkeel.service.stream.ShardCloser;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.FaultKind;
@@ -18,6 +17,7 @@ import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.replication.storagenode.LocalNodes;
+import dev.evenkeel.service.stream.ShardCloser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -36,7 +36,8 @@ public record TestOperations(
     Set<String> operations,
     Catalogue catalogue,
     LocalNodes nodes,
-    IndexWait indexWait, ShardCloser shards) {
+    IndexWait indexWait,
+    ShardCloser shards) {
   /// This operation only authorizes and audits a reset. The process then replaces the database.
   public static final String RESET = "Reset";
 
@@ -55,7 +56,8 @@ public record TestOperations(
   private static final Structure ADD_FAULT = INPUT.build();
 
   private static final Structure.Builder CLOSE = Structure.of("CloseShardsInput");
-  private static final Member<String> CLOSED_TABLE = CLOSE.required("TableName", Shape.name(3, 255));
+  private static final Member<String> CLOSED_TABLE =
+      CLOSE.required("TableName", Shape.name(3, 255));
   private static final Structure CLOSE_SHARDS = CLOSE.build();
 
   public List<Operation> all() {
@@ -64,7 +66,7 @@ public record TestOperations(
             withoutInput("ListFaults", TestOperations::list),
             withoutInput("ClearFaults", TestOperations::clear),
             new JsonOperation("CloseShards", CLOSE_SHARDS, this::closeShards),
-withoutInput(RESET, _ -> JsonOut.start()))
+            withoutInput(RESET, _ -> JsonOut.start()))
         .map(each -> Operation.onVirtualThread(each, environment.tasks()))
         .toList();
   }

@@ -6,7 +6,6 @@ import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.KeySchema;
 import dev.evenkeel.frontend.api.stream.RecordJson;
 import dev.evenkeel.service.stream.LocalStream;
-import dev.evenkeel.service.stream.SequenceNumber;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
@@ -15,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 /// A stream record on its way to a function.
 final class Event {
   final String shardId;
-final String sequenceNumber;
+  final String sequenceNumber;
   final long commitMillis;
 
   /// The record as the function receives it.
@@ -33,7 +32,7 @@ final String sequenceNumber;
         Objects.requireNonNull(
             RecordJson.keys(schema, change.record()).get(schema.attributes().getFirst().name()));
     this.shardId = change.page().shardId(change.record());
-this.sequenceNumber = change.page().sequenceNumber(change.record());
+    this.sequenceNumber = change.page().sequenceNumber(change.record());
     this.commitMillis = TimeUnit.MICROSECONDS.toMillis(change.record().commitMicros());
     this.json = json;
     this.keyHash = key.hashCode();

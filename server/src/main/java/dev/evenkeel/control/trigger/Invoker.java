@@ -70,8 +70,10 @@ final class Invoker {
     for (int at = 0; at < events.size(); at++) {
       bytes += events.get(at).json.length;
       // The report of a discarded batch names one shard, from which its records can be read again.
-boolean isOtherShard = !events.get(at).shardId.equals(events.get(from).shardId);
-if (isOtherShard || at - from == options.batchSize() || (bytes > BATCH_BYTES_MAX && at > from)) {
+      boolean isOtherShard = !events.get(at).shardId.equals(events.get(from).shardId);
+      if (isOtherShard
+          || at - from == options.batchSize()
+          || (bytes > BATCH_BYTES_MAX && at > from)) {
         batches.add(new Batch(events.subList(from, at), 0, 0));
         from = at;
         bytes = events.get(at).json.length;

@@ -89,8 +89,6 @@ final class ShardWorker implements Runnable {
     this.savedMillis = context.monotonicMillis() - SAVE_MILLIS;
   }
 
-  
-
   /// Reports that the shard may have new records. Does not block.
   void wake() {
     records.raise();

@@ -27,9 +27,9 @@ public record TableStreams(
   public static final Duration RETENTION = Duration.ofHours(24);
 
   /// How long a shard iterator stays valid.
-public static final Duration ITERATOR_LIFETIME = Duration.ofMinutes(15);
+  public static final Duration ITERATOR_LIFETIME = Duration.ofMinutes(15);
 
-private static final DateTimeFormatter LABEL =
+  private static final DateTimeFormatter LABEL =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS").withZone(ZoneOffset.UTC);
 
   /// A stream that has been disabled.

@@ -59,8 +59,8 @@ public final class ChangeRecords {
 
   /// Like [#newestUntil], for any number of records. Commit times rise with the slots, so this is a
   /// binary search. Blocks on disk I/O.
-  public static ChangePosition searchUntil(ItemStore store, long group, ChangePosition position, long micros)
-      throws IOException {
+  public static ChangePosition searchUntil(
+      ItemStore store, long group, ChangePosition position, long micros) throws IOException {
     ChangePosition found = newestUntil(store, group, position, micros, 1);
     if (found.equals(position)) {
       return position;

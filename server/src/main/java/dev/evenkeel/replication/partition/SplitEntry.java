@@ -33,7 +33,8 @@ import java.util.List;
 /// @param left the first child's part of the parent's totals
 /// @param hasShardStarts whether the children store the starts of their shards even if the parent
 ///   does not. Such an entry has version 0x02, since cluster version 6.
-public record SplitEntry(long first, Bytes at, long micros, PartitionStats left, boolean hasShardStarts) {
+public record SplitEntry(
+    long first, Bytes at, long micros, PartitionStats left, boolean hasShardStarts) {
   private static final byte VERSION = 0x01;
   private static final byte WITH_SHARD_STARTS = 0x02;
 
@@ -138,14 +139,19 @@ public record SplitEntry(long first, Bytes at, long micros, PartitionStats left,
     byte[] view = span.settings().view().name().getBytes(UTF_8);
     byte[] bound = ByteBuffer.allocate(2 * Long.BYTES).putLong(slot).putLong(micros).array();
     byte[] start = ByteBuffer.allocate(bound.length + view.length).put(bound).put(view).array();
-    byte[] shard = ByteBuffer.allocate(bound.length + Long.BYTES).put(bound).putLong(span.lastShard().millis()).array();
-batch.put(StoredKeys.streamBound(parent.group(), label, true), bound);
+    byte[] shard =
+        ByteBuffer.allocate(bound.length + Long.BYTES)
+            .put(bound)
+            .putLong(span.lastShard().millis())
+            .array();
+    batch.put(StoredKeys.streamBound(parent.group(), label, true), bound);
     for (Partition child : children(parent)) {
       batch.put(StoredKeys.streamBound(child.group(), label, false), start);
-// The proposer may not know the cluster version yet, but the children's sequence numbers must not return to the lower format.
-if (hasShardStarts || !span.shards().isEmpty()) {
-batch.put(StoredKeys.shardStart(child.group(), label, StreamSpan.ShardStart.FIRST), shard);
-}
+      // The proposer may not know the cluster version yet, but the children's sequence numbers must
+      // not return to the lower format.
+      if (hasShardStarts || !span.shards().isEmpty()) {
+        batch.put(StoredKeys.shardStart(child.group(), label, StreamSpan.ShardStart.FIRST), shard);
+      }
     }
   }
 }

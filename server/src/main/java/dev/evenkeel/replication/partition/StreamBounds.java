@@ -1,30 +1,31 @@
 package dev.evenkeel.replication.partition;
 
-import dev.evenkeel.cluster.message.Request;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.cluster.message.WriteOutcome;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.evenkeel.cluster.message.StreamSpan.ShardStart;
 import dev.evenkeel.cluster.message.ChangePosition;
+import dev.evenkeel.cluster.message.Request;
 import dev.evenkeel.cluster.message.StreamSpan;
+import dev.evenkeel.cluster.message.StreamSpan.ShardStart;
+import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.data.codec.StoredKeys;
+import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.StreamSettings;
 import dev.evenkeel.engine.storage.Cursor;
 import dev.evenkeel.engine.storage.ItemStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Stores and reads the log positions at which a partition's streams and their shards begin and end.
+/// Stores and reads the log positions at which a partition's streams and their shards begin and
+/// end.
 ///
-/// A shard ends at a log entry, and not at a time. Every later change has a higher slot, so a closed
-/// shard cannot gain a record, whatever the clocks and leaders do.
+/// A shard ends at a log entry, and not at a time. Every later change has a higher slot, so a
+/// closed shard cannot gain a record, whatever the clocks and leaders do.
 ///
 /// ```
 /// label ‖ 0x00 0x00                → slot (8) ‖ commit time (8) ‖ view      start of a stream
@@ -63,14 +64,16 @@ public final class StreamBounds {
     }
   }
 
-  private static Command.Mutation startShard(long group, String label, long millis, long parentMillis) {
+  private static Command.Mutation startShard(
+      long group, String label, long millis, long parentMillis) {
     return new Command.Mutation.Stamp(
         StoredKeys.shardStart(group, label, millis),
         ByteBuffer.allocate(Long.BYTES).putLong(parentMillis).array());
   }
 
   /// See [Request.CloseShard]. Blocks on disk I/O.
-  static Verdict closeShard(Request.CloseShard request, ItemStore store, SpeculativeState newest, long micros)
+  static Verdict closeShard(
+      Request.CloseShard request, ItemStore store, SpeculativeState newest, long micros)
       throws IOException {
     // The store does not show an entry in flight. Closing the same shard again would give it a
     // second child, or move its end.
@@ -97,7 +100,9 @@ public final class StreamBounds {
     }
     long millis = Math.max(TimeUnit.MICROSECONDS.toMillis(micros), request.millis() + 1);
     return WriteEvaluator.changed(
-        micros, PartitionStats.NONE, List.of(startShard(request.group(), request.label(), millis, open)));
+        micros,
+        PartitionStats.NONE,
+        List.of(startShard(request.group(), request.label(), millis, open)));
   }
 
   private static boolean isBound(Command.Mutation mutation) {
@@ -115,7 +120,9 @@ public final class StreamBounds {
       List<ShardStart> shards = span.shards();
       for (int i = 0; i < shards.size(); i++) {
         if (isGone || (i + 1 < shards.size() && shards.get(i + 1).slot() <= upTo.slot())) {
-          mutations.add(new Command.Mutation.Delete(StoredKeys.shardStart(group, label, shards.get(i).millis())));
+          mutations.add(
+              new Command.Mutation.Delete(
+                  StoredKeys.shardStart(group, label, shards.get(i).millis())));
         }
       }
       if (isGone) {
@@ -155,12 +162,15 @@ public final class StreamBounds {
           case END -> spans.add(spans.removeLast().ended(bound));
           default -> {
             long millis = ByteBuffer.wrap(key).getLong(labelEnd + 2);
-            shards.computeIfAbsent(label, _ -> new ArrayList<>()).add(new ShardStart(bound.slot(), millis, value.getLong()));
+            shards
+                .computeIfAbsent(label, _ -> new ArrayList<>())
+                .add(new ShardStart(bound.slot(), millis, value.getLong()));
           }
         }
       }
     }
-    spans.replaceAll(span -> span.withShards(shards.getOrDefault(span.settings().label(), List.of())));
+    spans.replaceAll(
+        span -> span.withShards(shards.getOrDefault(span.settings().label(), List.of())));
     return spans;
   }
 }

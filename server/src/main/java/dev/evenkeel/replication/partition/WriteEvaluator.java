@@ -1,8 +1,5 @@
 package dev.evenkeel.replication.partition;
 
-import java.util.function.Predicate;
-import dev.evenkeel.data.model.Feature;
-
 import dev.evenkeel.cluster.message.ChangePosition;
 import dev.evenkeel.cluster.message.IndexBatch;
 import dev.evenkeel.cluster.message.ItemWrite;
@@ -14,6 +11,7 @@ import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.codec.SchemaCodec;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.GlobalIndex;
 import dev.evenkeel.data.model.ItemVersion;
 import dev.evenkeel.data.model.Partition;
@@ -27,6 +25,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +37,7 @@ public final class WriteEvaluator {
   private final SpeculativeState newest;
   private final Supplier<PartitionStats> applied;
   private final Predicate<Feature> allows;
-private final Transactions transactions;
+  private final Transactions transactions;
   private final ReplicationEvaluator replication;
   private final StepBudget budget = new StepBudget();
 
@@ -58,13 +57,14 @@ private final Transactions transactions;
   }
 
   /// @param applied supplies the totals of the applied state
-/// @param allows whether the cluster version allows a feature's formats
-public WriteEvaluator(
+  /// @param allows whether the cluster version allows a feature's formats
+  public WriteEvaluator(
       Partition partition,
       ItemStore store,
       SpeculativeState newest,
-      Supplier<PartitionStats> applied, Predicate<Feature> allows) {
-this.allows = allows;
+      Supplier<PartitionStats> applied,
+      Predicate<Feature> allows) {
+    this.allows = allows;
     this.partition = partition;
     this.store = store;
     this.newest = newest;
@@ -169,8 +169,9 @@ this.allows = allows;
       case Request.Retire _ -> (micros, _) -> retire(micros);
       case Request.TrimChanges trimChanges ->
           inLongStep((micros, _) -> trimChanges(trimChanges, micros));
-      case Request.CloseShard close -> inLongStep((micros, _) -> StreamBounds.closeShard(close, store, newest, micros));
-case Request.ApplyIndexBatch(_, var batch) ->
+      case Request.CloseShard close ->
+          inLongStep((micros, _) -> StreamBounds.closeShard(close, store, newest, micros));
+      case Request.ApplyIndexBatch(_, var batch) ->
           (micros, isLongStep) -> applyIndexBatch(batch, micros, isLongStep);
       case Request.BackfillExpiry backfillExpiry ->
           inLongStep((micros, _) -> backfillExpiry(backfillExpiry, micros));
@@ -334,7 +335,8 @@ case Request.ApplyIndexBatch(_, var batch) ->
     }
     List<Command.Mutation> mutations = new ArrayList<>();
     mutations.add(new Command.Mutation.Put(key, SchemaCodec.encode(next)));
-    StreamBounds.change(group(), schema.stream(), next.stream(), allows.test(Feature.SHARD_ROLLOVER), mutations);
+    StreamBounds.change(
+        group(), schema.stream(), next.stream(), allows.test(Feature.SHARD_ROLLOVER), mutations);
     if (!Objects.equals(schema.expiryAttribute(), next.expiryAttribute())) {
       ExpiryBackfill.begin(partition, next.expiryAttribute() != null, mutations);
     }
@@ -395,8 +397,7 @@ case Request.ApplyIndexBatch(_, var batch) ->
         group(), batch, newest.value(IndexBatches.positionKey(group(), batch)), micros);
   }
 
-  static Verdict changed(
-      long micros, PartitionStats statsDelta, List<Command.Mutation> mutations) {
+  static Verdict changed(long micros, PartitionStats statsDelta, List<Command.Mutation> mutations) {
     return new Verdict.Propose(
         List.of(new Verdict.Entry(micros, statsDelta, mutations)), Verdict.CHANGED);
   }

@@ -362,12 +362,12 @@ final class Reads {
           List<ChangeRecord> records =
               replica.changes(request.after(), request.recordsMax(), request.bytesMax());
           // A shard whose start has been deleted must appear as trimmed.
-List<StreamSpan> streams = StreamBounds.all(replica.group(), store);
-ChangePosition trimmed = ChangeRecords.trimmed(store, replica.group());
-if (request.after().equals(ChangePosition.END) && !streams.isEmpty()) {
-trimmed = ChangeRecords.searchUntil(store, replica.group(), trimmed, expiredMicros());
-}
-return new ChangesOutcome.Read(new ChangesPage(records, applied, trimmed, streams));
+          List<StreamSpan> streams = StreamBounds.all(replica.group(), store);
+          ChangePosition trimmed = ChangeRecords.trimmed(store, replica.group());
+          if (request.after().equals(ChangePosition.END) && !streams.isEmpty()) {
+            trimmed = ChangeRecords.searchUntil(store, replica.group(), trimmed, expiredMicros());
+          }
+          return new ChangesOutcome.Read(new ChangesPage(records, applied, trimmed, streams));
         },
         notLeader(),
         ReadFailed::new);

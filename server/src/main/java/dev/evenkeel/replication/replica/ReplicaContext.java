@@ -1,6 +1,5 @@
 package dev.evenkeel.replication.replica;
 
-import java.time.Duration;
 import dev.evenkeel.cluster.admission.NodeLimits;
 import dev.evenkeel.cluster.message.LivenessMessage;
 import dev.evenkeel.cluster.message.NodeMessage;
@@ -19,6 +18,7 @@ import dev.evenkeel.platform.telemetry.Counter;
 import dev.evenkeel.platform.telemetry.Probes;
 import dev.evenkeel.replication.vector.ReplicaVectors;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 
 /// The services that all replicas on a node share.
@@ -39,7 +39,8 @@ public record ReplicaContext(
     Counter skippedTombstones,
     ReplicaJobs jobs,
     ReplicaVectors vectors,
-    boolean isArchived, Duration streamRetention,
+    boolean isArchived,
+    Duration streamRetention,
     NodeLimits limits,
     DiskReserve reserve,
     ReplicaHost host) {

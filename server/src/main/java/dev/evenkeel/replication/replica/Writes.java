@@ -104,7 +104,11 @@ final class Writes {
     this.isMember = other -> replica.configuration().contains(other);
     this.evaluator =
         new WriteEvaluator(
-            replica.partition(), replica.store(), speculative, () -> replica.state().totals(), host::allows);
+            replica.partition(),
+            replica.store(),
+            speculative,
+            () -> replica.state().totals(),
+            host::allows);
     this.splitProposer = new SplitProposer(replica, node, evaluator, speculative);
   }
 

@@ -184,7 +184,9 @@ public final class StorageNode implements AutoCloseable {
         new ReplicaJobs(
             setup.environment, setup.storage.copyLimit(), setup.storage.protocol().roundTrip()),
         new ReplicaVectors(setup.store),
-        setup.storage.backlog().isEnabled(), setup.storage.retention().streams(), new NodeLimits(setup.environment.clock()::monotonicNanos, this::pressure),
+        setup.storage.backlog().isEnabled(),
+        setup.storage.retention().streams(),
+        new NodeLimits(setup.environment.clock()::monotonicNanos, this::pressure),
         new DiskReserve(
             setup.environment,
             log,

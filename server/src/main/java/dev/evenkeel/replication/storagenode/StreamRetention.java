@@ -1,14 +1,14 @@
 package dev.evenkeel.replication.storagenode;
 
-import dev.evenkeel.replication.replica.ClockOffsets;
-import dev.evenkeel.data.model.TableStreams;
-import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.cluster.message.ChangePosition;
 import dev.evenkeel.cluster.message.StreamSpan;
 import dev.evenkeel.data.model.PartitionSchema;
+import dev.evenkeel.data.model.RetentionLimits;
+import dev.evenkeel.data.model.TableStreams;
 import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.replication.partition.ChangeRecords;
 import dev.evenkeel.replication.partition.StreamBounds;
+import dev.evenkeel.replication.replica.ClockOffsets;
 import dev.evenkeel.replication.replica.StorageReplica;
 import java.io.IOException;
 import java.time.Duration;
@@ -52,7 +52,7 @@ public final class StreamRetention implements ChangeRetention.ChangeConsumer {
   public StreamRetention(Clock clock, RetentionLimits limits, int recordsMax) {
     this.clock = clock;
     this.retention = limits.streams().plus(limits.interval(GRACE));
-this.recordsMax = recordsMax;
+    this.recordsMax = recordsMax;
   }
 
   @Override

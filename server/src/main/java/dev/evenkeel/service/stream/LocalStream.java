@@ -1,10 +1,10 @@
 package dev.evenkeel.service.stream;
 
-import dev.evenkeel.cluster.message.StreamSpan;
-import dev.evenkeel.cluster.message.ChangesPage;
 import dev.evenkeel.cluster.message.ChangePosition;
 import dev.evenkeel.cluster.message.ChangeRecord;
+import dev.evenkeel.cluster.message.ChangesPage;
 import dev.evenkeel.cluster.message.Page;
+import dev.evenkeel.cluster.message.StreamSpan;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.stream.Position;
 import dev.evenkeel.data.stream.StreamSource;
@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 /// A stream of this region as a [StreamSource]. It runs the code of the four public operations, but
 /// saves their JSON and can list a part of the shards.
 ///
-/// It presents all shards of a partition as one, under the ID of the first. A rollover thus does not
-/// delay a consumer, and a partition needs only one checkpoint.
+/// It presents all shards of a partition as one, under the ID of the first. A rollover thus does
+/// not delay a consumer, and a partition needs only one checkpoint.
 public final class LocalStream implements StreamSource<LocalStream.Change> {
   /// Stands for the first record that a shard ever had, so that a listing needs no reads.
   private static final String BEGINNING = "0";
@@ -59,7 +59,7 @@ public final class LocalStream implements StreamSource<LocalStream.Change> {
     for (long group : stream.groups()) {
       if (selection.includes(stream, group)) {
         @Nullable Long split = stream.parent(group);
-@Nullable String parent = split == null ? null : stream.shardId(split);
+        @Nullable String parent = split == null ? null : stream.shardId(split);
         shards.add(new Shard(stream.shardId(group), parent, BEGINNING, !stream.isActive(group)));
       }
     }
@@ -70,22 +70,23 @@ public final class LocalStream implements StreamSource<LocalStream.Change> {
   public @Nullable String iterator(String shardId, @Nullable Position position) throws IOException {
     TableStream stream = stream();
     long group = StreamReader.group(stream, shardId);
-ChangesPage page = reader.advertised(group);
-@Nullable StreamSpan span = stream.span(page);
-if (span == null) {
-if (stream.isActive(group)
-&& stream.status() != TableStream.Status.DISABLED) {
+    ChangesPage page = reader.advertised(group);
+    @Nullable StreamSpan span = stream.span(page);
+    if (span == null) {
+      if (stream.isActive(group) && stream.status() != TableStream.Status.DISABLED) {
         throw new IOException("the stream has not reached " + shardId + " yet");
       }
       return null;
     }
     ChangePosition beginning = ChangePosition.endOf(span.start().slot());
-ChangePosition after = switch (position) {
-case null -> beginning.max(ChangePosition.endOf(page.applied()));
-case Position.Oldest _ -> beginning.max(page.trimmed());
-case Position.At _ -> beginning;
-case Position.After(String number) -> Objects.requireNonNull(SequenceNumber.parse(number)).position();
-case Position.Finished _ -> throw new IllegalArgumentException("the shard is finished");
+    ChangePosition after =
+        switch (position) {
+          case null -> beginning.max(ChangePosition.endOf(page.applied()));
+          case Position.Oldest _ -> beginning.max(page.trimmed());
+          case Position.At _ -> beginning;
+          case Position.After(String number) ->
+              Objects.requireNonNull(SequenceNumber.parse(number)).position();
+          case Position.Finished _ -> throw new IllegalArgumentException("the shard is finished");
         };
     return new ShardIterator(arn, shardId, after, clock.wallMillis()).encode();
   }
@@ -98,7 +99,9 @@ case Position.Finished _ -> throw new IllegalArgumentException("the shard is fin
           reader.records(
               stream(),
               Objects.requireNonNull(ShardIterator.parse(iterator)),
-              limit, PAGE_BYTES_MAX, true);
+              limit,
+              PAGE_BYTES_MAX,
+              true);
     } catch (ApiException e) {
       if (e.kind() == ApiException.Kind.RESOURCE_NOT_FOUND) {
         var _ = stream();

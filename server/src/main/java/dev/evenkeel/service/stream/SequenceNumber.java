@@ -1,9 +1,10 @@
 package dev.evenkeel.service.stream;
 
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
 import dev.evenkeel.cluster.message.ChangePosition;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+
 /// A place in a shard, as clients see it. See the package documentation for the formats.
 ///
 /// @param isBefore whether the number lies just before the position, so that no record has it
@@ -17,7 +18,8 @@ public record SequenceNumber(ChangePosition position, boolean isBefore, long par
   private static final int NUMBER_DIGITS = 7;
   private static final int PARTITION_DIGITS = 10;
   private static final Pattern LOCAL_FORMAT = Pattern.compile("1([0-9]{19})([0-9]{10})");
-  private static final Pattern UNIQUE_FORMAT = Pattern.compile("2([0-9]{19})([0-9]{7})([01])([0-9]{10})");
+  private static final Pattern UNIQUE_FORMAT =
+      Pattern.compile("2([0-9]{19})([0-9]{7})([01])([0-9]{10})");
 
   /// Returns the older format, which can also express a position that is not a record's.
   static SequenceNumber local(ChangePosition position) {
@@ -42,8 +44,12 @@ public record SequenceNumber(ChangePosition position, boolean isBefore, long par
       return null;
     }
     try {
-      ChangePosition position = new ChangePosition(Long.parseLong(parts.group(1)), Integer.parseInt(parts.group(2)));
-      return isLocal ? local(position) : new SequenceNumber(position, parts.group(3).equals("0"), Long.parseLong(parts.group(4)));
+      ChangePosition position =
+          new ChangePosition(Long.parseLong(parts.group(1)), Integer.parseInt(parts.group(2)));
+      return isLocal
+          ? local(position)
+          : new SequenceNumber(
+              position, parts.group(3).equals("0"), Long.parseLong(parts.group(4)));
     } catch (NumberFormatException _) {
       return null;
     }

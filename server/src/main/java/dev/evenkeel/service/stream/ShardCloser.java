@@ -1,17 +1,16 @@
 package dev.evenkeel.service.stream;
 
-import dev.evenkeel.data.model.ApiException;
-import org.jspecify.annotations.Nullable;
-import dev.evenkeel.cluster.message.WriteOutcome;
-import dev.evenkeel.cluster.message.StreamSpan;
-import java.util.concurrent.CompletableFuture;
-import dev.evenkeel.data.model.StreamSettings;
-import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
-import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.cluster.message.Request;
-
+import dev.evenkeel.cluster.message.StreamSpan;
+import dev.evenkeel.cluster.message.WriteOutcome;
+import dev.evenkeel.cluster.router.RequestRouter;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Feature;
+import dev.evenkeel.data.model.StreamSettings;
 import dev.evenkeel.data.model.Table;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /// Closes a table's open shards at once, wherever its partitions are led. Meant for tests, which
 /// cannot wait for the [ShardRollover].
@@ -47,7 +46,8 @@ public record ShardCloser(StreamReader reader, RequestRouter router, ClusterVers
       throw error;
     }
     if (!(outcome instanceof WriteOutcome.Applied)) {
-      throw ApiException.internal("the shard of partition " + request.group() + " cannot be closed right now");
+      throw ApiException.internal(
+          "the shard of partition " + request.group() + " cannot be closed right now");
     }
   }
 

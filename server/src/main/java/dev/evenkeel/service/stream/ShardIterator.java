@@ -1,11 +1,10 @@
 package dev.evenkeel.service.stream;
 
-import dev.evenkeel.data.model.TableStreams;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.cluster.message.ChangePosition;
+import dev.evenkeel.data.model.TableStreams;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;

@@ -1,32 +1,32 @@
 package dev.evenkeel.service.stream;
 
 import dev.evenkeel.cluster.catalogue.Catalogue;
-import java.io.IOException;
-import dev.evenkeel.data.model.PartitionSchema;
-import dev.evenkeel.cluster.message.StreamSpan;
-import java.util.concurrent.TimeUnit;
-import java.util.List;
-import dev.evenkeel.replication.storagenode.StorageNode;
-import java.time.Duration;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
-import dev.evenkeel.data.model.StreamSettings;
-import dev.evenkeel.replication.partition.StreamBounds;
-import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.cluster.message.ChangePosition;
-import java.util.function.Supplier;
-import java.util.Collections;
-import java.util.Map;
-import dev.evenkeel.replication.storagenode.ChangeRetention;
-import dev.evenkeel.replication.partition.ChangeRecords;
-import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.cluster.message.ChangeRecord;
-import org.jspecify.annotations.Nullable;
-import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.cluster.message.Request;
+import dev.evenkeel.cluster.message.StreamSpan;
 import dev.evenkeel.cluster.message.StreamSpan.ShardStart;
+import dev.evenkeel.data.model.PartitionSchema;
+import dev.evenkeel.data.model.StreamSettings;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.platform.task.BackgroundTask;
+import dev.evenkeel.replication.partition.ChangeRecords;
+import dev.evenkeel.replication.partition.StreamBounds;
+import dev.evenkeel.replication.replica.StorageReplica;
+import dev.evenkeel.replication.storagenode.ChangeRetention;
+import dev.evenkeel.replication.storagenode.LocalNodes;
+import dev.evenkeel.replication.storagenode.StorageNode;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Closes the shards of locally led partitions when their first record has reached the shard
 /// lifetime.
@@ -52,11 +52,17 @@ public final class ShardRollover implements ChangeRetention.ChangeConsumer {
 
   /// @param applied the partition's applied slot when the shard was read
   /// @param firstMicros the commit time of its first record, or 0 if that has been trimmed
-  private record OpenShard(long applied, StreamSettings stream, ShardStart start, long firstMicros) {}
+  private record OpenShard(
+      long applied, StreamSettings stream, ShardStart start, long firstMicros) {}
 
   /// @param lifetime zero while shards must not roll over
   /// @param retention the retention period of streams, which limits the lifetime
-  public ShardRollover(LocalNodes nodes, Catalogue catalogue, Clock clock, Supplier<Duration> lifetime, Duration retention) {
+  public ShardRollover(
+      LocalNodes nodes,
+      Catalogue catalogue,
+      Clock clock,
+      Supplier<Duration> lifetime,
+      Duration retention) {
     this.nodes = nodes;
     this.catalogue = catalogue;
     this.clock = clock;
@@ -72,7 +78,8 @@ public final class ShardRollover implements ChangeRetention.ChangeConsumer {
   /// Keeps the records of an open shard. After a long stop, a consumer could otherwise give up a
   /// shard that then receives more records.
   @Override
-  public ChangePosition consumedUpTo(StorageReplica partition, PartitionSchema schema) throws IOException {
+  public ChangePosition consumedUpTo(StorageReplica partition, PartitionSchema schema)
+      throws IOException {
     @Nullable OpenShard shard = lifetime.get().isZero() ? null : openShard(partition);
     return shard == null ? ChangePosition.END : ChangePosition.endOf(shard.start.slot());
   }
@@ -102,7 +109,8 @@ public final class ShardRollover implements ChangeRetention.ChangeConsumer {
 
   private void closeIfOlder(StorageReplica replica, Duration age) throws IOException {
     @Nullable OpenShard shard = openShard(replica);
-    if (shard == null || shard.firstMicros > replica.clocks().wallMicros() - TimeUnit.MICROSECONDS.convert(age)) {
+    if (shard == null
+        || shard.firstMicros > replica.clocks().wallMicros() - TimeUnit.MICROSECONDS.convert(age)) {
       return;
     }
     @Nullable Table table = catalogue.owner(replica.partition().table());
@@ -129,7 +137,9 @@ public final class ShardRollover implements ChangeRetention.ChangeConsumer {
     if (span == null) {
       return null;
     }
-    shard = new OpenShard(applied, span.settings(), span.lastShard(), firstMicros(replica, span.lastShard()));
+    shard =
+        new OpenShard(
+            applied, span.settings(), span.lastShard(), firstMicros(replica, span.lastShard()));
     known.put(replica.group(), shard);
     return shard;
   }

@@ -1,18 +1,19 @@
 package dev.evenkeel.service.stream;
 
-import org.jspecify.annotations.Nullable;
-import java.util.ArrayList;
+import dev.evenkeel.cluster.message.ChangePosition;
 import dev.evenkeel.cluster.message.ChangesPage;
 import dev.evenkeel.cluster.message.StreamSpan;
-import java.util.List;
-import dev.evenkeel.cluster.message.ChangePosition;
 import dev.evenkeel.cluster.message.StreamSpan.ShardStart;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// The part of a partition's log that is one shard: the changes between two slots.
 ///
 /// @param end [#OPEN] while the shard is open
 /// @param partition see [SequenceNumber#partition]
-record ShardSpan(String id, @Nullable String parent, long group, long start, long end, long partition) {
+record ShardSpan(
+    String id, @Nullable String parent, long group, long start, long end, long partition) {
   static final long OPEN = Long.MAX_VALUE;
 
   /// Returns a stream's shards in a page's partition, oldest first. A shard that has rolled over
@@ -52,7 +53,8 @@ record ShardSpan(String id, @Nullable String parent, long group, long start, lon
 
   /// Returns all of a partition's shards as one, under the ID of the first.
   static ShardSpan whole(TableStream stream, long group, StreamSpan span) {
-    return new ShardSpan(stream.shardId(group), null, group, span.start().slot(), end(span), SequenceNumber.LOCAL);
+    return new ShardSpan(
+        stream.shardId(group), null, group, span.start().slot(), end(span), SequenceNumber.LOCAL);
   }
 
   private static long end(StreamSpan span) {
@@ -60,7 +62,8 @@ record ShardSpan(String id, @Nullable String parent, long group, long start, lon
   }
 
   private static @Nullable String parent(TableStream stream, long group, ShardStart start) {
-    @Nullable Long parent = start.millis() == ShardStart.FIRST ? stream.parent(group) : Long.valueOf(group);
+    @Nullable Long parent =
+        start.millis() == ShardStart.FIRST ? stream.parent(group) : Long.valueOf(group);
     return parent == null ? null : stream.shardId(parent, start.parentMillis());
   }
 
@@ -82,7 +85,8 @@ record ShardSpan(String id, @Nullable String parent, long group, long start, lon
     return new SequenceNumber(position, false, partition).text();
   }
 
-  /// Returns a sequence number that is below that of a record at the position, if the format has one.
+  /// Returns a sequence number that is below that of a record at the position, if the format has
+  /// one.
   String numberBefore(ChangePosition position) {
     return new SequenceNumber(position, true, partition).text();
   }

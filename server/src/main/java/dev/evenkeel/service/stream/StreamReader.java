@@ -1,8 +1,5 @@
 package dev.evenkeel.service.stream;
 
-import java.util.NavigableMap;
-import java.util.function.Supplier;
-import java.util.Map;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.github.benmanes.caffeine.cache.Cache;
@@ -25,13 +22,15 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -40,8 +39,6 @@ import org.jspecify.annotations.Nullable;
 public final class StreamReader {
   /// Size limit for one read, counting both images of each record. The first record may exceed it.
   public static final long BYTES_MAX = 1024 * 1024;
-
-  
 
   private static final int CACHED_SHARDS_MAX = 10_000;
   private static final int SEARCH_RECORDS = 8;
@@ -89,7 +86,12 @@ public final class StreamReader {
     private final List<ChangeRecord> records;
     private final @Nullable ShardIterator next;
 
-    private Records(TableStream stream, long group, List<ShardSpan> shards, List<ChangeRecord> records, @Nullable ShardIterator next) {
+    private Records(
+        TableStream stream,
+        long group,
+        List<ShardSpan> shards,
+        List<ChangeRecord> records,
+        @Nullable ShardIterator next) {
       this.stream = stream;
       this.group = group;
       this.shards = shards;
@@ -119,11 +121,14 @@ public final class StreamReader {
     }
 
     private ShardSpan shard(ChangeRecord record) {
-      return shards.stream().filter(each -> each.contains(record.position())).findFirst().orElseThrow();
+      return shards.stream()
+          .filter(each -> each.contains(record.position()))
+          .findFirst()
+          .orElseThrow();
     }
   }
 
-/// Returns the readable streams of one table or of all tables, ordered by table name and then
+  /// Returns the readable streams of one table or of all tables, ordered by table name and then
   /// newest first.
   ///
   /// @param after the ARN of the stream after which to start, or null
@@ -211,7 +216,9 @@ public final class StreamReader {
     SortedMap<String, Long> groups = new TreeMap<>();
     long parentGroup = parent == null ? 0 : stream.group(parent);
     for (long group : stream.groups()) {
-      if (parent == null || group == parentGroup || Objects.equals(stream.parent(group), parentGroup)) {
+      if (parent == null
+          || group == parentGroup
+          || Objects.equals(stream.parent(group), parentGroup)) {
         groups.put(stream.shardId(group), group);
       }
     }
@@ -222,7 +229,8 @@ public final class StreamReader {
       }
       ChangesPage page = advertised(partition.getValue());
       for (ShardSpan shard : ShardSpan.all(stream, partition.getValue(), page)) {
-        if ((after == null || shard.id().compareTo(after) > 0) && (parent == null || parent.equals(shard.parent()))) {
+        if ((after == null || shard.id().compareTo(after) > 0)
+            && (parent == null || parent.equals(shard.parent()))) {
           found.put(shard.id(), () -> describe(stream, shard, shard.horizon(page)));
         }
         if (found.size() > shardsMax) {
@@ -241,7 +249,9 @@ public final class StreamReader {
     String key = stream.arn() + shard.id();
     @Nullable ChangePosition last = lastRecords.getIfPresent(key);
     if (last == null) {
-      last = lastMatch(shard.group(), horizon, shard.end(), record -> shard.contains(record.position()));
+      last =
+          lastMatch(
+              shard.group(), horizon, shard.end(), record -> shard.contains(record.position()));
       lastRecords.put(key, last);
     }
     return new Shard(
@@ -307,7 +317,11 @@ public final class StreamReader {
           case TRIM_HORIZON -> horizon(stream, group, shardId, advertised(group));
           case AT_TIMESTAMP -> {
             ChangesPage page = advertised(group);
-            yield lastMatch(group, horizon(stream, group, shardId, page), page.applied(), record -> commitMillis(record) < millis);
+            yield lastMatch(
+                group,
+                horizon(stream, group, shardId, page),
+                page.applied(),
+                record -> commitMillis(record) < millis);
           }
           case LATEST -> {
             ChangesPage page = advertised(group);
@@ -319,14 +333,17 @@ public final class StreamReader {
     return new ShardIterator(stream.arn(), shardId, after, clock.wallMillis());
   }
 
-  private static ChangePosition horizon(TableStream stream, long group, String shardId, ChangesPage page) {
+  private static ChangePosition horizon(
+      TableStream stream, long group, String shardId, ChangesPage page) {
     @Nullable ShardSpan shard = shard(stream, group, shardId, page);
     return shard == null ? page.trimmed() : shard.horizon(page);
   }
 
   /// Returns the position after which a reader starts at or after a sequence number.
-  private ChangePosition startAt(TableStream stream, long group, String shardId, @Nullable String text, boolean isIncluded) {
-    // A number that was advertised a moment ago may have expired since, but its record still exists.
+  private ChangePosition startAt(
+      TableStream stream, long group, String shardId, @Nullable String text, boolean isIncluded) {
+    // A number that was advertised a moment ago may have expired since, but its record still
+    // exists.
     ChangesPage page = page(group, ChangePosition.END.previous(), 1, BYTES_MAX);
     @Nullable ShardSpan shard = shard(stream, group, shardId, page);
     @Nullable SequenceNumber number = text == null ? null : SequenceNumber.parse(text);
@@ -334,7 +351,8 @@ public final class StreamReader {
       throw ApiException.validation("Invalid SequenceNumber for the shard");
     }
     ChangePosition position = number.position();
-    // In the older format, a starting number may belong to a future change, which must not be skipped.
+    // In the older format, a starting number may belong to a future change, which must not be
+    // skipped.
     boolean isAhead = isIncluded || number.isBefore() || position.slot() > page.applied();
     ChangePosition after = isAhead ? position.previous() : position;
     requireNotTrimmed(after, page);
@@ -365,7 +383,8 @@ public final class StreamReader {
   }
 
   /// @param isWhole whether to read all of the partition's shards as one; see [ShardSpan#whole]
-  Records records(TableStream stream, ShardIterator iterator, int recordsMax, long bytesMax, boolean isWhole) {
+  Records records(
+      TableStream stream, ShardIterator iterator, int recordsMax, long bytesMax, boolean isWhole) {
     long now = clock.wallMillis();
     long group = group(stream, iterator.shardId());
     ChangesPage page = page(group, iterator.after(), recordsMax, bytesMax);
@@ -378,9 +397,12 @@ public final class StreamReader {
     }
     @Nullable StreamSpan span = stream.span(page);
     @Nullable ShardSpan shard =
-        isWhole && span != null ? ShardSpan.whole(stream, group, span) : shard(stream, group, iterator.shardId(), page);
+        isWhole && span != null
+            ? ShardSpan.whole(stream, group, span)
+            : shard(stream, group, iterator.shardId(), page);
     if (shard == null) {
-      return new Records(stream, group, List.of(), List.of(), reissue(iterator, iterator.after(), now));
+      return new Records(
+          stream, group, List.of(), List.of(), reissue(iterator, iterator.after(), now));
     }
     List<ChangeRecord> visible =
         page.records().stream()
@@ -393,7 +415,9 @@ public final class StreamReader {
         group,
         isWhole ? ShardSpan.all(stream, group, page) : List.of(shard),
         visible,
-        isAtEnd(shard, page, reached) || isLast(shard, reached) ? null : reissue(iterator, reached, now));
+        isAtEnd(shard, page, reached) || isLast(shard, reached)
+            ? null
+            : reissue(iterator, reached, now));
   }
 
   /// Whether a shard is closed and has no record after the position.
@@ -403,7 +427,10 @@ public final class StreamReader {
     }
     ChangesPage next = page(shard.group(), position, 1, BYTES_MAX);
     return position.compareTo(next.trimmed()) >= 0
-        && isAtEnd(shard, next, next.records().isEmpty() ? position : next.records().getFirst().position());
+        && isAtEnd(
+            shard,
+            next,
+            next.records().isEmpty() ? position : next.records().getFirst().position());
   }
 
   /// Returns a record's ID, which is the same for every read. See the package documentation.
@@ -448,7 +475,8 @@ public final class StreamReader {
 
   /// Whether a closed shard has been read to its end.
   private static boolean isAtEnd(ShardSpan shard, ChangesPage page, ChangePosition reached) {
-    return reached.slot() >= shard.end() || (page.records().isEmpty() && page.applied() >= shard.end());
+    return reached.slot() >= shard.end()
+        || (page.records().isEmpty() && page.applied() >= shard.end());
   }
 
   /// Reads change records from the leader. Another replica may lag, and a removed one never catches
@@ -458,7 +486,8 @@ public final class StreamReader {
   }
 
   /// Returns null for the first shard of a partition that has not been configured with the stream.
-  private static @Nullable ShardSpan shard(TableStream stream, long group, String shardId, ChangesPage page) {
+  private static @Nullable ShardSpan shard(
+      TableStream stream, long group, String shardId, ChangesPage page) {
     if (stream.span(page) == null && shardId.equals(stream.shardId(group))) {
       return null;
     }
@@ -478,7 +507,8 @@ public final class StreamReader {
   }
 
   private static ApiException shardNotFound() {
-    return ApiException.of(ApiException.Kind.RESOURCE_NOT_FOUND, "Requested resource not found: Shard does not exist");
+    return ApiException.of(
+        ApiException.Kind.RESOURCE_NOT_FOUND, "Requested resource not found: Shard does not exist");
   }
 
   /// Throws if records after the given position have been trimmed.

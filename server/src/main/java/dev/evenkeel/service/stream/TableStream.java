@@ -1,12 +1,11 @@
 package dev.evenkeel.service.stream;
 
-import dev.evenkeel.cluster.message.StreamSpan;
-import dev.evenkeel.cluster.message.ChangesPage;
-import dev.evenkeel.cluster.message.StreamSpan.ShardStart;
-import dev.evenkeel.cluster.message.Request;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.evenkeel.cluster.message.ChangesPage;
+import dev.evenkeel.cluster.message.Request;
+import dev.evenkeel.cluster.message.StreamSpan;
+import dev.evenkeel.cluster.message.StreamSpan.ShardStart;
 import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.Split;
 import dev.evenkeel.data.model.StreamSettings;
@@ -57,8 +56,8 @@ public record TableStream(Table table, StreamSettings settings) {
   }
 
   /// Returns the ID of a partition's shard. As in DynamoDB, the ID starts with the shard's creation
-  /// time. The Kinesis Client Library adapter derives the shard's age from it and keeps the leases of
-  /// recent shards.
+  /// time. The Kinesis Client Library adapter derives the shard's age from it and keeps the leases
+  /// of recent shards.
   ///
   /// @param millis see [ShardStart#millis]
   String shardId(long group, long millis) {
@@ -84,11 +83,14 @@ public record TableStream(Table table, StreamSettings settings) {
 
   /// Returns this stream's part of a page's partition, or null if the partition does not have it.
   @Nullable StreamSpan span(ChangesPage page) {
-    return page.streams().stream().filter(span -> span.settings().equals(settings)).findFirst().orElse(null);
+    return page.streams().stream()
+        .filter(span -> span.settings().equals(settings))
+        .findFirst()
+        .orElse(null);
   }
 
-/// Returns the group of the split parent, or null if the given group's partition has existed since
-  /// the stream started.
+  /// Returns the group of the split parent, or null if the given group's partition has existed
+  /// since the stream started.
   public @Nullable Long parent(long group) {
     Split origin = partitioning().origin(group);
     return origin == null || origin.millis() < TableStreams.createdMillis(settings.label())
@@ -133,7 +135,7 @@ public record TableStream(Table table, StreamSettings settings) {
   }
 
   /// Returns the group of the partition that a shard ID names, or 0 if there is none. Only the
-/// partition knows whether it has that shard.
+  /// partition knows whether it has that shard.
   long group(String shardId) {
     String digits = shardId.substring(Math.max(0, shardId.length() - Integer.BYTES * 2));
     if (!digits.matches("[0-9a-f]{8}")) {

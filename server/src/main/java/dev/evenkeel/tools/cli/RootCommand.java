@@ -1,6 +1,5 @@
 package dev.evenkeel.tools.cli;
 
-import dev.evenkeel.tools.cli.admin.CloseShardsCommand;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.ExitCodes;
 import dev.evenkeel.config.SettingValue;
@@ -10,6 +9,7 @@ import dev.evenkeel.tools.cli.admin.ArchiveCommand;
 import dev.evenkeel.tools.cli.admin.AvailabilityCommand;
 import dev.evenkeel.tools.cli.admin.BackupCommand;
 import dev.evenkeel.tools.cli.admin.CanaryCommand;
+import dev.evenkeel.tools.cli.admin.CloseShardsCommand;
 import dev.evenkeel.tools.cli.admin.ConfigCommand;
 import dev.evenkeel.tools.cli.admin.CsmAgentCommand;
 import dev.evenkeel.tools.cli.admin.DecommissionCommand;
@@ -174,7 +174,7 @@ public final class RootCommand implements Runnable {
     commands.add("gameday", () -> new GameDayCommand(context));
     commands.add("reset", () -> new ResetCommand(context));
     commands.add("close-shards", () -> new CloseShardsCommand(context));
-commands.add("fault", () -> new FaultCommand(context));
+    commands.add("fault", () -> new FaultCommand(context));
     commands.add("ttl", () -> TtlCommand.line(context));
     commands.add("link", () -> new LinkCommand(context));
     commands.add("isolate", () -> new IsolateCommand(context));

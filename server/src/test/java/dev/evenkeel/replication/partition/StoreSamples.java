@@ -1,7 +1,6 @@
 package dev.evenkeel.replication.partition;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.cluster.catalogue.ReservedGroups;
@@ -65,7 +64,7 @@ public final class StoreSamples {
           case "stream start" -> StoredKeys.streamBound(7, "label", false);
           case "stream end" -> StoredKeys.streamBound(7, "label", true);
           case "shard start" -> StoredKeys.shardStart(7, "label", 8);
-case "trim position" -> StoredKeys.trimPosition(7);
+          case "trim position" -> StoredKeys.trimPosition(7);
           case "split record" -> StoredKeys.splitRecord(7);
           case "replica state" -> StoredKeys.replicaState(7);
           case "item version" -> StoredKeys.version(ITEM);
@@ -199,11 +198,11 @@ case "trim position" -> StoredKeys.trimPosition(7);
   private static Decoded streamBound(long group, byte[] key, byte[] value) throws IOException {
     ItemStore store = storeOf(key, value);
     int labelEnd = new String(key, ISO_8859_1).indexOf(0, Long.BYTES + 1);
-if (key[labelEnd + 1] != 0) {
-// The other keys of a stream are readable only after its start.
-byte[] start = Arrays.copyOf(key, labelEnd + 2);
-start[labelEnd + 1] = 0;
-put(store, start, ("\0".repeat(2 * Long.BYTES) + "KEYS_ONLY").getBytes(UTF_8));
+    if (key[labelEnd + 1] != 0) {
+      // The other keys of a stream are readable only after its start.
+      byte[] start = Arrays.copyOf(key, labelEnd + 2);
+      start[labelEnd + 1] = 0;
+      put(store, start, ("\0".repeat(2 * Long.BYTES) + "KEYS_ONLY").getBytes(UTF_8));
     }
     return new Decoded(StreamBounds.all(group, store));
   }

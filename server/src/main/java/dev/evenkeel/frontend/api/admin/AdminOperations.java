@@ -78,7 +78,7 @@ public final class AdminOperations {
           Map.entry("/admin/v1/faults", SERVICE + ".ListFaults"),
           Map.entry("/admin/v1/fault-add", SERVICE + ".AddFault"),
           Map.entry("/admin/v1/close-shards", SERVICE + ".CloseShards"),
-Map.entry("/admin/v1/fault-clear", SERVICE + ".ClearFaults"),
+          Map.entry("/admin/v1/fault-clear", SERVICE + ".ClearFaults"),
           Map.entry("/admin/v1/import-errors", SERVICE + ".ListImportErrors"),
           Map.entry("/admin/v1/expired-data", SERVICE + ".DescribeExpiredData"),
           Map.entry("/admin/v1/expired-data-keep", SERVICE + ".KeepExpiredData"),

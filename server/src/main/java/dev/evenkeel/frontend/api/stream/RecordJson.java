@@ -7,7 +7,6 @@ import dev.evenkeel.data.model.KeySchema;
 import dev.evenkeel.data.model.StreamSettings;
 import dev.evenkeel.frontend.api.Arns;
 import dev.evenkeel.frontend.api.wire.JsonOut;
-import dev.evenkeel.service.stream.SequenceNumber;
 import dev.evenkeel.service.stream.StreamReader;
 import dev.evenkeel.service.stream.TableStream;
 import java.util.LinkedHashMap;

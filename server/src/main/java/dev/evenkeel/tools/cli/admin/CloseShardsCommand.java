@@ -1,15 +1,14 @@
 package dev.evenkeel.tools.cli.admin;
 
-import dev.evenkeel.tools.client.Responses;
-import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.config.ExitCodes;
+import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.tools.cli.shell.ClientCommand;
 import dev.evenkeel.tools.cli.shell.CommandContext;
 import dev.evenkeel.tools.client.ClientException;
 import dev.evenkeel.tools.client.DynamoClient;
+import dev.evenkeel.tools.client.Responses;
 import java.util.Map;
 import picocli.CommandLine.Command;
-
 import picocli.CommandLine.Parameters;
 
 /// `evenkeel close-shards`: rolls over the shards of a table on a test server.
@@ -30,7 +29,13 @@ public final class CloseShardsCommand extends ClientCommand {
 
   @Override
   protected int run(DynamoClient client) throws ClientException, InterruptedException {
-    long closed = Responses.number(client.call(DynamoClient.ADMIN + "CloseShards", Map.of("TableName", new AttributeValue.S(table))).get("closed"));
+    long closed =
+        Responses.number(
+            client
+                .call(
+                    DynamoClient.ADMIN + "CloseShards",
+                    Map.of("TableName", new AttributeValue.S(table)))
+                .get("closed"));
     print("closed " + closed + (closed == 1 ? " shard" : " shards"));
     return ExitCodes.OK;
   }
