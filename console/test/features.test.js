@@ -1,4 +1,4 @@
-// Checks the Vectors and Triggers tabs in a real browser.
+// Checks the Vectors, Triggers and Stream tabs in a real browser.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -50,4 +50,20 @@ test('a failing trigger shows its error', { skip }, async () => {
   await page.getByText('Failing', { exact: true }).waitFor();
   assert.equal(await page.getByRole('link', { name: 'Vectors' }).count(), 0);
   await inspect(page, 'triggers');
+});
+
+test('the stream tab follows a shard to its children', { skip }, async () => {
+  const TableName = 'rolling';
+  await createTable(endpoint, TableName, { StreamSpecification });
+  const reading = page.waitForRequest((request) => request.headers()['x-amz-target']?.endsWith('.GetRecords'));
+  await page.visit(`${endpoint}/console/#/table/${TableName}/stream`);
+  await reading;
+  for (const id of ['child', 'grandchild']) {
+    const closed = await fetch(`${endpoint}/admin/v1/close-shards`,
+      { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify({ TableName }) });
+    assert.ok(closed.ok);
+    await api('PutItem', { TableName, Item: { id: { S: id } } });
+  }
+  await page.getByText('2 records').waitFor();
+  assert.deepEqual(await page.locator('.records strong').allTextContents(), ['grandchild', 'child']);
 });

@@ -109,6 +109,16 @@ class ChartTest {
   }
 
   @Test
+  void settingsOverrideTheDefaultTtlDelay() throws Exception {
+    String command = "template delay";
+    assertThat(helm(command, OWN_SECRETS).orFail().output())
+        .contains("EVENKEEL_TTL_DELAY, value: \"15m\"");
+    assertThat(helm(command, "settings.ttl-delay=1h," + OWN_SECRETS).orFail().output())
+        .contains("ttl-delay=1h")
+        .doesNotContain("EVENKEEL_TTL_DELAY");
+  }
+
+  @Test
   void storagePodsAnnounceTheirAddressOnlyWithAPublicCa() throws Exception {
     String command = "template --show-only templates/storage.yaml public";
     assertThat(helm(command, "tls.privateCa=false," + OWN_SECRETS).orFail().output())

@@ -167,7 +167,7 @@ public final class ExpirySweeper {
 
   /// Returns the time by which an item must have expired to be deleted now, in epoch seconds.
   private long cutoff() {
-    return Math.floorDiv(environment.clock().wallMicros(), MICROS_PER_SECOND)
-        - delay.get().toSeconds();
+    long now = Math.floorDiv(environment.clock().wallMicros(), MICROS_PER_SECOND);
+    return Math.max(0, now - delay.get().toSeconds());
   }
 }

@@ -21,14 +21,18 @@ public record ShardCloser(StreamReader reader, RequestRouter router, ClusterVers
   public int close(Table table) {
     version.require(Feature.SHARD_ROLLOVER);
     @Nullable StreamSettings settings = table.derivedState().streams().current();
-    if (settings == null || !table.derivedState().isConfigured()) {
+    if (settings == null) {
       throw ApiException.validation("Table " + table.name() + " has no enabled stream");
     }
     TableStream stream = new TableStream(table, settings);
     int count = 0;
     for (long group : table.schema().partitioning().groups()) {
       @Nullable StreamSpan span = stream.span(reader.advertised(group));
-      if (span != null && span.end() == null) {
+      if (span == null) {
+        throw ApiException.validation(
+            "The stream of table " + table.name() + " is still being enabled");
+      }
+      if (span.end() == null) {
         close(stream.closing(group, span.lastShard()));
         count++;
       }

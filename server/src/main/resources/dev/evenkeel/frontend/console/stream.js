@@ -63,25 +63,47 @@ export function Stream({ schema }) {
 }
 
 /**
- * Reads all shards until the signal is aborted.
+ * Reads all shards, each after its parent, until the signal is aborted.
  *
  * @param {string} stream @param {string} from @param {(records: any[]) => void} take @param {AbortSignal} signal
  */
 async function follow(stream, from, take, signal) {
-  const { StreamDescription: { Shards } } = await call('DescribeStream', { StreamArn: stream }, signal);
-  await Promise.all(Shards.map(async (/** @type {any} */ shard) => {
-    const begun = await call('GetShardIterator',
-      { StreamArn: stream, ShardId: shard.ShardId, ShardIteratorType: from }, signal);
+  const pause = () => new Promise((resume) => setTimeout(resume, AGAIN_MILLIS));
+  const describe = async (/** @type {object} */ options) =>
+    (await call('DescribeStream', { StreamArn: stream, ...options }, signal)).StreamDescription;
+  /** @param {string} shard @param {string} type @returns {Promise<void>} */
+  const read = async (shard, type) => {
+    const begun = await call('GetShardIterator', { StreamArn: stream, ShardId: shard, ShardIteratorType: type }, signal);
     for (let iterator = begun.ShardIterator; iterator && !signal.aborted;) {
       const answer = await call('GetRecords', { ShardIterator: iterator }, signal);
       iterator = answer.NextShardIterator;
       if (answer.Records.length > 0) {
         take(answer.Records);
-      } else {
-        await new Promise((resume) => setTimeout(resume, AGAIN_MILLIS));
+      } else if (iterator) {
+        await pause();
       }
     }
-  }));
+    // The children of a split are listed shortly after their parent has ended.
+    while (!signal.aborted) {
+      const { Shards, StreamStatus } = await describe({ ShardFilter: { Type: 'CHILD_SHARDS', ShardId: shard } });
+      if (Shards.length > 0 || StreamStatus === 'DISABLED') {
+        await Promise.all(Shards.map((/** @type {any} */ child) => read(child.ShardId, 'TRIM_HORIZON')));
+        return;
+      }
+      await pause();
+    }
+  };
+  let page = await describe({});
+  /** @type {any[]} */
+  const shards = [...page.Shards];
+  while (page.LastEvaluatedShardId) {
+    page = await describe({ ExclusiveStartShardId: page.LastEvaluatedShardId });
+    shards.push(...page.Shards);
+  }
+  const ids = new Set(shards.map((shard) => shard.ShardId));
+  const parents = new Set(shards.map((shard) => shard.ParentShardId));
+  const first = shards.filter((shard) => (from === 'LATEST' ? !parents.has(shard.ShardId) : !ids.has(shard.ParentShardId)));
+  await Promise.all(first.map((shard) => read(shard.ShardId, from)));
 }
 
 /** @param {{ keys: string[], record: any }} props */
