@@ -97,7 +97,6 @@ import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.CrashGuard;
 import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.platform.task.TaskRunner;
-import dev.evenkeel.replication.storagenode.ChangeRetention;
 import dev.evenkeel.replication.storagenode.HotKeyCollector;
 import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.replication.storagenode.StreamRetention;
@@ -115,7 +114,6 @@ import dev.evenkeel.service.index.Propagator;
 import dev.evenkeel.service.scrub.Scrub;
 import dev.evenkeel.service.scrub.ScrubContext;
 import dev.evenkeel.service.stream.ShardCloser;
-import dev.evenkeel.service.stream.ShardRollover;
 import dev.evenkeel.service.stream.StreamReader;
 import dev.evenkeel.service.transaction.TransactionService;
 import java.io.IOException;
@@ -545,24 +543,10 @@ final class Wiring {
 
   /// Starts the tasks for global indexes, streams, autoadmin and TTL.
   private void startPartitionTasks(Propagator propagator, NodeRegistry nodeRegistry) {
-    ChangeRetention retention = new ChangeRetention(nodes, environment);
     propagator.start(runner);
-    retention.add(propagator);
     StreamRetention streams = new StreamRetention(environment.clock(), options.retention());
-    retention.add(streams);
-    ShardRollover rollover =
-        new ShardRollover(
-            nodes,
-            catalogue,
-            environment.clock(),
-            () ->
-                startupState.version().allows(Feature.SHARD_ROLLOVER)
-                    ? live.shardLifetime().get()
-                    : Duration.ZERO,
-            options.retention().streams());
-    retention.add(rollover);
-    runner.start(rollover.task());
-    runner.start(retention.task());
+    new RetentionWiring(environment, nodes, startupState, options.retention())
+        .start(runner, List.of(propagator, streams), live.shardLifetime());
     if (storesReplicas()) {
       autoadmin.start(
           runner,
