@@ -11,6 +11,7 @@ import dev.evenkeel.frontend.api.item.Interference;
 import dev.evenkeel.frontend.api.table.TableWaiter;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.replication.storagenode.LocalNodes;
+import dev.evenkeel.service.stream.ShardCloser;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -50,7 +51,8 @@ final class TestWiring {
       Function<Interference, List<Operation>> rebuilt,
       Catalogue catalogue,
       LocalNodes nodes,
-      IndexWait indexWait) {
+      IndexWait indexWait,
+      ShardCloser shards) {
     List<Operation> all = new ArrayList<>();
     Set<String> names = new HashSet<>();
     for (Operation each : operations) {
@@ -61,7 +63,8 @@ final class TestWiring {
         all.add(each);
       }
     }
-    all.addAll(new TestOperations(environment, faults, names, catalogue, nodes, indexWait).all());
+    all.addAll(
+        new TestOperations(environment, faults, names, catalogue, nodes, indexWait, shards).all());
     return all;
   }
 }

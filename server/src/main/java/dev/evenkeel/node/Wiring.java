@@ -97,7 +97,6 @@ import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.CrashGuard;
 import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.platform.task.TaskRunner;
-import dev.evenkeel.replication.storagenode.ChangeRetention;
 import dev.evenkeel.replication.storagenode.HotKeyCollector;
 import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.replication.storagenode.StreamRetention;
@@ -114,6 +113,7 @@ import dev.evenkeel.service.index.IndexReadBarrier;
 import dev.evenkeel.service.index.Propagator;
 import dev.evenkeel.service.scrub.Scrub;
 import dev.evenkeel.service.scrub.ScrubContext;
+import dev.evenkeel.service.stream.ShardCloser;
 import dev.evenkeel.service.stream.StreamReader;
 import dev.evenkeel.service.transaction.TransactionService;
 import java.io.IOException;
@@ -182,7 +182,7 @@ final class Wiring {
     this.system = new SystemPartition(router, nodes.routeService()::catalogueUpdates);
     this.startupState =
         StartupState.await(environment, nodes, zones, system, options, isMultiProcess);
-    this.live = LiveOptions.of(options);
+    this.live = LiveOptions.of(options, startupState.rollsShards());
     this.catalogue = startupState.catalogue();
     this.region = new RegionView(nodes, zones, catalogue);
     this.lifecycle = lifecycle;
@@ -543,13 +543,10 @@ final class Wiring {
 
   /// Starts the tasks for global indexes, streams, autoadmin and TTL.
   private void startPartitionTasks(Propagator propagator, NodeRegistry nodeRegistry) {
-    ChangeRetention retention = new ChangeRetention(nodes, environment);
     propagator.start(runner);
-    retention.add(propagator);
-    StreamRetention streams =
-        new StreamRetention(environment.clock(), options.retention().streams());
-    retention.add(streams);
-    runner.start(retention.task());
+    StreamRetention streams = new StreamRetention(environment.clock(), options.retention());
+    new RetentionWiring(environment, nodes, startupState, options.retention())
+        .start(runner, List.of(propagator, streams), live.shardLifetime());
     if (storesReplicas()) {
       autoadmin.start(
           runner,
@@ -561,7 +558,13 @@ final class Wiring {
     }
     runner.start(
         new ExpirySweeper(
-                environment, options.telemetry(), nodes, catalogue, scheduler, testing::holdsExpiry)
+                environment,
+                options.telemetry(),
+                nodes,
+                catalogue,
+                scheduler,
+                live.ttlDelay(),
+                testing::holdsExpiry)
             .task());
     runner.start(new ExpiryBackfiller(environment, nodes, router, catalogue, scheduler).task());
   }
@@ -606,7 +609,8 @@ final class Wiring {
             faults -> onItems(items.with(faults), transactions),
             catalogue,
             nodes,
-            items.indexWait());
+            items.indexWait(),
+            new ShardCloser(triggers.context().streams(), router, startupState.version()));
     MonitoringWiring.registerGauges(environment, options.telemetry());
     MemoryPool memory = environment.memory().requests();
     return new MeteredDispatcher(

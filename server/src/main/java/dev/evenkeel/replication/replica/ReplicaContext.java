@@ -18,11 +18,13 @@ import dev.evenkeel.platform.telemetry.Counter;
 import dev.evenkeel.platform.telemetry.Probes;
 import dev.evenkeel.replication.vector.ReplicaVectors;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 
 /// The services that all replicas on a node share.
 ///
 /// @param isArchived whether the log retains entries until they are archived
+/// @param streamRetention the age up to which a stream advertises a record
 public record ReplicaContext(
     Environment environment,
     ItemStore store,
@@ -38,6 +40,7 @@ public record ReplicaContext(
     ReplicaJobs jobs,
     ReplicaVectors vectors,
     boolean isArchived,
+    Duration streamRetention,
     NodeLimits limits,
     DiskReserve reserve,
     ReplicaHost host) {

@@ -185,6 +185,7 @@ public final class StorageNode implements AutoCloseable {
             setup.environment, setup.storage.copyLimit(), setup.storage.protocol().roundTrip()),
         new ReplicaVectors(setup.store),
         setup.storage.backlog().isEnabled(),
+        setup.storage.retention().streams(),
         new NodeLimits(setup.environment.clock()::monotonicNanos, this::pressure),
         new DiskReserve(
             setup.environment,

@@ -7,7 +7,6 @@ import dev.evenkeel.data.model.KeySchema;
 import dev.evenkeel.data.model.StreamSettings;
 import dev.evenkeel.frontend.api.Arns;
 import dev.evenkeel.frontend.api.wire.JsonOut;
-import dev.evenkeel.service.stream.SequenceNumber;
 import dev.evenkeel.service.stream.StreamReader;
 import dev.evenkeel.service.stream.TableStream;
 import java.util.LinkedHashMap;
@@ -59,7 +58,7 @@ public record RecordJson(StreamReader streams, Arns arns) {
     image("Keys", keys, out);
     image("NewImage", after, out);
     image("OldImage", before, out);
-    out.string("SequenceNumber", SequenceNumber.of(record.position()))
+    out.string("SequenceNumber", read.sequenceNumber(record))
         .number(
             "SizeBytes", (long) keys.size() + BinaryItem.sizeOf(after) + BinaryItem.sizeOf(before))
         .string("StreamViewType", view.name())
