@@ -44,6 +44,7 @@ import static dev.evenkeel.config.SettingKeys.KEEP_VERSION;
 import static dev.evenkeel.config.SettingKeys.KEY;
 import static dev.evenkeel.config.SettingKeys.LATENCY_TARGET;
 import static dev.evenkeel.config.SettingKeys.LEADER_ZONES;
+import static dev.evenkeel.config.SettingKeys.LIKE_AWS;
 import static dev.evenkeel.config.SettingKeys.LISTEN;
 import static dev.evenkeel.config.SettingKeys.LOAD_BALANCER;
 import static dev.evenkeel.config.SettingKeys.LOG_LEVEL;
@@ -151,7 +152,7 @@ public final class SettingsReader {
     Path dataDirectory = get(DATA_DIR);
     ArchiveLocation archive = archive(member, inMemory ? null : dataDirectory);
     BucketSettings buckets = buckets(member, archive, dataDirectory);
-    CapacityMode capacity = getOr(CAPACITY, CapacityMode.AS_FOUNDED);
+    CapacityMode capacity = capacity(member);
     // A single process gains nothing from several partitions, unless their limits are enforced.
     boolean needsPartitions = isMultiNode || capacity == CapacityMode.ENFORCE;
     return new Settings(
@@ -187,7 +188,17 @@ public final class SettingsReader {
         shown());
   }
 
-  private Map<String, SettingValue> shown() throws CommandException {
+  private CapacityMode capacity(@Nullable MemberSettings member) throws CommandException {
+  if (member != null || !get(LIKE_AWS)) {
+    return getOr(CAPACITY, CapacityMode.AS_FOUNDED);
+  }
+  if (getOr(CAPACITY, CapacityMode.ENFORCE) != CapacityMode.ENFORCE) {
+    throw error(CAPACITY, " must be 'enforce' with --like-aws");
+  }
+  return CapacityMode.ENFORCE;
+}
+
+private Map<String, SettingValue> shown() throws CommandException {
     Map<String, SettingValue> shown = new TreeMap<>();
     for (SettingKey<?> key : SettingKeys.all()) {
       if (isSet(key)) {
@@ -278,11 +289,8 @@ public final class SettingsReader {
     }
   }
 
-  private TestSettings testing(@Nullable MemberSettings member, List<String> regions)
-      throws CommandException {
-    if (member != null) {
-      rejectIfSet(List.of(INIT, TEST_CONTROLS), SINGLE_PROCESS_ONLY);
-    }
+  private TestSettings testing(@Nullable MemberSettings member, List<String> regions) throws CommandException { if (member != null) { rejectIfSet(List.of(INIT, TEST_CONTROLS, LIKE_AWS), SINGLE_PROCESS_ONLY); }
+if (get(LIKE_AWS)) { rejectIfSet(List.of(INDEX_WAIT), " cannot be used with --like-aws"); }
     for (String region : regions) {
       if (get(SHORT_RETENTION) && !region.startsWith(TestSettings.DISPOSABLE)) {
         throw error(
@@ -298,8 +306,7 @@ public final class SettingsReader {
         isSet(INIT) ? get(INIT) : List.of(),
         get(SettingKeys.INIT_VALUES),
         getOr(TEST_CONTROLS, get(IN_MEMORY)),
-        get(ROOT_STATUS),
-        get(SHORT_RETENTION));
+        get(ROOT_STATUS), get(SHORT_RETENTION), get(LIKE_AWS));
   }
 
   private String initialSecret() throws CommandException {

@@ -14,12 +14,13 @@ import java.util.TreeMap;
 /// @param hasControls whether clients may request faults and resets
 /// @param rootStatus the HTTP status of `GET /`
 /// @param hasShortRetention whether history is deleted after minutes instead of days
+/// @param isLikeAws whether the server imitates AWS's timing and limits
 public record TestSettings(
     List<Path> init,
     Map<String, String> initValues,
     boolean hasControls,
     int rootStatus,
-    boolean hasShortRetention) {
+    boolean hasShortRetention, boolean isLikeAws) {
   /// Begins the name of each region with short retention. Data directories and nodes reject another
   /// region's name, so the setting cannot reach a cluster that was not named for it.
   public static final String DISPOSABLE = "disposable-";
@@ -68,6 +69,6 @@ public record TestSettings(
   }
 
   TestSettings withoutInit() {
-    return new TestSettings(List.of(), initValues, hasControls, rootStatus, hasShortRetention);
+    return new TestSettings(List.of(), initValues, hasControls, rootStatus, hasShortRetention, isLikeAws);
   }
 }

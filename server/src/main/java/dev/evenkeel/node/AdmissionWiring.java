@@ -11,18 +11,24 @@ import dev.evenkeel.platform.task.TaskRunner;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import dev.evenkeel.replication.storagenode.LocalNodes;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Connects admission control to the catalogue and to the local nodes.
 record AdmissionWiring(Environment environment, LocalNodes nodes, Catalogue catalogue) {
-  /// @param enforces whether table throughput limits are enforced
-  TableAdmission start(TaskRunner runner, boolean enforces, Telemetry telemetry) {
+  /// @param enforces whether table throughput limits are enforced; call [#limitPartitions] when
+  ///   that changes
+  TableAdmission start(TaskRunner runner, BooleanSupplier enforces, Telemetry telemetry) {
     RouterBuckets buckets = new RouterBuckets();
     runner.start(new UsageReporter(buckets, new AdmissionServers(nodes), this::ageSeconds).task());
-    nodes.forEach(
-        node -> node.limits().enable(table -> !ReservedGroups.has(table), this::owner, enforces));
+    limitPartitions(enforces.getAsBoolean());
     nodes.forEach(node -> node.limits().markInternal(this::isInternal));
     return new TableAdmission(buckets, environment.clock(), enforces, nodes::limits, telemetry);
+  }
+
+  void limitPartitions(boolean enforces) {
+    nodes.forEach(
+        node -> node.limits().enable(table -> !ReservedGroups.has(table), this::owner, enforces));
   }
 
   private long owner(long number) {

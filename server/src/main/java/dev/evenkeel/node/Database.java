@@ -69,6 +69,7 @@ public final class Database implements AutoCloseable {
   private final Monitoring monitoring;
   private final CrashGuard crashes;
   private final SettingsSurvey settings;
+  private final Runnable onInitialized;
   private final Iam iam;
   private final GlobalTables globalTables;
 
@@ -87,6 +88,7 @@ public final class Database implements AutoCloseable {
   /// @param repairs one for each local node, or none if the nodes have no files
   /// @param crashPauses the lengths of the pauses of the [CrashGuard]
   /// @param hasTestControls whether clients may request faults and resets
+  /// @param isLikeAws whether AWS's timing and limits apply after [Database#onInitialized]
   /// @param settings overrides some of the other options; see [LiveOptions]
   public record Options(
       String region,
@@ -111,6 +113,7 @@ public final class Database implements AutoCloseable {
       VectorMemory.Limits vectors,
       Backoff crashPauses,
       boolean hasTestControls,
+      boolean isLikeAws,
       LiveSettings settings) {
     RetentionLimits retention() {
       return storage.retention();
@@ -137,7 +140,9 @@ public final class Database implements AutoCloseable {
       EncryptionStatus encryption,
       ClusterVersion version,
       CrashGuard crashes,
-      SettingsSurvey settings) {
+      SettingsSurvey settings,
+      Runnable onInitialized) {
+    this.onInitialized = onInitialized;
     this.settings = settings;
     this.crashes = crashes;
     this.encryption = encryption;
@@ -272,6 +277,11 @@ public final class Database implements AutoCloseable {
   /// Returns the source of the region's health verdict.
   public VerdictService verdicts() {
     return fleet.verdicts();
+  }
+
+  /// Call after the initial tables have been loaded, and before clients are served. Blocks.
+  void onInitialized() {
+    onInitialized.run();
   }
 
   /// Call once the process serves clients. Until then, other processes do not count its replicas as

@@ -411,6 +411,7 @@ final class Node implements Launcher.Running {
       }
       resettable.onInitFailure(e);
     }
+    database.onInitialized();
   }
 
   /// @param early the endpoint, if it was opened before the database
@@ -546,6 +547,7 @@ final class Node implements Launcher.Running {
         VectorMemory.Limits.of(Runtime.getRuntime().maxMemory()),
         CrashGuard.PAUSES,
         resettable != null,
+        settings.testing().isLikeAws(),
         live);
   }
 

@@ -1,34 +1,92 @@
 package dev.evenkeel.node;
 
 import dev.evenkeel.cluster.catalogue.Catalogue;
+import dev.evenkeel.control.imitation.AwsImitation;
 import dev.evenkeel.control.testing.Faults;
 import dev.evenkeel.control.testing.FaultyOperation;
 import dev.evenkeel.control.testing.TestOperations;
 import dev.evenkeel.data.model.Table;
+import dev.evenkeel.data.model.TableIndex;
+import dev.evenkeel.frontend.api.Imitation;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.item.IndexWait;
 import dev.evenkeel.frontend.api.item.Interference;
 import dev.evenkeel.frontend.api.table.TableWaiter;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.replication.storagenode.LocalNodes;
+import dev.evenkeel.service.index.IndexDelays;
+import dev.evenkeel.service.index.IndexReadBarrier;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Connects the faults on request to a database. Without test controls, it changes nothing.
+/// Connects the faults on request and `--like-aws` to a database. Without test controls and that
+/// setting, it changes nothing.
 final class TestWiring {
-  private final Environment environment;
-  private final @Nullable Faults faults;
+  /// How often the start waits for an index to receive the initial items.
+  private static final int INDEX_WAITS_MAX = 100;
 
-  TestWiring(Environment environment, boolean hasControls) {
+  private final Environment environment;
+  private final Catalogue catalogue;
+  private final @Nullable Faults faults;
+  private final @Nullable AwsImitation aws;
+
+  TestWiring(Environment environment, Catalogue catalogue, Database.Options options) {
     this.environment = environment;
-    this.faults = hasControls ? new Faults(environment.clock()) : null;
+    this.catalogue = catalogue;
+    this.faults = options.hasTestControls() ? new Faults(environment.clock()) : null;
+    this.aws =
+        options.isLikeAws()
+            ? new AwsImitation(environment.clock(), catalogue, options.region())
+            : null;
   }
 
-  boolean holdsCreation(Table table) {
+  Imitation imitation() {
+    return aws == null ? Imitation.NONE : aws;
+  }
+
+  IndexDelays indexDelays() {
+    return aws == null ? IndexDelays.NONE : aws;
+  }
+
+  /// Whether `--like-aws` is set, but must not yet slow down or throttle the initial tables.
+  boolean isSuspended() {
+    return aws != null && !aws.isStarted();
+  }
+
+  private boolean isImitating() {
+    return aws != null && aws.isStarted();
+  }
+
+  /// Starts `--like-aws`, if it is set, once the indexes have the initial items. Blocks.
+  void startImitation(IndexWait indexWait, AdmissionWiring admission) {
+    if (aws == null) {
+      return;
+    }
+    for (Table table : catalogue.tables()) {
+      for (TableIndex index : table.derivedState().globalIndexes()) {
+        Stream.generate(() -> indexWait.whenCaughtUp(table.schema(), index.definition()))
+            .limit(table.servesItems() && index.serves() ? INDEX_WAITS_MAX : 0)
+            .takeWhile(Objects::nonNull)
+            .forEach(CompletableFuture::join);
+      }
+    }
+    aws.start();
+    admission.limitPartitions(true);
+  }
+
+  /// Whether autoadmin must leave the table in its state for now.
+  boolean holds(Table table) {
+    return holdsCreation(table) || indexDelays().holds(table);
+  }
+
+  private boolean holdsCreation(Table table) {
     return faults != null && faults.holdsCreation(table);
   }
 
@@ -36,10 +94,16 @@ final class TestWiring {
     return faults != null && faults.holdsExpiry(table);
   }
 
-  /// Returns a waiter that does not wait for a table whose creation is held back.
+  /// Returns a waiter that does not wait for a table that is held back.
   TableWaiter around(TableWaiter waiter) {
     return (table, pending, timeout) ->
-        waiter.await(table, pending.and(each -> !holdsCreation(each)), timeout);
+        !isImitating() && waiter.await(table, pending.and(each -> !holdsCreation(each)), timeout);
+  }
+
+  /// Returns a wait that does not hide the lag of `--like-aws`.
+  IndexWait indexWait(IndexReadBarrier barrier) {
+    return (table, index) ->
+        isImitating() ? null : barrier.barrier(table.partitioning(), index.partitioning());
   }
 
   /// Applies faults to the operations of DynamoDB and its streams, and adds the test operations.
@@ -48,7 +112,6 @@ final class TestWiring {
   List<Operation> addTo(
       List<Operation> operations,
       Function<Interference, List<Operation>> rebuilt,
-      Catalogue catalogue,
       LocalNodes nodes,
       IndexWait indexWait) {
     List<Operation> all = new ArrayList<>();

@@ -68,6 +68,7 @@ import dev.evenkeel.frontend.api.admin.Upgrades;
 import dev.evenkeel.frontend.api.backup.BackupActions;
 import dev.evenkeel.frontend.api.backup.BackupOperations;
 import dev.evenkeel.frontend.api.capacity.TableAdmission;
+import dev.evenkeel.frontend.api.item.IndexWait;
 import dev.evenkeel.frontend.api.item.ItemOperations;
 import dev.evenkeel.frontend.api.item.ItemService;
 import dev.evenkeel.frontend.api.replica.ReplicaAutoScaling;
@@ -174,7 +175,7 @@ final class Wiring {
     this.nodes = nodes;
     this.zones = zones;
     this.options = options;
-    this.testing = new TestWiring(environment, options.hasTestControls());
+
     this.arns = new Arns(options.region());
     this.isMultiProcess = zones.mayGrow() || nodes.size() < zones.zones().size();
     this.replicas = new RegionReplicas(nodes, zones);
@@ -184,6 +185,7 @@ final class Wiring {
         StartupState.await(environment, nodes, zones, system, options, isMultiProcess);
     this.live = LiveOptions.of(options);
     this.catalogue = startupState.catalogue();
+    this.testing = new TestWiring(environment, catalogue, options);
     this.region = new RegionView(nodes, zones, catalogue);
     this.lifecycle = lifecycle;
     this.runner =
@@ -220,7 +222,7 @@ final class Wiring {
                 options.retention(),
                 isMultiProcess,
                 archived(archive -> archive::awaitEnd),
-                testing::holdsCreation));
+                testing::holds));
     this.triggers = newTriggers();
   }
 
@@ -307,12 +309,10 @@ final class Wiring {
     Upgrades upgrades = followVersion(nodeRegistry);
     PolicyWarnings.of(catalogue).forEach(each -> LOGGER.log(System.Logger.Level.WARNING, each));
     Propagator propagator = newPropagator();
-    IndexReadBarrier readBarrier =
-        new IndexReadBarrier(nodes, propagator, environment.tasks(), options.indexWait());
+    IndexWait indexWait = newIndexWait(propagator);
     startPartitionTasks(propagator, nodeRegistry);
-    TableAdmission admission =
-        new AdmissionWiring(environment, nodes, catalogue)
-            .start(runner, startupState.enforces(), options.telemetry());
+    AdmissionWiring limits = new AdmissionWiring(environment, nodes, catalogue);
+    TableAdmission admission = limits.start(runner, this::enforces, options.telemetry());
     TableService tables = newTableService();
     GlobalWiring global = startGlobalTables(tables, admission);
     ScrubStatus scrub = newScrubStatus();
@@ -321,13 +321,7 @@ final class Wiring {
     if (isMultiProcess && storesReplicas()) {
       runner.start(fleet.permitTask());
     }
-    ItemService items =
-        new ItemService(
-            catalogue,
-            router,
-            admission,
-            (table, index) -> readBarrier.barrier(table.partitioning(), index.partitioning()),
-            startupState.version());
+    ItemService items = newItemService(admission, indexWait);
     DisasterStatus disaster = startArchive(schedules);
     lifecycle.add(triggers).start(runner);
     startScrub(propagator, fleet);
@@ -368,7 +362,22 @@ final class Wiring {
             options.encryption(), catalogue, options.endpoint().requiresAccessKey()),
         startupState.version(),
         scheduler.crashes(),
-        settings.survey());
+        settings.survey(),
+        () -> testing.startImitation(indexWait, limits));
+  }
+
+  private boolean enforces() {
+    return startupState.enforces() && !testing.isSuspended();
+  }
+
+  private IndexWait newIndexWait(Propagator propagator) {
+    return testing.indexWait(
+        new IndexReadBarrier(nodes, propagator, environment.tasks(), options.indexWait()));
+  }
+
+  private ItemService newItemService(TableAdmission admission, IndexWait indexWait) {
+    return new ItemService(
+        catalogue, router, admission, indexWait, startupState.version(), testing.imitation());
   }
 
   private TransactionService startTransactions() {
@@ -393,6 +402,7 @@ final class Wiring {
         catalogue,
         startupState.version(),
         IndexOptions.DEFAULT.within(options.log().batchBytesMax()),
+        testing.indexDelays(),
         options.telemetry());
   }
 
@@ -413,7 +423,8 @@ final class Wiring {
                 environment.tasks(),
                 catalogue,
                 isMultiProcess ? refresher::latestPosition : () -> {})),
-        live.partitions());
+        live.partitions(),
+        testing.imitation());
   }
 
   private GlobalWiring startGlobalTables(TableService tables, TableAdmission admission) {
@@ -576,7 +587,7 @@ final class Wiring {
       Monitoring monitoring) {
     Tasks tasks = environment.tasks();
     List<Operation> all = onItems(items, transactions);
-    all.addAll(StreamOperations.of(triggers.context().streams(), arns, tasks));
+    all.addAll(StreamOperations.of(triggers.context().streams(), arns, tasks, testing.imitation()));
     PolicyRules policies =
         new PolicyRules(
             options.endpoint().requiresAccessKey(), startupState.version(), iam.authorizer());
@@ -602,11 +613,7 @@ final class Wiring {
     all.add(new DescribeKey(arns));
     List<Operation> served =
         testing.addTo(
-            all,
-            faults -> onItems(items.with(faults), transactions),
-            catalogue,
-            nodes,
-            items.indexWait());
+            all, faults -> onItems(items.with(faults), transactions), nodes, items.indexWait());
     MonitoringWiring.registerGauges(environment, options.telemetry());
     MemoryPool memory = environment.memory().requests();
     return new MeteredDispatcher(
@@ -671,7 +678,12 @@ final class Wiring {
   private List<Operation> transferOperations(TableService tables, PolicyRules policies) {
     TransferRequests requests =
         new TransferRequests(
-            transfers, buckets(), startupState.version(), backupArchive(), tables.ids());
+            transfers,
+            buckets(),
+            startupState.version(),
+            backupArchive(),
+            tables.ids(),
+            tables.imitation());
     return TransferOperations.of(tables, policies, requests, archived(ArchiveWiring::importErrors));
   }
 

@@ -176,6 +176,7 @@ final class Blueprint {
         "service.globaltable.peer");
     allow("control.startup", "control.recovery");
     allow("control.testing", "frontend.api.item", "frontend.api.admin", "replication.storagenode");
+    allow("control.imitation", "frontend.api", "service.index");
     allow("control.availability", "frontend.api");
     allow("control.trigger", "control.availability", "control.membership", "frontend.api.stream");
     allow("control.trigger.api", "control.trigger", "frontend.api.admin");

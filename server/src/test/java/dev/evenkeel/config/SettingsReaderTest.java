@@ -75,7 +75,7 @@ class SettingsReaderTest {
                     LogLevel.INFO),
                 new AccessSettings(false, null, false, null),
                 ProtectionSettings.NONE,
-                new TestSettings(List.of(), Map.of(), false, 200, false),
+                new TestSettings(List.of(), Map.of(), false, 200, false, false),
                 List.of(),
                 Map.of()));
   }
@@ -276,6 +276,17 @@ class SettingsReaderTest {
             InetSocketAddress.createUnresolved("db-1", 9001),
             InetSocketAddress.createUnresolved("10.0.0.2", 9002));
     assertThat(read(flags, Map.of()).partitions()).isEqualTo(4);
+  }
+
+  @Test
+  void likeAwsRejectsClustersAndSettingsThatBreakItsPromise() {
+    Map<String, String> on = Map.of("EVENKEEL_LIKE_AWS", "true");
+    assertRejected(
+        Map.of("node", "1", "nodes", "1=a@h:1"),
+        on,
+        "EVENKEEL_LIKE_AWS applies only to a single-process cluster");
+    assertRejected(Map.of("capacity", "count"), on, "--capacity must be 'enforce' with --like-aws");
+    assertRejected(Map.of("index-wait", "900"), on, "--index-wait cannot be used with --like-aws");
   }
 
   @Test

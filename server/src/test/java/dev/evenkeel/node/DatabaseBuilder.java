@@ -249,6 +249,7 @@ public final class DatabaseBuilder {
         vectors,
         crashPauses,
         false,
+        false,
         settings);
   }
 

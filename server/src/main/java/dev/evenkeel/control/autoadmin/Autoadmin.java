@@ -67,7 +67,7 @@ public final class Autoadmin {
   /// @param rebalances whether to rebalance across nodes; false if all nodes share one process
   /// @param archive waits briefly for a table that is being deleted to be fully archived, and
   ///   returns false while the deletion must wait for more of its log; null if there is no archive
-  /// @param staysCreating whether a test wants a table to stay CREATING for now
+  /// @param isHeld whether a test wants a table to keep its state for now
   public record Setup(
       Environment environment,
       RegionView region,
@@ -78,7 +78,7 @@ public final class Autoadmin {
       RetentionLimits retention,
       boolean rebalances,
       @Nullable BiPredicate<Table, Long> archive,
-      Predicate<Table> staysCreating) {}
+      Predicate<Table> isHeld) {}
 
   public Autoadmin(Setup setup) {
     this.setup = setup;
@@ -180,7 +180,7 @@ public final class Autoadmin {
     Clock clock = setup.environment.clock();
     Clock regionTime = region.peers().time();
     new TableLifecycle(
-            regionTime, catalogue, deleted, partitions, this::isBeingBackedUp, setup.staysCreating)
+            regionTime, catalogue, deleted, partitions, this::isBeingBackedUp, setup.isHeld)
         .start(setup.environment, runner);
     runner.start(new DeletedTableCleaner(regionTime, deleted, partitions, setup.retention).task());
     runner.start(new UnusedPages(setup.items, clock::monotonicNanos, setup.retention).task());

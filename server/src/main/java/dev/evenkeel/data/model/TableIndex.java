@@ -57,7 +57,12 @@ public record TableIndex(
     return status == Status.ACTIVE || status == Status.UPDATING;
   }
 
-  /// Returns a copy with a different partitioning.
+  /// Whether the index is new, and its backfill has not begun.
+public boolean isAllocating() {
+  return status == Status.CREATING && !backfilling;
+}
+
+/// Returns a copy with a different partitioning.
   public TableIndex withPartitioning(UnaryOperator<Partitioning> change) {
     return new TableIndex(
         definition.with(change.apply(definition.partitioning())),

@@ -57,6 +57,9 @@ public final class Definitions {
               + GlobalDefinition.REPLICAS_MAX
               + " replicas");
     }
+    if (global != null && global.isMember() && !global.isSettled()) {
+      throw addingInUse();
+    }
     if (others.contains(name)) {
       throw nameTaken(table.name());
     }
@@ -91,8 +94,14 @@ public final class Definitions {
                     .withDerivedState(state ->
                         ReplicaSettings.withStream(state, next.definition().settings(), now))
                     .withGlobal(next))) {
-      throw inUse(table);
+      throw addingInUse();
     }
+  }
+
+  private static ApiException addingInUse() {
+    return ApiException.of(
+        ApiException.Kind.RESOURCE_IN_USE,
+        "The resource which you are attempting to change is in use.");
   }
 
   private void requireAutoScaling(Table table) {

@@ -23,11 +23,14 @@ final class IndexActivator {
   private final Catalogue catalogue;
   private final RequestRouter router;
   private final ClusterVersion version;
+  private final IndexDelays delays;
 
   /// The groups of the table partitions that are known to be backfilled.
   private final Set<Long> backfilled = new HashSet<>();
 
-  IndexActivator(Catalogue catalogue, RequestRouter router, ClusterVersion version) {
+  IndexActivator(
+      Catalogue catalogue, RequestRouter router, ClusterVersion version, IndexDelays delays) {
+    this.delays = delays;
     this.catalogue = catalogue;
     this.router = router;
     this.version = version;
@@ -47,7 +50,7 @@ final class IndexActivator {
     if (index.status() != TableIndex.Status.CREATING) {
       return true;
     }
-    if (!index.backfilling() || !isBackfilled(table, index.definition())) {
+    if (!index.backfilling() || delays.holds(table) || !isBackfilled(table, index.definition())) {
       return false;
     }
     try {

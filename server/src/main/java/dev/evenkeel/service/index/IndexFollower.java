@@ -289,7 +289,7 @@ final class IndexFollower {
       }
       List<Targets.Delivery> deliveries = current.targets.plan(due, round, applied);
       users.addAndGet(deliveries.size());
-      deliveries.forEach(each -> send(each, release));
+      deliveries.forEach(each -> sendWhenDue(each, release));
       current.targets.compact();
     } finally {
       release.run();
@@ -374,6 +374,16 @@ final class IndexFollower {
                 target.pause(now() + delay);
               }
             }));
+  }
+
+  /// The batches of a backfill are not delayed, because nobody can read the index yet.
+  private void sendWhenDue(Targets.Delivery delivery, Runnable onEnd) {
+    Duration lag = propagator.remainingLag(delivery.records());
+    if (lag.isPositive() && isBackfilled(delivery.batch().to())) {
+      environment.tasks().after(lag, () -> send(delivery, onEnd));
+    } else {
+      send(delivery, onEnd);
+    }
   }
 
   private void send(Targets.Delivery delivery, Runnable onEnd) {

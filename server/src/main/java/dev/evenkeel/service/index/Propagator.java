@@ -29,6 +29,7 @@ import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.replication.storagenode.StorageNode;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -90,6 +91,7 @@ public final class Propagator implements ChangeRetention.ChangeConsumer {
   private final ClusterVersion version;
   private final BackPressure backPressure;
   private final IndexOptions options;
+  private final IndexDelays delays;
   private final Telemetry telemetry;
   private final LatencyHistogram lag;
   private final Counter records;
@@ -127,7 +129,9 @@ public final class Propagator implements ChangeRetention.ChangeConsumer {
       Catalogue catalogue,
       ClusterVersion version,
       IndexOptions options,
+      IndexDelays delays,
       Telemetry telemetry) {
+    this.delays = delays;
     this.environment = environment;
     this.backfillPace = scheduler.pace(Work.INDEX_BACKFILL);
     this.localNodes = localNodes;
@@ -337,6 +341,16 @@ public final class Propagator implements ChangeRetention.ChangeConsumer {
     router.change(batch, done);
   }
 
+  /// Returns how much longer the changes must be kept from their index, which may be negative.
+  Duration remainingLag(List<ChangeRecord> changes) {
+    Duration wanted = delays.lag();
+    if (wanted.isZero() || changes.isEmpty()) {
+      return Duration.ZERO;
+    }
+    long age = environment.clock().wallMicros() - changes.getLast().commitMicros();
+    return wanted.minus(Math.max(0, age), ChronoUnit.MICROS);
+  }
+
   void readPosition(Request.Read position, Consumer<ReadOutcome> done) {
     router.read(position, done);
   }
@@ -428,7 +442,7 @@ public final class Propagator implements ChangeRetention.ChangeConsumer {
   /// Activates a backfilled index in the catalogue, retrying in the background.
   private void activate(IndexFollower follower) {
     follower.setActivated(true);
-    IndexActivator activator = new IndexActivator(catalogue, router, version);
+    IndexActivator activator = new IndexActivator(catalogue, router, version, delays);
     environment
         .tasks()
         .fork(

@@ -18,12 +18,15 @@ import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.task.Backoff;
 import dev.evenkeel.platform.telemetry.Probes;
 import dev.evenkeel.service.transaction.LedgerEntry.State;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
@@ -78,12 +81,13 @@ public final class Coordinator {
   /// @param token the client's idempotency token, or null
   /// @param actions at most [Limits#TRANSACTION_ACTIONS_MAX], each on a different item
   public WriteResult write(@Nullable String token, List<TransactionAction> actions) {
-    return write(token, actions, _ -> {});
+    return write(token, "", actions, _ -> {});
   }
 
+  /// @param scope what a repeat must have in common with this request, beside its actions
   /// @param reserve see [ReturnedItems]
   public WriteResult write(
-      @Nullable String token, List<TransactionAction> actions, LongConsumer reserve) {
+      @Nullable String token, String scope, List<TransactionAction> actions, LongConsumer reserve) {
     boolean fits = true;
     @Nullable Long only = token == null ? onlyGroup(actions) : null;
     if (only != null) {
@@ -93,7 +97,7 @@ public final class Coordinator {
       }
       fits = isSplit(outcome);
     }
-    return begin(token, actions, fits, reserve);
+    return begin(token, scope, actions, fits, reserve);
   }
 
   /// Whether the request addressed a partition that has been split. If so, the participating groups
@@ -147,8 +151,12 @@ public final class Coordinator {
   ///
   /// @param fits whether a single-group transaction may fit into one log entry
   private WriteResult begin(
-      @Nullable String token, List<TransactionAction> actions, boolean fits, LongConsumer reserve) {
-    Bytes digest = TransactionCodec.digest(actions);
+      @Nullable String token,
+      String scope,
+      List<TransactionAction> actions,
+      boolean fits,
+      LongConsumer reserve) {
+    Bytes digest = scoped(TransactionCodec.digest(actions), scope);
     boolean mayBeSingleEntry = fits;
     for (int attempts = 0; attempts < BEGIN_ATTEMPTS_MAX; attempts++) {
       Work work = new Work(actions, byGroup(actions), digest);
@@ -164,7 +172,7 @@ public final class Coordinator {
       WriteOutcome begun = ledger.begin(entry);
       if (begun instanceof WriteOutcome.ConditionFailed(var item) && item != null) {
         LedgerEntry other = LedgerEntry.of(item);
-        WriteResult earlier = resolveDuplicate(other, work);
+        WriteResult earlier = resolveDuplicate(other, work, scope);
         if (earlier != null) {
           return earlier;
         }
@@ -210,10 +218,10 @@ public final class Coordinator {
   /// Handles a token that is already in the ledger. Returns the earlier transaction's result, or
   /// null if it was canceled and holds no more locks. A leftover lock would cancel the retry, with
   /// an error that clients do not retry.
-  private @Nullable WriteResult resolveDuplicate(LedgerEntry other, Work work) {
+  private @Nullable WriteResult resolveDuplicate(LedgerEntry other, Work work, String scope) {
     if (other.state() != State.CANCELED
         && !other.digest().equals(work.digest)
-        && !other.digest().equals(TransactionCodec.expandedDigest(work.actions))) {
+        && !other.digest().equals(scoped(TransactionCodec.expandedDigest(work.actions), scope))) {
       return new WriteResult.Mismatch();
     }
     long age = environment.clock().wallMillis() - other.transaction().id().startedMillis();
@@ -224,8 +232,29 @@ public final class Coordinator {
           resolver.releaseLocks(other)
               ? null
               : new WriteResult.Unavailable("an earlier attempt with this token still holds locks");
-      case BEGUN, COMMITTED -> new WriteResult.InProgress();
+      case BEGUN, COMMITTED ->
+          isDoneNow(other) ? new WriteResult.Repeated() : new WriteResult.InProgress();
     };
+  }
+
+  /// Cleanup marks a transaction as done and then removes its commit marker. If both happen after
+  /// the entry was read, the transaction appears to be undecided.
+  private boolean isDoneNow(LedgerEntry entry) {
+    return ledger.read(entry.transaction().ledgerKey()) instanceof Ledger.Found.Entry(var now)
+        && now != null
+        && now.isOf(entry.transaction())
+        && now.state() == State.DONE;
+  }
+
+  /// Mixes a scope into a digest. An empty scope leaves the digest as released versions stored it.
+  private static Bytes scoped(Bytes digest, String scope) {
+    if (scope.isEmpty()) {
+      return digest;
+    }
+    ByteBuffer bytes = ByteBuffer.wrap(digest.array().clone());
+    long mix =
+        UUID.nameUUIDFromBytes(scope.getBytes(StandardCharsets.UTF_8)).getMostSignificantBits();
+    return new Bytes(bytes.putLong(0, bytes.getLong(0) ^ mix).array());
   }
 
   private TransactionId newId() {

@@ -67,7 +67,7 @@ record HelpGroup(String heading, String everyday, String others) {
           new HelpGroup(
               "Tests",
               "",
-              "init init-values test-controls regions allow-anonymous root-status short-retention"));
+              "init init-values test-controls like-aws regions allow-anonymous root-status short-retention"));
 
   /// Returns the everyday names, followed by the others if `isComplete`.
   List<String> names(boolean isComplete) {

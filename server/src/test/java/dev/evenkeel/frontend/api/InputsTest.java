@@ -58,11 +58,12 @@ final class InputsTest {
             new TableAdmission(
                 new RouterBuckets(),
                 tables.environment.clock(),
-                false,
+                () -> false,
                 () -> new NodeLimits(() -> 0, () -> 0),
                 new Telemetry()),
             (table, index) -> null,
-            tables.version);
+            tables.version,
+            Imitation.NONE);
     operations.addAll(
         ItemOperations.of(items, transactions.coordinator(), tables.environment.tasks()));
     operations.addAll(
@@ -76,7 +77,8 @@ final class InputsTest {
                 tables.environment.clock(),
                 TableStreams.RETENTION),
             new Arns("local"),
-            tables.environment.tasks()));
+            tables.environment.tasks(),
+            Imitation.NONE));
     operations.addAll(
         ScalingOperations.of(
             tables.environment,

@@ -71,7 +71,8 @@ public final class TestTables {
           new TableResolver(catalogue, new Arns("local"), () -> Limits.TABLES_MAX),
           statistics,
           (_, _, _) -> false,
-          () -> 1);
+          () -> 1,
+          Imitation.NONE);
 
   final List<Operation> all =
       Stream.of(

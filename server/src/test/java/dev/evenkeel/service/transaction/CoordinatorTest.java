@@ -16,6 +16,7 @@ import dev.evenkeel.service.transaction.LedgerEntry.State;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -332,6 +333,22 @@ class CoordinatorTest {
     beginElsewhere();
     assertThat(coordinator.write(TOKEN, TransactionFixture.both("new")))
         .isInstanceOf(WriteResult.InProgress.class);
+  }
+
+  @Test
+  void repeatSucceedsIfCleanupOvertakesIt() {
+    requireCommitted(coordinator.write(TOKEN, TransactionFixture.one("new")));
+    groups.before(
+        Request.CheckMarker.class::isInstance,
+        () -> {
+          CompletableFuture<Request> unmarked =
+              groups.completed(Request.RemoveMarkers.class::isInstance);
+          groups.runner().start(groups.cleanup.task());
+          unmarked.join();
+        });
+
+    assertThat(coordinator.write(TOKEN, TransactionFixture.one("new")))
+        .isInstanceOf(WriteResult.Repeated.class);
   }
 
   @Test

@@ -33,19 +33,19 @@ public final class TableLifecycle {
   private final PartitionAdmin partitions;
 
   private final Predicate<Table> isBeingBackedUp;
-  private final Predicate<Table> staysCreating;
+  private final Predicate<Table> isHeld;
 
   /// @param time the region clock
   /// @param isBeingBackedUp whether the items of a table being deleted are still needed
-  /// @param staysCreating whether a test wants a table to stay CREATING for now
+  /// @param isHeld whether a test wants a table to keep its state for now
   public TableLifecycle(
       Clock time,
       Catalogue catalogue,
       DeletedTables deleted,
       PartitionAdmin partitions,
       Predicate<Table> isBeingBackedUp,
-      Predicate<Table> staysCreating) {
-    this.staysCreating = staysCreating;
+      Predicate<Table> isHeld) {
+    this.isHeld = isHeld;
     this.time = time;
     this.catalogue = catalogue;
     this.deleted = deleted;
@@ -74,13 +74,11 @@ public final class TableLifecycle {
 
   private Reconciler loop(
       Environment environment, String name, Predicate<Table> due, Reconciler.Step step) {
-    return new Reconciler(environment, catalogue, "table-" + name, due, step);
+    return new Reconciler(environment, catalogue, "table-" + name, due, table -> { if (!isHeld.test(table)) { step.run(table); } });
   }
 
   private void create(Table table) throws IOException, InterruptedException {
-    if (staysCreating.test(table)) {
-      return;
-    }
+    
     if (table.restoreState() == null) {
       // A restored table's partitions already exist, and their membership may have changed.
       partitions.create(table.schema().partitioning());
@@ -130,7 +128,7 @@ public final class TableLifecycle {
   private void update(Table table) throws IOException, InterruptedException {
     List<TableIndex> indexes = table.derivedState().globalIndexes();
     for (TableIndex index : indexes) {
-      if (index.status() == TableIndex.Status.CREATING && !index.backfilling()) {
+      if (index.isAllocating()) {
         partitions.create(index.definition().partitioning());
       }
     }

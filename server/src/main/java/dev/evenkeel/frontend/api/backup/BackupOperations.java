@@ -55,7 +55,7 @@ public final class BackupOperations {
   public static List<Operation> of(TableService service, @Nullable Archive archive) {
     Environment environment = service.environment();
     TableResolver tables = service.tables();
-    BackupRules rules = new BackupRules(archive, tables.arns());
+    BackupRules rules = new BackupRules(archive, tables.arns(), service.imitation());
     RestoredTables restored = new RestoredTables(service);
     return Stream.of(
             new CreateBackup(environment, tables, rules, service.ids()),

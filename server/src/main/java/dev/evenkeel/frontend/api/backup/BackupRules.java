@@ -1,5 +1,6 @@
 package dev.evenkeel.frontend.api.backup;
 
+import dev.evenkeel.frontend.api.Imitation;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.RetentionLimits;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// Validation and lookups shared by the backup operations.
 ///
 /// @param archive null if the region has no archive
-record BackupRules(BackupOperations.@Nullable Archive archive, Arns arns) {
+record BackupRules(BackupOperations.@Nullable Archive archive, Arns arns, Imitation imitation) {
   static final String NO_ARCHIVE =
       "This region has no archive for backups: start its nodes with --archive";
 

@@ -63,7 +63,9 @@ final class CreateBackup implements Operation.Blocking {
   @Override
   public Response run(Members request) {
     PointInTimeRecovery.checkExists(tables, request.need(TABLE));
-    Backup backup = create(tables.named(request.need(TABLE)), request.need(NAME), ids::backup);
+    Table table = tables.named(request.need(TABLE));
+rules.imitation().checkContinuousBackups(table);
+Backup backup = create(table,  request.need(NAME), ids::backup);
     JsonOut json = JsonOut.start();
     BackupJson.details(backup, rules.retention(), json);
     return Response.ok(json);

@@ -47,7 +47,8 @@ final class DeleteBackup implements Operation.Blocking {
     if (backup.type() == Backup.Type.SYSTEM && !isObstacle) {
       throw ApiException.validation("A system backup cannot be deleted");
     }
-    @Nullable Backup deleted =
+    rules.imitation().checkAvailable(backup);
+@Nullable Backup deleted =
         rules.requireArchive().backups().change(backup.id(), this::deleteIfUnused);
     JsonOut out = JsonOut.start();
     BackupJson.description(
@@ -59,12 +60,17 @@ final class DeleteBackup implements Operation.Blocking {
   /// then touches the record, so either this check sees the table or the restore sees the deletion.
   private Backup deleteIfUnused(Backup backup) {
     tables.catalogue().refresh();
-    if ((backup.state() == Backup.State.CREATING && !backup.isStalled())
-        || isBeingRestored(backup)) {
-      throw ApiException.of(
-          ApiException.Kind.BACKUP_IN_USE, "Backup is being used: " + backup.arn());
-    }
-    return backup.with(Backup.State.DELETED);
+    if (backup.state() == Backup.State.DELETED) {
+  // A concurrent request has deleted it.
+  throw BackupRules.notFound(backup.arn());
+}
+if (backup.state() == Backup.State.CREATING && !backup.isStalled()) {
+  throw ApiException.of(ApiException.Kind.BACKUP_IN_USE, "Backup is being created: " + backup.arn());
+}
+if (isBeingRestored(backup)) {
+  throw ApiException.of(ApiException.Kind.BACKUP_IN_USE, "Backup is being used to restore table: " + backup.arn());
+}
+return backup.with(Backup.State.DELETED);
   }
 
   private boolean isBeingRestored(Backup backup) {

@@ -8,8 +8,8 @@ import dev.evenkeel.frontend.api.table.TableResolver;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import org.jspecify.annotations.Nullable;
 
-/// Builds a table's `ContinuousBackupsDescription`. As on AWS, `ContinuousBackupsStatus` is always
-/// ENABLED.
+/// Builds a table's `ContinuousBackupsDescription`. As on AWS, `ContinuousBackupsStatus` does not
+/// depend on point-in-time recovery.
 final class PointInTimeRecovery {
   private PointInTimeRecovery() {}
 
@@ -29,7 +29,7 @@ final class PointInTimeRecovery {
     JsonOut out =
         JsonOut.start()
             .object("ContinuousBackupsDescription")
-            .string("ContinuousBackupsStatus", "ENABLED")
+            .string("ContinuousBackupsStatus", rules.imitation().hasContinuousBackups(table) ? "ENABLED" : "DISABLED")
             .object("PointInTimeRecoveryDescription")
             .string("PointInTimeRecoveryStatus", recovery == null ? "DISABLED" : "ENABLED");
     if (recovery != null) {

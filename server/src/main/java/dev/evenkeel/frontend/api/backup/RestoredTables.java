@@ -1,5 +1,6 @@
 package dev.evenkeel.frontend.api.backup;
 
+import dev.evenkeel.frontend.api.Imitation;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.DerivedState;
 import dev.evenkeel.data.model.Limits;
@@ -53,6 +54,7 @@ public final class RestoredTables {
   private final TableWaiter waiter;
   private final InitialPartitions partitions;
   private final ResourceIds ids;
+private final Imitation imitation;
 
   /// The shape of a new table's name.
   public static final Shape<String> NAME =
@@ -90,6 +92,7 @@ public final class RestoredTables {
     this.waiter = service.waiter();
     this.partitions = service.partitions();
     this.ids = service.ids();
+this.imitation = service.imitation();
   }
 
   /// Builds the new table from the source table and the request's overrides.
@@ -166,6 +169,7 @@ public final class RestoredTables {
 
   /// @throws ApiException if a table with that name already exists
   public void add(Table table) {
+imitation.checkCreation(table);
     if (!tables.catalogue().create(table)) {
       throw exists(table.name());
     }

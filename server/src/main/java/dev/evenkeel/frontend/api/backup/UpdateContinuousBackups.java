@@ -1,5 +1,6 @@
 package dev.evenkeel.frontend.api.backup;
 
+import java.util.Optional;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.TableSettings;
 import dev.evenkeel.frontend.api.Needs;
@@ -50,7 +51,8 @@ final class UpdateContinuousBackups implements Operation.Blocking {
   @Override
   public Response run(Members request) {
     PointInTimeRecovery.checkExists(tables, request.need(TABLE_NAME));
-    Members requested = request.need(RECOVERY);
+    Optional.ofNullable(tables.find(request.need(TABLE_NAME))).ifPresent(rules.imitation()::checkContinuousBackups);
+Members requested = request.need(RECOVERY);
     if (requested.need(ENABLED)) {
       if (rules.archive() == null) {
         throw ApiException.of(

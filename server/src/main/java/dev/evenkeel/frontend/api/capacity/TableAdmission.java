@@ -1,5 +1,6 @@
 package dev.evenkeel.frontend.api.capacity;
 
+import java.util.function.BooleanSupplier;
 import dev.evenkeel.cluster.admission.NodeLimits;
 import dev.evenkeel.cluster.admission.RouterBuckets;
 import dev.evenkeel.cluster.message.WriteOutcome;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class TableAdmission {
   private final RouterBuckets buckets;
   private final Clock clock;
-  private final boolean enforces;
+  private final BooleanSupplier enforces;
   private final Supplier<NodeLimits> node;
   private final CapacityMetrics metrics;
   private final HotTables hot;
@@ -37,8 +38,7 @@ public final class TableAdmission {
   public TableAdmission(
       RouterBuckets buckets,
       Clock clock,
-      boolean enforces,
-      Supplier<NodeLimits> node,
+      BooleanSupplier enforces, Supplier<NodeLimits> node,
       Telemetry telemetry) {
     this.node = node;
     this.buckets = buckets;
@@ -79,7 +79,7 @@ public final class TableAdmission {
   ///
   /// @return the throttling error for the client, or null if the write is admitted
   public @Nullable ApiException write(Table table, long halves) {
-    if (enforces) {
+    if (enforces.getAsBoolean()) {
       for (TableIndex index : table.derivedState().globalIndexes()) {
         Resource entries = new Resource(table, index, true);
         if (!buckets.hasAny(entries.meter(), entries.rate(), entries.ceiling(), now())) {
@@ -114,7 +114,7 @@ public final class TableAdmission {
 
   /// Counts a write from another region. It is never throttled, but its tokens are taken on credit.
   public void charge(Table table, WriteOutcome.Effect effect) {
-    if (enforces) {
+    if (enforces.getAsBoolean()) {
       // Tokens can be taken only from buckets that exist.
       for (ProvisionedUnits units : ProvisionedUnits.of(table)) {
         Resource resource = new Resource(table, units.index(), true);
@@ -194,8 +194,7 @@ public final class TableAdmission {
       return exhaustedError(resource);
     }
     boolean isAdmitted =
-        !enforces
-            || buckets.take(resource.meter(), resource.rate(), resource.ceiling(), halves, now());
+        !enforces.getAsBoolean() || buckets.take(resource.meter(), resource.rate(), resource.ceiling(), halves, now());
     return isAdmitted ? null : exhaustedError(resource);
   }
 
@@ -220,7 +219,7 @@ public final class TableAdmission {
     activity.add(
         resource.id(), resource.writes() ? Measure.WRITE_HALVES : Measure.READ_HALVES, consumed);
     meters.of(resource.table().name(), resource.writes()).consumed(consumed);
-    if (enforces) {
+    if (enforces.getAsBoolean()) {
       buckets.correct(resource.meter(), consumed - taken);
     } else if (!resource.capacity().onDemand()) {
       // Auto scaling may need the consumed capacity.

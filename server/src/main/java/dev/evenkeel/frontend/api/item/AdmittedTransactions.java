@@ -1,5 +1,8 @@
 package dev.evenkeel.frontend.api.item;
 
+import dev.evenkeel.frontend.api.Imitation;
+import java.util.stream.Stream;
+import java.util.function.Supplier;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.message.ItemWrite;
 import dev.evenkeel.cluster.message.TransactionAction;
@@ -34,12 +37,14 @@ public final class AdmittedTransactions {
   private final Catalogue catalogue;
   private final TableAdmission admission;
   private final Interference interference;
+private final Imitation imitation;
 
   AdmittedTransactions(
       Coordinator coordinator,
       Catalogue catalogue,
       TableAdmission admission,
-      Interference interference) {
+      Interference interference, Imitation imitation) {
+this.imitation = imitation;
     this.interference = interference;
     this.coordinator = coordinator;
     this.catalogue = catalogue;
@@ -47,10 +52,12 @@ public final class AdmittedTransactions {
   }
 
   /// See [Coordinator#write].
-  public WriteResult write(
-      @Nullable String token, List<TransactionAction> actions, ResponseBudget budget) {
+  ///
+/// @param options see [Imitation#tokenScope]
+public WriteResult write(@Nullable String token, Supplier<Stream<@Nullable String>> options, List<TransactionAction> actions, ResponseBudget budget) {
     Attempt.onSend();
-    WriteResult result = admitAndWrite(token, actions, budget);
+    String scope = imitation.tokenScope(() -> Stream.concat(options.get(), actions.stream().map(action -> action.returnsItem() ? "ALL_OLD" : "NONE")));
+WriteResult result = admitAndWrite(token, scope, actions, budget);
     for (int i = 0; i < actions.size(); i++) {
       ItemWrite write = actions.get(i).write();
       boolean isThrottled =
@@ -60,8 +67,7 @@ public final class AdmittedTransactions {
     return result;
   }
 
-  private WriteResult admitAndWrite(
-      @Nullable String token, List<TransactionAction> actions, ResponseBudget budget) {
+  private WriteResult admitAndWrite(@Nullable String token, String scope, List<TransactionAction> actions, ResponseBudget budget) {
     List<TableSchema> tables = actions.stream().map(action -> action.write().table()).toList();
     List<Reason> conflict = injectedConflict(tables);
     if (!conflict.isEmpty()) {
@@ -76,7 +82,7 @@ public final class AdmittedTransactions {
       }
       return new WriteResult.Canceled(reasons);
     }
-    WriteResult result = coordinator.write(token, actions, budget::requireItems);
+    WriteResult result = coordinator.write(token, scope, actions, budget::requireItems);
     if (result instanceof WriteResult.Canceled(var reported)
         && reported.stream().anyMatch(AdmittedTransactions::isThrottle)) {
       return throttled(reported, tables, taken);

@@ -14,6 +14,7 @@ import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.frontend.api.Attempt;
 import dev.evenkeel.frontend.api.Caller;
+import dev.evenkeel.frontend.api.Imitation;
 import dev.evenkeel.frontend.api.Reply;
 import dev.evenkeel.frontend.api.capacity.TableAdmission;
 import dev.evenkeel.platform.telemetry.MeteredRequest;
@@ -32,13 +33,16 @@ public final class ItemService {
   private final Expressions expressions;
   private final ClusterVersion version;
   private final Interference interference;
+  private final Imitation imitation;
 
   public ItemService(
       Catalogue catalogue,
       RequestRouter router,
       TableAdmission admission,
       IndexWait indexWait,
-      ClusterVersion version) {
+      ClusterVersion version,
+      Imitation imitation) {
+    this.imitation = imitation;
     this.version = version;
     this.catalogue = catalogue;
     this.admission = admission;
@@ -49,6 +53,7 @@ public final class ItemService {
   }
 
   private ItemService(ItemService other, Interference interference) {
+    this.imitation = other.imitation;
     this.version = other.version;
     this.catalogue = other.catalogue;
     this.admission = other.admission.throttling(interference::throttles);
@@ -67,13 +72,17 @@ public final class ItemService {
     return router;
   }
 
+  public Imitation imitation() {
+    return imitation;
+  }
+
   public IndexWait indexWait() {
     return indexWait;
   }
 
   /// Wraps a transaction coordinator with admission control.
   public AdmittedTransactions admitted(Coordinator coordinator) {
-    return new AdmittedTransactions(coordinator, catalogue, admission, interference);
+    return new AdmittedTransactions(coordinator, catalogue, admission, interference, imitation);
   }
 
   /// Whether Query rejects a start key that no item can follow. Nodes of older releases return such

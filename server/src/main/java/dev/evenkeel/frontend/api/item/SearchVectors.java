@@ -206,7 +206,10 @@ final class SearchVectors implements Operation {
   private static GlobalIndex index(Table table, Members in) {
     String name = in.need(INDEX_NAME);
     @Nullable TableIndex index = table.derivedState().index(name);
-    if (index == null || !index.isVector() || index.status() == TableIndex.Status.DELETING) {
+    if (index == null
+        || !index.isVector()
+        || index.isAllocating()
+        || index.status() == TableIndex.Status.DELETING) {
       throw ApiException.validation("The table does not have the specified index: " + name);
     }
     if (!index.serves()) {

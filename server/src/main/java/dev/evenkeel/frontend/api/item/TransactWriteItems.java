@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
+import java.util.stream.Stream;
 
 /// Atomically puts, updates, deletes and checks up to 100 items in one or more tables.
 ///
@@ -99,7 +100,13 @@ final class TransactWriteItems implements Operation.WithCaller {
     }
     keys.check();
     List<String> tables = parsed.stream().map(TransactActions.ParsedAction::tableName).toList();
-    WriteResult result = transactions.write(in.get(CLIENT_REQUEST_TOKEN), actions, caller.budget());
+    WriteResult result =
+        transactions.write(
+            in.get(CLIENT_REQUEST_TOKEN),
+            () ->
+                Stream.of(in.get(RETURN_CONSUMED_CAPACITY), in.get(RETURN_ITEM_COLLECTION_METRICS)),
+            actions,
+            caller.budget());
     return switch (result) {
       case WriteResult.Committed(var effects) ->
           response(
@@ -150,7 +157,7 @@ final class TransactWriteItems implements Operation.WithCaller {
       return TransactActions.Put.parse(item.need(PUT), expressions);
     }
     if (item.has(UPDATE)) {
-      return TransactActions.Update.parse(item.need(UPDATE), expressions);
+      return TransactActions.Update.parse(item.need(UPDATE), expressions, service.imitation());
     }
     return item.has(DELETE)
         ? TransactActions.Delete.parse(item.need(DELETE), expressions)

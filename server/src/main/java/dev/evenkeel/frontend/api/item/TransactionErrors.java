@@ -26,8 +26,7 @@ public final class TransactionErrors {
       case WriteResult.Mismatch _ ->
           ApiException.of(
               ApiException.Kind.IDEMPOTENT_PARAMETER_MISMATCH,
-              "DynamoDB rejected the request because you retried a request with a different payload"
-                  + " but with an idempotent token that was already used.");
+              "Specified idempotent token was used with different request parameters within the idempotency window");
       case WriteResult.Rejected(var error) -> error;
       case WriteResult.Unavailable(var reason) ->
           ApiException.of(

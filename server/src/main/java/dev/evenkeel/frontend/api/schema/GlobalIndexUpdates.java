@@ -123,6 +123,11 @@ public final class GlobalIndexUpdates {
   /// The ID and partition count allocated for a new index.
   public record Allocation(long id, int partitions) {}
 
+  /// Returns the index to delete, or null if there is none or the request changes more.
+  public @Nullable String onlyDeleted() {
+    return deleted.isEmpty() || !updated.isEmpty() ? null : deleted.getFirst();
+  }
+
   public boolean changesCapacity() {
     return !updated.isEmpty();
   }
@@ -147,8 +152,9 @@ public final class GlobalIndexUpdates {
       boolean changes =
           index.status() == TableIndex.Status.CREATING
               || index.status() == TableIndex.Status.DELETING;
-      boolean cancelsBackfill = index.backfilling() && deleted.contains(index.name());
-      if (changes && !cancelsBackfill) {
+      boolean isCancelled =
+          index.status() == TableIndex.Status.CREATING && deleted.contains(index.name());
+      if (changes && !isCancelled && table.servesClients()) {
         throw oneAtATime();
       }
     }

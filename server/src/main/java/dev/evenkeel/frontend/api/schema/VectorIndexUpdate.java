@@ -55,6 +55,10 @@ public final class VectorIndexUpdate {
     return created == null && deleted == null;
   }
 
+  public @Nullable String deleted() {
+    return deleted;
+  }
+
   public boolean creates() {
     return created != null;
   }

@@ -34,6 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Runs up to 100 single-item PartiQL statements as one transaction: either an atomic read, or
@@ -196,7 +197,12 @@ public final class ExecuteTransaction implements Operation.WithCaller {
     }
     keys.check();
     List<String> tables = statements.stream().map(BoundStatement::table).toList();
-    WriteResult result = transactions.write(in.get(CLIENT_REQUEST_TOKEN), actions, budget);
+    WriteResult result =
+        transactions.write(
+            in.get(CLIENT_REQUEST_TOKEN),
+            () -> Stream.of(in.get(RETURN_CONSUMED_CAPACITY)),
+            actions,
+            budget);
     return switch (result) {
       case WriteResult.Committed(var effects) ->
           response(in, List.of(), budget, TransactionCapacity.written(tables, actions, effects));

@@ -120,14 +120,14 @@ final class StatementPreparation {
         throw ApiException.validation(
             "Strongly consistent read is not supported on Global Secondary Indexes");
       }
-      ReadPlan plan = plan(select, global);
+      ReadPlan plan = plan(select, keys(global));
       GlobalRange entries = new GlobalRange(global);
       requireProjected(select, plan, entries);
       return new PreparedStatement.Search(select.table(), table, entries, plan, select.columns());
     }
     @Nullable LocalIndex local = index(table, select.index());
     QueryRange range = new QueryRange(table, local);
-    ReadPlan plan = select.plan(range.keys());
+    ReadPlan plan = plan(select, range.keys());
     requireProjected(select, plan, range);
     if (plan instanceof ReadPlan.Item(AttributeValue partition, @Nullable AttributeValue sort)) {
       ItemKeys.Key key = ItemKeys.ofKey(table.keys(), key(table.keys(), partition, sort));
@@ -143,7 +143,19 @@ final class StatementPreparation {
     }
   }
 
-  private static ReadPlan plan(BoundStatement.Select select, GlobalIndex index) {
+  private ReadPlan plan(BoundStatement.Select select, KeySchema keys) {
+    ReadPlan plan = select.plan(keys);
+    if (plan instanceof ReadPlan.Ranges keyed) {
+      for (ReadPlan.KeyRange range : keyed.ranges()) {
+        if (range.filter() != null) {
+          service.imitation().checkKeyedFilter(range.filter(), keys);
+        }
+      }
+    }
+    return plan;
+  }
+
+  private static KeySchema keys(GlobalIndex index) {
     List<KeySchema.KeyAttribute> partition = index.keys().partition();
     List<KeySchema.KeyAttribute> sort = index.keys().sort();
     if (partition.size() > 1 || sort.size() > 1) {
@@ -151,8 +163,7 @@ final class StatementPreparation {
           "PartiQL statements cannot be executed on tables with multi-attribute HASH keys or"
               + " multi-attribute RANGE keys.");
     }
-    return select.plan(
-        new KeySchema(partition.getFirst(), sort.isEmpty() ? null : sort.getFirst()));
+    return new KeySchema(partition.getFirst(), sort.isEmpty() ? null : sort.getFirst());
   }
 
   private static @Nullable LocalIndex index(TableSchema table, @Nullable String name) {

@@ -5,6 +5,7 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.frontend.api.Arns;
 import dev.evenkeel.frontend.api.Caller;
+import dev.evenkeel.frontend.api.Imitation;
 import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
@@ -27,10 +28,15 @@ final class GetRecords implements Operation.WithCaller {
 
   private static final int BYTES_TYPICAL = 4096;
 
+  /// Ends an iterator whose page is empty on purpose. No other iterator has this character.
+  private static final String EMPTY_PAGE = "~";
+
   private final StreamReader streams;
+  private final Imitation imitation;
   private final RecordJson json;
 
-  GetRecords(StreamReader streams, Arns arns) {
+  GetRecords(StreamReader streams, Arns arns, Imitation imitation) {
+    this.imitation = imitation;
     this.streams = streams;
     this.json = new RecordJson(streams, arns);
   }
@@ -59,14 +65,27 @@ final class GetRecords implements Operation.WithCaller {
           "One or more parameter values were invalid: Limit should be less than or equal to "
               + Limits.GET_RECORDS_MAX);
     }
+    String iterator = request.need(ITERATOR);
+    if (iterator.endsWith(EMPTY_PAGE)) {
+      return emptyPage(iterator.substring(0, iterator.length() - EMPTY_PAGE.length()), budget);
+    }
     StreamReader.Records read =
-        streams.records(request.need(ITERATOR), limit, budget.reservePage(StreamReader.BYTES_MAX));
+        streams.records(iterator, limit, budget.reservePage(StreamReader.BYTES_MAX));
     JsonOut out = JsonOut.start(BYTES_TYPICAL, budget).array("Records");
     for (ChangeRecord record : read.records()) {
       json.write(read, record, out);
     }
     out.endArray();
     ShardIterator next = read.next();
-    return Response.ok(out.string("NextShardIterator", next == null ? null : next.encode()));
+    String suffix = !read.records().isEmpty() && imitation.hasEmptyPages() ? EMPTY_PAGE : "";
+    return Response.ok(
+        out.string("NextShardIterator", next == null ? null : next.encode() + suffix));
+  }
+
+  /// The read only reports an iterator that is invalid, expired or trimmed.
+  private Response emptyPage(String iterator, ResponseBudget budget) {
+    var _ = streams.records(iterator, 1, budget.reservePage(StreamReader.BYTES_MAX));
+    return Response.ok(
+        JsonOut.start().array("Records").endArray().string("NextShardIterator", iterator));
   }
 }

@@ -14,6 +14,7 @@ import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.data.model.TableSettings;
 import dev.evenkeel.frontend.api.Arns;
+import dev.evenkeel.frontend.api.Imitation;
 import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
@@ -92,6 +93,7 @@ final class CreateTable implements Operation.Blocking {
   private final TableWaiter waiter;
   private final PolicyRules policies;
   private final ResourceIds ids;
+  private final Imitation imitation;
 
   CreateTable(TableService service, PolicyRules policies) {
     this.environment = service.environment();
@@ -103,6 +105,7 @@ final class CreateTable implements Operation.Blocking {
     this.json = service.json();
     this.waiter = service.waiter();
     this.ids = service.ids();
+    this.imitation = service.imitation();
   }
 
   /// A validated table definition.
@@ -160,14 +163,17 @@ final class CreateTable implements Operation.Blocking {
     TableSchema schema =
         new TableSchema(catalogue.newTableId(count), spec.name(), spec.keys(), spec.indexes())
             .withPartitionCount(count);
-    return new Table(
-        new Table.Identity(schema, ids.table(), arns.table(spec.name()), nowMillis),
-        spec.definitions(),
-        spec.settings().createdAt(nowMillis),
-        derivation(spec, nowMillis),
-        tags,
-        written,
-        Table.Status.CREATING);
+    Table table =
+        new Table(
+            new Table.Identity(schema, ids.table(), arns.table(spec.name()), nowMillis),
+            spec.definitions(),
+            spec.settings().createdAt(nowMillis),
+            derivation(spec, nowMillis),
+            tags,
+            written,
+            Table.Status.CREATING);
+    imitation.checkCreation(table);
+    return table;
   }
 
   void add(Table table) {
@@ -261,7 +267,11 @@ final class CreateTable implements Operation.Blocking {
     tables.checkTableQuota();
   }
 
-  private static ApiException exists(String name) {
+  private ApiException exists(String name) {
+    @Nullable Table table = catalogue.find(name);
+    if (table != null && table.visibleStatus() == Table.Status.CREATING) {
+      return TableStates.inUse("created", table);
+    }
     return ApiException.of(ApiException.Kind.RESOURCE_IN_USE, "Table already exists: " + name);
   }
 }

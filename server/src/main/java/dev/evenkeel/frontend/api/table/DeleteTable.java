@@ -3,6 +3,7 @@ package dev.evenkeel.frontend.api.table;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.RestoreState;
 import dev.evenkeel.data.model.Table;
+import dev.evenkeel.frontend.api.Imitation;
 import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
@@ -23,12 +24,14 @@ final class DeleteTable implements Operation.Blocking {
   private final TableWaiter waiter;
 
   private final ReplicaChanges replicas;
+  private final Imitation imitation;
 
-  DeleteTable(TableResolver tables, TableJson json, TableWaiter waiter, ReplicaChanges replicas) {
+  DeleteTable(TableService service, ReplicaChanges replicas) {
     this.replicas = replicas;
-    this.tables = tables;
-    this.json = json;
-    this.waiter = waiter;
+    this.tables = service.tables();
+    this.json = service.json();
+    this.waiter = service.waiter();
+    this.imitation = service.imitation();
   }
 
   @Override
@@ -53,9 +56,9 @@ final class DeleteTable implements Operation.Blocking {
                 // The restore would otherwise hold on to its table name and backup forever.
                 return table.withRestoreAbandoned();
               }
-              TableStates.checkChangeable(table);
-              TableStates.checkNoIndexCreating(table);
+              TableStates.checkDeletable(table);
               checkUnprotected(table);
+              imitation.checkDeletion(table);
               return table.global() != null && table.global().isMember()
                   ? table
                   : table.with(Table.Status.DELETING);

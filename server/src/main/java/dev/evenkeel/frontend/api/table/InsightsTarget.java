@@ -4,6 +4,7 @@ import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.data.model.TableSettings.Insights;
+import dev.evenkeel.frontend.api.Imitation;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,6 +48,13 @@ record InsightsTarget(Table table, @Nullable TableIndex index) {
 
   @Nullable Insights insights() {
     return table.settings().insights().get(number());
+  }
+
+  String status(Imitation imitation) {
+    if (imitation.isChangingInsights(number())) {
+      return insights() == null ? "DISABLING" : "ENABLING";
+    }
+    return insights() == null ? "DISABLED" : "ENABLED";
   }
 
   /// Returns a key that sorts by name, with each index after its table.

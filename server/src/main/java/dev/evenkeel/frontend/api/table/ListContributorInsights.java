@@ -1,6 +1,7 @@
 package dev.evenkeel.frontend.api.table;
 
 import dev.evenkeel.data.model.Table;
+import dev.evenkeel.frontend.api.Imitation;
 import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
@@ -26,9 +27,11 @@ final class ListContributorInsights implements Operation.Blocking {
   private static final Structure SHAPE = INPUT.build();
 
   private final TableResolver tables;
+  private final Imitation imitation;
 
-  ListContributorInsights(TableResolver tables) {
+  ListContributorInsights(TableResolver tables, Imitation imitation) {
     this.tables = tables;
+    this.imitation = imitation;
   }
 
   @Override
@@ -61,7 +64,7 @@ final class ListContributorInsights implements Operation.Blocking {
         .forEach(target ->
             target
                 .write(out.object())
-                .string("ContributorInsightsStatus", "ENABLED")
+                .string("ContributorInsightsStatus", target.status(imitation))
                 .string(
                     "ContributorInsightsMode",
                     InsightsTarget.mode(Objects.requireNonNull(target.insights())))

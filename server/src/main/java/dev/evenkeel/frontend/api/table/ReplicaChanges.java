@@ -5,6 +5,7 @@ import dev.evenkeel.data.model.GlobalDefinition;
 import dev.evenkeel.data.model.GlobalTable;
 import dev.evenkeel.data.model.SharedSettings;
 import dev.evenkeel.data.model.Table;
+import dev.evenkeel.frontend.api.Imitation;
 import dev.evenkeel.frontend.api.schema.ReplicaUpdate;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
@@ -17,6 +18,7 @@ public final class ReplicaChanges {
   private final TableResolver tables;
   private final TableWaiter waiter;
   private final Coordination coordination;
+  private final Imitation imitation;
 
   /// Agrees on changes with the other regions. Each method takes the table as the request has
   /// validated it.
@@ -30,18 +32,21 @@ public final class ReplicaChanges {
     this.tables = service.tables();
     this.waiter = service.waiter();
     this.coordination = coordination;
+    this.imitation = service.imitation();
   }
 
   /// Works like [TableWaiter#change]. A change to the shared settings of a global table is proposed
   /// instead of stored, and the result shows the table as it is going to be.
   Table change(String name, UnaryOperator<Table> change) {
+    AtomicReference<Table> seen = new AtomicReference<>();
     AtomicReference<Table> requested = new AtomicReference<>();
     Table stored =
         waiter.change(
             tables,
             name,
             table -> {
-              Table next = change.apply(table);
+              Table next = imitation.checkChange(table, change.apply(table));
+              seen.set(table);
               requested.set(next);
               return isShared(table, next) ? table : next;
             });
@@ -59,8 +64,9 @@ public final class ReplicaChanges {
                   global.definition().settings().changed(before, after),
                   !before.hasCapacityOf(after)));
       awaitSettled(stored);
-      return next.with(Table.Status.UPDATING);
+      next = next.with(Table.Status.UPDATING);
     }
+    imitation.onChange(Objects.requireNonNull(seen.get()), next);
     return next;
   }
 
@@ -82,6 +88,7 @@ public final class ReplicaChanges {
           table,
           update.region(),
           update.overrides(SharedSettings.Overrides.NONE, SharedSettings.of(table)));
+      imitation.onReplicaAdded(table, update.region());
     } else if (global != null
         && !global.isMember()
         && update.action() == ReplicaUpdate.Action.DISASSOCIATE) {

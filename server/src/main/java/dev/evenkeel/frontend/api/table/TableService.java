@@ -1,5 +1,6 @@
 package dev.evenkeel.frontend.api.table;
 
+import dev.evenkeel.frontend.api.Imitation;
 import dev.evenkeel.cluster.catalogue.TableStatistics;
 import dev.evenkeel.frontend.api.schema.InitialPartitions;
 import dev.evenkeel.platform.environment.Environment;
@@ -13,6 +14,7 @@ public final class TableService {
   private final TableWaiter waiter;
   private final InitialPartitions partitions;
   private final ResourceIds ids;
+private final Imitation imitation;
 
   /// Creates the service.
   ///
@@ -22,7 +24,8 @@ public final class TableService {
       TableResolver tables,
       TableStatistics statistics,
       TableWaiter waiter,
-      Supplier<Integer> partitions) {
+      Supplier<Integer> partitions, Imitation imitation) {
+this.imitation = imitation;
     this.environment = environment;
     this.tables = tables;
     this.json = new TableJson(statistics, environment.clock(), tables.arns());
@@ -54,4 +57,6 @@ public final class TableService {
   public InitialPartitions partitions() {
     return partitions;
   }
+
+public Imitation imitation() { return imitation; }
 }

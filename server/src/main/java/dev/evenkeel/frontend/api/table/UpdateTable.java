@@ -156,9 +156,7 @@ final class UpdateTable implements Operation.Blocking {
         replicas.change(
             request.need(TABLE_NAME),
             table -> {
-              indexes.checkOneAtATime(table);
-              vector.checkOneAtATime(table, indexes);
-              TableStates.checkChangeable(table);
+              checkState(table, indexes, vector, capacity);
               stream.checkKept(table);
               Table next =
                   table
@@ -180,6 +178,18 @@ final class UpdateTable implements Operation.Blocking {
             });
     waiter.await(updated, now -> isInProgress(now, newIndex));
     return json.respond("TableDescription", updated);
+  }
+
+  private static void checkState(
+      Table table, GlobalIndexUpdates indexes, VectorIndexUpdate vector, CapacityRules capacity) {
+    indexes.checkOneAtATime(table);
+    vector.checkOneAtATime(table, indexes);
+    @Nullable String deleted = indexes.isEmpty() ? vector.deleted() : indexes.onlyDeleted();
+    if (deleted == null || capacity.isSpecified()) {
+      TableStates.checkChangeable(table);
+    } else {
+      TableStates.checkIndexDeletable(table, deleted);
+    }
   }
 
   private Table changeReplicas(Members request) {

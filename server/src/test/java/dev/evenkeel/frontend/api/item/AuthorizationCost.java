@@ -15,6 +15,7 @@ import dev.evenkeel.cluster.router.RequestRouter;
 import dev.evenkeel.cluster.routing.RouteMap;
 import dev.evenkeel.engine.storage.MemoryItemStore;
 import dev.evenkeel.engine.wal.LogOptions;
+import dev.evenkeel.frontend.api.Imitation;
 import dev.evenkeel.frontend.api.Origin;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.capacity.TableAdmission;
@@ -70,11 +71,12 @@ public final class AuthorizationCost {
                 new TableAdmission(
                     new RouterBuckets(),
                     environment.clock(),
-                    false,
+                    () -> false,
                     () -> new NodeLimits(() -> 0, () -> 0),
                     new Telemetry()),
                 (_, _) -> null,
-                new ClusterVersion(new InMemorySystemTable())));
+                new ClusterVersion(new InMemorySystemTable()),
+                Imitation.NONE));
   }
 
   public static void main(String[] args) throws Exception {
