@@ -37,7 +37,8 @@ final class TestWiring {
   private final @Nullable Faults faults;
   private final @Nullable AwsImitation aws;
 
-  TestWiring(Environment environment, Catalogue catalogue, Database.Options options) {
+  TestWiring(
+      Environment environment, Catalogue catalogue, LocalNodes nodes, Database.Options options) {
     this.environment = environment;
     this.catalogue = catalogue;
     this.faults = options.hasTestControls() ? new Faults(environment.clock()) : null;
@@ -45,6 +46,9 @@ final class TestWiring {
         options.isLikeAws()
             ? new AwsImitation(environment.clock(), catalogue, options.region())
             : null;
+    if (aws != null) {
+      nodes.forEach(node -> node.limits().setBurstSeconds(AwsImitation.PARTITION_BURST_SECONDS));
+    }
   }
 
   Imitation imitation() {

@@ -185,7 +185,7 @@ final class Wiring {
         StartupState.await(environment, nodes, zones, system, options, isMultiProcess);
     this.live = LiveOptions.of(options);
     this.catalogue = startupState.catalogue();
-    this.testing = new TestWiring(environment, catalogue, options);
+    this.testing = new TestWiring(environment, catalogue, nodes, options);
     this.region = new RegionView(nodes, zones, catalogue);
     this.lifecycle = lifecycle;
     this.runner =

@@ -28,6 +28,7 @@ public final class NodeLimits {
   private volatile LongUnaryOperator owners = LongUnaryOperator.identity();
   private volatile LongPredicate internal = _ -> false;
   private volatile boolean enforces;
+  private volatile int burstSeconds = 1;
 
   /// Reports from peers that are shedding load, by node ID. Usually empty.
   private final Map<Long, ShedReport> overloadedPeers = new ConcurrentHashMap<>();
@@ -91,6 +92,7 @@ public final class NodeLimits {
   /// Enables admission control on a reopened node with the settings of its previous instance.
   public void enableLike(NodeLimits previous) {
     enable(previous.clients, previous.owners, previous.enforces);
+    burstSeconds = previous.burstSeconds;
     markInternal(previous.internal);
   }
 
@@ -136,6 +138,16 @@ public final class NodeLimits {
   /// Whether partition throughput limits are enforced.
   public boolean enforces() {
     return enforces;
+  }
+
+  /// Sets how many seconds of its throughput a partition can use at once. Call before the first
+  /// client request.
+  public void setBurstSeconds(int seconds) {
+    burstSeconds = seconds;
+  }
+
+  int burstSeconds() {
+    return burstSeconds;
   }
 
   long now() {

@@ -45,8 +45,8 @@ public final class PartitionLimiter {
     /// Total half units consumed or rejected.
     final LongAdder demand = new LongAdder();
 
-    Side(long perSecond, long now) {
-      bucket = new TokenBucket(perSecond, perSecond, now);
+    Side(long perSecond, int burstSeconds, long now) {
+      bucket = new TokenBucket(perSecond, (double) perSecond * burstSeconds, now);
     }
   }
 
@@ -59,8 +59,8 @@ public final class PartitionLimiter {
       long owner = node.owner(table);
       known =
           new Sides(
-              new Side(READS, now),
-              new Side(WRITES, now),
+              new Side(READS, node.burstSeconds(), now),
+              new Side(WRITES, node.burstSeconds(), now),
               new LongAdder(),
               node.loadShedder().tenant(owner));
       sides = owner == 0 ? null : known;

@@ -1,25 +1,30 @@
 package dev.evenkeel.control.imitation;
 
-import dev.evenkeel.data.model.Table;
-import java.util.stream.Stream;
-import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.KeySchema;
-import java.time.Duration;
-import org.jspecify.annotations.Nullable;
-import dev.evenkeel.platform.environment.Clock;
-import dev.evenkeel.data.expression.Update;
-import java.util.function.Supplier;
-import dev.evenkeel.data.model.Backup;
-import dev.evenkeel.data.expression.Condition;
 import dev.evenkeel.cluster.catalogue.Catalogue;
-import dev.evenkeel.service.index.IndexDelays;
-import java.util.Objects;
-import dev.evenkeel.frontend.api.Imitation;
-import dev.evenkeel.data.model.Limits;
+import dev.evenkeel.data.expression.Condition;
 import dev.evenkeel.data.expression.ExpressionSize;
+import dev.evenkeel.data.expression.Update;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.Backup;
+import dev.evenkeel.data.model.KeySchema;
+import dev.evenkeel.data.model.Limits;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.frontend.api.Imitation;
+import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.service.index.IndexDelays;
+import java.time.Duration;
 import java.util.List;
 /// Imitates AWS's timing and limits. Until [#start], nothing takes longer and no change is counted.
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 public final class AwsImitation implements Imitation, IndexDelays {
+  /// A test that writes a few large items to one key passes on AWS, although it briefly exceeds the
+  /// throughput of a partition.
+  public static final int PARTITION_BURST_SECONDS = 10;
+
   private static final Duration INDEX_LAG = Duration.ofMillis(500);
   private static final Duration EXPORT_PERIOD_MIN = Duration.ofMinutes(15);
 
