@@ -6,6 +6,7 @@ import dev.evenkeel.data.codec.PartitionKeys;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.expression.Condition;
 import dev.evenkeel.data.expression.Update;
+import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.GlobalIndex;
 import dev.evenkeel.data.model.KeySchema.KeyAttribute;
@@ -148,11 +149,32 @@ public record ItemWrite(
   ///
   /// @throws dev.evenkeel.data.model.ApiException a ValidationException with AWS's message
   public void check(BinaryItem after, List<GlobalIndex> globalIndexes) {
-    IndexKeys.check(
-        table,
-        globalIndexes,
-        after,
-        change instanceof Change.Modify ? IndexKeys.Origin.UPDATE : IndexKeys.Origin.PUT);
+    try {
+      IndexKeys.check(
+          table,
+          globalIndexes,
+          after,
+          change instanceof Change.Modify ? IndexKeys.Origin.UPDATE_RESULT : IndexKeys.Origin.PUT);
+    } catch (ApiException ofResult) {
+      throw Objects.requireNonNullElse(literalError(globalIndexes), ofResult);
+    }
+  }
+
+  /// Returns the error for a value in an update that does not fit an index's key, or null.
+  ///
+  /// AWS reports it before it evaluates the condition. Such an update always fails, so it is enough
+  /// to call this after a failure, and a valid write does not pay for the check.
+  public @Nullable ApiException literalError(List<GlobalIndex> globalIndexes) {
+    if (change instanceof Change.Modify(var update)
+        && !(globalIndexes.isEmpty() && table.localIndexes().isEmpty())) {
+      try {
+        IndexKeys.check(
+            table, globalIndexes, BinaryItem.of(update.literals()), IndexKeys.Origin.UPDATE);
+      } catch (ApiException error) {
+        return error;
+      }
+    }
+    return null;
   }
 
   public Map<String, AttributeValue> keyAttributes() {

@@ -9,7 +9,8 @@ import dev.evenkeel.data.model.LocalIndex;
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.data.model.VectorSpec;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Validates the attributes of an item that are index keys. A put is validated before it is sent.
@@ -23,10 +24,13 @@ public final class IndexKeys {
   private final BinaryItem item;
   private final Origin origin;
 
-  /// The operation that produced the item.
+  /// Where the values come from, which decides the wording of errors.
   public enum Origin {
     PUT,
-    UPDATE
+    /// The values that an update request contains.
+    UPDATE,
+    /// The result of an update, with values that were computed or already stored.
+    UPDATE_RESULT
   }
 
   private IndexKeys(
@@ -44,26 +48,46 @@ public final class IndexKeys {
   public static void check(
       TableSchema table, List<GlobalIndex> globalIndexes, BinaryItem item, Origin origin) {
     IndexKeys keys = new IndexKeys(table, globalIndexes, item, origin);
-    for (LocalIndex index : table.localIndexes()) {
-      KeyAttribute sort = index.keys().sort();
-      if (sort != null) {
-        keys.bytes(index.name(), List.of(sort), Limits.SORT_KEY_BYTES_MAX);
+    try {
+      for (LocalIndex index : table.localIndexes()) {
+        keys.check(index);
       }
+      for (GlobalIndex index : globalIndexes) {
+        keys.check(index);
+      }
+    } catch (ApiException any) {
+      keys.checkInOrderOfNames();
+      throw any;
     }
-    for (GlobalIndex index : globalIndexes) {
-      int partition =
-          keys.bytes(index.name(), index.keys().partition(), Limits.PARTITION_KEY_BYTES_MAX);
-      int sort = keys.bytes(index.name(), index.keys().sort(), Limits.SORT_KEY_BYTES_MAX);
-      if (partition > Limits.PARTITION_KEY_BYTES_MAX) {
-        throw ApiException.validation(
-            INVALID + "Aggregated size of all hash keys has exceeded the size limit of 2048 bytes");
-      }
-      if (sort > Limits.SORT_KEY_BYTES_MAX) {
-        throw longSort();
-      }
-      if (index.vector() != null) {
-        keys.checkVector(index.name(), index.vector());
-      }
+  }
+
+  /// If several indexes reject the item, AWS reports the first by name.
+  private void checkInOrderOfNames() {
+    SortedMap<String, Runnable> checks = new TreeMap<>();
+    table.localIndexes().forEach(index -> checks.put(index.name(), () -> check(index)));
+    globalIndexes.forEach(index -> checks.put(index.name(), () -> check(index)));
+    checks.values().forEach(Runnable::run);
+  }
+
+  private void check(LocalIndex index) {
+    KeyAttribute sort = index.keys().sort();
+    if (sort != null) {
+      bytes(index.name(), List.of(sort), Limits.SORT_KEY_BYTES_MAX);
+    }
+  }
+
+  private void check(GlobalIndex index) {
+    int partition = bytes(index.name(), index.keys().partition(), Limits.PARTITION_KEY_BYTES_MAX);
+    int sort = bytes(index.name(), index.keys().sort(), Limits.SORT_KEY_BYTES_MAX);
+    if (partition > Limits.PARTITION_KEY_BYTES_MAX) {
+      throw ApiException.validation(
+          INVALID + "Aggregated size of all hash keys has exceeded the size limit of 2048 bytes");
+    }
+    if (sort > Limits.SORT_KEY_BYTES_MAX) {
+      throw longSort();
+    }
+    if (index.vector() != null) {
+      checkVector(index.name(), index.vector());
     }
   }
 
@@ -71,7 +95,7 @@ public final class IndexKeys {
     for (KeyAttribute filter : spec.filters()) {
       AttributeValue value = item.get(filter.name());
       if (value != null && value.type() != filter.type()) {
-        throw mismatch(filter, value);
+        throw mismatch(index, filter, value);
       }
     }
     if (!item.has(spec.attribute())) {
@@ -79,18 +103,40 @@ public final class IndexKeys {
     }
     float @Nullable [] vector = Vectors.ofItem(item, spec.attribute());
     if (vector == null || vector.length != spec.dimensions()) {
+      String problem =
+          vector == null
+              ? wrongType(spec.attribute())
+              : "size for parameter "
+                  + spec.attribute()
+                  + ", Expected: "
+                  + spec.dimensions()
+                  + ", Actual: "
+                  + vector.length;
       throw ApiException.validation(
-          "One or more parameter values were invalid. Invalid "
-              + (vector == null ? "type" : "size")
-              + " for parameter "
-              + spec.attribute()
-              + ", Expected: "
-              + (vector == null
-                  ? "32-bit floating point number list"
-                  : spec.dimensions() + ", Actual: " + vector.length)
-              + " IndexName: "
-              + index);
+          "One or more parameter values were invalid. Invalid " + problem + " IndexName: " + index);
     }
+  }
+
+  /// Names the first element that is not a number, or else the whole attribute.
+  private String wrongType(String attribute) {
+    String expected = ", Expected: 32-bit floating point number";
+    List<AttributeValue> elements =
+        item.get(attribute) instanceof AttributeValue.L list ? list.values() : List.of();
+    for (int i = 0; i < elements.size(); i++) {
+      AttributeValue.Type type = elements.get(i).type();
+      if (type != AttributeValue.Type.N) {
+        return "type for parameter "
+            + attribute
+            + "["
+            + i
+            + "]"
+            + expected
+            + ", Actual: "
+            + type
+            + ".";
+      }
+    }
+    return "type for parameter " + attribute + expected + " list";
   }
 
   /// Validates those of the given attributes that the item has, and returns their total size in
@@ -103,11 +149,11 @@ public final class IndexKeys {
       AttributeValue value = item.get(attribute.name());
       if (value != null) {
         if (value.type() != attribute.type()) {
-          throw mismatch(attribute, value);
+          throw mismatch(index, attribute, value);
         }
         int bytes = KeyAttribute.bytes(value);
         if (bytes == 0) {
-          throw empty(index, attribute, value);
+          throw empty(index, attribute, origin);
         }
         if (bytes > max) {
           throw tooLong(index, attribute, bytes, max);
@@ -136,17 +182,11 @@ public final class IndexKeys {
         INVALID + "Aggregated size of all range keys has exceeded the size limit of 1024 bytes");
   }
 
-  /// Like AWS, reports the alphabetically first index that uses the key.
-  private ApiException mismatch(KeyAttribute key, AttributeValue value) {
-    Stream<String> local =
-        table.localIndexes().stream()
-            .filter(index -> key.equals(index.keys().sort()))
-            .map(LocalIndex::name);
-    Stream<String> global =
-        globalIndexes.stream()
-            .filter(index -> index.keys().own().contains(key) || index.definitions().contains(key))
-            .map(GlobalIndex::name);
-    String first = Stream.concat(local, global).sorted().findFirst().orElseThrow();
+  private ApiException mismatch(String index, KeyAttribute key, AttributeValue value) {
+    if (origin == Origin.UPDATE_RESULT) {
+      return ApiException.validation(
+          "The update expression attempted to update the secondary index key to unsupported type");
+    }
     return ApiException.validation(
         INVALID
             + "Type mismatch for Index Key "
@@ -156,13 +196,14 @@ public final class IndexKeys {
             + " Actual: "
             + value.type()
             + " IndexName: "
-            + first);
+            + index);
   }
 
-  private ApiException empty(String index, KeyAttribute key, AttributeValue value) {
+  /// Returns the error for an empty value of an index's key attribute.
+  public static ApiException empty(String index, KeyAttribute key, Origin origin) {
     String problem =
         "The AttributeValue for a key attribute cannot contain an empty "
-            + (value.type() == AttributeValue.Type.B ? "binary" : "string")
+            + (key.type() == AttributeValue.Type.B ? "binary" : "string")
             + " value.";
     return ApiException.validation(
         switch (origin) {
@@ -174,7 +215,7 @@ public final class IndexKeys {
                   + index
                   + ", IndexKey: "
                   + key.name();
-          case UPDATE ->
+          case UPDATE, UPDATE_RESULT ->
               NOT_VALID
                   + "The update expression attempted to update a secondary index key to a value"
                   + " that is not supported. "

@@ -320,8 +320,7 @@ public final class ItemWriter {
               + " bytes");
     }
     if (bytes == 0) {
-      throw ApiException.validation(
-          "One or more parameter values were invalid: Attribute name may not be empty");
+      throw ApiException.validation("Empty attribute name");
     }
   }
 

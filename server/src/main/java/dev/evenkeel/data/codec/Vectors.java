@@ -79,7 +79,7 @@ public final class Vectors {
   }
 
   /// Returns an item's size with four bytes for each dimension of its indexed vectors.
-  static long packedSize(@Nullable BinaryItem item, List<GlobalIndex> indexes) {
+  public static long packedSize(@Nullable BinaryItem item, List<GlobalIndex> indexes) {
     if (item == null) {
       return 0;
     }

@@ -57,7 +57,8 @@ public enum ComparisonOperator {
     }
     if (this == BETWEEN && Ordering.compare(values.getFirst(), values.getLast()) > 0) {
       throw ApiException.validation(
-          "The BETWEEN condition was provided a range where the lower bound is greater than the"
+          INVALID
+              + "The BETWEEN condition was provided a range where the lower bound is greater than the"
               + " upper bound");
     }
   }
@@ -65,7 +66,11 @@ public enum ComparisonOperator {
   private boolean accepts(AttributeValue.Type type) {
     return switch (this) {
       case EQ, NE, NULL, NOT_NULL -> true;
-      case LE, LT, GE, GT, BETWEEN, IN, CONTAINS, NOT_CONTAINS -> Ordering.isOrdered(type);
+      case LE, LT, GE, GT, BETWEEN, IN -> Ordering.isOrdered(type);
+      case CONTAINS, NOT_CONTAINS ->
+          Ordering.isOrdered(type)
+              || type == AttributeValue.Type.BOOL
+              || type == AttributeValue.Type.NULL;
       case BEGINS_WITH -> type == AttributeValue.Type.S || type == AttributeValue.Type.B;
     };
   }

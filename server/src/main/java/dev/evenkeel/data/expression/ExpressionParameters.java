@@ -61,18 +61,9 @@ public record ExpressionParameters(
   }
 
   private void rejectValuesWithoutExpression() {
-    List<ExpressionKind> users =
-        possible.stream().filter(kind -> kind != ExpressionKind.PROJECTION).toList();
-    if (users.stream().noneMatch(present::contains)) {
-      String text = "ExpressionAttributeValues can only be specified when using expressions";
+    if (present.stream().allMatch(kind -> kind == ExpressionKind.PROJECTION)) {
       throw ApiException.validation(
-          users.contains(ExpressionKind.FILTER) ? text + ": " + areNull(users) : text);
+          "ExpressionAttributeValues can only be specified when using expressions");
     }
-  }
-
-  /// For Query and Scan, the error lists the expressions that could have used the values.
-  private static String areNull(List<ExpressionKind> users) {
-    return users.stream().map(ExpressionKind::parameter).collect(Collectors.joining(" and "))
-        + (users.size() == 1 ? " is null" : " are null");
   }
 }

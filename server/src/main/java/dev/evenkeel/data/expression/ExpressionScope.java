@@ -30,10 +30,15 @@ public final class ExpressionScope {
     this.names = names;
     this.values = values;
     values.forEach((placeholder, value) -> {
-      if (exceeds(value, Limits.NESTING_LEVELS_MAX)) {
+      if (isTooDeep(value)) {
         tooDeep.add(placeholder);
       }
     });
+  }
+
+  /// Whether the value is nested deeper than any item.
+  public static boolean isTooDeep(AttributeValue value) {
+    return exceeds(value, Limits.NESTING_LEVELS_MAX);
   }
 
   /// Whether the value has more than this many levels.
@@ -79,21 +84,32 @@ public final class ExpressionScope {
       }
     }
     if (bytes > Limits.SUBSTITUTION_BYTES_MAX) {
-      throw ApiException.validation(
-          "ExpressionAttributeNames and ExpressionAttributeValues exceed the maximum length of all"
-              + " substitution variables of "
-              + Limits.SUBSTITUTION_BYTES_MAX
-              + " bytes");
+      boolean isMostlyValues = values != null && 2L * values.size() >= bytes;
+      throw ApiException.validation((isMostlyValues ? VALUES : NAMES) + " exceeds max size");
     }
     return of(names, values == null ? null : values.toMap());
   }
 
   /// @param names ExpressionAttributeNames, or null if the request has none
-  /// @throws ApiException a ValidationException if the map is empty or a key is malformed
+  /// @throws ApiException a ValidationException if the map or a name is empty, or a key is
+  ///   malformed
   public static void checkNames(@Nullable Map<String, String> names) {
     if (names != null) {
       checkKeys(NAMES, '#', names.keySet());
+      if (names.containsValue("")) {
+        throw emptyName(names);
+      }
     }
+  }
+
+  private static ApiException emptyName(Map<String, String> names) {
+    String key =
+        names.keySet().stream()
+            .filter(each -> "".equals(names.get(each)))
+            .findFirst()
+            .orElseThrow();
+    return ApiException.validation(
+        NAMES + " contains invalid value: Empty attribute name for key " + key);
   }
 
   /// @param key a key in ExpressionAttributeValues, which is validated before its value
@@ -177,11 +193,8 @@ public final class ExpressionScope {
     if (key.length() > Limits.PLACEHOLDER_BYTES_MAX) {
       throw ApiException.validation(
           parameter
-              + " contains invalid key: The key exceeds the maximum length of "
-              + Limits.PLACEHOLDER_BYTES_MAX
-              + " bytes; key: \""
-              + key.substring(0, Limits.PLACEHOLDER_BYTES_MAX)
-              + "…\"");
+              + " contains invalid key: The expression attribute map contains a key that is too long; size of key: "
+              + key.getBytes(UTF_8).length);
     }
     if (!isKey(mark, key)) {
       throw ApiException.validation(

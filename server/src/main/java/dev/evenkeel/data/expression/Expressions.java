@@ -53,8 +53,8 @@ public final class Expressions {
     this.sizesShown = sizesShown;
   }
 
-  /// Returns a variant for transactions and Scan, where AWS's error for an oversized condition
-  /// includes its size. The variant shares this instance's cache.
+  /// Returns a variant for transactions, where AWS's error for an oversized condition includes its
+  /// size. The variant shares this instance's cache.
   public Expressions showingSizes() {
     return new Expressions(syntax, true);
   }

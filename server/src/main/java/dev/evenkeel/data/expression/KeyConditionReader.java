@@ -26,9 +26,7 @@ final class KeyConditionReader {
   private void condition(Condition condition) {
     switch (condition) {
       case Condition.And(List<Condition> terms) -> terms.forEach(this::condition);
-      case Condition.Or _ -> throw invalidOperator("OR");
-      case Condition.Not _ -> throw invalidOperator("NOT");
-      case Condition.In _ -> throw invalidOperator("IN");
+      case Condition.Or _, Condition.Not _, Condition.In _ -> throw invalidOperator();
       case Condition.Comparison comparison -> comparison(comparison);
       case Condition.Between between -> between(between);
       case Condition.Predicate(Operand.Call call) -> predicate(call);
@@ -37,7 +35,7 @@ final class KeyConditionReader {
 
   private void comparison(Condition.Comparison comparison) {
     if (comparison.comparator() == Condition.Comparator.NE) {
-      throw invalidOperator("<>");
+      throw invalidOperator();
     }
     boolean attributeFirst = comparison.left() instanceof Path;
     Condition.Comparator comparator =
@@ -57,7 +55,7 @@ final class KeyConditionReader {
 
   private void predicate(Operand.Call call) {
     if (call.function() != Function.BEGINS_WITH) {
-      throw invalidOperator(call.function().text());
+      throw invalidOperator();
     }
     requireAttributeFirst(call.function().text(), call.argument(0));
     String name = attribute(call.argument(0), call.argument(1));
@@ -69,11 +67,13 @@ final class KeyConditionReader {
     @Nullable Path found = null;
     for (Operand operand : operands) {
       if (operand instanceof Operand.Call) {
-        throw ApiException.validation("KeyConditionExpressions cannot contain nested operations");
+        throw ExpressionKind.KEY_CONDITION.invalid(
+            "KeyConditionExpressions cannot contain nested operations");
       }
       if (operand instanceof Path path) {
         if (found != null) {
-          throw ApiException.validation(INVALID + "Multiple attribute names used in one condition");
+          throw ExpressionKind.KEY_CONDITION.invalid(
+              INVALID + "Multiple attribute names used in one condition");
         }
         if (path.isNested()) {
           throw ExpressionKind.KEY_CONDITION.invalid(
@@ -83,14 +83,14 @@ final class KeyConditionReader {
       }
     }
     if (found == null) {
-      throw ApiException.validation(INVALID + "No key attribute specified");
+      throw ExpressionKind.KEY_CONDITION.invalid(INVALID + "No key attribute specified");
     }
     return found.head();
   }
 
   private static void requireAttributeFirst(String operator, Operand operand) {
     if (operand instanceof Operand.Literal) {
-      throw ApiException.validation(
+      throw ExpressionKind.KEY_CONDITION.invalid(
           INVALID + operator + " operator must have the key attribute as its first operand");
     }
   }
@@ -120,7 +120,7 @@ final class KeyConditionReader {
     };
   }
 
-  private static ApiException invalidOperator(String operator) {
-    return ApiException.validation("Invalid operator used in KeyConditionExpression: " + operator);
+  private static ApiException invalidOperator() {
+    return ExpressionKind.KEY_CONDITION.invalid("Invalid operator used in KeyConditionExpression");
   }
 }

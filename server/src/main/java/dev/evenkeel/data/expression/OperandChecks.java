@@ -84,14 +84,7 @@ final class OperandChecks {
   void ordered(String operator, Operand operand) {
     if (operand instanceof Operand.Literal(AttributeValue value)
         && !Ordering.isOrdered(value.type())) {
-      throw kind.invalid(
-          "Incorrect operand type for operator or function; "
-              + (kind == ExpressionKind.STATEMENT || kind == ExpressionKind.KEY_CONDITION
-                  ? "operator or function: "
-                  : "operator: ")
-              + operator
-              + ", operand type: "
-              + value.type());
+      throw kind.invalid(WRONG_TYPE + operator + ", operand type: " + value.type());
     }
   }
 
@@ -164,7 +157,7 @@ final class OperandChecks {
               + ", valid types: "
               + (kind == ExpressionKind.STATEMENT
                   ? "{N,BS,L,B,NULL,M,S,SS,NS,BOOL}"
-                  : "{B,NULL,SS,BOOL,L,BS,N,NS,S,M}"));
+                  : "{S,SS,N,NS,B,BS,BOOL,NULL,L,M}"));
     }
   }
 

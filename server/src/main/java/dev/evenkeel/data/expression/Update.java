@@ -7,6 +7,7 @@ import dev.evenkeel.data.model.KeySchema;
 import dev.evenkeel.data.model.Limits;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -99,6 +100,23 @@ public final class Update {
       }
     }
     return bytes > Limits.ITEM_BYTES_MAX;
+  }
+
+  /// Returns the values from the request that the update assigns or adds to top-level attributes.
+  public Map<String, AttributeValue> literals() {
+    Map<String, AttributeValue> literals = new LinkedHashMap<>();
+    for (UpdateAction action : actions) {
+      @Nullable Operand operand =
+          switch (action) {
+            case UpdateAction.Set(Path _, Operand value) -> value;
+            case UpdateAction.Add(Path _, Operand value) -> value;
+            case UpdateAction.Remove _, UpdateAction.Delete _ -> null;
+          };
+      if (operand instanceof Operand.Literal(AttributeValue value) && !action.path().isNested()) {
+        literals.put(action.path().head(), value);
+      }
+    }
+    return literals;
   }
 
   /// Returns the updated top-level attributes in expression order.

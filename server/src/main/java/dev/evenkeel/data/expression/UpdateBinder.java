@@ -93,8 +93,6 @@ final class UpdateBinder {
             + clause
             + ", operand type: "
             + type
-            + ", typeSet: ALLOWED_FOR_"
-            + clause
-            + "_OPERAND");
+            + ", typeSet: ALLOWED_FOR_ADD_OPERAND");
   }
 }

@@ -204,8 +204,14 @@ public final class ApiException extends ExpectedException {
 
   /// Creates the error for a transaction whose items exceed [Limits#TRANSACTION_BYTES_MAX] in
   /// total.
-  public static ApiException transactionTooLarge() {
-    return validation("Transaction request cannot exceed 4 MB in size");
+  public static ApiException transactionTooLarge(long bytes) {
+    return validation("Transaction payload size cannot exceed 4MB. Payload Size: " + bytes);
+  }
+
+  /// Creates the error for a transaction that would return more than
+  /// [Limits#TRANSACTION_BYTES_MAX].
+  public static ApiException responseTooLarge() {
+    return validation("Payload in response is too large.");
   }
 
   /// Creates the error for a partition that is throttling requests. A caller that knows the table

@@ -44,6 +44,7 @@ public enum Feature {
   KEY_ESCROW(6, "restoring access keys without a master key"),
   ARCHIVE_PROGRESS(6, "reporting what a disaster would lose"),
   STAND_INS(6, "waiting for a failed node before its replicas are rebuilt"),
+  LAMBDA_BASIC_POLICY(6, "the policy AWSLambdaBasicExecutionRole"),
   CLUSTER_SETTINGS(6, "cluster settings");
 
   /// The version of a cluster that has never been finalized, and the oldest that this release

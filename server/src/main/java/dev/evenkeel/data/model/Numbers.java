@@ -1,6 +1,7 @@
 package dev.evenkeel.data.model;
 
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
 
 /// DynamoDB's number type: an exact decimal with up to 38 significant digits, either zero or with a
@@ -49,9 +50,13 @@ public final class Numbers {
     try {
       value = new BigDecimal(text);
     } catch (NumberFormatException _) {
-      // The exponent does not fit in an int.
+      // The exponent does not fit in an int. If it does not fit in a long either, AWS sees no
+      // number.
+      int exponentAt = Math.max(text.indexOf('e'), text.indexOf('E')) + 1;
+      boolean isNumber =
+          !isParameter && new BigInteger(text.substring(exponentAt)).bitLength() < Long.SIZE;
       String outOfRange = text.contains("e-") || text.contains("E-") ? UNDERFLOW : OVERFLOW;
-      throw ApiException.validation(isParameter ? NOT_A_NUMBER + abbreviated(text) : outOfRange);
+      throw ApiException.validation(isNumber ? outOfRange : NOT_A_NUMBER + abbreviated(text));
     }
     return value.signum() == 0 ? zero(value) : checked(value);
   }

@@ -46,6 +46,7 @@ final class Binding {
     if (select.index() != null) {
       throw ApiException.validation("This operation is not supported on an index");
     }
+    Columns.of(select.columns().stream().filter(each -> each.path() == null).toList()).check();
     return new BoundStatement.Check(select.table(), where(select.where()));
   }
 

@@ -2,6 +2,7 @@ package dev.evenkeel.data.partiql;
 
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.expression.Condition;
+import dev.evenkeel.data.expression.ExpressionScope;
 import dev.evenkeel.data.expression.Function;
 import dev.evenkeel.data.expression.Operand;
 import dev.evenkeel.data.expression.Path;
@@ -28,7 +29,14 @@ public sealed interface BoundStatement {
     if (parsed.parameters() != parameters.size()) {
       throw ApiException.validation("Number of parameters in request and statement don't match.");
     }
-    return new Binding(new Values(parameters)).bind(parsed.statement());
+    try {
+      return new Binding(new Values(parameters)).bind(parsed.statement());
+    } catch (ApiException problem) {
+      // AWS has a shorter text for a parameter that is just one level too deep.
+      throw parameters.stream().anyMatch(ExpressionScope::isTooDeep)
+          ? ApiException.validation("Nesting Levels have exceeded supported limits")
+          : problem;
+    }
   }
 
   /// @param index null for the table itself
@@ -67,7 +75,13 @@ public sealed interface BoundStatement {
     /// @param keys the key schema of the table or index being read
     /// @throws ApiException a ValidationException if the statement does not match the key schema
     public ReadPlan plan(KeySchema keys) {
+      columns.check();
       return ReadPlanner.plan(where, orderBy, keys, index == null);
+    }
+
+    /// Whether the WHERE clause consists of branches that OR joins.
+    public boolean hasBranches() {
+      return where instanceof Condition.Or;
     }
 
     /// Returns the attributes referenced in the WHERE clause, in order.
@@ -138,7 +152,19 @@ public sealed interface BoundStatement {
   ///
   /// @param key the key attributes, whose types have not been validated yet
   /// @param condition the bound condition that the item must satisfy, or null
-  record Keyed(BinaryItem key, @Nullable Condition condition) {}
+  record Keyed(BinaryItem key, @Nullable Condition condition) {
+    /// Returns PartiQL's own error if a key attribute has the wrong type, or else the given error.
+    public ApiException typeErrorOr(KeySchema keys, ApiException other) {
+      return keys.attributes().stream()
+          .filter(each -> key.type(each.name()) != each.type())
+          .findFirst()
+          .map(each ->
+              ApiException.validation(
+                  "Key attribute's data type should match its data type in table's schema: Key "
+                      + each.name()))
+          .orElse(other);
+    }
+  }
 
   private static Keyed keyed(@Nullable Condition where, KeySchema keys) {
     Map<String, AttributeValue> found = new LinkedHashMap<>();

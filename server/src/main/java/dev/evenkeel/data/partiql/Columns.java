@@ -16,7 +16,11 @@ import org.jspecify.annotations.Nullable;
 public final class Columns {
   private final SequencedMap<String, Path> paths;
 
-  private Columns(SequencedMap<String, Path> paths) {
+  /// Why the columns are invalid, or null.
+  private final @Nullable ApiException problem;
+
+  private Columns(SequencedMap<String, Path> paths, @Nullable ApiException problem) {
+    this.problem = problem;
     this.paths = paths;
   }
 
@@ -25,12 +29,26 @@ public final class Columns {
   static Columns of(Iterable<Statement.Column> columns) {
     SequencedMap<String, Path> paths = new LinkedHashMap<>();
     for (Statement.Column column : columns) {
-      String name = name(column.path());
-      if (paths.putIfAbsent(name, column.path()) != null) {
-        throw ApiException.validation("Duplicate identifiers in select clause: " + name);
+      @Nullable Path path = column.path();
+      if (path == null) {
+        return new Columns(paths, StatementErrors.at("Unexpected path component", column.at()));
+      }
+      String name = name(path);
+      if (paths.putIfAbsent(name, path) != null) {
+        return new Columns(
+            paths, ApiException.validation("Duplicate identifiers in select clause: " + name));
       }
     }
-    return new Columns(paths);
+    return new Columns(paths, null);
+  }
+
+  /// AWS checks the columns after the table and the index.
+  ///
+  /// @throws ApiException a ValidationException if a column is not a path or occurs twice
+  void check() {
+    if (problem != null) {
+      throw problem;
+    }
   }
 
   /// Returns the path's last name, followed by any list indexes.

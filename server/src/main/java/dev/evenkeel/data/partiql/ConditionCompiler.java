@@ -10,6 +10,7 @@ import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.Limits;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /// Compiles a WHERE clause into a condition.
@@ -38,7 +39,7 @@ final class ConditionCompiler {
       case Term.Between(Term value, Term low, Term high, Token _) ->
           new Condition.Between(operand(value), operand(low), operand(high));
       case Term.In(Term value, List<Term> candidates, Token _) -> in(value, candidates);
-      case Term.Is(Term value, String type, Token _) -> is(operand(value), type);
+      case Term.Is(Term value, String type, Token _) -> is(operand(value), type, value.at());
       case Term.Call call -> predicate(call);
       case Term.Like _ -> throw unsupportedOperator("like");
       case Term.Arithmetic(String operator, Term _, Term _, Token _) ->
@@ -99,6 +100,16 @@ final class ConditionCompiler {
     if (!function.isPredicate()) {
       throw StatementExpressions.misused(function);
     }
+    if (function == Function.ATTRIBUTE_TYPE
+        && call.arguments().size() == 2
+        && asPredicate(call.arguments().getFirst()) instanceof Condition.Predicate inner) {
+      // Every predicate is a Boolean, so its value does not matter.
+      var _ = StatementExpressions.condition(inner);
+      Operand type = operand(call.arguments().getLast());
+      return new Condition.Predicate(
+          new Operand.Call(
+              function, List.of(new Operand.Literal(new AttributeValue.Bool(true)), type)));
+    }
     return new Condition.Predicate(call(function, call.arguments()));
   }
 
@@ -114,7 +125,7 @@ final class ConditionCompiler {
         "The IN operator is provided with too many operands; number of operands: " + count);
   }
 
-  private static Condition is(Operand value, String type) {
+  private static Condition is(Operand value, String type, Token at) {
     return switch (type) {
       case "MISSING" -> predicate(Function.ATTRIBUTE_NOT_EXISTS, value);
       case "NULL" -> hasType(value, AttributeValue.Type.NULL);
@@ -125,9 +136,28 @@ final class ConditionCompiler {
       case "STRUCT", "TUPLE" -> hasType(value, AttributeValue.Type.M);
       case "LIST" -> hasType(value, AttributeValue.Type.L);
       default ->
-          throw ApiException.validation(
-              "Unsupported type for IS: " + type + "; expected one of " + TYPES);
+          throw StatementErrors.at(
+              "Unsupported data type for IS operator: "
+                  + typeClass(type)
+                  + ". Supported data types are "
+                  + TYPES,
+              at);
     };
+  }
+
+  /// Returns the name that AWS's errors have for a type, such as `Integer4Type` for `INT4`.
+  private static String typeClass(String type) {
+    String name =
+        switch (type) {
+          case "INT", "INT4", "INT8" -> "Integer" + type.substring("INT".length());
+          case "INT2" -> "Smallint";
+          case "BIGINT" -> "Integer8";
+          case "CHAR" -> "Character";
+          case "VARCHAR" -> "CharacterVarying";
+          case "DOUBLE" -> "DoublePrecision";
+          default -> type.charAt(0) + type.substring(1).toLowerCase(Locale.ROOT);
+        };
+    return name + "Type";
   }
 
   private static Condition hasType(Operand value, AttributeValue.Type type) {

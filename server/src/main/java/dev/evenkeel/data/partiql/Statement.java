@@ -38,7 +38,8 @@ sealed interface Statement {
   /// An EXISTS check in a transaction.
   record Exists(Select select) implements Statement {}
 
-  record Column(Path path, Token at) {}
+  /// @param path null for a function or a value, which cannot be selected
+  record Column(@Nullable Path path, Token at) {}
 
   record Ordering(Path path, boolean descending, Token at) {}
 

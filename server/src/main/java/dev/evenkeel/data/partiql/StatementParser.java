@@ -110,16 +110,7 @@ final class StatementParser {
       throw terms.unexpected();
     }
     String table = component();
-    @Nullable String index = null;
-    if (tokens.accept(".")) {
-      if (!tokens.peek().isName()) {
-        throw StatementErrors.noPathPart();
-      }
-      index = component();
-    }
-    if (tokens.peek().isSymbol(".")) {
-      throw ApiException.validation("A path may contain at most 2 components in the FROM clause");
-    }
+    @Nullable String index = index();
     rejectFurtherSources();
     @Nullable Term where = where();
     rejectUnsupportedClause();
@@ -128,7 +119,22 @@ final class StatementParser {
     return new Statement.Select(columns, table, index, where, orderBy);
   }
 
-  /// Reads a table or index name in a FROM clause.
+  /// Reads a table or index name in a FROM clause. Reads what follows a table's name. Returns null
+  /// if the statement names no index.
+  private @Nullable String index() {
+    if (!tokens.accept(".")) {
+      return null;
+    }
+    if (!tokens.peek().isName()) {
+      throw StatementErrors.noPathPart();
+    }
+    String index = component();
+    if (tokens.peek().isSymbol(".")) {
+      throw ApiException.validation("A path may contain at most 2 components in the FROM clause");
+    }
+    return index;
+  }
+
   private String component() {
     String name = tokens.next().text();
     if (name.isEmpty()) {
@@ -166,7 +172,8 @@ final class StatementParser {
           default -> false;
         };
     if (function || value) {
-      throw StatementErrors.at("Unexpected path component", token);
+      skipExpression(function);
+      return new Column(null, token);
     }
     if (!token.isName()) {
       throw terms.unexpected();
@@ -174,6 +181,23 @@ final class StatementParser {
     Path path = terms.path();
     rejectAlias();
     return new Column(path, token);
+  }
+
+  /// Skips a selected function or value, which is rejected only after the table has been checked.
+  private void skipExpression(boolean isFunction) {
+    if (!isFunction) {
+      var _ = terms.term();
+      return;
+    }
+    tokens.next();
+    int depth = 0;
+    do {
+      Token token = tokens.next();
+      depth += token.isSymbol("(") ? 1 : token.isSymbol(")") ? -1 : 0;
+    } while (depth > 0 && !tokens.peek().isEnd());
+    if (tokens.acceptKeyword("as")) {
+      tokens.next();
+    }
   }
 
   private static ApiException starAmongOthers() {
@@ -211,7 +235,12 @@ final class StatementParser {
     if (!tokens.acceptKeyword("into")) {
       throw StatementErrors.statement("Unexpected keyword");
     }
-    String table = simpleTable();
+    Token name = tokens.peek();
+    String table = tableName();
+    if (index() != null) {
+      throw StatementErrors.at(
+          "FROM clause may only contain a single table name in data manipulation statements", name);
+    }
     boolean single = tokens.acceptKeyword("value");
     Token at = tokens.peek();
     Term value = terms.term();
@@ -332,12 +361,16 @@ final class StatementParser {
   }
 
   /// Reads the table name of a write statement.
-  private String simpleTable() {
+  private String tableName() {
     if (!tokens.peek().isName()) {
       throw StatementErrors.expected("identifier for simple path");
     }
-    String table = tokens.next().text();
-    if (tokens.peek().isSymbol(".")) {
+    return component();
+  }
+
+  private String simpleTable() {
+    String table = tableName();
+    if (index() != null) {
       throw ApiException.validation("This operation is not supported on an index");
     }
     return table;

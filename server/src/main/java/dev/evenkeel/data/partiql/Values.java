@@ -153,7 +153,8 @@ final class Values {
   }
 
   private static ApiException unsupportedElement() {
-    return ApiException.validation("A set can contain only strings or only numbers");
+    return ApiException.validation(
+        "Unsupported data type in Bag. DynamoDB only supports either numbers or strings in bags");
   }
 
   private static ApiException notAValue(String kind, String location, Token at) {

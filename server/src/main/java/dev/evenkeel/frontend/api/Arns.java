@@ -32,9 +32,15 @@ public record Arns(String region, BooleanSupplier acceptsAnyKey) {
     this(region, () -> false);
   }
 
-  /// Returns the ARN for a KMS key's ID, alias or ARN.
+  /// Returns the ARN of the KMS key with this ID, alias or ARN. There is no KMS to resolve an
+  /// alias, so its key's ID is derived from it.
   public String kmsKey(String key) {
-    return key.startsWith(ARN) ? key : of("kms", key.startsWith("alias/") ? key : "key/" + key);
+    String arn =
+        key.startsWith(ARN) ? key : of("kms", key.startsWith("alias/") ? key : "key/" + key);
+    int alias = arn.indexOf(":alias/");
+    return alias < 0
+        ? arn
+        : arn.substring(0, alias) + ":key/" + UUID.nameUUIDFromBytes(arn.getBytes(UTF_8));
   }
 
   public String table(String name) {
@@ -69,11 +75,6 @@ public record Arns(String region, BooleanSupplier acceptsAnyKey) {
 
   public static String of(IamEntity entity) {
     return Principal.IAM + entity.kind().resourceType() + entity.path() + entity.name();
-  }
-
-  /// Returns the ARN of an IAM role. Roles have no region.
-  public String role(String path) {
-    return "arn:aws:iam::" + ACCOUNT + ":role/" + path;
   }
 
   static boolean isArn(String nameOrArn) {

@@ -117,7 +117,9 @@ final class LambdaRequest {
         exchange.accept(
             status == NO_CONTENT
                 ? new Response(status, new byte[0], 0, "")
-                : new Response(status, response.content(), response.error()));
+                : response.error().isEmpty()
+                    ? new Response(status, response.content(), "")
+                    : error(status, response));
       }
 
       @Override
@@ -125,6 +127,17 @@ final class LambdaRequest {
         return exchange.origin();
       }
     };
+  }
+
+  /// Lambda names an error only in a header.
+  private static Response error(int status, Response response) {
+    Map<Object, @Nullable Object> members = new LinkedHashMap<>();
+    if (JsonTree.read(new String(response.body(), UTF_8)) instanceof Map<?, ?> given) {
+      members.putAll(given);
+    }
+    members.remove("__type");
+    byte[] body = JsonTree.write(members).getBytes(UTF_8);
+    return new Response(status, body, body.length, response.error());
   }
 
   private int status(Response response) {

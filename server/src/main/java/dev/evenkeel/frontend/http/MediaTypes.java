@@ -10,6 +10,7 @@ final class MediaTypes {
   static final byte[] JSON = ascii("application/json");
   static final byte[] TEXT = ascii("text/plain; charset=utf-8");
   static final byte[] XML = ascii("application/xml");
+  static final byte[] QUERY_XML = ascii("text/xml");
   static final byte[] PROMETHEUS = ascii("text/plain; version=0.0.4; charset=utf-8");
 
   private static final String AMZ_JSON_TEXT = "application/x-amz-json-1.0";

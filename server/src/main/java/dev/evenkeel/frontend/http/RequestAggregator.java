@@ -56,7 +56,7 @@ final class RequestAggregator {
       loop.service().metrics().malformed.increment();
       reject(started, rejection);
     } else if (declaredLength > limits.bodyBytesMax()) {
-      reject(started, RequestDecompressor.tooLarge(limits.bodyBytesMax()));
+      reject(started, ResponseWriter.TOO_LARGE);
     } else if (handleExpect(started, request)) {
       exchange = started;
       head = request;
@@ -96,10 +96,7 @@ final class RequestAggregator {
     BodyBuffer.Outcome outcome = buffer.append(content.content());
     current.setBodyBytesReserved(buffer.reservedBytes());
     switch (outcome) {
-      case TOO_LARGE ->
-          reject(
-              current,
-              RequestDecompressor.tooLarge(loop.service().options().limits().bodyBytesMax()));
+      case TOO_LARGE -> reject(current, ResponseWriter.TOO_LARGE);
       case NO_MEMORY -> reject(current, RequestDecompressor.busy());
       case APPENDED -> {
         if (content instanceof LastHttpContent) {

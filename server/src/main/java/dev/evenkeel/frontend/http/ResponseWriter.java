@@ -19,6 +19,10 @@ final class ResponseWriter {
   private static final int HEAD_BYTES = 512;
   private static final int DIGITS_MAX = 20;
   private static final int OK = 200;
+
+  /// As on AWS, the response to an oversized request has neither a body nor a content type.
+  static final int TOO_LARGE = 413;
+
   private static final byte[] STATUS_OK = ascii("HTTP/1.1 200 OK\r\nServer: Server\r\nDate: ");
   private static final byte[] AFTER_STATUS = ascii("\r\nServer: Server\r\nDate: ");
   private static final byte[] CONTENT_TYPE = ascii("\r\nContent-Type: ");
@@ -97,8 +101,10 @@ final class ResponseWriter {
     length = 0;
     status(status);
     append(date);
-    append(CONTENT_TYPE);
-    append(exchange.mediaType());
+    if (status != TOO_LARGE || body.length() > 0) {
+      append(CONTENT_TYPE);
+      append(exchange.mediaType());
+    }
     append(exchange.isKeepAlive() ? KEEP_ALIVE : CLOSE);
     append(REQUEST_ID);
     reserve(RequestIds.CHARS);

@@ -138,11 +138,11 @@ final class Routes {
 
   /// Serves IAM and STS, whose requests name the operation in a form.
   private void query(Exchange exchange, ParsedHead head, byte[] body, Gate gate) {
-    exchange.setMediaType(MediaTypes.XML);
+    exchange.setMediaType(MediaTypes.QUERY_XML);
     String target =
         new String(body, 0, Math.min(body.length, FORM_BYTES_MAX), StandardCharsets.ISO_8859_1);
     String operation = gate.identities().operation(target);
-    if (begin(exchange, exchange, gate.identities(), operation, "")
+    if (begin(exchange, exchange, gate.identities(), operation, "", body)
         && authenticate(
             exchange,
             exchange,
@@ -167,7 +167,7 @@ final class Routes {
             dispatcher.dispatch(operation, request.input(body), caller);
           }
         };
-    if (begin(exchange, caller, dispatcher, operation, "")) {
+    if (begin(exchange, caller, dispatcher, operation, "", body)) {
       exchange.offload(() -> guarded(exchange, dispatcher, operation, call));
     }
   }
@@ -177,11 +177,16 @@ final class Routes {
   /// @param caller passes a response on to the exchange
   /// @param target the value of `X-Amz-Target`, or an empty string
   private boolean begin(
-      Exchange exchange, Caller caller, Dispatcher dispatcher, String operation, String target) {
+      Exchange exchange,
+      Caller caller,
+      Dispatcher dispatcher,
+      String operation,
+      String target,
+      byte[] body) {
     boolean known = !operation.isEmpty();
     exchange.start(loop.meter(known ? operation : UNKNOWN_OPERATION), loop.nanos());
     if (!known) {
-      caller.accept(dispatcher.error(MissingOperations.error(target)));
+      caller.accept(dispatcher.error(MissingOperations.error(target, body)));
     }
     return known;
   }
@@ -261,7 +266,7 @@ final class Routes {
     }
 
     void serve(ParsedHead head, byte[] body, Authenticator authenticator) {
-      if (!begin(exchange, exchange, dispatcher, operation, target)) {
+      if (!begin(exchange, exchange, dispatcher, operation, target, body)) {
         return;
       }
       Supplier<Principal> signer = () -> authenticator.authenticate(head, body);

@@ -23,7 +23,6 @@ import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Finds, creates and changes IAM entities on behalf of operations, with IAM's errors.
@@ -145,9 +144,14 @@ final class Entities {
 
   /// @throws ApiException NoSuchEntity if the policy does not exist
   PolicyRef reference(String policyArn) {
-    if (Stream.of(BuiltInPolicy.values())
-        .anyMatch(each -> each.isExtended() && each.arn().equals(policyArn))) {
-      version().require(Feature.EXTENDED_POLICIES);
+    for (BuiltInPolicy each : BuiltInPolicy.values()) {
+      if (each.isExtended() && each.arn().equals(policyArn)) {
+        version()
+            .require(
+                each == BuiltInPolicy.AWS_LAMBDA_BASIC
+                    ? Feature.LAMBDA_BASIC_POLICY
+                    : Feature.EXTENDED_POLICIES);
+      }
     }
     return new PolicyRef(policyArn, withArn(Kind.POLICY, policyArn).existing().id());
   }

@@ -5,9 +5,12 @@ import static dev.evenkeel.frontend.iam.QueryOperation.iam;
 import dev.evenkeel.cluster.catalogue.IamEntity;
 import dev.evenkeel.cluster.catalogue.IamEntity.Kind;
 import dev.evenkeel.cluster.catalogue.IamEntity.Role;
+import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.frontend.api.Authorizer;
+import dev.evenkeel.frontend.api.ScalingRole;
 import dev.evenkeel.frontend.policy.Policy;
 import dev.evenkeel.frontend.policy.Principal;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -17,11 +20,33 @@ record RoleOperations(Entities entities, Authorizer authorizer) {
   static final long SESSION_SECONDS_DEFAULT = 3_600;
   static final long SESSION_SECONDS_MAX = 43_200;
 
+  /// Not stored, so it is not listed and cannot be changed.
+  private static final IamEntity SCALING_ROLE =
+      new IamEntity(
+          ScalingRole.PATH,
+          ScalingRole.NAME,
+          "AROAAUTOSCALINGTABLES",
+          0,
+          Collections.emptySortedMap(),
+          IamEntity.Permissions.NONE,
+          new Role(
+              "",
+              """
+              {"Version":"2012-10-17","Statement":[{"Effect":"Allow","Principal":{"Service":"%s"},"Action":"sts:AssumeRole"}]}\
+              """
+                  .formatted(ScalingRole.SERVICE),
+              Map.of(),
+              SESSION_SECONDS_DEFAULT));
+
   List<QueryOperation> all() {
     Function<Form, Subject> role = form -> entities.subject(Kind.ROLE, form);
     return List.of(
         iam("CreateRole", form -> Entities.planned(Kind.ROLE, name(form), form), this::create),
-        iam("GetRole", role, (_, found) -> Xml.of("Role", shape(found.existing()))),
+        iam("CreateServiceLinkedRole", _ -> Subject.of(SCALING_ROLE), RoleOperations::createLinked),
+        iam(
+            "GetRole",
+            role.andThen(RoleOperations::orScalingRole),
+            (_, found) -> Xml.of("Role", shape(found.existing()))),
         iam("ListRoles", _ -> Subject.of(Principal.IAM + "role/"), this::list),
         iam("UpdateRole", role, this::update),
         iam("UpdateRoleDescription", role, this::updateDescription),
@@ -31,6 +56,26 @@ record RoleOperations(Entities entities, Authorizer authorizer) {
             "ListInstanceProfilesForRole",
             role,
             (_, _) -> Shapes.whole("InstanceProfiles", List.of())));
+  }
+
+  private static Subject orScalingRole(Subject found) {
+    return found.entity() == null && found.arn().endsWith("/" + ScalingRole.NAME)
+        ? Subject.of(SCALING_ROLE)
+        : found;
+  }
+
+  /// Returns the only service-linked role, which already exists.
+  private static Xml createLinked(Form form, Subject role) {
+    String service = form.required("AWSServiceName", Form.NAME);
+    if (!service.equals(ScalingRole.SERVICE)) {
+      throw ApiException.validation(
+          "Unsupported AWSServiceName "
+              + service
+              + "; only "
+              + ScalingRole.SERVICE
+              + " has a service-linked role");
+    }
+    return Xml.of("Role", shape(role.existing()));
   }
 
   private static String name(Form form) {

@@ -20,7 +20,8 @@ public enum BuiltInPolicy {
   AWS_READ_ONLY("AmazonDynamoDBReadOnlyAccess"),
   AWS_FULL_ACCESS_V2("AmazonDynamoDBFullAccess_v2"),
   AWS_LAMBDA_EXECUTION("AWSLambdaDynamoDBExecutionRole"),
-  AWS_LAMBDA_INVOCATION("AWSLambdaInvocation-DynamoDB");
+  AWS_LAMBDA_INVOCATION("AWSLambdaInvocation-DynamoDB"),
+  AWS_LAMBDA_BASIC("AWSLambdaBasicExecutionRole");
 
   public static final String ARN_PREFIX = "arn:aws:iam::aws:policy/";
 
@@ -49,7 +50,7 @@ public enum BuiltInPolicy {
   }
 
   public String path() {
-    return this == AWS_LAMBDA_EXECUTION ? "/service-role/" : "/";
+    return this == AWS_LAMBDA_EXECUTION || this == AWS_LAMBDA_BASIC ? "/service-role/" : "/";
   }
 
   public String arn() {

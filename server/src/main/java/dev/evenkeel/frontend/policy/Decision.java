@@ -62,7 +62,7 @@ public record Decision(Principal.@Nullable Source source, boolean isExplicit) {
     return source == null;
   }
 
-  /// Returns AWS's message for a denial.
+  /// Returns AWS's message for a denial. STS gives no reason if no policy allows a role.
   public String message(Principal caller, Access access) {
     String reason =
         isExplicit
@@ -80,7 +80,6 @@ public record Decision(Principal.@Nullable Source source, boolean isExplicit) {
         + access.action()
         + " on resource: "
         + access.resource()
-        + " "
-        + reason;
+        + (isExplicit || !access.action().equals("sts:AssumeRole") ? " " + reason : "");
   }
 }

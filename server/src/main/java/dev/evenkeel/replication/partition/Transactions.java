@@ -91,6 +91,13 @@ final class Transactions {
           || builder.bytes() > STORED_BYTES_MAX;
     }
 
+    ApiException sizeError() {
+      return allSucceed
+          ? ApiException.transactionTooLarge(
+              effects.stream().mapToLong(WriteOutcome.Effect::transactionBytes).sum())
+          : ApiException.responseTooLarge();
+    }
+
     WriteOutcome outcome() {
       return new WriteOutcome.Transacted(micros, effects);
     }
@@ -138,7 +145,7 @@ final class Transactions {
       }
       if (results.isTooLarge()) {
         return new Verdict.Respond(
-            new WriteOutcome.Rejected(ApiException.transactionTooLarge()), results.dependsOn);
+            new WriteOutcome.Rejected(results.sizeError()), results.dependsOn);
       }
       return results.allSucceed
           ? onSuccess.verdict(results)

@@ -192,9 +192,7 @@ final class MultiReads {
         return true;
       }
       ApiException error =
-          isTooLarge
-              ? ApiException.transactionTooLarge()
-              : ApiException.of(new MemoryShortage(false));
+          isTooLarge ? ApiException.responseTooLarge() : ApiException.of(new MemoryShortage(false));
       complete(ifLeaseHeld(new ReadRejected(error)));
       return false;
     }

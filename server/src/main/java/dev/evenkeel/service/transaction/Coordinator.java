@@ -313,7 +313,7 @@ public final class Coordinator {
     }
     if (bytes > Limits.TRANSACTION_BYTES_MAX && work.actions.size() > 1) {
       resolver.cancel(entry);
-      return new WriteResult.Rejected(ApiException.transactionTooLarge());
+      return new WriteResult.Rejected(ApiException.transactionTooLarge(bytes));
     }
     return decide(entry.committed(micros), work, prepared);
   }

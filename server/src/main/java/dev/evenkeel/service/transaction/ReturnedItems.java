@@ -40,7 +40,7 @@ final class ReturnedItems {
   private @Nullable ApiException add(long more) {
     long total = bytes.addAndGet(more);
     if (total > Limits.TRANSACTION_BYTES_MAX) {
-      return ApiException.transactionTooLarge();
+      return ApiException.responseTooLarge();
     }
     try {
       reserve.accept(total);

@@ -5,6 +5,7 @@ import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.RecoveryWindow;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableSettings;
+import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -66,7 +67,7 @@ public record RestorableTimes(
     }
     if (chosenMillis != null) {
       long time = TimeUnit.MILLISECONDS.toMicros(chosenMillis);
-      requireInRange(time, use == Use.RESTORE_DELETED);
+      requireInRange(table, time, use == Use.RESTORE_DELETED);
       return at(time);
     }
     BackupOperations.@Nullable Latest cuts = archive.latest().get();
@@ -91,7 +92,7 @@ public record RestorableTimes(
         .orElse(null);
   }
 
-  private void requireInRange(long time, boolean isDeleted) {
+  private void requireInRange(Table table, long time, boolean isDeleted) {
     // If the archive missed the end of a deleted table, no more of its log will arrive.
     boolean willCatchUp =
         !archive.isFull().getAsBoolean()
@@ -100,7 +101,12 @@ public record RestorableTimes(
     long last = Math.max(earliestMillis() * MILLI, willCatchUp ? now : window.latest());
     if (time > last || time < earliest - SECOND) {
       throw invalid(
-          "The restore time must be between EarliestRestorableDateTime and LatestRestorableDateTime");
+          "RestoreDateTime '%s' must be within EarliestRestorableDateTime '%s' and LatestRestorableDateTime '%s' for table '%s'"
+              .formatted(
+                  Instant.ofEpochMilli(time / MILLI),
+                  Instant.ofEpochMilli(earliestMillis()),
+                  Instant.ofEpochMilli(latestMillis()),
+                  table.name()));
     }
   }
 

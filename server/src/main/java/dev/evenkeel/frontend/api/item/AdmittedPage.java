@@ -101,7 +101,11 @@ public record AdmittedPage(
   private void settle(@Nullable Page page) {
     if (table != null) {
       long consumed =
-          page == null ? 0 : range.consumed(table.name(), page, consistent).totalHalves();
+          page == null
+              ? 0
+              : range
+                  .consumed(table.name(), BilledSize.in(table).of(page, range), consistent)
+                  .totalHalves();
       admission.settleRead(
           table, range.partitioning().table(), Capacity.readHalves(0, consistent), consumed);
     }

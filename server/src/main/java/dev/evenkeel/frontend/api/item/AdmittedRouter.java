@@ -77,6 +77,10 @@ public final class AdmittedRouter {
         });
   }
 
+  public BilledSize billedSize(String tableNameOrArn) {
+    return BilledSize.in(catalogue.find(tableNameOrArn));
+  }
+
   /// See [RequestRouter#write].
   public void write(ItemWrite write, Consumer<WriteOutcome> done) {
     Attempt.onSend();
@@ -104,8 +108,16 @@ public final class AdmittedRouter {
             countThrottled.run();
           }
           settle(table, taken, outcome);
-          done.accept(toClientOutcome(table, write, outcome));
+          done.accept(toClientOutcome(table, write, withLiteralError(table, write, outcome)));
         });
+  }
+
+  /// See [ItemWrite#literalError].
+  private static WriteOutcome withLiteralError(Table table, ItemWrite write, WriteOutcome outcome) {
+    return outcome instanceof WriteOutcome.ConditionFailed
+            && write.literalError(table.derivedState().maintained()) instanceof ApiException error
+        ? new WriteOutcome.Rejected(error)
+        : outcome;
   }
 
   private @Nullable ApiException admit(Table table, long halves, boolean forwarded) {
@@ -262,7 +274,7 @@ public final class AdmittedRouter {
     } else {
       long consumed =
           outcome instanceof ReadOutcome.Item(var item)
-              ? Capacity.readHalves(BinaryItem.sizeOf(item), consistent)
+              ? Capacity.readHalves(BilledSize.in(table).of(item), consistent)
               : 0;
       admission.hot().recordRequest(table.id(), partition, false);
       admission.settleRead(table, table.id(), taken, consumed);

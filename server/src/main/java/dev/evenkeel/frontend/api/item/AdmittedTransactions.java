@@ -1,8 +1,5 @@
 package dev.evenkeel.frontend.api.item;
 
-import dev.evenkeel.frontend.api.Imitation;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.message.ItemWrite;
 import dev.evenkeel.cluster.message.TransactionAction;
@@ -14,6 +11,7 @@ import dev.evenkeel.data.model.Capacity;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.frontend.api.Attempt;
+import dev.evenkeel.frontend.api.Imitation;
 import dev.evenkeel.frontend.api.capacity.TableAdmission;
 import dev.evenkeel.frontend.api.wire.ResponseBudget;
 import dev.evenkeel.service.transaction.Coordinator;
@@ -27,6 +25,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Applies admission control to client transactions before passing them to the coordinator. If any
@@ -37,14 +37,15 @@ public final class AdmittedTransactions {
   private final Catalogue catalogue;
   private final TableAdmission admission;
   private final Interference interference;
-private final Imitation imitation;
+  private final Imitation imitation;
 
   AdmittedTransactions(
       Coordinator coordinator,
       Catalogue catalogue,
       TableAdmission admission,
-      Interference interference, Imitation imitation) {
-this.imitation = imitation;
+      Interference interference,
+      Imitation imitation) {
+    this.imitation = imitation;
     this.interference = interference;
     this.coordinator = coordinator;
     this.catalogue = catalogue;
@@ -53,21 +54,50 @@ this.imitation = imitation;
 
   /// See [Coordinator#write].
   ///
-/// @param options see [Imitation#tokenScope]
-public WriteResult write(@Nullable String token, Supplier<Stream<@Nullable String>> options, List<TransactionAction> actions, ResponseBudget budget) {
+  /// @param options see [Imitation#tokenScope]
+  public WriteResult write(
+      @Nullable String token,
+      Supplier<Stream<@Nullable String>> options,
+      List<TransactionAction> actions,
+      ResponseBudget budget) {
     Attempt.onSend();
-    String scope = imitation.tokenScope(() -> Stream.concat(options.get(), actions.stream().map(action -> action.returnsItem() ? "ALL_OLD" : "NONE")));
-WriteResult result = admitAndWrite(token, scope, actions, budget);
+    String scope =
+        imitation.tokenScope(() ->
+            Stream.concat(
+                options.get(),
+                actions.stream().map(action -> action.returnsItem() ? "ALL_OLD" : "NONE")));
+    WriteResult result = admitAndWrite(token, scope, actions, budget);
     for (int i = 0; i < actions.size(); i++) {
       ItemWrite write = actions.get(i).write();
       boolean isThrottled =
           result instanceof WriteResult.Canceled(var reported) && isThrottle(reported.get(i));
       admission.hot().recordRequest(write.table().id(), write.partition(), isThrottled);
     }
-    return result;
+    return result instanceof WriteResult.Canceled(var reasons)
+        ? withLiteralErrors(reasons, actions)
+        : result;
   }
 
-  private WriteResult admitAndWrite(@Nullable String token, String scope, List<TransactionAction> actions, ResponseBudget budget) {
+  /// See [ItemWrite#literalError].
+  private WriteResult withLiteralErrors(List<Reason> reported, List<TransactionAction> actions) {
+    List<Reason> reasons = new ArrayList<>(reported);
+    for (int i = 0; i < reasons.size(); i++) {
+      ItemWrite write = actions.get(i).write();
+      @Nullable Table table = catalogue.find(write.table().name());
+      if (table != null
+          && reasons.get(i) instanceof Reason.ConditionFailed
+          && write.literalError(table.derivedState().maintained()) instanceof ApiException error) {
+        reasons.set(i, new Reason.Rejected(error));
+      }
+    }
+    return new WriteResult.Canceled(reasons);
+  }
+
+  private WriteResult admitAndWrite(
+      @Nullable String token,
+      String scope,
+      List<TransactionAction> actions,
+      ResponseBudget budget) {
     List<TableSchema> tables = actions.stream().map(action -> action.write().table()).toList();
     List<Reason> conflict = injectedConflict(tables);
     if (!conflict.isEmpty()) {
@@ -185,8 +215,10 @@ WriteResult result = admitAndWrite(token, scope, actions, budget);
     ReadResult result = coordinator.read(items, budget::requireItems);
     boolean isBusy = result instanceof ReadResult.Busy;
     for (int i = 0; i < items.size(); i++) {
-      int bytes =
-          result instanceof ReadResult.Items(var found) ? BinaryItem.sizeOf(found.get(i)) : 0;
+      long bytes =
+          result instanceof ReadResult.Items(var found)
+              ? BilledSize.in(catalogue.find(tables.get(i).name())).of(found.get(i))
+              : 0;
       settleRead(
           tables.get(i), each, isBusy ? 0 : Capacity.HALVES * Capacity.readHalves(bytes, true));
       recordRequest(

@@ -157,14 +157,15 @@ final class BatchGetItem implements Operation.WithCaller {
     throw throttled == null ? ResponseBudget.busy() : throttled;
   }
 
-  private static TableResults results(TableRequests table, JsonOut out) {
+  private TableResults results(TableRequests table, JsonOut out) {
+    BilledSize billed = service.router().billedSize(table.tableName);
     List<BinaryItem> unprocessed = new ArrayList<>();
     ConsumedCapacity consumed = new ConsumedCapacity(table.tableName);
     out.array(table.tableName);
     for (Request request : table.requests) {
       if (out.body().length() < TEXT_BYTES_MAX
           && request.outcome.join() instanceof ReadOutcome.Item(var item)) {
-        consumed.table(Capacity.readHalves(BinaryItem.sizeOf(item), table.consistent));
+        consumed.table(Capacity.readHalves(billed.of(item), table.consistent));
         if (item != null) {
           out.item(table.projection == null ? item : table.projection.apply(item));
         }

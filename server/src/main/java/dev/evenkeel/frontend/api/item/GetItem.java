@@ -94,7 +94,7 @@ public final class GetItem implements Operation {
                     () -> respond(outcome, projection, in, reply.budget())));
   }
 
-  private static Response respond(
+  private Response respond(
       ReadOutcome outcome, @Nullable Projection projection, Members in, ResponseBudget budget) {
     @Nullable BinaryItem item = item(outcome);
     int size = BinaryItem.sizeOf(item);
@@ -108,7 +108,8 @@ public final class GetItem implements Operation {
       out.name("Item").item(shown);
     }
     if (ConsumedCapacity.isRequested(capacity)) {
-      consumed(in.need(TABLE_NAME), item, in.get(CONSISTENT_READ, false)).write(out, capacity);
+      consumed(service.router(), in.need(TABLE_NAME), item, in.get(CONSISTENT_READ, false))
+          .write(out, capacity);
     }
     return Response.ok(out);
   }
@@ -131,8 +132,8 @@ public final class GetItem implements Operation {
 
   /// Returns the capacity consumed by reading an item. `item` is null if the item does not exist.
   public static ConsumedCapacity consumed(
-      String tableName, @Nullable BinaryItem item, boolean consistent) {
+      AdmittedRouter router, String tableName, @Nullable BinaryItem item, boolean consistent) {
     return new ConsumedCapacity(tableName)
-        .table(Capacity.readHalves(BinaryItem.sizeOf(item), consistent));
+        .table(Capacity.readHalves(router.billedSize(tableName).of(item), consistent));
   }
 }

@@ -98,21 +98,21 @@ public final class ItemKeys {
       throw mismatch();
     }
     if (KeyAttribute.bytes(value) == 0) {
-      throw ApiException.validation(
-          NOT_VALID
-              + "The AttributeValue for a key attribute cannot contain an empty "
-              + kind(value)
-              + " value. Key: "
-              + attribute.name());
+      throw empty(attribute);
     }
     return value;
   }
 
-  private static ApiException mismatch() {
-    return ApiException.validation("The provided key element does not match the schema");
+  static ApiException empty(KeyAttribute attribute) {
+    return ApiException.validation(
+        NOT_VALID
+            + "The AttributeValue for a key attribute cannot contain an empty "
+            + (attribute.type() == AttributeValue.Type.B ? "binary" : "string")
+            + " value. Key: "
+            + attribute.name());
   }
 
-  private static String kind(AttributeValue value) {
-    return value.type() == AttributeValue.Type.B ? "binary" : "string";
+  private static ApiException mismatch() {
+    return ApiException.validation("The provided key element does not match the schema");
   }
 }

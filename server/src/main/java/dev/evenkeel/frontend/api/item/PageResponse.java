@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// @param consistent the request's ConsistentRead
 /// @param capacity the request's ReturnConsumedCapacity
 record PageResponse(
+    AdmittedRouter router,
     String tableName,
     SearchRange range,
     Selection selection,
@@ -36,7 +37,9 @@ record PageResponse(
       out.item(range.keyOf(page.last()));
     }
     if (ConsumedCapacity.isRequested(capacity)) {
-      range.consumed(tableName, page, consistent).write(out, capacity);
+      range
+          .consumed(tableName, router.billedSize(tableName).of(page, range), consistent)
+          .write(out, capacity);
     }
     return Response.ok(out);
   }

@@ -6,7 +6,6 @@ import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.expression.IndexCondition;
 import dev.evenkeel.data.expression.KeyCondition;
-import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.GlobalIndex;
 import dev.evenkeel.data.model.KeySchema;
@@ -112,14 +111,6 @@ public final class Query implements Operation {
   }
 
   /// Unlike Scan, Query prefixes every error about Select that the request alone shows.
-  private static Selection selection(Members in, SearchParameters parameters) {
-    try {
-      return parameters.selection(in.get(SELECT), in.has(INDEX_NAME));
-    } catch (ApiException error) {
-      throw error.counted();
-    }
-  }
-
   private SearchRange source(Table table, Members in) {
     @Nullable GlobalIndex global =
         service.globalIndex(table, in.get(INDEX_NAME), false, ON_VECTOR_INDEX);
@@ -142,7 +133,7 @@ public final class Query implements Operation {
     service.count(reply.caller(), in.need(TABLE_NAME), false);
     SearchParameters parameters = new SearchParameters(service.expressions(), in, SEARCH);
     parameters.requireKeys();
-    Selection selection = selection(in, parameters);
+    Selection selection = parameters.selection(in.get(SELECT), in.has(INDEX_NAME));
     String tableName = in.need(TABLE_NAME);
     Table table = service.tableEntry(tableName);
     GlobalIndex global =
@@ -166,7 +157,13 @@ public final class Query implements Operation {
     }
     boolean consistent = in.get(CONSISTENT_READ, false);
     PageResponse response =
-        new PageResponse(tableName, query, selection, consistent, in.get(RETURN_CONSUMED_CAPACITY));
+        new PageResponse(
+            service.router(),
+            tableName,
+            query,
+            selection,
+            consistent,
+            in.get(RETURN_CONSUMED_CAPACITY));
     AdmittedPage admitted =
         service.router().admit(table.schema(), query, target.partition, consistent);
     CompletableFuture<Void> caughtUp = service.whenCaughtUp(table.schema(), query);

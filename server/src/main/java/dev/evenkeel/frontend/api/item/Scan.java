@@ -3,12 +3,15 @@ package dev.evenkeel.frontend.api.item;
 import dev.evenkeel.cluster.message.Page;
 import dev.evenkeel.cluster.message.PageRead;
 import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.codec.IndexKeys;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.expression.Expressions;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.GlobalIndex;
+import dev.evenkeel.data.model.KeySchema;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.model.Table;
+import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Reply;
@@ -19,6 +22,7 @@ import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
 import dev.evenkeel.platform.environment.Tasks;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -78,7 +82,7 @@ final class Scan implements Operation {
 
   Scan(ItemService service, Tasks tasks) {
     this.service = service;
-    this.expressions = service.expressions().showingSizes();
+    this.expressions = service.expressions();
     this.tasks = tasks;
   }
 
@@ -117,7 +121,7 @@ final class Scan implements Operation {
             table,
             in.get(INDEX_NAME),
             in.get(CONSISTENT_READ, false),
-            "Scan operation not supported on this index type");
+            "Scan operation not supported on this index type.");
     SearchRange scan =
         global == null
             ? new QueryRange(table.schema(), service.index(table.schema(), in.get(INDEX_NAME)))
@@ -125,7 +129,12 @@ final class Scan implements Operation {
     StoredKeys.Range range = scan.segment(segment.number, segment.total);
     BinaryItem startKey = in.get(EXCLUSIVE_START_KEY);
     if (startKey != null) {
-      range = after(scan, startKey, range, segment);
+      try {
+        range = after(scan, startKey, range, segment);
+      } catch (ApiException invalid) {
+        rejectEmptyIndexKey(table, scan, in.get(INDEX_NAME), startKey);
+        throw invalid;
+      }
     }
     PageRead read =
         new PageRead(
@@ -143,8 +152,32 @@ final class Scan implements Operation {
             .admit(table.schema(), scan, null, consistent)
             .read(read, reply::isAbandoned);
     return new PageResponse(
-            tableName, scan, selection, consistent, in.get(RETURN_CONSUMED_CAPACITY))
+            service.router(),
+            tableName,
+            scan,
+            selection,
+            consistent,
+            in.get(RETURN_CONSUMED_CAPACITY))
         .of(page, reply.budget());
+  }
+
+  /// In a Scan, AWS words an empty value in the start key as a fault of an index's key. If the
+  /// table itself is scanned, it names a global index, whose entries contain the table's key.
+  private static void rejectEmptyIndexKey(
+      Table table, SearchRange scan, @Nullable String index, BinaryItem startKey) {
+    KeySchema.@Nullable KeyAttribute empty = scan.emptyAttribute(startKey);
+    if (empty != null) {
+      Optional<String> named =
+          index != null
+              ? Optional.of(index)
+              : table.derivedState().secondaryIndexes().stream()
+                  .map(TableIndex::name)
+                  .sorted()
+                  .findFirst();
+      throw named
+          .map(name -> IndexKeys.empty(name, empty, IndexKeys.Origin.PUT))
+          .orElseGet(() -> ItemKeys.empty(empty));
+    }
   }
 
   private static StoredKeys.Range after(

@@ -162,6 +162,10 @@ final class SearchParameters {
   /// @param indexed whether the request names an index
   /// @throws ApiException a ValidationException if Select conflicts with the projection
   Selection selection(@Nullable String select, boolean indexed) {
-    return Selection.of(select, projection, projectionName, indexed);
+    try {
+      return Selection.of(select, projection, projectionName, indexed);
+    } catch (ApiException error) {
+      throw error.counted();
+    }
   }
 }

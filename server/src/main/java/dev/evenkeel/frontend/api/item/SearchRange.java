@@ -128,8 +128,22 @@ public sealed interface SearchRange permits QueryRange, GlobalRange {
     try {
       return storedKey(given);
     } catch (ApiException error) {
-      throw ApiException.validation(INVALID + ": " + error.getMessage());
+      @Nullable KeyAttribute empty = emptyAttribute(startKey);
+      throw empty == null
+          ? ApiException.validation(INVALID + ": " + error.getMessage())
+          : ItemKeys.empty(empty);
     }
+  }
+
+  /// Returns the first key attribute whose value has the right type but is empty, or null.
+  default @Nullable KeyAttribute emptyAttribute(BinaryItem key) {
+    for (KeyAttribute attribute : keyAttributes()) {
+      @Nullable AttributeValue value = key.get(attribute.name());
+      if (value != null && value.type() == attribute.type() && KeyAttribute.bytes(value) == 0) {
+        return attribute;
+      }
+    }
+    return null;
   }
 
   private Map<String, AttributeValue> keyAttributes(BinaryItem item) {

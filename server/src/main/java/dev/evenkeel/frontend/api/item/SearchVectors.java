@@ -11,10 +11,12 @@ import dev.evenkeel.data.expression.Expressions;
 import dev.evenkeel.data.expression.Projection;
 import dev.evenkeel.data.expression.SearchCondition;
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.GlobalIndex;
 import dev.evenkeel.data.model.KeySchema;
 import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.model.LocalIndex;
+import dev.evenkeel.data.model.Numbers;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.data.model.VectorSpec;
@@ -180,15 +182,38 @@ final class SearchVectors implements Operation {
     JsonOut out = JsonOut.start(bytes + OVERHEAD_BYTES, budget).array("SearchResults");
     for (SearchOutcome.Match match : found.matches()) {
       // The vector is returned only if the request names it.
-      out.object()
-          .name("Item")
-          .item(
-              projection == null
-                  ? match.entry().with(Collections.singletonMap(spec.attribute(), null))
-                  : projection.apply(Vectors.withList(match.entry(), spec.attribute())));
+      if (projection == null) {
+        out.object()
+            .name("Item")
+            .item(match.entry().with(Collections.singletonMap(spec.attribute(), null)));
+      } else {
+        write(
+            projection.apply(Vectors.withList(match.entry(), spec.attribute())),
+            spec,
+            out.object());
+      }
       out.decimal("Score", spec.function().score(match.similarity())).end();
     }
     return out.endArray();
+  }
+
+  /// Writes an item whose vector has a decimal point in every element, as on AWS.
+  private static void write(BinaryItem item, VectorSpec spec, JsonOut out) {
+    out.object("Item");
+    item.toMap()
+        .forEach((name, value) -> {
+          if (name.equals(spec.attribute()) && value instanceof AttributeValue.L elements) {
+            out.object(name).array("L");
+            for (AttributeValue element : elements.values()) {
+              String text = Numbers.text(((AttributeValue.N) element).value());
+              out.object().string("N", text.contains(".") ? text : text + ".0").end();
+            }
+            out.endArray().end();
+          } else {
+            out.name(name).value(value);
+          }
+        });
+    out.end();
   }
 
   private static float[] vector(List<Float> values) {

@@ -33,9 +33,8 @@ public record Selection(boolean countOnly, @Nullable Projection projection, bool
     }
     if (projection == null && "SPECIFIC_ATTRIBUTES".equals(select)) {
       throw ApiException.validation(
-              "Must specify the AttributesToGet or ProjectionExpression when choosing to get"
-                  + " SPECIFIC_ATTRIBUTES")
-          .counted();
+          "Must specify the AttributesToGet or ProjectionExpression when choosing to get"
+              + " SPECIFIC_ATTRIBUTES");
     }
     if ("ALL_PROJECTED_ATTRIBUTES".equals(select) && !indexed) {
       throw ApiException.validation(

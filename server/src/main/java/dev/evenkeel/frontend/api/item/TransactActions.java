@@ -89,18 +89,20 @@ final class TransactActions {
       boolean returnsItem,
       int bytes,
       boolean changes) {
-    /// @return null if the key does not match the table's schema; `keys` reports the error later
+    /// @return null if the action does not match the table's schema; `keys` reports the error later
     @Nullable TransactionAction on(ItemService service, TransactionKeys keys) {
       Table entry = service.tableEntry(tableName);
       TableSchema table = entry.schema();
       ItemKeys.Key found = keys.add(table, () -> key.apply(entry));
-      ItemWrite.Change resolvedChange = change.apply(table);
-      ConditionParameters.on(condition, table);
       return found == null
           ? null
-          : new TransactionAction(
-              new ItemWrite(table, found.partition(), found.sort(), condition, resolvedChange),
-              returnsItem);
+          : keys.validate(() -> {
+            ItemWrite.Change resolved = change.apply(table);
+            ConditionParameters.on(condition, table);
+            return new TransactionAction(
+                new ItemWrite(table, found.partition(), found.sort(), condition, resolved),
+                returnsItem);
+          });
     }
   }
 

@@ -103,16 +103,23 @@ public final class TransactGetItems implements Operation.WithCaller {
       Members get = gets.get(i);
       TableSchema table = service.table(get.need(TABLE_NAME));
       ItemKeys.Key key = keys.add(table, () -> ItemKeys.ofKey(table.keys(), get.need(KEY)));
-      ProjectionParameters.check(projections.get(i), table);
-      if (key != null) {
-        items.add(new ItemKey(table, key.partition(), key.sort()));
+      @Nullable Projection projection = projections.get(i);
+      @Nullable ItemKey item =
+          key == null
+              ? null
+              : keys.validate(() -> {
+                ProjectionParameters.check(projection, table);
+                return new ItemKey(table, key.partition(), key.sort());
+              });
+      if (item != null) {
+        items.add(item);
       }
     }
     keys.check();
     return items;
   }
 
-  private static Response response(
+  private Response response(
       Members in,
       List<Members> gets,
       List<@Nullable Projection> projections,
@@ -134,7 +141,8 @@ public final class TransactGetItems implements Operation.WithCaller {
     }
     out.endArray();
     List<String> tables = gets.stream().map(get -> get.need(TABLE_NAME)).toList();
-    SequencedMap<String, ConsumedCapacity> consumed = TransactionCapacity.read(tables, items);
+    SequencedMap<String, ConsumedCapacity> consumed =
+        TransactionCapacity.read(tables, items, service.router());
     ConsumedCapacity.write(out, consumed.values(), in.get(RETURN_CONSUMED_CAPACITY));
     return Response.ok(out);
   }

@@ -14,7 +14,6 @@ import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
-import dev.evenkeel.frontend.api.wire.ValidationMessages;
 import dev.evenkeel.service.transaction.Coordinator;
 import dev.evenkeel.service.transaction.WriteResult;
 import java.util.ArrayList;
@@ -39,7 +38,12 @@ final class TransactWriteItems implements Operation.WithCaller {
   private static final Structure.Builder INPUT = Structure.of("TransactWriteItemsInput");
   private static final Member<List<Members>> TRANSACT_ITEMS =
       INPUT.required(
-          "TransactItems", Shape.list(ITEM_INPUT.build(), 1, Limits.TRANSACTION_ACTIONS_MAX));
+          "TransactItems",
+          Shape.list(
+              ITEM_INPUT.buildNonEmpty(
+                  "TransactWriteRequest should contain Delete or Put or Update or ConditionCheck"),
+              1,
+              Limits.TRANSACTION_ACTIONS_MAX));
   private static final Member<String> RETURN_CONSUMED_CAPACITY =
       INPUT.optional("ReturnConsumedCapacity", ItemShapes.RETURN_CONSUMED_CAPACITY);
   private static final Member<String> RETURN_ITEM_COLLECTION_METRICS =
@@ -130,7 +134,7 @@ final class TransactWriteItems implements Operation.WithCaller {
       parsed.add(each);
     }
     if (bytes > Limits.TRANSACTION_BYTES_MAX) {
-      throw ApiException.transactionTooLarge();
+      throw ApiException.transactionTooLarge(bytes);
     }
     return parsed;
   }
@@ -143,12 +147,6 @@ final class TransactWriteItems implements Operation.WithCaller {
     if (actions > 1) {
       throw ApiException.validation(
           "TransactItems can only contain one of Check, Put, Update or Delete");
-    }
-    if (actions == 0) {
-      throw ValidationMessages.ofConstraint(
-          "",
-          TRANSACT_ITEMS.name(),
-          "TransactWriteRequest should contain Delete or Put or Update or ConditionCheck");
     }
   }
 

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Computes a transaction's consumed capacity, keyed by the table names given in the request. A
@@ -36,12 +37,16 @@ public final class TransactionCapacity {
 
   /// @param items one per action; null for an item that does not exist
   public static SequencedMap<String, ConsumedCapacity> read(
-      List<String> tables, List<@Nullable BinaryItem> items) {
-    return ofSizes(tables, items.stream().map(BinaryItem::sizeOf).toList());
+      List<String> tables, List<@Nullable BinaryItem> items, AdmittedRouter router) {
+    return ofSizes(
+        tables,
+        IntStream.range(0, items.size())
+            .mapToObj(i -> router.billedSize(tables.get(i)).of(items.get(i)))
+            .toList());
   }
 
   private static SequencedMap<String, ConsumedCapacity> ofSizes(
-      List<String> tables, List<Integer> sizes) {
+      List<String> tables, List<Long> sizes) {
     SequencedMap<String, ConsumedCapacity> consumed = new LinkedHashMap<>();
     for (int i = 0; i < sizes.size(); i++) {
       consumed
@@ -56,9 +61,9 @@ public final class TransactionCapacity {
   /// reading its items. Blocks.
   public static SequencedMap<String, ConsumedCapacity> repeated(
       List<String> tables, List<TransactionAction> actions, AdmittedRouter router) {
-    List<CompletableFuture<Integer>> reads = new ArrayList<>();
+    List<CompletableFuture<Long>> reads = new ArrayList<>();
     for (TransactionAction action : actions) {
-      CompletableFuture<Integer> read = new CompletableFuture<>();
+      CompletableFuture<Long> read = new CompletableFuture<>();
       router.read(
           action.write().table(),
           action.write().partition(),
@@ -66,7 +71,9 @@ public final class TransactionCapacity {
           false,
           outcome ->
               read.complete(
-                  outcome instanceof ReadOutcome.Item(var item) ? BinaryItem.sizeOf(item) : 0));
+                  outcome instanceof ReadOutcome.Item(var item)
+                      ? router.billedSize(action.write().table().name()).of(item)
+                      : 0));
       reads.add(read);
     }
     return ofSizes(tables, reads.stream().map(CompletableFuture::join).toList());

@@ -1,5 +1,6 @@
 package dev.evenkeel.frontend.api.item;
 
+import dev.evenkeel.cluster.message.ItemWrite;
 import dev.evenkeel.cluster.message.WriteOutcome.Reason;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.TableSchema;
@@ -28,10 +29,40 @@ public final class TransactionKeys {
       reasons.add(Reason.None.INSTANCE);
       return key;
     } catch (ApiException error) {
-      reasons.add(hasInvalid ? Reason.None.INSTANCE : new Reason.Rejected(error));
-      hasInvalid = true;
+      reasons.add(reason(error));
       return null;
     }
+  }
+
+  /// @return null if the write does not match its table's schema
+  public @Nullable ItemWrite add(Supplier<ItemWrite> build) {
+    reasons.add(Reason.None.INSTANCE);
+    @Nullable ItemWrite write = validate(build);
+    if (write != null) {
+      hasDuplicate |=
+          !items.add(
+              new Item(write.table().id(), new ItemKeys.Key(write.partition(), write.sort())));
+    }
+    return write;
+  }
+
+  /// Continues the validation of the action that was added last. As on AWS, a fault that only the
+  /// table's keys reveal is a reason of that action, and does not fail the request.
+  ///
+  /// @return null if the action is invalid
+  public <T> @Nullable T validate(Supplier<T> check) {
+    try {
+      return check.get();
+    } catch (ApiException error) {
+      reasons.set(reasons.size() - 1, reason(error));
+      return null;
+    }
+  }
+
+  private Reason reason(ApiException error) {
+    Reason reason = hasInvalid ? Reason.None.INSTANCE : new Reason.Rejected(error);
+    hasInvalid = true;
+    return reason;
   }
 
   /// Reports any invalid or duplicate key. Call after adding all keys.

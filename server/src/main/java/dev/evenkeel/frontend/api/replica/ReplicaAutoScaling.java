@@ -9,6 +9,7 @@ import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
+import dev.evenkeel.frontend.api.ScalingRole;
 import dev.evenkeel.frontend.api.schema.TableShapes;
 import dev.evenkeel.frontend.api.table.TableResolver;
 import dev.evenkeel.frontend.api.wire.JsonOut;
@@ -237,7 +238,7 @@ public final class ReplicaAutoScaling implements Operation.Blocking {
     } else {
       out.number("MinimumUnits", target.min())
           .number("MaximumUnits", target.max())
-          .string("AutoScalingRoleArn", target.role());
+          .string("AutoScalingRoleArn", ScalingRole.arn(target));
     }
     out.array("ScalingPolicies");
     ScalableTarget.@Nullable TargetTracking policy = target == null ? null : target.policy();

@@ -2,6 +2,7 @@ package dev.evenkeel.frontend.api.scaling;
 
 import dev.evenkeel.data.model.ScalableTarget;
 import dev.evenkeel.frontend.api.Response;
+import dev.evenkeel.frontend.api.ScalingRole;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Members;
@@ -20,11 +21,6 @@ final class DescribeScalableTargets implements ScalingOperation {
       INPUT.optional("ScalableDimension", ScalingShapes.DIMENSION);
   private static final Pagination PAGE = Pagination.declare(INPUT, 50);
   private static final Structure SHAPE = INPUT.build();
-
-  /// The service-linked role that is reported if the client did not specify a role.
-  private static final String ROLE =
-      "aws-service-role/dynamodb.application-autoscaling.amazonaws.com/"
-          + "AWSServiceRoleForApplicationAutoScaling_DynamoDBTable";
 
   private final Scalables scalables;
 
@@ -58,7 +54,7 @@ final class DescribeScalableTargets implements ScalingOperation {
     scalable.name().write(out);
     out.number("MinCapacity", target.min())
         .number("MaxCapacity", target.max())
-        .string("RoleARN", target.role() == null ? scalables.arns().role(ROLE) : target.role())
+        .string("RoleARN", ScalingRole.arn(target))
         .seconds("CreationTime", target.createdMillis())
         .object("SuspendedState")
         .bool("DynamicScalingInSuspended", target.suspended().in())

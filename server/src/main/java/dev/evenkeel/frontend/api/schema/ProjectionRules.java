@@ -50,8 +50,10 @@ public final class ProjectionRules {
     if (attributes > Limits.PROJECTED_ATTRIBUTES_PER_TABLE_MAX) {
       throw ApiException.validation(
           INVALID
-              + "Number of NonKeyAttributes over all indexes exceeds per-table limit of "
-              + Limits.PROJECTED_ATTRIBUTES_PER_TABLE_MAX);
+              + "Number of projected attributes in all indexes exceeds limit of "
+              + Limits.PROJECTED_ATTRIBUTES_PER_TABLE_MAX
+              + ", number of projected attributes:"
+              + attributes);
     }
   }
 }

@@ -182,8 +182,9 @@ public record VectorIndexRules(KeyRules keys, KeySchema table) {
                   && other.dimensions() != spec.dimensions())) {
         throw ApiException.validation(
             INVALID
-                + "Vector indexes on one attribute must have the same Dimensions: "
-                + spec.attribute());
+                + "Conflicting attribute definition for '"
+                + spec.attribute()
+                + "'. All VectorIndexes on the same vector attribute must use the same dimensions.");
       }
     }
     ProjectionRules.checkProjected(local, indexes);

@@ -175,7 +175,8 @@ final class BatchExecuteStatement implements Operation {
 
   private PreparedStatement prepare(BoundStatement statement, boolean consistent) {
     PreparedStatement prepared = preparation.prepare(statement, consistent);
-    if (prepared instanceof PreparedStatement.Search) {
+    if (prepared instanceof PreparedStatement.Search search) {
+      new StatementSearch(service.router(), search, consistent, () -> false).checkRanges();
       throw ApiException.validation(
           "Select statements within BatchExecuteStatement must specify the primary key in the"
               + " where clause.");
@@ -211,7 +212,7 @@ final class BatchExecuteStatement implements Operation {
           boolean consistent = in.get(CONSISTENT_READ, false);
           CompletableFuture<ReadOutcome> outcome = new CompletableFuture<>();
           reads.read(read.table(), read.key(), consistent, outcome);
-          yield () -> result(read, outcome.join(), consistent);
+          yield () -> result(router, read, outcome.join(), consistent);
         }
         case Resolved.Prepared _ -> throw new IllegalStateException("a batch cannot search");
       };
@@ -245,14 +246,17 @@ final class BatchExecuteStatement implements Operation {
   }
 
   private static Result result(
-      PreparedStatement.ItemRead read, ReadOutcome outcome, boolean consistent) {
+      AdmittedRouter router,
+      PreparedStatement.ItemRead read,
+      ReadOutcome outcome,
+      boolean consistent) {
     try {
       @Nullable BinaryItem item = GetItem.item(outcome);
       return new Result(
           read.tableName(),
           item == null ? null : read.columns().apply(item),
           null,
-          GetItem.consumed(read.tableName(), item, consistent));
+          GetItem.consumed(router, read.tableName(), item, consistent));
     } catch (ApiException problem) {
       return new Result(read.tableName(), null, problem, null);
     }

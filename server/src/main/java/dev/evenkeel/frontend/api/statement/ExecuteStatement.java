@@ -81,12 +81,10 @@ final class ExecuteStatement implements Operation {
     preparation.count(reply.caller(), statement);
     PreparedStatement prepared = preparation.prepare(statement, in.get(CONSISTENT_READ, false));
     switch (prepared) {
-      case PreparedStatement.Write write -> {
-        rejectToken(in);
-        service
-            .router()
-            .write(write.write(), outcome -> reply.complete(() -> written(write, outcome, in)));
-      }
+      case PreparedStatement.Write write ->
+          service
+              .router()
+              .write(write.write(), outcome -> reply.complete(() -> written(write, outcome, in)));
       case PreparedStatement.ItemRead read -> {
         rejectToken(in);
         boolean consistent = in.get(CONSISTENT_READ, false);
@@ -122,14 +120,14 @@ final class ExecuteStatement implements Operation {
         ResponseBudget.UNBOUNDED);
   }
 
-  private static Response read(
+  private Response read(
       PreparedStatement.ItemRead read,
       @Nullable BinaryItem item,
       Members in,
       ResponseBudget budget) {
     return respond(
         item == null ? List.of() : List.of(read.columns().apply(item)),
-        GetItem.consumed(read.tableName(), item, in.get(CONSISTENT_READ, false)),
+        GetItem.consumed(service.router(), read.tableName(), item, in.get(CONSISTENT_READ, false)),
         in,
         budget);
   }

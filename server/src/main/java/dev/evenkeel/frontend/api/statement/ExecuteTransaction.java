@@ -14,7 +14,6 @@ import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.item.AdmittedTransactions;
 import dev.evenkeel.frontend.api.item.ConsumedCapacity;
-import dev.evenkeel.frontend.api.item.ItemKeys;
 import dev.evenkeel.frontend.api.item.ItemService;
 import dev.evenkeel.frontend.api.item.ItemShapes;
 import dev.evenkeel.frontend.api.item.TransactionCapacity;
@@ -103,7 +102,7 @@ public final class ExecuteTransaction implements Operation.WithCaller {
     long reads = statements.stream().filter(BoundStatement.Select.class::isInstance).count();
     if (reads > 0 && reads < statements.size()) {
       throw ApiException.validation(
-          "A transaction must contain either only reads, or only writes and EXISTS checks");
+          "ExecuteTransaction API does not support both read and write operations in the same request.");
     }
     statements.forEach(statement -> preparation.count(caller, statement));
     requireTables(statements);
@@ -181,7 +180,7 @@ public final class ExecuteTransaction implements Operation.WithCaller {
     }
     List<String> tables = reads.stream().map(PreparedStatement::tableName).toList();
 
-    return response(in, shown, budget, TransactionCapacity.read(tables, items));
+    return response(in, shown, budget, TransactionCapacity.read(tables, items, service.router()));
   }
 
   private Response write(
@@ -190,10 +189,11 @@ public final class ExecuteTransaction implements Operation.WithCaller {
     TransactionKeys keys = new TransactionKeys();
     for (int i = 0; i < statements.size(); i++) {
       BoundStatement statement = statements.get(i);
-      ItemWrite write = atPosition(i, () -> write(statement));
-      boolean returnsItem = "ALL_OLD".equals(requests.get(i).get(RETURN_ON_FAILURE));
-      keys.add(write.table(), () -> new ItemKeys.Key(write.partition(), write.sort()));
-      actions.add(new TransactionAction(write, returnsItem));
+      @Nullable ItemWrite write = keys.add(atPosition(i, () -> write(statement)));
+      if (write != null) {
+        actions.add(
+            new TransactionAction(write, "ALL_OLD".equals(requests.get(i).get(RETURN_ON_FAILURE))));
+      }
     }
     keys.check();
     List<String> tables = statements.stream().map(BoundStatement::table).toList();
@@ -230,15 +230,12 @@ public final class ExecuteTransaction implements Operation.WithCaller {
     return TransactionErrors.of(new WriteResult.Canceled(reasons));
   }
 
-  private ItemWrite write(BoundStatement statement) {
-    if (statement instanceof BoundStatement.Check check) {
-      return preparation.check(check);
+  private Supplier<ItemWrite> write(BoundStatement statement) {
+    Supplier<ItemWrite> write = preparation.write(statement);
+    if (!StatementPreparation.returned(statement).equals(WriteResponse.Attributes.NONE)) {
+      throw ApiException.validation("RETURNING is not supported in a transaction");
     }
-    if (preparation.prepare(statement, false) instanceof PreparedStatement.Write write
-        && write.returned().equals(WriteResponse.Attributes.NONE)) {
-      return write.write();
-    }
-    throw ApiException.validation("RETURNING is not supported in a transaction");
+    return write;
   }
 
   private static Response response(

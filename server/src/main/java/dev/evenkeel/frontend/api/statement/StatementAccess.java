@@ -62,7 +62,7 @@ record StatementAccess(StatementPreparation preparation) {
   /// Takes the keys from the same plan that will run. A scan has none.
   private List<List<AttributeValue>> partitionKeys(BoundStatement statement) {
     if (statement instanceof BoundStatement.Check check) {
-      return List.of(List.of(preparation.check(check).partition()));
+      return List.of(List.of(preparation.write(check).get().partition()));
     }
     return switch (preparation.prepare(statement, false)) {
       case PreparedStatement.Write write -> List.of(List.of(write.write().partition()));

@@ -2,6 +2,7 @@ package dev.evenkeel.frontend.api.statement;
 
 import dev.evenkeel.cluster.message.ItemWrite;
 import dev.evenkeel.data.codec.BinaryItem;
+import dev.evenkeel.data.expression.Condition;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.model.GlobalIndex;
@@ -24,6 +25,8 @@ import dev.evenkeel.frontend.api.wire.Shape;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Resolves a statement against its table and translates it into a native request.
@@ -38,42 +41,60 @@ final class StatementPreparation {
   /// @throws ApiException a ResourceNotFoundException if the table does not exist, or a
   ///   ValidationException if the statement is invalid for the table
   PreparedStatement prepare(BoundStatement statement, boolean consistent) {
+    return switch (statement) {
+      case BoundStatement.Select select -> select(tableEntry(select.table()), select, consistent);
+      case BoundStatement.Check check -> {
+        var _ = tableEntry(check.table());
+        throw ApiException.validation(
+            "EXISTS can only be used in ExecuteTransaction write requests.");
+      }
+      default ->
+          new PreparedStatement.Write(
+              statement.table(),
+              write(statement).get(),
+              statement instanceof BoundStatement.Insert,
+              returned(statement));
+    };
+  }
+
+  /// Checks the form of a write or an EXISTS, and returns the step that checks its values against
+  /// the table's keys. A transaction reports a fault in that step as a reason of its action.
+  ///
+  /// @throws ApiException in the same cases as [#prepare]
+  Supplier<ItemWrite> write(BoundStatement statement) {
     if (statement instanceof BoundStatement.Insert(String _, BinaryItem item)) {
       ItemWrites.checkSize(item);
     }
-    String tableName = statement.table();
-    Table entry = tableEntry(tableName);
+    Table entry = tableEntry(statement.table());
     TableSchema table = entry.schema();
     KeySchema keys = table.keys();
     return switch (statement) {
-      case BoundStatement.Select select -> select(entry, select, consistent);
       case BoundStatement.Insert insert ->
-          new PreparedStatement.Write(
-              tableName,
-              ItemWrites.put(entry, insert.item(), insert.condition(keys)),
-              true,
-              WriteResponse.Attributes.NONE);
-      case BoundStatement.Modify modify -> {
-        BoundStatement.Keyed keyed = modify.on(keys);
-        yield new PreparedStatement.Write(
-            tableName,
-            ItemWrites.update(table, keyed.key(), modify.update(), keyed.condition()),
-            false,
-            returned(modify));
+          () -> ItemWrites.put(entry, insert.item(), insert.condition(keys));
+      case BoundStatement.Modify modify ->
+          keyed(
+              modify.on(keys),
+              keys,
+              (key, condition) -> ItemWrites.update(table, key, modify.update(), condition));
+      case BoundStatement.Delete delete ->
+          keyed(
+              delete.on(keys), keys, (key, condition) -> ItemWrites.delete(table, key, condition));
+      case BoundStatement.Check check ->
+          keyed(check.on(keys), keys, (key, condition) -> check(table, key, condition));
+      case BoundStatement.Select _ -> throw new IllegalArgumentException("a SELECT writes nothing");
+    };
+  }
+
+  private static Supplier<ItemWrite> keyed(
+      BoundStatement.Keyed keyed,
+      KeySchema keys,
+      BiFunction<BinaryItem, @Nullable Condition, ItemWrite> write) {
+    return () -> {
+      try {
+        return write.apply(keyed.key(), keyed.condition());
+      } catch (ApiException error) {
+        throw keyed.typeErrorOr(keys, error);
       }
-      case BoundStatement.Delete delete -> {
-        BoundStatement.Keyed keyed = delete.on(keys);
-        yield new PreparedStatement.Write(
-            tableName,
-            ItemWrites.delete(table, keyed.key(), keyed.condition()),
-            false,
-            delete.returning() == null
-                ? WriteResponse.Attributes.NONE
-                : WriteResponse.Attributes.ALL_OLD);
-      }
-      case BoundStatement.Check _ ->
-          throw ApiException.validation(
-              "EXISTS can only be used in ExecuteTransaction write requests.");
     };
   }
 
@@ -90,16 +111,19 @@ final class StatementPreparation {
     return service.tableEntry(tableName);
   }
 
-  /// @throws ApiException in the same cases as [#prepare]
-  ItemWrite check(BoundStatement.Check check) {
-    TableSchema table = tableEntry(check.table()).schema();
-    BoundStatement.Keyed keyed = check.on(table.keys());
-    ItemKeys.Key key = ItemKeys.ofKey(table.keys(), keyed.key());
+  private static ItemWrite check(
+      TableSchema table, BinaryItem given, @Nullable Condition condition) {
+    ItemKeys.Key key = ItemKeys.ofKey(table.keys(), given);
     return new ItemWrite(
-        table, key.partition(), key.sort(), keyed.condition(), ItemWrite.Change.Check.INSTANCE);
+        table, key.partition(), key.sort(), condition, ItemWrite.Change.Check.INSTANCE);
   }
 
-  private static WriteResponse.Attributes returned(BoundStatement.Modify modify) {
+  static WriteResponse.Attributes returned(BoundStatement statement) {
+    if (!(statement instanceof BoundStatement.Modify modify)) {
+      return statement instanceof BoundStatement.Delete delete && delete.returning() != null
+          ? WriteResponse.Attributes.ALL_OLD
+          : WriteResponse.Attributes.NONE;
+    }
     @Nullable Returning returning = modify.returning();
     return switch (returning) {
       case null -> WriteResponse.Attributes.NONE;
@@ -114,7 +138,7 @@ final class StatementPreparation {
     TableSchema table = entry.schema();
     GlobalIndex global =
         service.globalIndex(
-            entry, select.index(), false, "SELECT is not supported on this index type");
+            entry, select.index(), false, "Scan operation not supported on this index type");
     if (global != null) {
       if (consistent) {
         throw ApiException.validation(
@@ -136,9 +160,10 @@ final class StatementPreparation {
     return new PreparedStatement.Search(select.table(), table, range, plan, select.columns());
   }
 
+  /// With OR or without a key, an attribute that the index does not project is simply missing.
   private static void requireProjected(
       BoundStatement.Select select, ReadPlan plan, SearchRange range) {
-    if (plan instanceof ReadPlan.Ranges && select.index() != null) {
+    if (plan instanceof ReadPlan.Ranges && select.index() != null && !select.hasBranches()) {
       range.requireFilterProjected(select.index(), select.filtered());
     }
   }

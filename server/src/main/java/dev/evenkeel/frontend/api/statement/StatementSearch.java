@@ -92,7 +92,13 @@ record StatementSearch(
         return new Found(items, consumed, new StatementToken(i, null));
       }
       page.items().forEach(item -> items.add(search.columns().apply(item)));
-      consumed.add(search.range().consumed(search.tableName(), page, consistent));
+      consumed.add(
+          search
+              .range()
+              .consumed(
+                  search.tableName(),
+                  router.billedSize(search.tableName()).of(page, search.range()),
+                  consistent));
       if (page.last() != null) {
         BinaryItem key = search.range().keyOf(page.last());
         boolean isComplete =
@@ -188,5 +194,10 @@ record StatementSearch(
 
   private @Nullable Condition scalars(@Nullable Condition filter) {
     return ConditionParameters.on(filter, search.table());
+  }
+
+  /// @throws ApiException a ValidationException if the key ranges overlap
+  void checkRanges() {
+    var _ = parts();
   }
 }

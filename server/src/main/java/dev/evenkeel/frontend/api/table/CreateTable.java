@@ -39,8 +39,10 @@ import dev.evenkeel.frontend.api.wire.Structure;
 import dev.evenkeel.frontend.api.wire.ValidationMessages;
 import dev.evenkeel.platform.environment.Environment;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -142,7 +144,12 @@ final class CreateTable implements Operation.Blocking {
     Table table = newTable(request, 1);
     add(table);
     waiter.await(table);
-    return json.respond("TableDescription", table);
+    Set<String> warmed = new HashSet<>(request.has(WARM) ? Set.of("") : Set.of());
+    request.get(GLOBAL_INDEXES, List.of()).stream()
+        .map(GLOBAL_INDEX::read)
+        .filter(index -> index.warm() != null)
+        .forEach(index -> warmed.add(index.name()));
+    return json.created(table, warmed);
   }
 
   /// Validates a request, and returns its table without adding it.

@@ -1,8 +1,7 @@
 package dev.evenkeel.frontend.api.table;
 
-import dev.evenkeel.data.model.ApiException;
-import dev.evenkeel.data.model.ApiException.Kind;
 import dev.evenkeel.data.model.Limits;
+import dev.evenkeel.frontend.api.MissingOperations;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Shape;
@@ -20,8 +19,8 @@ final class PlaceholderOperations {
   static List<Operation.Blocking> operations() {
     return List.of(
         listGlobalTables(),
-        globalTable("DescribeGlobalTable", Kind.GLOBAL_TABLE_NOT_FOUND, "Global table not found: "),
-        globalTable("DescribeGlobalTableSettings", Kind.GLOBAL_TABLE_NOT_FOUND, ""));
+        globalTable("DescribeGlobalTable", "Global table not found: "),
+        globalTable("DescribeGlobalTableSettings", ""));
   }
 
   private static Operation.Blocking listGlobalTables() {
@@ -32,16 +31,12 @@ final class PlaceholderOperations {
     return new EmptyListOperation("ListGlobalTables", input.build(), "GlobalTables");
   }
 
-  private static Operation.Blocking globalTable(String operation, Kind kind, String start) {
+  private static Operation.Blocking globalTable(String operation, String start) {
     Structure.Builder input = Structure.of(operation + "Input");
     Member<String> name = input.required("GlobalTableName", TABLE_NAME);
     return new NotFoundOperation(
         operation,
         input.build(),
-        request -> ApiException.of(kind, start + noGlobalTable(request.need(name))));
-  }
-
-  private static String noGlobalTable(String name) {
-    return "Global table with name: '" + name + "' does not exist.";
+        request -> MissingOperations.noGlobalTable(start, request.need(name)));
   }
 }

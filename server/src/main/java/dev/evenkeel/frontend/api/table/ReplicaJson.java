@@ -3,6 +3,7 @@ package dev.evenkeel.frontend.api.table;
 import dev.evenkeel.data.model.GlobalDefinition;
 import dev.evenkeel.data.model.GlobalTable;
 import dev.evenkeel.data.model.SharedSettings;
+import dev.evenkeel.data.model.TableCapacity;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -22,11 +23,24 @@ final class ReplicaJson {
           .string("RegionName", replica.region())
           .string("ReplicaStatus", global.status(replica).name());
       overrides(replica.overrides(), global.definition().settings(), out);
+      TableJson.warm(
+          capacity(replica, global.definition().settings().capacity()),
+          global.status(replica).name(),
+          out);
       out.string("GlobalTableSettingsReplicationMode", SETTINGS_MODE).end();
     }
     out.endArray()
         .string("GlobalTableSettingsReplicationMode", SETTINGS_MODE)
         .bool("DisassociationProtectionEnabled", global.isProtected());
+  }
+
+  /// Returns the shared capacity with a warm throughput that covers the replica's own reads.
+  private static TableCapacity capacity(GlobalDefinition.Replica replica, TableCapacity shared) {
+    SharedSettings.@Nullable Reads reads =
+        replica.overrides().reads().get(SharedSettings.Overrides.TABLE);
+    return reads == null || shared.onDemand()
+        ? shared
+        : shared.warmed(new TableCapacity.Warm(reads.provisioned(), 0));
   }
 
   private static void overrides(

@@ -21,7 +21,9 @@ import dev.evenkeel.service.stream.TableStream;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// Writes table descriptions as JSON.
 public final class TableJson {
@@ -38,7 +40,40 @@ public final class TableJson {
   /// Returns a response with the table's description in the member `name`.
   public Response respond(String name, Table table) {
     JsonOut out = JsonOut.start();
-    write(name, table, out);
+    write(name, table, Occasion.ANY, out);
+    return Response.ok(out);
+  }
+
+  /// How a response differs from the description of a table.
+  ///
+  /// @param warmed in the response to CreateTable, the indexes for which the request has a warm
+  ///   throughput, with an empty name for the table; otherwise null
+  /// @param removedKey the key that the request has just turned off, as in [TableSettings#kmsKey],
+  ///   or null
+  private record Occasion(@Nullable Set<String> warmed, @Nullable String removedKey) {
+    static final Occasion ANY = new Occasion(null, null);
+
+    /// Returns null if the response omits the warm throughput.
+    @Nullable String warmStatus(String index, String usual) {
+      return warmed == null ? usual : warmed.contains(index) ? "UPDATING" : null;
+    }
+  }
+
+  /// Returns the CreateTable response.
+  ///
+  /// @param warmed the indexes for which the request has a warm throughput, with an empty name for
+  ///   the table
+  Response created(Table table, Set<String> warmed) {
+    JsonOut out = JsonOut.start();
+    write("TableDescription", table, new Occasion(warmed, null), out);
+    return Response.ok(out);
+  }
+
+  /// Returns the UpdateTable response, which still shows a key that the request has turned off.
+  Response updated(TableSettings before, Table table) {
+    JsonOut out = JsonOut.start();
+    boolean removesKey = before.keyed() && !table.settings().keyed();
+    write("TableDescription", table, new Occasion(null, removesKey ? before.kmsKey() : null), out);
     return Response.ok(out);
   }
 
@@ -46,23 +81,23 @@ public final class TableJson {
   Response deleted(Table table) {
     JsonOut out = JsonOut.start().object("TableDescription");
     out.string("TableName", table.name()).string("TableStatus", table.status().name());
-    billing(table.settings(), out);
+    billing(table.settings(), true, out);
     identity(table, out);
     out.bool("DeletionProtectionEnabled", table.settings().deletionProtected());
     return Response.ok(out.end());
   }
 
-  private void write(String name, Table table, JsonOut out) {
+  private void write(String name, Table table, Occasion occasion, JsonOut out) {
     out.object(name);
     definitions(table, out);
     out.string("TableName", table.name());
     keys(table.schema().keys(), out);
     out.string("TableStatus", table.visibleStatus().name());
     out.seconds("CreationDateTime", table.identity().createdMillis());
-    capacity(table, out);
+    capacity(table, occasion, out);
     identity(table, out);
     localIndexes(table, out);
-    globalIndexes(table, out);
+    globalIndexes(table, occasion, out);
     vectorIndexes(table, index -> size(table, index, status(table, index, out)), out);
     stream(table.derivedState().streams(), table.arn(), out);
     if (table.global() != null) {
@@ -74,14 +109,10 @@ public final class TableJson {
       optionalSeconds("LastUpdateDateTime", chosen.changedMillis(), out);
       out.end();
     }
-    if (table.settings().keyed()) {
-      out.object("SSEDescription")
-          .string("Status", "ENABLED")
-          .string("SSEType", "KMS")
-          .string(
-              "KMSMasterKeyArn",
-              table.settings().kmsKey().isEmpty() ? arns.tableKey() : table.settings().kmsKey())
-          .end();
+    if (occasion.removedKey != null) {
+      encryption("UPDATING", occasion.removedKey, out);
+    } else if (table.settings().keyed()) {
+      encryption("ENABLED", table.settings().kmsKey(), out);
     }
     RestoreState restoration = table.restoreState();
     if (restoration != null && !restoration.isImport()) {
@@ -96,6 +127,14 @@ public final class TableJson {
     }
     out.bool("DeletionProtectionEnabled", table.settings().deletionProtected());
     out.end();
+  }
+
+  private void encryption(String status, String key, JsonOut out) {
+    out.object("SSEDescription")
+        .string("Status", status)
+        .string("SSEType", "KMS")
+        .string("KMSMasterKeyArn", key.isEmpty() ? arns.tableKey() : key)
+        .end();
   }
 
   private static void definitions(Table table, JsonOut out) {
@@ -116,20 +155,23 @@ public final class TableJson {
     out.string("TableArn", table.arn()).string("TableId", table.identity().uuid());
   }
 
-  private void capacity(Table table, JsonOut out) {
+  private void capacity(Table table, Occasion occasion, JsonOut out) {
     TableCapacity capacity = table.settings().capacity();
-    billing(table.settings(), out);
+    billing(table.settings(), occasion.warmed == null, out);
     maximum(capacity.maximum(), out);
-    warm(capacity, warmStatus(table).name(), out);
+    warm(capacity, occasion.warmStatus("", warmStatus(table).name()), out);
   }
 
-  private void billing(TableSettings settings, JsonOut out) {
+  private void billing(TableSettings settings, boolean showsLastSwitch, JsonOut out) {
     TableCapacity capacity = settings.capacity();
     TableSettings.History history = settings.history();
     provisioned(capacity, history, out);
     if (capacity.onDemand() || history.lastOnDemandMillis() != 0) {
       out.object("BillingModeSummary").string("BillingMode", capacity.mode().name());
-      optionalSeconds("LastUpdateToPayPerRequestDateTime", history.lastOnDemandMillis(), out);
+      optionalSeconds(
+          "LastUpdateToPayPerRequestDateTime",
+          showsLastSwitch ? history.lastOnDemandMillis() : 0,
+          out);
       out.end();
     }
   }
@@ -144,7 +186,11 @@ public final class TableJson {
     out.end();
   }
 
-  private static void warm(TableCapacity capacity, String status, JsonOut out) {
+  /// @param status null to write nothing
+  static void warm(TableCapacity capacity, @Nullable String status, JsonOut out) {
+    if (status == null) {
+      return;
+    }
     out.object("WarmThroughput")
         .number("ReadUnitsPerSecond", capacity.warm().readUnits())
         .number("WriteUnitsPerSecond", capacity.warm().writeUnits())
@@ -216,18 +262,18 @@ public final class TableJson {
     out.end();
   }
 
-  private void globalIndexes(Table table, JsonOut out) {
+  private void globalIndexes(Table table, Occasion occasion, JsonOut out) {
     if (table.derivedState().secondaryIndexes().isEmpty()) {
       return;
     }
     out.array("GlobalSecondaryIndexes");
     for (TableIndex index : table.derivedState().secondaryIndexes()) {
-      globalIndex(table, index, out);
+      globalIndex(table, index, occasion, out);
     }
     out.endArray();
   }
 
-  private void globalIndex(Table table, TableIndex index, JsonOut out) {
+  private void globalIndex(Table table, TableIndex index, Occasion occasion, JsonOut out) {
     GlobalIndex definition = index.definition();
     out.object().string("IndexName", index.name());
     out.array("KeySchema");
@@ -238,8 +284,7 @@ public final class TableJson {
     status(table, index, out);
     provisioned(index.capacity(), index.history(), out);
     maximum(index.capacity().maximum(), out);
-    boolean settled = index.status() == TableIndex.Status.ACTIVE;
-    warm(index.capacity(), settled ? "ACTIVE" : index.status().name(), out);
+    warm(index.capacity(), occasion.warmStatus(index.name(), index.status().name()), out);
     size(table, index, out);
     out.end();
   }

@@ -30,6 +30,8 @@ import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
 import dev.evenkeel.platform.environment.Clock;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /// Changes a table's settings. A capacity change takes effect when autoadmin makes the table ACTIVE
@@ -152,10 +154,12 @@ final class UpdateTable implements Operation.Blocking {
     }
     long newIndex =
         indexes.creates() || vector.creates() ? tables.catalogue().newTableId(count) : 0;
+    AtomicReference<TableSettings> previous = new AtomicReference<>();
     Table updated =
         replicas.change(
             request.need(TABLE_NAME),
             table -> {
+              previous.set(table.settings());
               checkState(table, indexes, vector, capacity);
               stream.checkKept(table);
               Table next =
@@ -177,7 +181,7 @@ final class UpdateTable implements Operation.Blocking {
               return hasPendingWork ? next.with(Table.Status.UPDATING) : next;
             });
     waiter.await(updated, now -> isInProgress(now, newIndex));
-    return json.respond("TableDescription", updated);
+    return json.updated(Objects.requireNonNull(previous.get()), updated);
   }
 
   private static void checkState(

@@ -75,7 +75,9 @@ final class DescribeTransfer implements Operation.Blocking {
           kind.equals("Export")
               ? ApiException.Kind.EXPORT_NOT_FOUND
               : ApiException.Kind.IMPORT_NOT_FOUND,
-          kind + " not found: " + given);
+          kind
+              + " not found: "
+              + (kind.equals("Export") ? given : "Import with arn: " + given + " doesn't exist"));
     }
     return transfer;
   }

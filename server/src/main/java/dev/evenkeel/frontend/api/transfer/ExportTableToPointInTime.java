@@ -62,7 +62,7 @@ final class ExportTableToPointInTime implements Operation.Blocking {
   private static final Member<String> KMS_KEY =
       INPUT.optional("S3SseKmsKeyId", Shape.string(1, 2048));
   private static final Member<String> FORMAT =
-      INPUT.optional("ExportFormat", Shape.enumeration("DYNAMODB_JSON", "ION"));
+      INPUT.optional("ExportFormat", Shape.enumeration("ION", "DYNAMODB_JSON"));
   private static final Member<String> TYPE =
       INPUT.optional("ExportType", Shape.enumeration("FULL_EXPORT", "INCREMENTAL_EXPORT"));
   private static final Member<Members> INCREMENTAL =

@@ -30,9 +30,4 @@ final class BooleanShape extends Shape<Boolean> {
   List<String> violated(Boolean value) {
     return List.of();
   }
-
-  @Override
-  String javaType() {
-    return "java.lang.Boolean";
-  }
 }

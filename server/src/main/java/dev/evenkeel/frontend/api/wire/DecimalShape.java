@@ -26,9 +26,4 @@ final class DecimalShape extends Shape<Double> {
   List<String> violated(Double value) {
     return List.of();
   }
-
-  @Override
-  String javaType() {
-    return "java.lang.Double";
-  }
 }

@@ -53,11 +53,6 @@ final class DelegatedShape<T> extends Shape<T> {
   }
 
   @Override
-  String javaType() {
-    return Json.modelClass(model);
-  }
-
-  @Override
   public String format(T value) {
     return model;
   }

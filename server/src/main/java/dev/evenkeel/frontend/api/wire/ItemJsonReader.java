@@ -17,8 +17,6 @@ import tools.jackson.core.JsonToken;
 public final class ItemJsonReader {
   private static final String NO_TYPE =
       "Supplied AttributeValue is empty, must contain exactly one of the supported datatypes";
-  private static final String MAP_OF_VALUES =
-      "java.util.Map<java.lang.String, " + Json.modelClass("AttributeValue") + ">";
   private static final String TWO_TYPES =
       "Supplied AttributeValue has more than one datatypes set, must contain exactly one of the"
           + " supported datatypes";
@@ -218,7 +216,7 @@ public final class ItemJsonReader {
     return switch (parser.currentToken()) {
       case START_OBJECT -> false;
       case VALUE_NULL -> true;
-      case START_ARRAY -> throw Json.unexpectedList("class " + Json.modelClass("AttributeValue"));
+      case START_ARRAY -> throw Json.unexpectedList();
       case null, default -> throw Json.unexpectedScalar(true);
     };
   }
@@ -226,7 +224,7 @@ public final class ItemJsonReader {
   private static void expectMap(JsonParser parser) {
     switch (parser.currentToken()) {
       case START_OBJECT -> {}
-      case START_ARRAY -> throw Json.unexpectedList(MAP_OF_VALUES);
+      case START_ARRAY -> throw Json.unexpectedList();
       case null, default -> throw Json.unexpectedScalar(false);
     }
   }

@@ -22,7 +22,6 @@ public final class Json {
   /// 70. Deeper values must still parse, so that they get the same error as on AWS.
   public static final int NESTING_MAX = 500;
 
-  private static final String MODEL = "com.amazonaws.dynamodb.v20120810.";
   private static final int NUMBER_CHARS_MAX = 1_000;
 
   private static final JsonFactory FACTORY =
@@ -85,9 +84,9 @@ public final class Json {
     return ApiException.serialization("Start of structure or map found where not expected");
   }
 
-  /// Returns the error for a list where a value of this Java type was expected.
-  static ApiException unexpectedList(String javaType) {
-    return ApiException.serialization("Unrecognized collection type " + javaType);
+  /// Returns the error for a list where another type was expected. As on AWS, it has no message.
+  static ApiException unexpectedList() {
+    return ApiException.of(ApiException.Kind.SERIALIZATION, null);
   }
 
   /// Returns the error for a scalar where a list, map or structure was expected.
@@ -101,7 +100,7 @@ public final class Json {
     String simple = javaClass.substring(javaClass.lastIndexOf('.') + 1);
     return switch (parser.currentToken()) {
       case START_OBJECT -> unexpectedStructure();
-      case START_ARRAY -> unexpectedList("class " + javaClass);
+      case START_ARRAY -> unexpectedList();
       case VALUE_STRING -> converted("STRING_VALUE", simple);
       case VALUE_NUMBER_INT -> converted("NUMBER_VALUE", simple);
       case VALUE_NUMBER_FLOAT -> converted("DECIMAL_VALUE", simple);
@@ -109,10 +108,6 @@ public final class Json {
       case VALUE_FALSE -> converted("FALSE_VALUE", simple);
       case null, default -> malformed();
     };
-  }
-
-  static String modelClass(String shape) {
-    return MODEL + shape;
   }
 
   /// Converts a member name to the form used in error messages: `TableName` becomes `tableName`.

@@ -57,7 +57,7 @@ final class ListShape<E> extends Shape<List<E>> {
     for (int i = 0; i < value.size() && !violations.isFull(); i++) {
       @Nullable E item = value.get(i);
       if (!reported && item != null && !element.violated(item).isEmpty()) {
-        violations.addOfPart(format(value), "Member", element.constraints());
+        element.addViolationOfElement(() -> format(value), violations);
         reported = true;
       }
       violations.enterElement(Integer.toString(i + 1));
@@ -68,11 +68,6 @@ final class ListShape<E> extends Shape<List<E>> {
       }
       violations.leaveElement();
     }
-  }
-
-  @Override
-  String javaType() {
-    return "java.util.List<" + element.javaType() + ">";
   }
 
   @Override

@@ -30,7 +30,7 @@ final class MapShape<V> extends Shape<SequencedMap<String, V>> {
   SequencedMap<String, V> read(JsonParser parser, boolean element) {
     switch (parser.currentToken()) {
       case START_OBJECT -> {}
-      case START_ARRAY -> throw Json.unexpectedList(javaType());
+      case START_ARRAY -> throw Json.unexpectedList();
       case null, default -> throw Json.unexpectedScalar(element);
     }
     SequencedMap<String, V> entries = new LinkedHashMap<>();
@@ -85,11 +85,6 @@ final class MapShape<V> extends Shape<SequencedMap<String, V>> {
       }
       violations.leaveElement();
     }
-  }
-
-  @Override
-  String javaType() {
-    return "java.util.Map<java.lang.String, " + value.javaType() + ">";
   }
 
   @Override

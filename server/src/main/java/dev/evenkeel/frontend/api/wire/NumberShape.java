@@ -66,11 +66,6 @@ public final class NumberShape<T extends Number> extends Shape<T> {
     return "Member must have value less than or equal to " + max;
   }
 
-  @Override
-  String javaType() {
-    return wide ? "java.lang.Long" : "java.lang.Integer";
-  }
-
   private static long whole(JsonParser parser) {
     try {
       return parser.getLongValue();

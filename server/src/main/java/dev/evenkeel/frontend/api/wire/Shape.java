@@ -2,6 +2,7 @@ package dev.evenkeel.frontend.api.wire;
 
 import java.util.List;
 import java.util.SequencedMap;
+import java.util.function.Supplier;
 import tools.jackson.core.JsonParser;
 
 /// Describes a member's value: its JSON type and its constraints in the service model.
@@ -33,6 +34,13 @@ public abstract class Shape<T> {
     // Most shapes have no nested values.
   }
 
+  /// Records that an element of a list violates this shape's own constraints.
+  ///
+  /// @param list the list as shown in a message
+  void addViolationOfElement(Supplier<String> list, Violations violations) {
+    violations.addOfPart(list.get(), "Member", constraints());
+  }
+
   /// Adds all violations of this shape's constraints, including nested ones.
   final void check(T value, Violations violations) {
     List<String> violated = violated(value);
@@ -46,9 +54,6 @@ public abstract class Shape<T> {
   public String format(T value) {
     return String.valueOf(value);
   }
-
-  /// Returns the Java type name that AWS's messages use for this shape.
-  abstract String javaType();
 
   /// A string of any length.
   public static StringShape string() {

@@ -65,11 +65,6 @@ public final class StringShape extends Shape<String> {
         : List.of(ofLength.getFirst(), patternConstraint());
   }
 
-  @Override
-  String javaType() {
-    return "java.lang.String";
-  }
-
   static String text(JsonParser parser) {
     if (parser.currentToken() != JsonToken.VALUE_STRING) {
       throw Json.unexpected(parser, "java.lang.String");

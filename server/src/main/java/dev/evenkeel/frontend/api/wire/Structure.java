@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -32,7 +33,11 @@ public final class Structure extends Shape<Members> {
   /// Shared by all empty objects, so that a body with millions of `{}` uses little memory.
   private final Members empty;
 
-  private Structure(String name, List<Member<?>> members) {
+  /// The constraint that an object without members violates, if any.
+  private final List<String> ofEmpty;
+
+  private Structure(String name, List<Member<?>> members, List<String> ofEmpty) {
+    this.ofEmpty = ofEmpty;
     this.name = name;
     this.operation = name.replaceFirst("(" + INPUT + "|Request)$", "");
     this.members = List.copyOf(members);
@@ -115,7 +120,7 @@ public final class Structure extends Shape<Members> {
   Members read(JsonParser parser, boolean element) {
     switch (parser.currentToken()) {
       case START_OBJECT -> {}
-      case START_ARRAY -> throw Json.unexpectedList("class " + javaType());
+      case START_ARRAY -> throw Json.unexpectedList();
       case null, default -> throw Json.unexpectedScalar(element);
     }
     Members read = empty;
@@ -147,7 +152,12 @@ public final class Structure extends Shape<Members> {
 
   @Override
   List<String> violated(Members value) {
-    return List.of();
+    return value.equals(empty) ? ofEmpty : List.of();
+  }
+
+  @Override
+  void addViolationOfElement(Supplier<String> list, Violations violations) {
+    violations.add("", ofEmpty);
   }
 
   @Override
@@ -155,11 +165,6 @@ public final class Structure extends Shape<Members> {
     for (Member<?> member : validationOrder) {
       check(value, member, violations);
     }
-  }
-
-  @Override
-  String javaType() {
-    return Json.modelClass(name);
   }
 
   @Override
@@ -232,7 +237,14 @@ public final class Structure extends Shape<Members> {
     }
 
     public Structure build() {
-      return new Structure(name, members);
+      return new Structure(name, members, List.of());
+    }
+
+    /// Builds the shape of a list's element that needs at least one member.
+    ///
+    /// @param constraint the wording of that rule
+    public Structure buildNonEmpty(String constraint) {
+      return new Structure(name, members, List.of(constraint));
     }
 
     private <T> Member<T> add(String member, Shape<T> shape, boolean required) {

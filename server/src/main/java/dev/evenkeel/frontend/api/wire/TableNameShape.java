@@ -15,7 +15,10 @@ final class TableNameShape extends Shape<String> {
   static final TableNameShape OF_TABLES = new TableNameShape(false);
   static final TableNameShape OF_ITEMS = new TableNameShape(true);
   private static final String ARN_PREFIX = "arn:";
-  private static final Pattern ARN = Pattern.compile("arn:[^:]*:dynamodb:([^:]*):[^:]*:(.*)");
+  private static final Pattern ARN = Pattern.compile("arn:[^:]+:[^:]+:([^:]+):[^:]+:([^/]+)/(.*)");
+  private static final String ARN_FORM =
+      "Valid ARN format is 'arn:<awsPartition>:<vendor>:<region>:<subscriber>:resourceType/resourceName', where Resource name must have length less than or equal to 255, Resource name must have length greater than or equal to 3, Resource name must satisfy regular expression pattern: "
+          + StringShape.NAME_PATTERN;
 
   private final boolean ofItems;
 
@@ -53,10 +56,9 @@ final class TableNameShape extends Shape<String> {
       return;
     }
     Matcher arn = ARN.matcher(value);
-    if (!arn.matches()) {
-      return;
-    }
-    if (!arn.group(2).startsWith("table/")) {
+    if (!arn.matches() || !isName(arn.group(3))) {
+      violations.add(value, List.of(ARN_FORM));
+    } else if (!arn.group(2).equals("table")) {
       violations.add(value, List.of("Invalid resource type"));
     } else if (violations.isOtherRegion(arn.group(1))) {
       violations.add(value, List.of("Invalid AWS region"));
@@ -67,10 +69,5 @@ final class TableNameShape extends Shape<String> {
     return StringShape.isName(value)
         && value.length() >= Limits.TABLE_NAME_CHARS_MIN
         && value.length() <= Limits.TABLE_NAME_CHARS_MAX;
-  }
-
-  @Override
-  String javaType() {
-    return "java.lang.String";
   }
 }

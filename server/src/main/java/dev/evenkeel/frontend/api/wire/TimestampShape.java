@@ -27,9 +27,4 @@ final class TimestampShape extends Shape<Long> {
   List<String> violated(Long value) {
     return List.of();
   }
-
-  @Override
-  String javaType() {
-    return "java.util.Date";
-  }
 }

@@ -62,7 +62,7 @@ final class ValidatingItemWriter {
 
   /// Creates a writer for a PartiQL parameter.
   static ValidatingItemWriter forParameter() {
-    return new ValidatingItemWriter(new ItemWriter(), Numbers::parseParameter, null);
+    return new ValidatingItemWriter(ItemWriter.forSubstitutions(), Numbers::parseParameter, null);
   }
 
   /// @param error a ValidationException; only the first is kept

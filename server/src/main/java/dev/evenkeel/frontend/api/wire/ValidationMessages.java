@@ -21,6 +21,11 @@ public final class ValidationMessages {
   private static final List<String> UPDATE_RETURN_VALUES =
       List.of("ALL_OLD", "UPDATED_OLD", "ALL_NEW", "UPDATED_NEW", "NONE");
 
+  // The values that other writes list. The misspellings are AWS's.
+  private static final List<String> RETURN_VALUES =
+      List.of("ALL_OLD", "UPDATED_OLD", "ALL_NEW", "UPDATE_NEW", "NONE");
+  private static final List<String> CONDITIONAL_OPERATORS = List.of("ALL", "OR");
+
   private final String operation;
   private final boolean isItemOperation;
 
@@ -79,7 +84,11 @@ public final class ValidationMessages {
       return ApiException.validation(
           "The parameter 'TableName' is required but was not present in the request");
     }
-    if (operation.equals("SearchVectors")
+    if (violations.size() == 1 && violations.getFirst().member().equals("TableClass")) {
+      return ApiException.validation(
+          "Invalid table-class parameter provided. Please try again with a valid table-class value: [STANDARD, STANDARD_INFREQUENT_ACCESS].");
+    }
+    if ((operation.equals("SearchVectors") || operation.equals("UpdateItem"))
         && violations.size() == 1
         && violations.getFirst().member().equals("ReturnConsumedCapacity")) {
       return ApiException.validation(violations.getFirst().text());
@@ -101,8 +110,8 @@ public final class ValidationMessages {
     boolean seenFirst =
         switch (violation.member()) {
           case "TableName" -> "".equals(violation.value());
-          case "Limit", "Segment" ->
-              violation.isBelowMinimum() && (operation.equals("Query") || operation.equals("Scan"));
+          case "Limit", "Segment", "TotalSegments", "AttributesToGet" ->
+              violation.isOutOfBounds() && (operation.equals("Query") || operation.equals("Scan"));
           case "RequestItems", "Keys", "TransactItems", "ClientRequestToken" ->
               violation.isOutOfBounds();
           default -> false;
@@ -110,8 +119,18 @@ public final class ValidationMessages {
     if (seenFirst) {
       return violation.bareText();
     }
-    return operation.equals("UpdateItem") && violation.member().equals("ReturnValues")
-        ? "Failed to satisfy constraint: " + ApiException.enumConstraint(UPDATE_RETURN_VALUES)
+    @Nullable List<String> values =
+        switch (operation + "." + violation.member()) {
+          case "UpdateItem.ReturnValues" -> UPDATE_RETURN_VALUES;
+          case "PutItem.ReturnValues", "DeleteItem.ReturnValues" -> RETURN_VALUES;
+          case "PutItem.ConditionalOperator",
+              "UpdateItem.ConditionalOperator",
+              "DeleteItem.ConditionalOperator" ->
+              CONDITIONAL_OPERATORS;
+          default -> null;
+        };
+    return values != null
+        ? "Failed to satisfy constraint: " + ApiException.enumConstraint(values)
         : null;
   }
 }

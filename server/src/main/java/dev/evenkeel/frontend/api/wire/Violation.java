@@ -27,11 +27,6 @@ record Violation(List<Object> path, @Nullable String value, String constraint) {
     return constraint.startsWith("Member must have ");
   }
 
-  /// Whether the value is too short or too small.
-  boolean isBelowMinimum() {
-    return isOutOfBounds() && constraint.contains(" greater than ");
-  }
-
   /// Returns the name of the innermost member that contains the value.
   String member() {
     for (Object step : path.reversed()) {

@@ -148,6 +148,10 @@ public final class Violations {
   }
 
   private static String shortened(String value) {
-    return value.length() <= SHOWN_MAX ? value : value.substring(0, SHOWN_MAX) + "…";
+    if (value.length() <= SHOWN_MAX) {
+      return value;
+    }
+    return value.substring(0, SHOWN_MAX)
+        + (value.startsWith("[") && value.endsWith("]") ? "…]" : "…");
   }
 }
