@@ -34,7 +34,7 @@ record RoleOperations(Entities entities, Authorizer authorizer) {
               """
               {"Version":"2012-10-17","Statement":[{"Effect":"Allow","Principal":{"Service":"%s"},"Action":"sts:AssumeRole"}]}\
               """
-                  .formatted(ScalingRole.SERVICE),
+                  .replace("%s", ScalingRole.SERVICE),
               Map.of(),
               SESSION_SECONDS_DEFAULT));
 

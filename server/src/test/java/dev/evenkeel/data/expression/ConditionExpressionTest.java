@@ -167,12 +167,12 @@ class ConditionExpressionTest {
         "attribute_type(a, b) | Incorrect operand type for operator or function; operator or"
             + " function: attribute_type, operand type: {NS,SS,L,BS,N,M,B,BOOL,NULL,S}",
         "attribute_type(a, :bad) | Invalid attribute type name found; type: STRING, valid types:"
-            + " {B,NULL,SS,BOOL,L,BS,N,NS,S,M}",
+            + " {S,SS,N,NS,B,BS,BOOL,NULL,L,M}",
         "a = a | The first operand must be distinct from the remaining operands for this operator"
             + " or function; operator: =, first operand: [a]",
         "contains(#a, a) | The first operand must be distinct from the remaining operands for this"
             + " operator or function; operator: contains, first operand: [a]",
-        "a < :bool | Incorrect operand type for operator or function; operator: <, operand type:"
+        "a < :bool | Incorrect operand type for operator or function; operator or function: <, operand type:"
             + " BOOL",
         "a BETWEEN :n5 AND :n4 | The BETWEEN operator requires upper bound to be greater than or"
             + " equal to lower bound; lower bound operand: AttributeValue: {N:5}, upper bound"

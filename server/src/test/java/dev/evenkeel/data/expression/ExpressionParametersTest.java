@@ -64,8 +64,6 @@ class ExpressionParametersTest {
             new ExpressionParameters(
                     QUERY, List.of(ExpressionKind.PROJECTION), List.of(), true, true)
                 .check())
-        .hasMessage(
-            "ExpressionAttributeValues can only be specified when using expressions:"
-                + " FilterExpression and KeyConditionExpression are null");
+        .hasMessage("ExpressionAttributeValues can only be specified when using expressions");
   }
 }

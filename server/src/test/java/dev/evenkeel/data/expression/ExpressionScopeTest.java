@@ -56,9 +56,11 @@ class ExpressionScopeTest {
     String longest = "#" + "a".repeat(254);
     assertThatCode(() -> ExpressionScope.of(Map.of(longest, "a"), null)).doesNotThrowAnyException();
     assertThatThrownBy(() -> ExpressionScope.of(Map.of(longest + "a", "a"), null))
-        .hasMessageStartingWith("ExpressionAttributeNames contains invalid key: The key exceeds");
+        .hasMessageStartingWith(
+            "ExpressionAttributeNames contains invalid key: The expression attribute map contains a key that is too long");
     assertThatThrownBy(() -> ExpressionScope.of(null, Map.of(":" + "a".repeat(255), s("x"))))
-        .hasMessageStartingWith("ExpressionAttributeValues contains invalid key: The key exceeds");
+        .hasMessageStartingWith(
+            "ExpressionAttributeValues contains invalid key: The expression attribute map contains a key that is too long");
   }
 
   @Test
@@ -69,6 +71,6 @@ class ExpressionScopeTest {
     assertThatCode(() -> ExpressionScope.ofRequest(names, fits)).doesNotThrowAnyException();
     BinaryItem over = BinaryItem.of(Map.of(":v", s("x".repeat(free + 1))));
     assertThatThrownBy(() -> ExpressionScope.ofRequest(names, over))
-        .hasMessageContaining("exceed the maximum length of all substitution variables");
+        .hasMessageContaining("ExpressionAttributeValues exceeds max size");
   }
 }

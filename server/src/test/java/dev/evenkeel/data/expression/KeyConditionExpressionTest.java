@@ -60,19 +60,19 @@ class KeyConditionExpressionTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "pk = :s OR sk = :n5 | Invalid operator used in KeyConditionExpression: OR",
-        "NOT pk = :s | Invalid operator used in KeyConditionExpression: NOT",
-        "pk IN (:s) | Invalid operator used in KeyConditionExpression: IN",
-        "pk <> :s | Invalid operator used in KeyConditionExpression: <>",
-        "attribute_exists(pk) | Invalid operator used in KeyConditionExpression: attribute_exists",
-        "contains(pk, :s) | Invalid operator used in KeyConditionExpression: contains",
-        "size(pk) = :n5 | KeyConditionExpressions cannot contain nested operations",
-        "pk = sk | Invalid condition in KeyConditionExpression: Multiple attribute names used in"
+        "pk = :s OR sk = :n5 | Invalid KeyConditionExpression: Invalid operator used in KeyConditionExpression",
+        "NOT pk = :s | Invalid KeyConditionExpression: Invalid operator used in KeyConditionExpression",
+        "pk IN (:s) | Invalid KeyConditionExpression: Invalid operator used in KeyConditionExpression",
+        "pk <> :s | Invalid KeyConditionExpression: Invalid operator used in KeyConditionExpression",
+        "attribute_exists(pk) | Invalid KeyConditionExpression: Invalid operator used in KeyConditionExpression",
+        "contains(pk, :s) | Invalid KeyConditionExpression: Invalid operator used in KeyConditionExpression",
+        "size(pk) = :n5 | Invalid KeyConditionExpression: KeyConditionExpressions cannot contain nested operations",
+        "pk = sk | Invalid KeyConditionExpression: Invalid condition in KeyConditionExpression: Multiple attribute names used in"
             + " one condition",
-        ":s = :s | Invalid condition in KeyConditionExpression: No key attribute specified",
-        ":s BETWEEN pk AND :s | Invalid condition in KeyConditionExpression: BETWEEN operator must"
+        ":s = :s | Invalid KeyConditionExpression: Invalid condition in KeyConditionExpression: No key attribute specified",
+        ":s BETWEEN pk AND :s | Invalid KeyConditionExpression: Invalid condition in KeyConditionExpression: BETWEEN operator must"
             + " have the key attribute as its first operand",
-        "begins_with(:s, pk) | Invalid condition in KeyConditionExpression: begins_with operator"
+        "begins_with(:s, pk) | Invalid KeyConditionExpression: Invalid condition in KeyConditionExpression: begins_with operator"
             + " must have the key attribute as its first operand",
         "pk.x = :s | Invalid KeyConditionExpression: KeyConditionExpressions cannot have conditions"
             + " on nested attributes",

@@ -23,7 +23,7 @@ final class ErrorOrderTest {
     assertThat(database.rejection("PutItem", request))
         .isEqualTo("SerializationException: NUMBER_VALUE cannot be converted to String");
     request = request.replace(":1}", ":'NONE'}");
-    assertThat(database.rejection("PutItem", request)).contains("at 'returnValues'");
+    assertThat(database.rejection("PutItem", request)).contains("enum value set: [ALL_OLD,");
     request = request.replace("'X'", "'NONE'");
     assertThat(database.rejection("PutItem", request))
         .startsWith(

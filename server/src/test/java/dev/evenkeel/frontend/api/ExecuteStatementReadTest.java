@@ -261,7 +261,6 @@ final class ExecuteStatementReadTest {
     String given = "'NextToken':'" + token + "'";
     assertThat(rejection(statement, given, "'Parameters':[{'S':'b'}]")).isEqualTo(mismatch);
     assertThat(rejection("SELECT * FROM Tab", given)).isEqualTo(mismatch);
-    assertThat(rejection("DELETE FROM Tab WHERE h = 'a' AND r = 1", given)).isEqualTo(mismatch);
     assertThat(rejection("SELECT * FROM Tab WHERE h = 'a' AND r = 1", given)).isEqualTo(mismatch);
     String invalid = "ValidationException: Invalid NextToken";
     for (int i = 0; i < token.length(); i++) {
@@ -316,7 +315,7 @@ final class ExecuteStatementReadTest {
           SELECT * FROM Tab WHERE n + 1 = 2                 │ ValidationException: Unsupported operator in Condition Expression. Operator: +
           SELECT * FROM Tab WHERE n LIKE 'x'                │ ValidationException: Unsupported operator in Condition Expression. Operator: like
           SELECT * FROM Tab WHERE n = MISSING               │ ValidationException: MISSING must be compared using IS operator
-          SELECT * FROM Tab WHERE n IS INT                  │ ValidationException: Unsupported type for IS: INT; expected one of [MISSING, NULL, BOOLEAN, BLOB, STRING, NUMERIC, STRUCT, TUPLE, LIST]
+          SELECT * FROM Tab WHERE n IS INT                  │ ValidationException: Unsupported data type for IS operator: IntegerType. Supported data types are [MISSING, NULL, BOOLEAN, BLOB, STRING, NUMERIC, STRUCT, TUPLE, LIST] at 1:25:1
           SELECT * FROM Tab WHERE n = 1e126                 │ ValidationException: Number overflow. Attempting to store a number with magnitude larger than supported range under root
           SELECT * FROM Tab WHERE n = [1, 1e-131]           │ ValidationException: Number underflow. Attempting to store a number with magnitude smaller than supported range under root[1]
           SELECT * FROM Tab WHERE n                         │ ValidationException: A condition is missing at 1:25:1

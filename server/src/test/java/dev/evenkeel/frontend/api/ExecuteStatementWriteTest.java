@@ -180,14 +180,14 @@ final class ExecuteStatementWriteTest {
           DELETE FROM Tab                                     │ Where clause does not contain a mandatory equality on all key attributes
           DELETE FROM Tab WHERE n = 1                         │ Where clause does not contain a mandatory equality on all key attributes
           FROM Tab REMOVE n                                   │ Where clause does not contain a mandatory equality on all key attributes
-          DELETE FROM Tab WHERE h = 1 AND r = 1               │ The provided key element does not match the schema
+          DELETE FROM Tab WHERE h = 1 AND r = 1               │ Key attribute's data type should match its data type in table's schema: Key h
           INSERT INTO Tab VALUE {'h': 'a'}                    │ One or more parameter values were invalid: Missing the key r in the item
           INSERT INTO Tab VALUE {'h': 'a', 'r': 'x'}          │ One or more parameter values were invalid: Type mismatch for key r expected: N actual: S
           INSERT INTO Tab VALUE 'x'                           │ The value of an INSERT must be a map of attributes
           INSERT INTO Tab VALUE {'h': 'a', 'h': 'b'}          │ Two members of a map have the same name: h
           INSERT INTO Tab VALUE {'h': 'q', 'r': 1, 's': <<>>} │ Empty bags are not supported
-          INSERT INTO Tab VALUE {'h': 'q', 's': <<1, 'x'>>}   │ A set can contain only strings or only numbers
-          INSERT INTO Tab VALUE {'h': 'q', 's': <<true>>}     │ A set can contain only strings or only numbers
+          INSERT INTO Tab VALUE {'h': 'q', 's': <<1, 'x'>>}   │ Unsupported data type in Bag. DynamoDB only supports either numbers or strings in bags
+          INSERT INTO Tab VALUE {'h': 'q', 's': <<true>>}     │ Unsupported data type in Bag. DynamoDB only supports either numbers or strings in bags
           INSERT INTO Tab VALUE {'h': 'q', 's': <<'x', 'x'>>} │ One or more parameter values were invalid: Input collection [x, x] contains duplicates.
           INSERT INTO Tab VALUE {'h': 'q', 's': <<1, 1.0>>}   │ Input collection contains duplicates
           INSERT INTO Tab VALUE {'h': 'q', 's': MISSING}      │ Unsupported data type: Missing under key root at 1:39:7

@@ -88,10 +88,10 @@ final class ItemLimitsTest {
             .map(key -> "{'Get':{'TableName':'Tab','Key':" + key + "}}}")
             .collect(Collectors.joining(","));
     assertThat(database.rejection("TransactGetItems", "{'TransactItems':[" + gets + "]}"))
-        .contains("cannot exceed 4 MB");
+        .contains("Payload in response is too large");
     String updates = gets.replace("{'Get':{", "{'Update':{'UpdateExpression':'REMOVE v[0]',");
     assertThat(database.rejection("TransactWriteItems", "{'TransactItems':[" + updates + "]}"))
-        .contains("cannot exceed 4 MB");
+        .contains("cannot exceed 4MB");
   }
 
   @Test
@@ -178,9 +178,7 @@ final class ItemLimitsTest {
       assertThat(database.rejection("PutItem", item("{'M':{'" + name + "':{'S':'x'}}}")))
           .isEqualTo(tooLong);
     }
-    String empty =
-        "ValidationException: 1 validation error detected: One or more parameter values were invalid:"
-            + " Attribute name may not be empty";
+    String empty = "ValidationException: 1 validation error detected: Empty attribute name";
     assertThat(database.rejection("PutItem", item("{'S':'x'},'':{'S':'x'}"))).isEqualTo(empty);
     assertThat(database.rejection("PutItem", item("{'M':{'':{'S':'x'}}}"))).isEqualTo(empty);
     assertThat(

@@ -101,12 +101,15 @@ public record RestorableTimes(
     long last = Math.max(earliestMillis() * MILLI, willCatchUp ? now : window.latest());
     if (time > last || time < earliest - SECOND) {
       throw invalid(
-          "RestoreDateTime '%s' must be within EarliestRestorableDateTime '%s' and LatestRestorableDateTime '%s' for table '%s'"
-              .formatted(
-                  Instant.ofEpochMilli(time / MILLI),
-                  Instant.ofEpochMilli(earliestMillis()),
-                  Instant.ofEpochMilli(latestMillis()),
-                  table.name()));
+          "RestoreDateTime '"
+              + Instant.ofEpochMilli(time / MILLI)
+              + "' must be within EarliestRestorableDateTime '"
+              + Instant.ofEpochMilli(earliestMillis())
+              + "' and LatestRestorableDateTime '"
+              + Instant.ofEpochMilli(latestMillis())
+              + "' for table '"
+              + table.name()
+              + "'");
     }
   }
 

@@ -3,7 +3,9 @@ package dev.evenkeel.frontend.api.wire;
 import dev.evenkeel.data.model.ApiException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Formats validation errors as AWS does for each operation. This class alone decides which errors
@@ -91,34 +93,36 @@ public final class ValidationMessages {
     if ((operation.equals("SearchVectors") || operation.equals("UpdateItem"))
         && violations.size() == 1
         && violations.getFirst().member().equals("ReturnConsumedCapacity")) {
-      return ApiException.validation(violations.getFirst().text());
+      return ApiException.complete(violations.getFirst().text());
     }
     if (isItemOperation && violations.stream().noneMatch(Violation::isAbsence)) {
-      for (Violation violation : violations) {
-        @Nullable String seenFirst = earlyCheckMessage(violation);
-        if (seenFirst != null) {
-          return ApiException.counted(List.of(seenFirst));
-        }
+      Optional<String> seenFirst =
+          Stream.concat(
+                  violations.stream().filter(this::isCheckedEarly).map(Violation::bareText),
+                  violations.stream().flatMap(each -> Stream.ofNullable(shortEnumMessage(each))))
+              .findFirst();
+      if (seenFirst.isPresent()) {
+        return ApiException.counted(List.of(seenFirst.get()));
       }
     }
     return ApiException.counted(violations.stream().map(Violation::text).toList());
   }
 
-  /// Returns the message for a violation that AWS checks before the service model's constraints, or
-  /// null for any other violation.
-  private @Nullable String earlyCheckMessage(Violation violation) {
-    boolean seenFirst =
-        switch (violation.member()) {
-          case "TableName" -> "".equals(violation.value());
-          case "Limit", "Segment", "TotalSegments", "AttributesToGet" ->
-              violation.isOutOfBounds() && (operation.equals("Query") || operation.equals("Scan"));
-          case "RequestItems", "Keys", "TransactItems", "ClientRequestToken" ->
-              violation.isOutOfBounds();
-          default -> false;
-        };
-    if (seenFirst) {
-      return violation.bareText();
-    }
+  /// Whether AWS checks this constraint before those of the service model.
+  private boolean isCheckedEarly(Violation violation) {
+    return switch (violation.member()) {
+      case "TableName" -> "".equals(violation.value());
+      case "Limit", "Segment", "TotalSegments", "AttributesToGet" ->
+          violation.isOutOfBounds() && (operation.equals("Query") || operation.equals("Scan"));
+      case "RequestItems", "Keys", "TransactItems", "ClientRequestToken" ->
+          violation.isOutOfBounds();
+      default -> false;
+    };
+  }
+
+  /// Returns the message for an invalid enum value that a write checks next, or null for any other
+  /// violation.
+  private @Nullable String shortEnumMessage(Violation violation) {
     @Nullable List<String> values =
         switch (operation + "." + violation.member()) {
           case "UpdateItem.ReturnValues" -> UPDATE_RETURN_VALUES;

@@ -76,7 +76,7 @@ final class ExecuteTransactionTest {
     String read = "SELECT * FROM Other WHERE k = 'o'";
     String write = "DELETE FROM Tab WHERE h = 'a' AND r = 1";
     assertThat(database.rejection("ExecuteTransaction", request(read, write)))
-        .endsWith("A transaction must contain either only reads, or only writes and EXISTS checks");
+        .endsWith("does not support both read and write operations in the same request.");
     assertThat(database.rejection("ExecuteTransaction", request("SELECT * FROM Other")))
         .endsWith(
             "Validation failed in TransactStatements[0]: Select statements within ExecuteTransaction must specify the primary key in the where clause.");

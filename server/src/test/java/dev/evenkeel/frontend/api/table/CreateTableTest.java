@@ -100,8 +100,7 @@ final class CreateTableTest {
                 + "{\"AttributeName\":\"b\",\"KeyType\":\"RANGE\"}],\"TableStatus\":\"CREATING\","
                 + "\"CreationDateTime\":1700000000.000,\"ProvisionedThroughput\":"
                 + "{\"NumberOfDecreasesToday\":0,\"ReadCapacityUnits\":5,\"WriteCapacityUnits\":6},"
-                + "\"WarmThroughput\":{\"ReadUnitsPerSecond\":5,\"WriteUnitsPerSecond\":6,"
-                + "\"Status\":\"CREATING\"},\"TableSizeBytes\":4000,\"ItemCount\":3,"
+                + "\"TableSizeBytes\":4000,\"ItemCount\":3,"
                 + "\"TableArn\":\"arn:aws:dynamodb:local:000000000000:table/abc\","
                 + "\"TableId\":\"?\",\"LocalSecondaryIndexes\":[{\"IndexName\":\"byC\","
                 + "\"KeySchema\":[{\"AttributeName\":\"a\",\"KeyType\":\"HASH\"},"
@@ -126,9 +125,10 @@ final class CreateTableTest {
                     + ",\"OnDemandThroughput\":{\"MaxReadRequestUnits\":7},"
                     + "\"WarmThroughput\":{\"WriteUnitsPerSecond\":5000}"));
     assertThat(response)
-        .contains("\"BillingModeSummary\":{\"BillingMode\":\"PAY_PER_REQUEST\",\"LastUpdate")
+        .contains("\"BillingModeSummary\":{\"BillingMode\":\"PAY_PER_REQUEST\"}")
         .contains("\"OnDemandThroughput\":{\"MaxReadRequestUnits\":7}")
-        .contains("\"ReadUnitsPerSecond\":12000,\"WriteUnitsPerSecond\":5000")
+        .contains(
+            "\"ReadUnitsPerSecond\":12000,\"WriteUnitsPerSecond\":5000,\"Status\":\"UPDATING\"")
         .contains("\"ReadCapacityUnits\":0,\"WriteCapacityUnits\":0");
   }
 
