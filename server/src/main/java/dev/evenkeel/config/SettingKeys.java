@@ -185,6 +185,24 @@ public final class SettingKeys {
           SettingValue::duration,
           "Time that a failed node has to return before its replicas are rebuilt on other nodes (default: {default}).");
 
+  public static final SettingKey<Duration> SHARD_LIFETIME =
+      define(
+          Kind.VALUE,
+          "shard-lifetime",
+          "DURATION",
+          "4h",
+          SettingValue::duration,
+          "Time after its first record at which a stream's shard is closed and gets a child; 0 for never (default: {default}, or 0 for data from before release 0.6.0).");
+
+  public static final SettingKey<Duration> TTL_DELAY =
+      define(
+          Kind.VALUE,
+          "ttl-delay",
+          "DURATION",
+          "0",
+          SettingValue::duration,
+          "Time for which an expired item stays before Time to Live deletes it (default: {default}).");
+
   public static final SettingKey<Duration> SCRUB_INTERVAL =
       define(
           Kind.VALUE,
@@ -585,9 +603,12 @@ public final class SettingKeys {
           "test-controls",
           "Allow 'evenkeel fault', and 'evenkeel reset', which deletes all data (default: on with --in-memory).");
 
-  public static final SettingKey<Boolean> LIKE_AWS = toggle("like-aws", "Imitate AWS's timing and limits, for tests: slow table changes, quotas, enforced capacity, lagging indexes, late TTL and short-lived shards.");
+  public static final SettingKey<Boolean> LIKE_AWS =
+      toggle(
+          "like-aws",
+          "Imitate AWS's timing and limits, for tests: slow table changes, quotas, enforced capacity, lagging indexes, late TTL and short-lived shards.");
 
-public static final SettingKey<Boolean> SHORT_RETENTION =
+  public static final SettingKey<Boolean> SHORT_RETENTION =
       toggle(
           "short-retention",
           "Delete stream records, recovery history and final backups after minutes, to test Evenkeel itself. Requires a --region that begins with '"

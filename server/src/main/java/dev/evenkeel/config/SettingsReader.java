@@ -74,11 +74,13 @@ import static dev.evenkeel.config.SettingKeys.ROLES;
 import static dev.evenkeel.config.SettingKeys.ROOT_STATUS;
 import static dev.evenkeel.config.SettingKeys.SCRUB_INTERVAL;
 import static dev.evenkeel.config.SettingKeys.SCRUB_MAX;
+import static dev.evenkeel.config.SettingKeys.SHARD_LIFETIME;
 import static dev.evenkeel.config.SettingKeys.SHORT_RETENTION;
 import static dev.evenkeel.config.SettingKeys.SLOW_REQUEST;
 import static dev.evenkeel.config.SettingKeys.STOP_WAIT;
 import static dev.evenkeel.config.SettingKeys.TABLES_MAX;
 import static dev.evenkeel.config.SettingKeys.TEST_CONTROLS;
+import static dev.evenkeel.config.SettingKeys.TTL_DELAY;
 import static dev.evenkeel.config.SettingKeys.ZONE;
 import static dev.evenkeel.config.SettingKeys.ZONES;
 import static dev.evenkeel.config.SettingKeys.ZONE_ROUND_TRIP;
@@ -167,6 +169,8 @@ public final class SettingsReader {
         get(PARTITION_MAX),
         get(COPY_MAX),
         get(REBUILD_AFTER),
+        isSet(SHARD_LIFETIME) ? get(SHARD_LIFETIME) : null,
+        get(TTL_DELAY),
         capacity,
         archive,
         archiveLimits(archive),
@@ -189,16 +193,16 @@ public final class SettingsReader {
   }
 
   private CapacityMode capacity(@Nullable MemberSettings member) throws CommandException {
-  if (member != null || !get(LIKE_AWS)) {
-    return getOr(CAPACITY, CapacityMode.AS_FOUNDED);
+    if (member != null || !get(LIKE_AWS)) {
+      return getOr(CAPACITY, CapacityMode.AS_FOUNDED);
+    }
+    if (getOr(CAPACITY, CapacityMode.ENFORCE) != CapacityMode.ENFORCE) {
+      throw error(CAPACITY, " must be 'enforce' with --like-aws");
+    }
+    return CapacityMode.ENFORCE;
   }
-  if (getOr(CAPACITY, CapacityMode.ENFORCE) != CapacityMode.ENFORCE) {
-    throw error(CAPACITY, " must be 'enforce' with --like-aws");
-  }
-  return CapacityMode.ENFORCE;
-}
 
-private Map<String, SettingValue> shown() throws CommandException {
+  private Map<String, SettingValue> shown() throws CommandException {
     Map<String, SettingValue> shown = new TreeMap<>();
     for (SettingKey<?> key : SettingKeys.all()) {
       if (isSet(key)) {
@@ -289,8 +293,14 @@ private Map<String, SettingValue> shown() throws CommandException {
     }
   }
 
-  private TestSettings testing(@Nullable MemberSettings member, List<String> regions) throws CommandException { if (member != null) { rejectIfSet(List.of(INIT, TEST_CONTROLS, LIKE_AWS), SINGLE_PROCESS_ONLY); }
-if (get(LIKE_AWS)) { rejectIfSet(List.of(INDEX_WAIT), " cannot be used with --like-aws"); }
+  private TestSettings testing(@Nullable MemberSettings member, List<String> regions)
+      throws CommandException {
+    if (member != null) {
+      rejectIfSet(List.of(INIT, TEST_CONTROLS, LIKE_AWS), SINGLE_PROCESS_ONLY);
+    }
+    if (get(LIKE_AWS)) {
+      rejectIfSet(List.of(INDEX_WAIT), " cannot be used with --like-aws");
+    }
     for (String region : regions) {
       if (get(SHORT_RETENTION) && !region.startsWith(TestSettings.DISPOSABLE)) {
         throw error(
@@ -306,7 +316,9 @@ if (get(LIKE_AWS)) { rejectIfSet(List.of(INDEX_WAIT), " cannot be used with --li
         isSet(INIT) ? get(INIT) : List.of(),
         get(SettingKeys.INIT_VALUES),
         getOr(TEST_CONTROLS, get(IN_MEMORY)),
-        get(ROOT_STATUS), get(SHORT_RETENTION), get(LIKE_AWS));
+        get(ROOT_STATUS),
+        get(SHORT_RETENTION),
+        get(LIKE_AWS));
   }
 
   private String initialSecret() throws CommandException {

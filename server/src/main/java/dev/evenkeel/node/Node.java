@@ -523,6 +523,8 @@ final class Node implements Launcher.Running {
         settings.indexWait(),
         settings.partitions(),
         settings.partitionBytesMax(),
+        settings.shardLifetime(),
+        settings.ttlDelay(),
         settings.capacity(),
         archive == null
             ? null

@@ -16,6 +16,7 @@ import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.service.index.IndexDelays;
 import dev.evenkeel.service.index.IndexReadBarrier;
+import dev.evenkeel.service.stream.ShardCloser;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -117,7 +118,8 @@ final class TestWiring {
       List<Operation> operations,
       Function<Interference, List<Operation>> rebuilt,
       LocalNodes nodes,
-      IndexWait indexWait) {
+      IndexWait indexWait,
+      ShardCloser shards) {
     List<Operation> all = new ArrayList<>();
     Set<String> names = new HashSet<>();
     for (Operation each : operations) {
@@ -128,7 +130,8 @@ final class TestWiring {
         all.add(each);
       }
     }
-    all.addAll(new TestOperations(environment, faults, names, catalogue, nodes, indexWait).all());
+    all.addAll(
+        new TestOperations(environment, faults, names, catalogue, nodes, indexWait, shards).all());
     return all;
   }
 }

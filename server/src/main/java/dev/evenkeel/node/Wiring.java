@@ -115,6 +115,8 @@ import dev.evenkeel.service.index.IndexReadBarrier;
 import dev.evenkeel.service.index.Propagator;
 import dev.evenkeel.service.scrub.Scrub;
 import dev.evenkeel.service.scrub.ScrubContext;
+import dev.evenkeel.service.stream.ShardCloser;
+import dev.evenkeel.service.stream.ShardRollover;
 import dev.evenkeel.service.stream.StreamReader;
 import dev.evenkeel.service.transaction.TransactionService;
 import java.io.IOException;
@@ -183,7 +185,7 @@ final class Wiring {
     this.system = new SystemPartition(router, nodes.routeService()::catalogueUpdates);
     this.startupState =
         StartupState.await(environment, nodes, zones, system, options, isMultiProcess);
-    this.live = LiveOptions.of(options);
+    this.live = LiveOptions.of(options, startupState.rollsShards());
     this.catalogue = startupState.catalogue();
     this.testing = new TestWiring(environment, catalogue, nodes, options);
     this.region = new RegionView(nodes, zones, catalogue);
@@ -557,9 +559,20 @@ final class Wiring {
     ChangeRetention retention = new ChangeRetention(nodes, environment);
     propagator.start(runner);
     retention.add(propagator);
-    StreamRetention streams =
-        new StreamRetention(environment.clock(), options.retention().streams());
+    StreamRetention streams = new StreamRetention(environment.clock(), options.retention());
     retention.add(streams);
+    ShardRollover rollover =
+        new ShardRollover(
+            nodes,
+            catalogue,
+            environment.clock(),
+            () ->
+                startupState.version().allows(Feature.SHARD_ROLLOVER)
+                    ? live.shardLifetime().get()
+                    : Duration.ZERO,
+            options.retention().streams());
+    retention.add(rollover);
+    runner.start(rollover.task());
     runner.start(retention.task());
     if (storesReplicas()) {
       autoadmin.start(
@@ -572,7 +585,13 @@ final class Wiring {
     }
     runner.start(
         new ExpirySweeper(
-                environment, options.telemetry(), nodes, catalogue, scheduler, testing::holdsExpiry)
+                environment,
+                options.telemetry(),
+                nodes,
+                catalogue,
+                scheduler,
+                live.ttlDelay(),
+                testing::holdsExpiry)
             .task());
     runner.start(new ExpiryBackfiller(environment, nodes, router, catalogue, scheduler).task());
   }
@@ -613,7 +632,11 @@ final class Wiring {
     all.add(new DescribeKey(arns));
     List<Operation> served =
         testing.addTo(
-            all, faults -> onItems(items.with(faults), transactions), nodes, items.indexWait());
+            all,
+            faults -> onItems(items.with(faults), transactions),
+            nodes,
+            items.indexWait(),
+            new ShardCloser(triggers.context().streams(), router, startupState.version()));
     MonitoringWiring.registerGauges(environment, options.telemetry());
     MemoryPool memory = environment.memory().requests();
     return new MeteredDispatcher(

@@ -17,6 +17,7 @@ import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.replication.storagenode.LocalNodes;
+import dev.evenkeel.service.stream.ShardCloser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -35,7 +36,8 @@ public record TestOperations(
     Set<String> operations,
     Catalogue catalogue,
     LocalNodes nodes,
-    IndexWait indexWait) {
+    IndexWait indexWait,
+    ShardCloser shards) {
   /// This operation only authorizes and audits a reset. The process then replaces the database.
   public static final String RESET = "Reset";
 
@@ -53,11 +55,17 @@ public record TestOperations(
       INPUT.optional("Millis", Shape.integer(1, MILLIS_MAX));
   private static final Structure ADD_FAULT = INPUT.build();
 
+  private static final Structure.Builder CLOSE = Structure.of("CloseShardsInput");
+  private static final Member<String> CLOSED_TABLE =
+      CLOSE.required("TableName", Shape.name(3, 255));
+  private static final Structure CLOSE_SHARDS = CLOSE.build();
+
   public List<Operation> all() {
     return Stream.of(
             new JsonOperation("AddFault", ADD_FAULT, this::add),
             withoutInput("ListFaults", TestOperations::list),
             withoutInput("ClearFaults", TestOperations::clear),
+            new JsonOperation("CloseShards", CLOSE_SHARDS, this::closeShards),
             withoutInput(RESET, _ -> JsonOut.start()))
         .map(each -> Operation.onVirtualThread(each, environment.tasks()))
         .toList();
@@ -71,9 +79,14 @@ public record TestOperations(
   private Faults enabled() {
     if (faults == null) {
       throw ApiException.validation(
-          "Reset and faults need a server that was started with --in-memory or --test-controls");
+          "Reset, faults and closing shards need a server that was started with --in-memory or --test-controls");
     }
     return faults;
+  }
+
+  private JsonOut closeShards(Members in) {
+    var _ = enabled();
+    return JsonOut.start().number("closed", shards.close(catalogue.named(in.need(CLOSED_TABLE))));
   }
 
   private JsonOut add(Members in) {
