@@ -69,8 +69,10 @@ class OrdinaryUseTest {
                       + " \"ReturnValuesOnConditionCheckFailure\": \"ALL_OLD\"");
           for (ServerProcess each :
               List.of(region.node(0), region.node(1), region.node(2), router)) {
-            assertThat(call(each, "TransactGetItems", reads).body()).contains("exceed 4 MB");
-            assertThat(call(each, "TransactWriteItems", checks).body()).contains("exceed 4 MB");
+            assertThat(call(each, "TransactGetItems", reads).body())
+                .contains("response is too large");
+            assertThat(call(each, "TransactWriteItems", checks).body())
+                .contains("response is too large");
           }
           awaitHealthy(router);
         });

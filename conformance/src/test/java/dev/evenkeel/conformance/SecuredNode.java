@@ -17,10 +17,15 @@ public final class SecuredNode implements AutoCloseable {
 
   /// @param regions all are served on one port
   public SecuredNode(Path directory, String... regions) throws Exception {
+    this(directory, false, regions);
+  }
+
+  public SecuredNode(Path directory, boolean isLikeAws, String... regions) throws Exception {
     this.directory = directory;
     Settings settings =
         SettingsFixture.of(
             directory.resolve("data"),
+            "like-aws=" + isLikeAws,
             // Nothing is written to a table with a trigger, so this function is never called.
             "functions=audit=http://127.0.0.1:1/",
             (regions.length == 1 ? "region=" : "regions=") + String.join(",", regions));

@@ -169,8 +169,10 @@ public final class SettingsReader {
         get(PARTITION_MAX),
         get(COPY_MAX),
         get(REBUILD_AFTER),
-        isSet(SHARD_LIFETIME) ? get(SHARD_LIFETIME) : null,
-        get(TTL_DELAY),
+        isSet(SHARD_LIFETIME)
+            ? get(SHARD_LIFETIME)
+            : get(LIKE_AWS) ? TestSettings.LIKE_AWS_SHARD_LIFETIME : null,
+        get(LIKE_AWS) ? getOr(TTL_DELAY, TestSettings.LIKE_AWS_TTL_DELAY) : get(TTL_DELAY),
         capacity,
         archive,
         archiveLimits(archive),

@@ -2,6 +2,7 @@ package dev.evenkeel.config;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,10 +21,18 @@ public record TestSettings(
     Map<String, String> initValues,
     boolean hasControls,
     int rootStatus,
-    boolean hasShortRetention, boolean isLikeAws) {
+    boolean hasShortRetention,
+    boolean isLikeAws) {
   /// Begins the name of each region with short retention. Data directories and nodes reject another
   /// region's name, so the setting cannot reach a cluster that was not named for it.
   public static final String DISPOSABLE = "disposable-";
+
+  /// The default with `--like-aws`. A test that lists a new stream's shards once can read its
+  /// records in this time, and a consumer that keeps running meets a rollover.
+  static final Duration LIKE_AWS_SHARD_LIFETIME = Duration.ofSeconds(10);
+
+  /// The default with `--like-aws`, which outlasts a test.
+  static final Duration LIKE_AWS_TTL_DELAY = Duration.ofMinutes(15);
 
   static final SettingKey<List<Path>> INIT =
       new SettingKey<>(
@@ -69,6 +78,7 @@ public record TestSettings(
   }
 
   TestSettings withoutInit() {
-    return new TestSettings(List.of(), initValues, hasControls, rootStatus, hasShortRetention, isLikeAws);
+    return new TestSettings(
+        List.of(), initValues, hasControls, rootStatus, hasShortRetention, isLikeAws);
   }
 }

@@ -85,7 +85,7 @@ class EncryptionTest {
       client.createTable(
           "orders", ",'SSESpecification':{'Enabled':true,'KMSMasterKeyId':'alias/mine'}");
       assertThat(client.call("DescribeTable", "{'TableName':'orders'}").get("KMSMasterKeyArn"))
-          .isEqualTo("arn:aws:kms:local:000000000000:alias/mine");
+          .matches("arn:aws:kms:local:000000000000:key/[0-9a-f-]{36}");
     }
   }
 

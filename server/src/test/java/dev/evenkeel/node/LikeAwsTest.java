@@ -44,6 +44,7 @@ class LikeAwsTest {
     }
     define("lagging", NewTable.of("lagging", "p:S").global("values", "v:S", "ALL"));
     define("streamed", NewTable.of("streamed", "p:S").provisioned(100, 100).stream("KEYS_ONLY"));
+    define("rolling", NewTable.of("rolling", "p:S").stream("KEYS_ONLY"));
     define("units", NewTable.of("units", "p:S").provisioned(1, 1));
     define("modes", NewTable.of("modes", "p:S").provisioned(1, 1));
     define(
@@ -197,12 +198,28 @@ class LikeAwsTest {
   }
 
   @Test
-  void timeToLiveChangesSlowlyAndOnceAnHour() {
+  void timeToLiveChangesOnceAnHourAndDeletesLate() {
     setExpiry(true).ok();
     assertThat(call("DescribeTimeToLive", "expiring", "").get("TimeToLiveStatus"))
         .isEqualTo("ENABLING");
     awaitText("'ENABLED'", "DescribeTimeToLive", "expiring");
     assertFails(setExpiry(false), INVALID, "modified multiple times");
+
+    String item = "'Item':{'p':{'S':'%s'},'e':{'N':'%d'}}";
+    long now = Instant.now().getEpochSecond();
+    call("PutItem", "expiring", item.formatted("recent", now - 60)).ok();
+    call("PutItem", "expiring", item.formatted("overdue", now - 3_600)).ok();
+    Await.until("the deletion", () -> !call("Scan", "expiring", "").body().contains("overdue"));
+    assertThat(call("Scan", "expiring", "").all("S")).containsExactly("recent");
+  }
+
+  @Test
+  void shardRollsOverDuringATest() {
+    put("rolling", "a", "v").ok();
+    String stream =
+        "{'StreamArn':'" + call("DescribeTable", "rolling", "").get("LatestStreamArn") + "'}";
+    assertThat(client.call(STREAMS + "DescribeStream", stream).all("ParentShardId")).isEmpty();
+    Await.text("ParentShardId", () -> client.call(STREAMS + "DescribeStream", stream).body());
   }
 
   @Test

@@ -67,7 +67,7 @@ class VectorApiTest {
         .isEqualTo(
             "{'SearchResults':[{'Item':{'p':{'S':'one'},'price':{'N':'9007199254740993'},'shop':{'S':'a'},'title':{'S':'t'}},'Score':1.0},{'Item':{'p':{'S':'five'},'price':{'N':'0.1'},'shop':{'S':'a'},'title':{'S':'t'}},'Score':5.0}],'ConsumedCapacity':{'VectorSearchRequestBytes':1024.0}}");
     assertThat(search("'TopK':2", "'ProjectionExpression':'e[2],secret','TopK':1"))
-        .isEqualTo("{'SearchResults':[{'Item':{'e':{'L':[{'N':'1'}]}},'Score':1.0}]}");
+        .isEqualTo("{'SearchResults':[{'Item':{'e':{'L':[{'N':'1.0'}]}},'Score':1.0}]}");
   }
 
   @ParameterizedTest
@@ -152,7 +152,7 @@ class VectorApiTest {
                 "things",
                 "'VectorIndexUpdates':[{'Create':%s}]"
                     .formatted(INDEX.replace("near", "wide").replace(":3", ":4"))))
-        .contains("must have the same Dimensions");
+        .contains("must use the same dimensions");
     assertThat(
             update(
                 "things",

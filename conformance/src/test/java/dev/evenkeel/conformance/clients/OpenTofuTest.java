@@ -12,10 +12,15 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Manages tables and identities with OpenTofu and the AWS provider. Both must be installed in one
 /// conda environment, whose `bin` directory is on the `PATH`.
 @Tag("clients")
+@ParameterizedClass(name = "like AWS: {0}")
+@ValueSource(booleans = {false, true})
 class OpenTofuTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
@@ -25,9 +30,11 @@ class OpenTofuTest {
   private static final String MORE =
       "-var=actions=[\"dynamodb:GetItem\",\"dynamodb:DeleteItem\",\"dynamodb:Scan\"]";
 
+  @Parameter private boolean isLikeAws;
+
   @Test
   void appliesChangesAndDestroys(@TempDir Path directory) throws Exception {
-    try (SecuredNode node = new SecuredNode(directory, REGION)) {
+    try (SecuredNode node = new SecuredNode(directory, isLikeAws, REGION)) {
       Tool tofu = initialize(node, directory, "main.tf");
       run(tofu, "apply", "-auto-approve");
       run(tofu, "plan", "-detailed-exitcode");
@@ -48,7 +55,8 @@ class OpenTofuTest {
 
   @Test
   void addsAndRemovesTheReplicasOfAGlobalTable(@TempDir Path directory) throws Exception {
-    try (SecuredNode node = new SecuredNode(directory, REGION, "eu-west-1", "us-west-2")) {
+    try (SecuredNode node =
+        new SecuredNode(directory, isLikeAws, REGION, "eu-west-1", "us-west-2")) {
       Tool tofu = initialize(node, directory, "replicas.tf");
       String other = "-var=replicas=[\"eu-west-1\",\"us-west-2\"]";
       List<String> list = List.of("aws", "dynamodb", "list-tables", "--region", "us-west-2");
@@ -66,7 +74,7 @@ class OpenTofuTest {
 
   @Test
   void everyResourceTypeIsStableAfterOneApply(@TempDir Path directory) throws Exception {
-    try (SecuredNode node = new SecuredNode(directory, REGION, "eu-west-1")) {
+    try (SecuredNode node = new SecuredNode(directory, isLikeAws, REGION, "eu-west-1")) {
       Tool tofu = initialize(node, directory, "resources.tf");
       run(tofu, "apply", "-auto-approve");
       run(tofu, "plan", "-detailed-exitcode");
@@ -81,7 +89,7 @@ class OpenTofuTest {
 
   @Test
   void createsChangesAndDestroysATrigger(@TempDir Path directory) throws Exception {
-    try (SecuredNode node = new SecuredNode(directory, REGION)) {
+    try (SecuredNode node = new SecuredNode(directory, isLikeAws, REGION)) {
       Tool tofu = initialize(node, directory, "trigger.tf");
       List<String> list = List.of("aws", "lambda", "list-event-source-mappings");
       for (String change : List.of("-var=is_changed=false", "-var=is_changed=true")) {

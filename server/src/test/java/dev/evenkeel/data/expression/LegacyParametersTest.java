@@ -120,7 +120,7 @@ class LegacyParametersTest {
         new AttributeCondition(ComparisonOperator.BETWEEN, List.of(n("5"), n("4")));
     assertThatThrownBy(() -> LegacyParameters.filter(Map.of("a", condition), null))
         .hasMessage(
-            "The BETWEEN condition was provided a range where the lower bound is greater than the"
+            "One or more parameter values were invalid: The BETWEEN condition was provided a range where the lower bound is greater than the"
                 + " upper bound");
   }
 

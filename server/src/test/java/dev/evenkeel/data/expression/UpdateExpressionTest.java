@@ -204,7 +204,7 @@ class UpdateExpressionTest {
         "ADD a :l | Incorrect operand type for operator or function; operator: ADD, operand type:"
             + " LIST, typeSet: ALLOWED_FOR_ADD_OPERAND",
         "DELETE a :n5 | Incorrect operand type for operator or function; operator: DELETE, operand"
-            + " type: NUMBER, typeSet: ALLOWED_FOR_DELETE_OPERAND",
+            + " type: NUMBER, typeSet: ALLOWED_FOR_ADD_OPERAND",
         "SET a = list_append(b, :m) | Incorrect operand type for operator or function; operator or"
             + " function: list_append, operand type: M",
         "SET a = b + :s | Incorrect operand type for operator or function; operator or function: +,"

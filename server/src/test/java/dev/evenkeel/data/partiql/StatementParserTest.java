@@ -205,8 +205,6 @@ class StatementParserTest {
           FOO = 1                                │ EXISTS can only be used in ExecuteTransaction write requests.
           FOO IS NOT MISSING                     │ EXISTS can only be used in ExecuteTransaction write requests.
           SELECT * FROM T."" WHERE a = 1         │ Path component cannot be an empty string
-          SELECT count(a) FROM T                 │ Unexpected path component at 1:8:5
-          SELECT 'a' FROM T                      │ Unexpected path component at 1:8:3
           SELECT a['b'] FROM T                   │ Unexpected path component at 1:10:3
           SELECT l[-1] FROM T                    │ List index is not within the allowable range; index: [-1] at 1:11:1
           SELECT l[9999999999] FROM T            │ List index is not within the allowable range; index: [9999999999] at 1:10:10
@@ -227,8 +225,8 @@ class StatementParserTest {
   @Test
   void positionsCountLinesAndColumns() {
     assertRejected(
-        "SELECT a,\n -- note\n /* two\n lines */ 'b\n c' FROM T",
-        "Unexpected path component at 4:11:6");
+        "SELECT a,\n -- note\n /* two\n lines */ b FROM T LIMIT 'b\n c'",
+        "Unsupported clause: LIMIT at 4:26:6");
   }
 
   @Test

@@ -102,7 +102,7 @@ final class ModelConstraintsTest {
         ApiException rejected = rejection(operation, each.body());
         if (rejected == null
             || rejected.kind() != ApiException.Kind.SERIALIZATION
-            || !each.problem().equals(rejected.getMessage())) {
+            || !each.problem().equals(String.valueOf(rejected.getMessage()))) {
           wrong.add(each + "\n  wants " + each.problem() + "\n  meets " + shown(rejected));
         }
       }
@@ -140,7 +140,11 @@ final class ModelConstraintsTest {
   private static List<ModelCases.Case> constraints(ModelCases of) {
     return of.constraints().stream()
         .filter(each -> !InputsTest.isIntentional(each.path() + " " + each.problem()))
-        // This error has its own message; see ValidationMessagesTest.
+        // These errors have their own messages; see ValidationMessagesTest and RecordedRulesTest.
+        .filter(each -> !each.member().equals("TableClass"))
+        .filter(each ->
+            !(each.operation().equals("UpdateItem")
+                && each.member().equals("ReturnConsumedCapacity")))
         .filter(each ->
             !(each.isAbsence()
                 && each.operation().equals("CreateTable")

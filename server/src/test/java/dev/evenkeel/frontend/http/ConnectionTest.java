@@ -148,6 +148,8 @@ class ConnectionTest {
     HttpReply response = harness.takeOne();
     assertThat(response.status()).isEqualTo(413);
     assertThat(response.closes()).isTrue();
+    assertThat(response.header("content-length")).isEqualTo("0");
+    assertThat(response.header("content-type")).isNull();
   }
 
   @Test

@@ -160,8 +160,9 @@ class PolicyTest {
   void builtInPoliciesAreValid(BuiltInPolicy builtIn) throws Exception {
     assertThat(
             Policy.parse(builtIn.document(), Policy.Type.IDENTITY)
-                .statements("dynamodb:DescribeStream"))
-        .isNotEmpty();
+                .statements("dynamodb:DescribeStream")
+                .isEmpty())
+        .isEqualTo(builtIn == BuiltInPolicy.AWS_LAMBDA_BASIC);
   }
 
   @ParameterizedTest

@@ -183,12 +183,12 @@ class TransactionsTest {
     }
     assertThat(List.of(transact(null, checks), prepare(FIRST, checks), transact(null, returning)))
         .allSatisfy(
-            outcome -> assertThat(outcome).asString().contains("Rejected", "cannot exceed 4 MB"));
+            outcome -> assertThat(outcome).asString().contains("Rejected", "cannot exceed 4MB"));
     List<byte[]> keys = IntStream.range(0, count).mapToObj(i -> stored("k" + i)).toList();
     assertThat(partition.multiRead(new Request.ReadItems(GROUP, keys)))
         .as("the outcome of a read")
         .asString()
-        .contains("cannot exceed 4 MB");
+        .contains("cannot exceed 4MB");
     assertThat(transact(null, failing)).isInstanceOf(WriteOutcome.Canceled.class);
     assertThat(partition.pendingTransactions()).isEmpty();
   }

@@ -45,8 +45,8 @@ final class SizeLimits {
     }
     int fitting = Limits.TRANSACTION_BYTES_MAX / ITEM_BYTES;
     for (ZonedNode process : calls.region.nodes()) {
-      expect(process, "TransactGetItems", gets, "cannot exceed 4 MB");
-      expect(process, "TransactWriteItems", checks, "cannot exceed 4 MB");
+      expect(process, "TransactGetItems", gets, "response is too large");
+      expect(process, "TransactWriteItems", checks, "response is too large");
     }
     expect(calls.anyProcess(), "TransactGetItems", gets.subList(0, fitting), "\"Responses\"");
     expect(
@@ -74,7 +74,7 @@ final class SizeLimits {
     List<String> actions = puts.stream().map(each -> "{'Put':" + each + "}").toList();
     for (ZonedNode process : calls.region.nodes()) {
       calls.until(() -> process, "Scan", Calls.named(TABLE), ClientResponse::isOk);
-      expect(process, "TransactWriteItems", actions, "cannot exceed 4 MB");
+      expect(process, "TransactWriteItems", actions, "cannot exceed 4MB");
     }
     calls.delete(TABLE);
   }

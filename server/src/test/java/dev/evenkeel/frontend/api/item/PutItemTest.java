@@ -3,6 +3,7 @@ package dev.evenkeel.frontend.api.item;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.frontend.api.TestDatabase;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -60,7 +61,7 @@ final class PutItemTest {
       quoteCharacter = '"',
       textBlock =
           """
-          'ReturnValues':'X'                        | Value 'X' at 'returnValues' failed to satisfy constraint: Member must satisfy enum value set: [ALL_NEW, UPDATED_OLD, ALL_OLD, NONE, UPDATED_NEW]
+          'ReturnValues':'X'                        | Failed to satisfy constraint: Member must satisfy enum value set: [ALL_OLD, UPDATED_OLD, ALL_NEW, UPDATE_NEW, NONE]
           'ReturnConsumedCapacity':'X'              | Value 'X' at 'returnConsumedCapacity' failed to satisfy constraint: Member must satisfy enum value set: [INDEXES, TOTAL, NONE]
           'ReturnItemCollectionMetrics':'X'         | Value 'X' at 'returnItemCollectionMetrics' failed to satisfy constraint: Member must satisfy enum value set: [SIZE, NONE]
           'ReturnValuesOnConditionCheckFailure':'X' | Value 'X' at 'returnValuesOnConditionCheckFailure' failed to satisfy constraint: Member must satisfy enum value set: [ALL_OLD, NONE]
@@ -169,13 +170,13 @@ final class PutItemTest {
           'AAF='    | Invalid last non-pad Base64 character dectected
           true      | TRUE_VALUE cannot be converted to ByteBuffer
           {}        | Start of structure or map found where not expected
-          []        | Unrecognized collection type class java.nio.ByteBuffer
+          []        |
           """)
-  void rejectsInvalidBase64(String text, String message) {
+  void rejectsInvalidBase64(String text, @Nullable String message) {
     assertThat(database.rejection("PutItem", item(",'x':{'B':" + text + "}")))
-        .isEqualTo("SerializationException: " + message);
+        .isEqualTo(serialization(message));
     assertThat(database.rejection("PutItem", item(",'x':{'BS':['AQ=='," + text + "]}")))
-        .isEqualTo("SerializationException: " + message);
+        .isEqualTo(serialization(message));
   }
 
   @Test
@@ -192,9 +193,9 @@ final class PutItemTest {
       quoteCharacter = '"',
       textBlock =
           """
-          'Item':[]                 | Unrecognized collection type java.util.Map<java.lang.String, com.amazonaws.dynamodb.v20120810.AttributeValue>
+          'Item':[]                 |
           'Item':'x'                | Unexpected field type
-          'Item':{'h':[]}           | Unrecognized collection type class com.amazonaws.dynamodb.v20120810.AttributeValue
+          'Item':{'h':[]}           |
           'Item':{'h':'x'}          | Unexpected value type in payload
           'Item':{'h':{'S':1}}      | NUMBER_VALUE cannot be converted to String
           'Item':{'h':{'N':1}}      | NUMBER_VALUE cannot be converted to String
@@ -204,16 +205,15 @@ final class PutItemTest {
           'Item':{'h':{'BOOL':1}}   | NUMBER_VALUE cannot be converted to Boolean
           'Item':{'h':{'SS':'x'}}   | Unexpected field type
           'Item':{'h':{'SS':{}}}    | Start of structure or map found where not expected
-          'Item':{'h':{'SS':[[]]}}  | Unrecognized collection type class java.lang.String
+          'Item':{'h':{'SS':[[]]}}  |
           'Item':{'h':{'L':['x']}}  | Unexpected value type in payload
-          'Item':{'h':{'L':[[]]}}   | Unrecognized collection type class com.amazonaws.dynamodb.v20120810.AttributeValue
-          'Item':{'h':{'M':[]}}     | Unrecognized collection type java.util.Map<java.lang.String, com.amazonaws.dynamodb.v20120810.AttributeValue>
+          'Item':{'h':{'L':[[]]}}   |
+          'Item':{'h':{'M':[]}}     |
           'Item':{},'Expected':{'a':{'Value':'x'}} | Unexpected field type
           'Item':{},'Expected':{'a':{'AttributeValueList':['x']}} | Unexpected value type in payload
           """)
-  void rejectsWrongJsonTypesWithAwsMessages(String members, String message) {
-    assertThat(database.rejection("PutItem", members))
-        .isEqualTo("SerializationException: " + message);
+  void rejectsWrongJsonTypesWithAwsMessages(String members, @Nullable String message) {
+    assertThat(database.rejection("PutItem", members)).isEqualTo(serialization(message));
   }
 
   @Test
@@ -241,5 +241,9 @@ final class PutItemTest {
   void rejectsMalformedValues(String value, String message) {
     assertThat(database.rejection("PutItem", item(",'x':" + value)))
         .isEqualTo("ValidationException: " + message);
+  }
+
+  private static String serialization(@Nullable String message) {
+    return "SerializationException" + (message == null ? "" : ": " + message);
   }
 }

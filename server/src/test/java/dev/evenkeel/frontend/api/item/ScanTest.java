@@ -106,8 +106,8 @@ final class ScanTest {
           'Segment':0                       | The TotalSegments parameter is required but was not present in the request when Segment parameter is present
           'TotalSegments':2                 | The Segment parameter is required but was not present in the request when parameter TotalSegments is present
           'TotalSegments':2,'Segment':2     | The Segment parameter is zero-based and must be less than parameter TotalSegments
-          'TotalSegments':0,'Segment':0     | 1 validation error detected: Value '0' at 'totalSegments' failed to satisfy constraint: Member must have value greater than or equal to 1
-          'TotalSegments':1000001,'Segment':0 | 1 validation error detected: Value '1000001' at 'totalSegments' failed to satisfy constraint: Member must have value less than or equal to 1000000
+          'TotalSegments':0,'Segment':0     | 1 validation error detected: Value at 'TotalSegments' failed to satisfy constraint: Member must have value greater than or equal to 1
+          'TotalSegments':1000001,'Segment':0 | 1 validation error detected: Value at 'TotalSegments' failed to satisfy constraint: Member must have value less than or equal to 1000000
           'IndexName':'nope'                | The table does not have the specified index: nope
           'ExclusiveStartKey':{'x':{'N':'1'}} | The provided starting key is invalid
           'ExclusiveStartKey':{'h':{'N':'1'},'x':{'N':'1'}} | The provided starting key is invalid

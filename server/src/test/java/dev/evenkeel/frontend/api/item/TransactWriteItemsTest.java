@@ -69,7 +69,7 @@ class TransactWriteItemsTest {
                 "DeleteItem", "'Key':{'h':{'S':'a'}},'ConditionExpression':'" + condition + "'"))
         .endsWith(text);
     assertThat(database.rejection("Scan", "'FilterExpression':'" + condition + "'"))
-        .endsWith(" expression size: " + condition.length());
+        .endsWith("maximum allowed size;");
   }
 
   @Test
@@ -166,7 +166,7 @@ class TransactWriteItemsTest {
       String again = database.ok("TransactWriteItems", request);
       assertThat(again).contains("'ReadCapacityUnits':2").doesNotContain("WriteCapacityUnits");
       assertThat(database.rejection("TransactWriteItems", with(token, put("z", "1"))))
-          .startsWith("IdempotentParameterMismatchException: DynamoDB rejected the request");
+          .startsWith("IdempotentParameterMismatchException: Specified idempotent token was used");
     }
     assertThat(database.ok("GetItem", "'ConsistentRead':true,'Key':{'h':{'S':'a'}}"))
         .contains("'n':{'N':'1'}");
@@ -301,7 +301,8 @@ class TransactWriteItemsTest {
       puts[i] = put("k" + i, large);
     }
     assertThat(database.rejection("TransactWriteItems", items(puts)))
-        .isEqualTo("ValidationException: Transaction request cannot exceed 4 MB in size");
+        .isEqualTo(
+            "ValidationException: Transaction payload size cannot exceed 4MB. Payload Size: 4389045");
     database.ok("TransactWriteItems", items(java.util.Arrays.copyOf(puts, 8)));
     assertThat(value("k7")).hasSize(399_000);
   }

@@ -163,7 +163,11 @@ final class UpdateTableTest {
         .containsPattern(
             "\"SSEDescription\":\\{\"Status\":\"ENABLED\",\"SSEType\":\"KMS\",\"KMSMasterKeyArn\":"
                 + "\"arn:aws:kms:local:000000000000:key/[0-9a-f-]{36}\"}");
-    assertThat(update("\"SSESpecification\":{\"Enabled\":false}")).doesNotContain("SSEDescription");
+    assertThat(update("\"SSESpecification\":{\"Enabled\":false}"))
+        .contains("\"SSEDescription\":{\"Status\":\"UPDATING\"");
+    assertThat(tables.call("DescribeTable", "{\"TableName\":\"abc\"}"))
+        .contains("TableArn")
+        .doesNotContain("SSEDescription");
   }
 
   @ParameterizedTest

@@ -80,7 +80,8 @@ public final class ModelCases {
   /// not declare.
   private static final String VALUE_KEY = "ExpressionAttributeValueVariable";
 
-  private static final String CLASS = "com.amazonaws.dynamodb.v20120810.";
+  /// What `String.valueOf` returns for an error without a message.
+  private static final String NO_MESSAGE = "null";
 
   private final ServiceModel model;
   private final String operation;
@@ -202,9 +203,9 @@ public final class ModelCases {
       return;
     }
     if (!position.listed && isReportedAlone(position.at, constraint, value)) {
-      boolean ofUpdate = position.at.equals("ReturnValues");
+      boolean isEnum = position.at.matches("ReturnValues|ConditionalOperator");
       String problem =
-          ofUpdate
+          isEnum
               ? "Failed to satisfy constraint: Member must satisfy enum value set: ["
               : "Value at '" + position.at + "' failed to satisfy constraint: " + constraint;
       add(position.at, embed.apply(value), problem, true);
@@ -228,8 +229,11 @@ public final class ModelCases {
     boolean search = operation.equals("Query") || operation.equals("Scan");
     return isOfItems()
         && ((at.endsWith("TableName") && value.equals(""))
-            || (search && at.matches("Limit|Segment") && constraint.contains("greater"))
-            || (operation.equals("UpdateItem") && at.equals("ReturnValues"))
+            || (search
+                && at.matches("Limit|Segment|TotalSegments|AttributesToGet")
+                && constraint.startsWith("Member must have"))
+            || (operation.matches("(Put|Update|Delete)Item")
+                && at.matches("ReturnValues|ConditionalOperator"))
             || WITHOUT_VALUE.matcher(at).matches());
   }
 
@@ -345,19 +349,19 @@ public final class ModelCases {
   private void wrongTypes(String shape, Position position, UnaryOperator<Object> embed) {
     String scalar = position.element ? "Unexpected value type in payload" : "Unexpected field type";
     String structure = "Start of structure or map found where not expected";
-    String list = "Unrecognized collection type ";
+
     switch (model.type(shape)) {
       case "string" -> {
         type(position, embed.apply(1L), "NUMBER_VALUE cannot be converted to String");
         type(position, embed.apply(true), "TRUE_VALUE cannot be converted to String");
-        type(position, embed.apply(List.of()), list + "class java.lang.String");
+        type(position, embed.apply(List.of()), NO_MESSAGE);
         type(position, embed.apply(Map.of()), structure);
       }
       case "integer", "long", "double" -> {
         String type = model.type(shape);
         String name = Character.toUpperCase(type.charAt(0)) + type.substring(1);
         type(position, embed.apply("1"), "STRING_VALUE cannot be converted to " + name);
-        type(position, embed.apply(List.of()), list + "class java.lang." + name);
+        type(position, embed.apply(List.of()), NO_MESSAGE);
         type(position, embed.apply(Map.of()), structure);
       }
       case "timestamp" ->
@@ -365,7 +369,7 @@ public final class ModelCases {
       case "boolean" -> {
         type(position, embed.apply(1L), "NUMBER_VALUE cannot be converted to Boolean");
         type(position, embed.apply("true"), "Unexpected token received from parser");
-        type(position, embed.apply(List.of()), list + "class java.lang.Boolean");
+        type(position, embed.apply(List.of()), NO_MESSAGE);
         type(position, embed.apply(Map.of()), structure);
       }
       case "list" -> {
@@ -373,22 +377,12 @@ public final class ModelCases {
         type(position, embed.apply(Map.of()), structure);
       }
       case "structure", "map" -> {
-        boolean map = model.type(shape).equals("map");
         type(position, embed.apply("x"), scalar);
         type(position, embed.apply(1L), scalar);
-        type(position, embed.apply(List.of()), list + (map ? "" : "class ") + javaType(shape));
+        type(position, embed.apply(List.of()), NO_MESSAGE);
       }
       default -> throw new IllegalStateException(shape + " is " + model.type(shape));
     }
-  }
-
-  private String javaType(String shape) {
-    return switch (model.type(shape)) {
-      case "list" -> "java.util.List<" + javaType(model.part(shape, "member")) + ">";
-      case "map" -> "java.util.Map<java.lang.String, " + javaType(model.part(shape, "value")) + ">";
-      case "structure" -> CLASS + shape;
-      default -> "java.lang.String";
-    };
   }
 
   private void type(Position position, Object request, String problem) {

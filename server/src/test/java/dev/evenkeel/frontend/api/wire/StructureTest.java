@@ -167,26 +167,26 @@ final class StructureTest {
           TableName | false           | FALSE_VALUE cannot be converted to String
           TableName | 23              | NUMBER_VALUE cannot be converted to String
           TableName | 34.56           | DECIMAL_VALUE cannot be converted to String
-          TableName | []              | Unrecognized collection type class java.lang.String
+          TableName | []              |
           TableName | {}              | Start of structure or map found where not expected
           Limit     | "23"            | STRING_VALUE cannot be converted to Integer
           Limit     | true            | TRUE_VALUE cannot be converted to Integer
-          Limit     | []              | Unrecognized collection type class java.lang.Integer
+          Limit     | []              |
           Limit     | {}              | Start of structure or map found where not expected
           Units     | "23"            | STRING_VALUE cannot be converted to Long
           Flag      | "true"          | Unexpected token received from parser
           Flag      | 1               | NUMBER_VALUE cannot be converted to Boolean
-          Flag      | []              | Unrecognized collection type class java.lang.Boolean
+          Flag      | []              |
           KeySchema | "23"            | Unexpected field type
           KeySchema | {}              | Start of structure or map found where not expected
           KeySchema | [1]             | Unexpected value type in payload
-          KeySchema | [[]]            | Unrecognized collection type class com.amazonaws.dynamodb.v20120810.KeySchemaElement
+          KeySchema | [[]]            |
           Map       | 1               | Unexpected field type
-          Map       | []              | Unrecognized collection type java.util.Map<java.lang.String, java.util.List<java.lang.String>>
+          Map       | []              |
           One       | 1               | Unexpected field type
-          One       | []              | Unrecognized collection type class com.amazonaws.dynamodb.v20120810.KeySchemaElement
+          One       | []              |
           """)
-  void rejectsWrongJsonTypesWithAwsMessages(String member, String value, String message) {
+  void rejectsWrongJsonTypesWithAwsMessages(String member, String value, @Nullable String message) {
     assertSerialization("{\"" + member + "\":" + value + "}", message);
   }
 
@@ -264,8 +264,7 @@ final class StructureTest {
     String bad = "{\"Delegated\":{\"a\":{\"b\":[1,2]}},\"TableName\":\"abc\"";
     assertThat(rejection(bad + ",\"Limit\":0}")).hasMessageContaining("at 'limit'");
     assertSerialization(bad + ",", null);
-    assertSerialization(
-        bad + ",\"Limit\":[]}", "Unrecognized collection type class java.lang.Integer");
+    assertSerialization(bad + ",\"Limit\":true}", "TRUE_VALUE cannot be converted to Integer");
     assertSerialization("{\"Delegated\":1}", "Unexpected field type");
     assertSerialization("{\"Two\":{\"Things\":[1]}}", "Unexpected value type in payload");
   }
