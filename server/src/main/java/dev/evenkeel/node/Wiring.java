@@ -98,10 +98,9 @@ import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.CrashGuard;
 import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.platform.task.TaskRunner;
-import dev.evenkeel.replication.storagenode.ChangeRetention;
+import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.storagenode.HotKeyCollector;
 import dev.evenkeel.replication.storagenode.LocalNodes;
-import dev.evenkeel.replication.storagenode.StreamRetention;
 import dev.evenkeel.replication.vector.VectorMemory;
 import dev.evenkeel.service.archive.ArchiveGuard;
 import dev.evenkeel.service.archive.ArchiveOptions;
@@ -116,7 +115,6 @@ import dev.evenkeel.service.index.Propagator;
 import dev.evenkeel.service.scrub.Scrub;
 import dev.evenkeel.service.scrub.ScrubContext;
 import dev.evenkeel.service.stream.ShardCloser;
-import dev.evenkeel.service.stream.ShardRollover;
 import dev.evenkeel.service.stream.StreamReader;
 import dev.evenkeel.service.transaction.TransactionService;
 import java.io.IOException;
@@ -127,6 +125,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -177,7 +176,6 @@ final class Wiring {
     this.nodes = nodes;
     this.zones = zones;
     this.options = options;
-
     this.arns = new Arns(options.region());
     this.isMultiProcess = zones.mayGrow() || nodes.size() < zones.zones().size();
     this.replicas = new RegionReplicas(nodes, zones);
@@ -556,32 +554,11 @@ final class Wiring {
 
   /// Starts the tasks for global indexes, streams, autoadmin and TTL.
   private void startPartitionTasks(Propagator propagator, NodeRegistry nodeRegistry) {
-    ChangeRetention retention = new ChangeRetention(nodes, environment);
-    propagator.start(runner);
-    retention.add(propagator);
-    StreamRetention streams = new StreamRetention(environment.clock(), options.retention());
-    retention.add(streams);
-    ShardRollover rollover =
-        new ShardRollover(
-            nodes,
-            catalogue,
-            environment.clock(),
-            () ->
-                startupState.version().allows(Feature.SHARD_ROLLOVER)
-                    ? live.shardLifetime().get()
-                    : Duration.ZERO,
-            options.retention().streams());
-    retention.add(rollover);
-    runner.start(rollover.task());
-    runner.start(retention.task());
+    List<Predicate<StorageReplica>> isConsumed =
+        new ChangeWiring(environment, nodes, startupState)
+            .start(runner, propagator, options.retention(), live.shardLifetime());
     if (storesReplicas()) {
-      autoadmin.start(
-          runner,
-          nodeRegistry,
-          List.of(
-              propagator::isDoneWith,
-              streams::isDoneWith,
-              replica -> !replica.progress().archived().isBehind()));
+      autoadmin.start(runner, nodeRegistry, isConsumed);
     }
     runner.start(
         new ExpirySweeper(

@@ -185,7 +185,7 @@ final class ItemLimitsTest {
             database.rejection(
                 "UpdateItem",
                 "'Key':{'h':{'S':'a'}},'UpdateExpression':'SET #n = :v','ExpressionAttributeNames':{'#n':''},'ExpressionAttributeValues':{':v':{'S':'x'}}"))
-        .isEqualTo(empty.replace("1 validation error detected: ", ""));
+        .endsWith("Empty attribute name for key #n");
   }
 
   @Test

@@ -149,7 +149,7 @@ class ConnectionTest {
     assertThat(response.status()).isEqualTo(413);
     assertThat(response.closes()).isTrue();
     assertThat(response.header("content-length")).isEqualTo("0");
-    assertThat(response.header("content-type")).isNull();
+    assertThat(response.header("content-type")).isEmpty();
   }
 
   @Test

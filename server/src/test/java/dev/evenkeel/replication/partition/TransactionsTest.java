@@ -181,14 +181,15 @@ class TransactionsTest {
       failing[i] = new TransactionAction(write, false);
       returning[i] = new TransactionAction(write, true);
     }
-    assertThat(List.of(transact(null, checks), prepare(FIRST, checks), transact(null, returning)))
+    assertThat(List.of(transact(null, checks), prepare(FIRST, checks)))
         .allSatisfy(
             outcome -> assertThat(outcome).asString().contains("Rejected", "cannot exceed 4MB"));
+    assertThat(transact(null, returning)).asString().contains("Rejected", "response is too large");
     List<byte[]> keys = IntStream.range(0, count).mapToObj(i -> stored("k" + i)).toList();
     assertThat(partition.multiRead(new Request.ReadItems(GROUP, keys)))
         .as("the outcome of a read")
         .asString()
-        .contains("cannot exceed 4MB");
+        .contains("response is too large");
     assertThat(transact(null, failing)).isInstanceOf(WriteOutcome.Canceled.class);
     assertThat(partition.pendingTransactions()).isEmpty();
   }

@@ -48,11 +48,13 @@ final class DeleteBackup implements Operation.Blocking {
       throw ApiException.validation("A system backup cannot be deleted");
     }
     rules.imitation().checkAvailable(backup);
-@Nullable Backup deleted =
+    @Nullable Backup deleted =
         rules.requireArchive().backups().change(backup.id(), this::deleteIfUnused);
+    if (deleted == null) {
+      throw BackupRules.notFound(backup.arn());
+    }
     JsonOut out = JsonOut.start();
-    BackupJson.description(
-        deleted == null ? backup.with(Backup.State.DELETED) : deleted, rules.retention(), out);
+    BackupJson.description(deleted, rules.retention(), out);
     return Response.ok(out);
   }
 
@@ -61,16 +63,19 @@ final class DeleteBackup implements Operation.Blocking {
   private Backup deleteIfUnused(Backup backup) {
     tables.catalogue().refresh();
     if (backup.state() == Backup.State.DELETED) {
-  // A concurrent request has deleted it.
-  throw BackupRules.notFound(backup.arn());
-}
-if (backup.state() == Backup.State.CREATING && !backup.isStalled()) {
-  throw ApiException.of(ApiException.Kind.BACKUP_IN_USE, "Backup is being created: " + backup.arn());
-}
-if (isBeingRestored(backup)) {
-  throw ApiException.of(ApiException.Kind.BACKUP_IN_USE, "Backup is being used to restore table: " + backup.arn());
-}
-return backup.with(Backup.State.DELETED);
+      // A concurrent request has deleted it.
+      throw BackupRules.notFound(backup.arn());
+    }
+    if (backup.state() == Backup.State.CREATING && !backup.isStalled()) {
+      throw ApiException.of(
+          ApiException.Kind.BACKUP_IN_USE, "Backup is being created: " + backup.arn());
+    }
+    if (isBeingRestored(backup)) {
+      throw ApiException.of(
+          ApiException.Kind.BACKUP_IN_USE,
+          "Backup is being used to restore table: " + backup.arn());
+    }
+    return backup.with(Backup.State.DELETED);
   }
 
   private boolean isBeingRestored(Backup backup) {

@@ -424,6 +424,10 @@ public final class ModelCases {
     if (shape.equals(ATTRIBUTE_VALUE)) {
       return Map.of("S", "a");
     }
+    if (shape.equals("TransactWriteItem")) {
+      // The model does not declare that one action is required.
+      return Map.of("Delete", minimal("Delete"));
+    }
     long min = model.bound(shape, "min", 0);
     return switch (model.type(shape)) {
       case "string" ->
