@@ -155,7 +155,13 @@ resource "aws_dynamodb_table_export" "full" {
   depends_on       = [aws_dynamodb_table_item.cart, aws_dynamodb_table_replica.carts]
 }
 
+variable "is_like_aws" {
+  type = bool
+}
+
+# AWS rejects an incremental export of less than 15 minutes.
 resource "aws_dynamodb_table_export" "incremental" {
+  count       = var.is_like_aws ? 0 : 1
   table_arn   = aws_dynamodb_table.carts.arn
   export_type = "INCREMENTAL_EXPORT"
   s3_bucket   = "exports"

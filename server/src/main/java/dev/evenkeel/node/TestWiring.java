@@ -20,11 +20,9 @@ import dev.evenkeel.service.stream.ShardCloser;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Connects the faults on request and `--like-aws` to a database. Without test controls and that
@@ -76,14 +74,24 @@ final class TestWiring {
     }
     for (Table table : catalogue.tables()) {
       for (TableIndex index : table.derivedState().globalIndexes()) {
-        Stream.generate(() -> indexWait.whenCaughtUp(table.schema(), index.definition()))
-            .limit(table.servesItems() && index.serves() ? INDEX_WAITS_MAX : 0)
-            .takeWhile(Objects::nonNull)
-            .forEach(CompletableFuture::join);
+        if (table.servesItems() && index.serves()) {
+          awaitCaughtUp(indexWait, table, index);
+        }
       }
     }
     aws.start();
     admission.limitPartitions(true);
+  }
+
+  private static void awaitCaughtUp(IndexWait indexWait, Table table, TableIndex index) {
+    for (int waits = 0; waits < INDEX_WAITS_MAX; waits++) {
+      @Nullable CompletableFuture<Void> wait =
+          indexWait.whenCaughtUp(table.schema(), index.definition());
+      if (wait == null) {
+        return;
+      }
+      wait.join();
+    }
   }
 
   /// Whether autoadmin must leave the table in its state for now.

@@ -75,12 +75,15 @@ class OpenTofuTest {
   @Test
   void everyResourceTypeIsStableAfterOneApply(@TempDir Path directory) throws Exception {
     try (SecuredNode node = new SecuredNode(directory, isLikeAws, REGION, "eu-west-1")) {
-      Tool tofu = initialize(node, directory, "resources.tf");
+      Tool tofu =
+          initialize(node, directory, "resources.tf")
+              .with("TF_VAR_is_like_aws", Boolean.toString(isLikeAws));
       run(tofu, "apply", "-auto-approve");
       run(tofu, "plan", "-detailed-exitcode");
       assertThat(node.root().in(REGION).call("Scan", "{'TableName':'imported'}").all("S"))
           .containsExactly("a");
-      assertThat(run(tofu, "destroy", "-auto-approve")).contains("16 destroyed");
+      assertThat(run(tofu, "destroy", "-auto-approve"))
+          .contains((isLikeAws ? 15 : 16) + " destroyed");
       for (String region : List.of(REGION, "eu-west-1")) {
         assertThat(node.root().in(region).call("ListTables", "{}").body()).contains("[]");
       }

@@ -15,7 +15,6 @@ import dev.evenkeel.service.index.IndexDelays;
 import java.time.Duration;
 import java.util.List;
 /// Imitates AWS's timing and limits. Until [#start], nothing takes longer and no change is counted.
-import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -161,9 +160,8 @@ public final class AwsImitation implements Imitation, IndexDelays {
   /// A request with only default options has no scope, so its token also matches after a restart
   /// with or without this setting.
   @Override
-  public String tokenScope(Supplier<Stream<@Nullable String>> options) {
-    List<String> values =
-        options.get().map(value -> Objects.requireNonNullElse(value, "NONE")).toList();
+  public String tokenScope(Supplier<Stream<String>> options) {
+    List<String> values = options.get().toList();
     return values.stream().allMatch("NONE"::equals) ? "" : values.toString();
   }
 

@@ -62,7 +62,8 @@ public record Decision(Principal.@Nullable Source source, boolean isExplicit) {
     return source == null;
   }
 
-  /// Returns AWS's message for a denial. STS gives no reason if no policy allows a role.
+  /// Returns AWS's message for a denial. STS gives no reason if the caller has no policy for a
+  /// role.
   public String message(Principal caller, Access access) {
     String reason =
         isExplicit
@@ -74,12 +75,16 @@ public record Decision(Principal.@Nullable Source source, boolean isExplicit) {
                 + " allows the "
                 + access.action()
                 + " action";
+    boolean omitsReason =
+        !isExplicit
+            && source == Principal.Source.IDENTITY
+            && access.action().equals("sts:AssumeRole");
     return "User: "
         + caller.arn()
         + " is not authorized to perform: "
         + access.action()
         + " on resource: "
         + access.resource()
-        + (isExplicit || !access.action().equals("sts:AssumeRole") ? " " + reason : "");
+        + (omitsReason ? "" : " " + reason);
   }
 }

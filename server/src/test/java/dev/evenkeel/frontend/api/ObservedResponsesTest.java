@@ -94,7 +94,8 @@ final class ObservedResponsesTest {
 
   private static boolean isDocumented(String reason, List<String> documentation) {
     return !reason.isEmpty()
-        && documentation.stream().anyMatch(line -> line.startsWith("- " + reason));
+        && documentation.stream()
+            .anyMatch(line -> line.startsWith("- " + reason) || line.startsWith("| " + reason));
   }
 
   @SuppressWarnings("unchecked")

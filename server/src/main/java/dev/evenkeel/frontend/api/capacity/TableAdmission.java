@@ -1,6 +1,5 @@
 package dev.evenkeel.frontend.api.capacity;
 
-import java.util.function.BooleanSupplier;
 import dev.evenkeel.cluster.admission.NodeLimits;
 import dev.evenkeel.cluster.admission.RouterBuckets;
 import dev.evenkeel.cluster.message.WriteOutcome;
@@ -14,6 +13,7 @@ import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.telemetry.RequestMeters;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +38,8 @@ public final class TableAdmission {
   public TableAdmission(
       RouterBuckets buckets,
       Clock clock,
-      BooleanSupplier enforces, Supplier<NodeLimits> node,
+      BooleanSupplier enforces,
+      Supplier<NodeLimits> node,
       Telemetry telemetry) {
     this.node = node;
     this.buckets = buckets;
@@ -194,7 +195,8 @@ public final class TableAdmission {
       return exhaustedError(resource);
     }
     boolean isAdmitted =
-        !enforces.getAsBoolean() || buckets.take(resource.meter(), resource.rate(), resource.ceiling(), halves, now());
+        !enforces.getAsBoolean()
+            || buckets.take(resource.meter(), resource.rate(), resource.ceiling(), halves, now());
     return isAdmitted ? null : exhaustedError(resource);
   }
 

@@ -57,7 +57,7 @@ public final class AdmittedTransactions {
   /// @param options see [Imitation#tokenScope]
   public WriteResult write(
       @Nullable String token,
-      Supplier<Stream<@Nullable String>> options,
+      Supplier<Stream<String>> options,
       List<TransactionAction> actions,
       ResponseBudget budget) {
     Attempt.onSend();

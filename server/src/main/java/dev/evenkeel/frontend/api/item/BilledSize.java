@@ -18,9 +18,11 @@ public record BilledSize(List<GlobalIndex> indexes) {
 
   /// @param table null if it has been deleted
   static BilledSize in(@Nullable Table table) {
-    List<TableIndex> all = table == null ? List.of() : table.derivedState().globalIndexes();
-    for (int i = 0; i < all.size(); i++) {
-      if (table != null && all.get(i).isVector()) {
+    if (table == null) {
+      return PLAIN;
+    }
+    for (TableIndex index : table.derivedState().globalIndexes()) {
+      if (index.isVector()) {
         return new BilledSize(table.derivedState().maintained());
       }
     }

@@ -108,7 +108,9 @@ final class TransactWriteItems implements Operation.WithCaller {
         transactions.write(
             in.get(CLIENT_REQUEST_TOKEN),
             () ->
-                Stream.of(in.get(RETURN_CONSUMED_CAPACITY), in.get(RETURN_ITEM_COLLECTION_METRICS)),
+                Stream.of(
+                    in.get(RETURN_CONSUMED_CAPACITY, "NONE"),
+                    in.get(RETURN_ITEM_COLLECTION_METRICS, "NONE")),
             actions,
             caller.budget());
     return switch (result) {

@@ -200,7 +200,7 @@ public final class ExecuteTransaction implements Operation.WithCaller {
     WriteResult result =
         transactions.write(
             in.get(CLIENT_REQUEST_TOKEN),
-            () -> Stream.of(in.get(RETURN_CONSUMED_CAPACITY)),
+            () -> Stream.of(in.get(RETURN_CONSUMED_CAPACITY, "NONE")),
             actions,
             budget);
     return switch (result) {
