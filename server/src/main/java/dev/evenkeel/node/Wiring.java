@@ -555,7 +555,7 @@ final class Wiring {
   /// Starts the tasks for global indexes, streams, autoadmin and TTL.
   private void startPartitionTasks(Propagator propagator, NodeRegistry nodeRegistry) {
     List<Predicate<StorageReplica>> isConsumed =
-        new ChangeWiring(environment, nodes, startupState)
+        new RetentionWiring(environment, nodes, startupState)
             .start(runner, propagator, options.retention(), live.shardLifetime());
     if (storesReplicas()) {
       autoadmin.start(runner, nodeRegistry, isConsumed);
