@@ -4,21 +4,30 @@ import dev.evenkeel.data.model.Feature;
 import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.platform.task.TaskRunner;
+import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.storagenode.ChangeRetention;
 import dev.evenkeel.replication.storagenode.LocalNodes;
+import dev.evenkeel.replication.storagenode.StreamRetention;
+import dev.evenkeel.service.index.Propagator;
+/// Starts the consumers of the partitions' change records: global indexes and streams.
 import dev.evenkeel.service.stream.ShardRollover;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/// Starts the tasks that close shards and trim change records.
-record RetentionWiring(
-    Environment environment, LocalNodes nodes, StartupState state, RetentionLimits limits) {
-  /// @param consumers everything else that needs change records
-  void start(
+record RetentionWiring(Environment environment, LocalNodes nodes, StartupState state) {
+  /// Returns the conditions that must all hold before a split parent is dropped.
+  List<Predicate<StorageReplica>> start(
       TaskRunner runner,
-      List<ChangeRetention.ChangeConsumer> consumers,
+      Propagator propagator,
+      RetentionLimits limits,
       Supplier<Duration> shardLifetime) {
+    ChangeRetention retention = new ChangeRetention(nodes, environment);
+    propagator.start(runner);
+    retention.add(propagator);
+    StreamRetention streams = new StreamRetention(environment.clock(), limits);
+    retention.add(streams);
     ShardRollover rollover =
         new ShardRollover(
             nodes,
@@ -29,10 +38,12 @@ record RetentionWiring(
                     ? shardLifetime.get()
                     : Duration.ZERO,
             limits.streams());
-    ChangeRetention retention = new ChangeRetention(nodes, environment);
-    consumers.forEach(retention::add);
     retention.add(rollover);
     runner.start(rollover.task());
     runner.start(retention.task());
+    return List.of(
+        propagator::isDoneWith,
+        streams::isDoneWith,
+        replica -> !replica.progress().archived().isBehind());
   }
 }

@@ -68,6 +68,7 @@ import dev.evenkeel.frontend.api.admin.Upgrades;
 import dev.evenkeel.frontend.api.backup.BackupActions;
 import dev.evenkeel.frontend.api.backup.BackupOperations;
 import dev.evenkeel.frontend.api.capacity.TableAdmission;
+import dev.evenkeel.frontend.api.item.IndexWait;
 import dev.evenkeel.frontend.api.item.ItemOperations;
 import dev.evenkeel.frontend.api.item.ItemService;
 import dev.evenkeel.frontend.api.replica.ReplicaAutoScaling;
@@ -97,9 +98,9 @@ import dev.evenkeel.platform.task.BackgroundTask;
 import dev.evenkeel.platform.task.CrashGuard;
 import dev.evenkeel.platform.task.Lifecycle;
 import dev.evenkeel.platform.task.TaskRunner;
+import dev.evenkeel.replication.replica.StorageReplica;
 import dev.evenkeel.replication.storagenode.HotKeyCollector;
 import dev.evenkeel.replication.storagenode.LocalNodes;
-import dev.evenkeel.replication.storagenode.StreamRetention;
 import dev.evenkeel.replication.vector.VectorMemory;
 import dev.evenkeel.service.archive.ArchiveGuard;
 import dev.evenkeel.service.archive.ArchiveOptions;
@@ -124,6 +125,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -174,7 +176,6 @@ final class Wiring {
     this.nodes = nodes;
     this.zones = zones;
     this.options = options;
-    this.testing = new TestWiring(environment, options.hasTestControls());
     this.arns = new Arns(options.region());
     this.isMultiProcess = zones.mayGrow() || nodes.size() < zones.zones().size();
     this.replicas = new RegionReplicas(nodes, zones);
@@ -184,6 +185,7 @@ final class Wiring {
         StartupState.await(environment, nodes, zones, system, options, isMultiProcess);
     this.live = LiveOptions.of(options, startupState.rollsShards());
     this.catalogue = startupState.catalogue();
+    this.testing = new TestWiring(environment, catalogue, nodes, options);
     this.region = new RegionView(nodes, zones, catalogue);
     this.lifecycle = lifecycle;
     this.runner =
@@ -220,7 +222,7 @@ final class Wiring {
                 options.retention(),
                 isMultiProcess,
                 archived(archive -> archive::awaitEnd),
-                testing::holdsCreation));
+                testing::holds));
     this.triggers = newTriggers();
   }
 
@@ -307,12 +309,10 @@ final class Wiring {
     Upgrades upgrades = followVersion(nodeRegistry);
     PolicyWarnings.of(catalogue).forEach(each -> LOGGER.log(System.Logger.Level.WARNING, each));
     Propagator propagator = newPropagator();
-    IndexReadBarrier readBarrier =
-        new IndexReadBarrier(nodes, propagator, environment.tasks(), options.indexWait());
+    IndexWait indexWait = newIndexWait(propagator);
     startPartitionTasks(propagator, nodeRegistry);
-    TableAdmission admission =
-        new AdmissionWiring(environment, nodes, catalogue)
-            .start(runner, startupState.enforces(), options.telemetry());
+    AdmissionWiring limits = new AdmissionWiring(environment, nodes, catalogue);
+    TableAdmission admission = limits.start(runner, this::enforces, options.telemetry());
     TableService tables = newTableService();
     GlobalWiring global = startGlobalTables(tables, admission);
     ScrubStatus scrub = newScrubStatus();
@@ -321,13 +321,7 @@ final class Wiring {
     if (isMultiProcess && storesReplicas()) {
       runner.start(fleet.permitTask());
     }
-    ItemService items =
-        new ItemService(
-            catalogue,
-            router,
-            admission,
-            (table, index) -> readBarrier.barrier(table.partitioning(), index.partitioning()),
-            startupState.version());
+    ItemService items = newItemService(admission, indexWait);
     DisasterStatus disaster = startArchive(schedules);
     lifecycle.add(triggers).start(runner);
     startScrub(propagator, fleet);
@@ -368,7 +362,22 @@ final class Wiring {
             options.encryption(), catalogue, options.endpoint().requiresAccessKey()),
         startupState.version(),
         scheduler.crashes(),
-        settings.survey());
+        settings.survey(),
+        () -> testing.startImitation(indexWait, limits));
+  }
+
+  private boolean enforces() {
+    return startupState.enforces() && !testing.isSuspended();
+  }
+
+  private IndexWait newIndexWait(Propagator propagator) {
+    return testing.indexWait(
+        new IndexReadBarrier(nodes, propagator, environment.tasks(), options.indexWait()));
+  }
+
+  private ItemService newItemService(TableAdmission admission, IndexWait indexWait) {
+    return new ItemService(
+        catalogue, router, admission, indexWait, startupState.version(), testing.imitation());
   }
 
   private TransactionService startTransactions() {
@@ -393,6 +402,7 @@ final class Wiring {
         catalogue,
         startupState.version(),
         IndexOptions.DEFAULT.within(options.log().batchBytesMax()),
+        testing.indexDelays(),
         options.telemetry());
   }
 
@@ -413,7 +423,8 @@ final class Wiring {
                 environment.tasks(),
                 catalogue,
                 isMultiProcess ? refresher::latestPosition : () -> {})),
-        live.partitions());
+        live.partitions(),
+        testing.imitation());
   }
 
   private GlobalWiring startGlobalTables(TableService tables, TableAdmission admission) {
@@ -543,18 +554,11 @@ final class Wiring {
 
   /// Starts the tasks for global indexes, streams, autoadmin and TTL.
   private void startPartitionTasks(Propagator propagator, NodeRegistry nodeRegistry) {
-    propagator.start(runner);
-    StreamRetention streams = new StreamRetention(environment.clock(), options.retention());
-    new RetentionWiring(environment, nodes, startupState, options.retention())
-        .start(runner, List.of(propagator, streams), live.shardLifetime());
+    List<Predicate<StorageReplica>> isConsumed =
+        new RetentionWiring(environment, nodes, startupState)
+            .start(runner, propagator, options.retention(), live.shardLifetime());
     if (storesReplicas()) {
-      autoadmin.start(
-          runner,
-          nodeRegistry,
-          List.of(
-              propagator::isDoneWith,
-              streams::isDoneWith,
-              replica -> !replica.progress().archived().isBehind()));
+      autoadmin.start(runner, nodeRegistry, isConsumed);
     }
     runner.start(
         new ExpirySweeper(
@@ -579,7 +583,7 @@ final class Wiring {
       Monitoring monitoring) {
     Tasks tasks = environment.tasks();
     List<Operation> all = onItems(items, transactions);
-    all.addAll(StreamOperations.of(triggers.context().streams(), arns, tasks));
+    all.addAll(StreamOperations.of(triggers.context().streams(), arns, tasks, testing.imitation()));
     PolicyRules policies =
         new PolicyRules(
             options.endpoint().requiresAccessKey(), startupState.version(), iam.authorizer());
@@ -607,7 +611,6 @@ final class Wiring {
         testing.addTo(
             all,
             faults -> onItems(items.with(faults), transactions),
-            catalogue,
             nodes,
             items.indexWait(),
             new ShardCloser(triggers.context().streams(), router, startupState.version()));
@@ -675,7 +678,12 @@ final class Wiring {
   private List<Operation> transferOperations(TableService tables, PolicyRules policies) {
     TransferRequests requests =
         new TransferRequests(
-            transfers, buckets(), startupState.version(), backupArchive(), tables.ids());
+            transfers,
+            buckets(),
+            startupState.version(),
+            backupArchive(),
+            tables.ids(),
+            tables.imitation());
     return TransferOperations.of(tables, policies, requests, archived(ArchiveWiring::importErrors));
   }
 

@@ -46,7 +46,8 @@ public enum Feature {
   ARCHIVE_PROGRESS(6, "reporting what a disaster would lose"),
   STAND_INS(6, "waiting for a failed node before its replicas are rebuilt"),
   CLUSTER_SETTINGS(6, "cluster settings"),
-  SHARD_ROLLOVER(6, "shards that roll over, and unique sequence numbers");
+  SHARD_ROLLOVER(6, "shards that roll over, and unique sequence numbers"),
+  LAMBDA_BASIC_POLICY(6, "the policy AWSLambdaBasicExecutionRole");
 
   /// The version of a cluster that has never been finalized, and the oldest that this release
   /// supports.

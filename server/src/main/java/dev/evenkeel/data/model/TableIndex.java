@@ -57,6 +57,11 @@ public record TableIndex(
     return status == Status.ACTIVE || status == Status.UPDATING;
   }
 
+  /// Whether the index is new, and its backfill has not begun.
+  public boolean isAllocating() {
+    return status == Status.CREATING && !backfilling;
+  }
+
   /// Returns a copy with a different partitioning.
   public TableIndex withPartitioning(UnaryOperator<Partitioning> change) {
     return new TableIndex(

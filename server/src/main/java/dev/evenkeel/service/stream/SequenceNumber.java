@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// @param isBefore whether the number lies just before the position, so that no record has it
 /// @param partition makes the number unique in its stream; [#LOCAL] in the older format, which is
 ///   unique only in a partition and has no numbers between records
+
 public record SequenceNumber(ChangePosition position, boolean isBefore, long partition) {
   static final long LOCAL = -1;
 

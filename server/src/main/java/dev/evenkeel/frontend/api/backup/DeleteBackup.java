@@ -47,11 +47,14 @@ final class DeleteBackup implements Operation.Blocking {
     if (backup.type() == Backup.Type.SYSTEM && !isObstacle) {
       throw ApiException.validation("A system backup cannot be deleted");
     }
+    rules.imitation().checkAvailable(backup);
     @Nullable Backup deleted =
         rules.requireArchive().backups().change(backup.id(), this::deleteIfUnused);
+    if (deleted == null) {
+      throw BackupRules.notFound(backup.arn());
+    }
     JsonOut out = JsonOut.start();
-    BackupJson.description(
-        deleted == null ? backup.with(Backup.State.DELETED) : deleted, rules.retention(), out);
+    BackupJson.description(deleted, rules.retention(), out);
     return Response.ok(out);
   }
 
@@ -59,10 +62,18 @@ final class DeleteBackup implements Operation.Blocking {
   /// then touches the record, so either this check sees the table or the restore sees the deletion.
   private Backup deleteIfUnused(Backup backup) {
     tables.catalogue().refresh();
-    if ((backup.state() == Backup.State.CREATING && !backup.isStalled())
-        || isBeingRestored(backup)) {
+    if (backup.state() == Backup.State.DELETED) {
+      // A concurrent request has deleted it.
+      throw BackupRules.notFound(backup.arn());
+    }
+    if (backup.state() == Backup.State.CREATING && !backup.isStalled()) {
       throw ApiException.of(
-          ApiException.Kind.BACKUP_IN_USE, "Backup is being used: " + backup.arn());
+          ApiException.Kind.BACKUP_IN_USE, "Backup is being created: " + backup.arn());
+    }
+    if (isBeingRestored(backup)) {
+      throw ApiException.of(
+          ApiException.Kind.BACKUP_IN_USE,
+          "Backup is being used to restore table: " + backup.arn());
     }
     return backup.with(Backup.State.DELETED);
   }

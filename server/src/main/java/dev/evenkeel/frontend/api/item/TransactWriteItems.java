@@ -14,13 +14,13 @@ import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
-import dev.evenkeel.frontend.api.wire.ValidationMessages;
 import dev.evenkeel.service.transaction.Coordinator;
 import dev.evenkeel.service.transaction.WriteResult;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
+import java.util.stream.Stream;
 
 /// Atomically puts, updates, deletes and checks up to 100 items in one or more tables.
 ///
@@ -38,7 +38,12 @@ final class TransactWriteItems implements Operation.WithCaller {
   private static final Structure.Builder INPUT = Structure.of("TransactWriteItemsInput");
   private static final Member<List<Members>> TRANSACT_ITEMS =
       INPUT.required(
-          "TransactItems", Shape.list(ITEM_INPUT.build(), 1, Limits.TRANSACTION_ACTIONS_MAX));
+          "TransactItems",
+          Shape.list(
+              ITEM_INPUT.buildNonEmpty(
+                  "TransactWriteRequest should contain Delete or Put or Update or ConditionCheck"),
+              1,
+              Limits.TRANSACTION_ACTIONS_MAX));
   private static final Member<String> RETURN_CONSUMED_CAPACITY =
       INPUT.optional("ReturnConsumedCapacity", ItemShapes.RETURN_CONSUMED_CAPACITY);
   private static final Member<String> RETURN_ITEM_COLLECTION_METRICS =
@@ -99,7 +104,15 @@ final class TransactWriteItems implements Operation.WithCaller {
     }
     keys.check();
     List<String> tables = parsed.stream().map(TransactActions.ParsedAction::tableName).toList();
-    WriteResult result = transactions.write(in.get(CLIENT_REQUEST_TOKEN), actions, caller.budget());
+    WriteResult result =
+        transactions.write(
+            in.get(CLIENT_REQUEST_TOKEN),
+            () ->
+                Stream.of(
+                    in.get(RETURN_CONSUMED_CAPACITY, "NONE"),
+                    in.get(RETURN_ITEM_COLLECTION_METRICS, "NONE")),
+            actions,
+            caller.budget());
     return switch (result) {
       case WriteResult.Committed(var effects) ->
           response(
@@ -123,7 +136,7 @@ final class TransactWriteItems implements Operation.WithCaller {
       parsed.add(each);
     }
     if (bytes > Limits.TRANSACTION_BYTES_MAX) {
-      throw ApiException.transactionTooLarge();
+      throw ApiException.transactionTooLarge(bytes);
     }
     return parsed;
   }
@@ -137,12 +150,6 @@ final class TransactWriteItems implements Operation.WithCaller {
       throw ApiException.validation(
           "TransactItems can only contain one of Check, Put, Update or Delete");
     }
-    if (actions == 0) {
-      throw ValidationMessages.ofConstraint(
-          "",
-          TRANSACT_ITEMS.name(),
-          "TransactWriteRequest should contain Delete or Put or Update or ConditionCheck");
-    }
   }
 
   private TransactActions.ParsedAction parse(Members item) {
@@ -150,7 +157,7 @@ final class TransactWriteItems implements Operation.WithCaller {
       return TransactActions.Put.parse(item.need(PUT), expressions);
     }
     if (item.has(UPDATE)) {
-      return TransactActions.Update.parse(item.need(UPDATE), expressions);
+      return TransactActions.Update.parse(item.need(UPDATE), expressions, service.imitation());
     }
     return item.has(DELETE)
         ? TransactActions.Delete.parse(item.need(DELETE), expressions)
