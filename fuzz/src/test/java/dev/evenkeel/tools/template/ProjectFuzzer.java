@@ -29,7 +29,7 @@ class ProjectFuzzer {
   @FuzzTest
   void onlySyntaxErrorsAreThrown(byte[] data) {
     try {
-      AttributeValue json = Yaml.parse(new String(data, UTF_8));
+      AttributeValue json = Yaml.parse(new String(data, UTF_8), _ -> {});
       Project project =
           new Project(
               new Project.Options("local", Map.of(), Set.of("f"), _ -> {}, _ -> {}), _ -> json);

@@ -14,8 +14,12 @@ import dev.evenkeel.data.model.AttributeValue.Null;
 import dev.evenkeel.data.model.AttributeValue.S;
 import dev.evenkeel.data.text.SyntaxException;
 import dev.evenkeel.tools.client.JsonText;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -33,9 +37,12 @@ final class Intrinsics {
 
   private final AttributeValue template;
   private final Project project;
+  private final Deployment deployment;
   private final Budget budget = new Budget();
+  private boolean hasReportedName;
 
-  Intrinsics(AttributeValue template, Project project) {
+  Intrinsics(Path file, AttributeValue template, Project project) {
+    this.deployment = new Deployment(file, project);
     this.template = template;
     this.project = project;
   }
@@ -81,6 +88,8 @@ final class Intrinsics {
           require(at(resolve(second), string(first)), "Fn::Select has no element " + string(first));
       case "Fn::FindInMap" -> findInMap(argument);
       case "Fn::ImportValue" -> imported(string(argument));
+      case "Fn::GetStackOutput" ->
+          stackOutput(string(at(argument, "StackName")), string(at(argument, "OutputName")));
       case "Fn::ToJsonString" -> new S(JsonText.text(resolve(argument)));
       case "Fn::If" -> resolve(holds(first) ? second : at(argument, "2"));
       case "Condition" -> new Bool(holds(argument));
@@ -125,11 +134,18 @@ final class Intrinsics {
     String[] path = {
       "Mappings", string(at(arguments, "0")), string(at(arguments, "1")), string(at(arguments, "2"))
     };
-    return resolve(
-        has(template, path)
-            ? at(template, path)
-            : require(
-                at(arguments, "3", "DefaultValue"), String.join(".", path) + " is not defined"));
+    if (has(template, path) || has(arguments, "3", "DefaultValue")) {
+      return resolve(has(template, path) ? at(template, path) : at(arguments, "3", "DefaultValue"));
+    }
+    int level = List.of(path).lastIndexOf(project.region());
+    Set<String> regions =
+        level < 2 ? Set.of() : members(at(template, Arrays.copyOf(path, level))).keySet();
+    throw new SyntaxException(
+        String.join(".", path)
+            + " is not defined"
+            + (regions.isEmpty() || regions.contains(project.region())
+                ? ""
+                : "; pass --region " + regions.iterator().next()));
   }
 
   private AttributeValue substitute(String pattern, AttributeValue variables)
@@ -151,10 +167,13 @@ final class Intrinsics {
 
   private AttributeValue reference(String name) throws SyntaxException {
     if (has(template, "Resources", name)) {
-      return new S(nameOf(name));
+      return new S(isQualifiedFunction(name) ? qualifiedArn(name) : nameOf(name));
     }
     String type = text(at(template, "Parameters", name, "Type"));
     @Nullable String value = project.value(name);
+    if (value == null && has(template, "Parameters", name)) {
+      value = deployedParameter(name);
+    }
     // The default of such a parameter is a path in Systems Manager.
     if (value == null
         && has(template, "Parameters", name, "Default")
@@ -166,12 +185,71 @@ final class Intrinsics {
     }
     return switch (name) {
       case "AWS::NoValue" -> Null.INSTANCE;
+      case "AWS::StackName" -> new S(reportedStackName());
       case "AWS::Region" -> new S(project.region());
       case "AWS::AccountId" -> new S(ACCOUNT);
       case "AWS::Partition" -> new S("aws");
       case "AWS::URLSuffix" -> new S("amazonaws.com");
       default -> throw Project.unresolved(name, name);
     };
+  }
+
+  /// Returns the value that the stack's tool or its parent stack passes, or null.
+  private @Nullable String deployedParameter(String name) throws SyntaxException {
+    for (Intrinsics parent : project.stacks()) {
+      for (String id : members(at(parent.template, "Resources")).keySet()) {
+        AttributeValue passed =
+            at(parent.template, "Resources", id, "Properties", "Parameters", name);
+        if (!(passed instanceof Null) && equals(parent.nested(id))) {
+          return parent.string(passed);
+        }
+      }
+    }
+    return deployment.parameter(name);
+  }
+
+  /// Returns the stack that a resource creates, or null unless the project has its template.
+  @Nullable Intrinsics nested(String id) throws SyntaxException {
+    AttributeValue url = at(template, "Resources", id, "Properties", "TemplateURL");
+    @Nullable Path file = url instanceof Null ? null : deployment.nestedTemplate(url);
+    return project.stacks().stream()
+        .filter(stack -> stack.deployment.template().equals(file))
+        .findFirst()
+        .orElse(null);
+  }
+
+  private String stackName() throws SyntaxException {
+    AttributeValue known = at(template, "Parameters", "AWS::StackName", "Default");
+    String name = known instanceof Null ? deployment.stackName() : string(known);
+    return name.isEmpty() ? deployment.defaultStackName() : name;
+  }
+
+  private String reportedStackName() throws SyntaxException {
+    if (!hasReportedName && deployment.stackName().isEmpty()) {
+      hasReportedName = true;
+      project.note(
+          deployment.template(),
+          "the stack is named "
+              + stackName()
+              + "; to rename it, pass --init-values AWS::StackName=NAME");
+    }
+    return stackName();
+  }
+
+  boolean isQualifiedFunction(String id) {
+    return text(at(template, "Resources", id, "Type")).matches("AWS::Lambda::(Alias|Version)");
+  }
+
+  /// Returns the ARN of a function's alias or version.
+  private String qualifiedArn(String id) throws SyntaxException {
+    AttributeValue properties = at(template, "Resources", id, "Properties");
+    return functionArn(string(at(properties, "FunctionName")).replaceFirst("^arn:.*:function:", ""))
+        + ":"
+        + (has(properties, "Name") ? string(at(properties, "Name")) : "1");
+  }
+
+  private String functionArn(String name) {
+    return "arn:aws:lambda:" + project.region() + ":" + ACCOUNT + ":function:" + name;
   }
 
   /// Returns the name of a table or a function.
@@ -189,7 +267,24 @@ final class Intrinsics {
         return scalar(name);
       }
     }
+    // On AWS, a generated name begins with the stack's, so stacks may share a logical ID.
+    if (project.stacks().stream().filter(stack -> stack.isUnnamedTable(id)).count() > 1) {
+      String qualified = stackName() + "-" + id;
+      return Objects.requireNonNullElse(project.value(qualified), qualified);
+    }
     return id;
+  }
+
+  private boolean isUnnamedTable(String id) {
+    AttributeValue resource = at(template, "Resources", id);
+    try {
+      return Template.isTable(text(at(resource, "Type")))
+          && !has(resource, "Properties", "TableName")
+          && exists(resource);
+    } catch (SyntaxException _) {
+      // Reading that table reports the error.
+      return false;
+    }
   }
 
   private AttributeValue attribute(String path) throws SyntaxException {
@@ -205,14 +300,42 @@ final class Intrinsics {
               + (path.endsWith(".StreamArn") ? "/stream/" : ""));
     }
     if (path.endsWith(".Arn") && type.endsWith("::Function")) {
-      return new S("arn:aws:lambda" + prefix + "function:" + nameOf(id));
+      return new S(functionArn(nameOf(id)));
     }
 
     @Nullable String given = project.value(path);
-    if (given == null) {
+    if (given != null) {
+      return new S(given);
+    }
+    String prefixOfOutput = id + ".Outputs.";
+    @Nullable Intrinsics child = path.startsWith(prefixOfOutput) ? nested(id) : null;
+    if (child == null) {
       throw Project.unresolved(path, path);
     }
-    return new S(given);
+    return child.output(path.substring(prefixOfOutput.length()), path);
+  }
+
+  private AttributeValue stackOutput(String stackName, String output) throws SyntaxException {
+    String path = stackName + "." + output;
+    @Nullable String given = project.value(path);
+    if (given != null) {
+      return new S(given);
+    }
+    for (Intrinsics stack : project.stacks()) {
+      if (has(stack.template, "Outputs", output) && stack.stackName().equals(stackName)) {
+        return stack.output(output, path);
+      }
+    }
+    throw Project.unresolved("the output " + path, path);
+  }
+
+  /// @param path the name under which `--init-values` can set the value
+  private AttributeValue output(String name, String path) throws SyntaxException {
+    AttributeValue output = at(template, "Outputs", name);
+    if (!has(output, "Value") || !exists(output)) {
+      throw Project.unresolved("the output " + path, path);
+    }
+    return resolve(at(output, "Value"));
   }
 
   private AttributeValue imported(String name) throws SyntaxException {

@@ -51,7 +51,7 @@ public final class Project {
       Consumer<String> notes,
       Consumer<String> warnings) {}
 
-  /// Reads a JSON or YAML file, or a `.env` file as one string.
+  /// Reads a JSON or YAML file, or a `.env` or TOML file as one string.
   public interface Parser {
     AttributeValue parse(Path file) throws SyntaxException;
   }
@@ -156,12 +156,13 @@ public final class Project {
     TableDefinition table = TableDefinition.of(request, all::add);
     @Nullable Table other = tables.putIfAbsent(table.name(), new Table(file, table, aliases));
     if (other != null) {
-      throw new SyntaxException(
-          "table "
-              + table.name()
-              + " is also defined in "
-              + other.file
-              + "; pass only one of these files");
+      String problem = "table " + table.name() + " is also defined in " + other.file;
+      // Release 0.4.0 ignored templates, so its users keep a request beside theirs.
+      if (!templates.containsKey(file) || templates.containsKey(other.file)) {
+        throw new SyntaxException(problem + "; pass only one of these files");
+      }
+      warn(file, problem + ", which is used");
+      return table.name();
     }
     reportLeftOut(file, "table " + table.name(), all);
     return table.name();

@@ -11,7 +11,6 @@ import dev.evenkeel.data.model.AttributeValue.Bool;
 import dev.evenkeel.data.model.AttributeValue.Null;
 import dev.evenkeel.data.model.AttributeValue.S;
 import dev.evenkeel.data.text.SyntaxException;
-import dev.evenkeel.tools.client.Responses;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -208,7 +207,7 @@ final class ServerlessVariables {
     if (value != null) {
       return new S(value);
     }
-    if (!Responses.isTrue(at(root, "useDotenv"))) {
+    if (at(root, "useDotenv").equals(new Bool(false))) {
       return Null.INSTANCE;
     }
     // The stage may itself come from a variable.

@@ -7,6 +7,7 @@ import dev.evenkeel.data.model.AttributeValue.L;
 import dev.evenkeel.data.model.AttributeValue.M;
 import dev.evenkeel.data.model.AttributeValue.S;
 import dev.evenkeel.data.text.SyntaxException;
+import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.Responses;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +23,7 @@ public record TableDefinition(
     Map<String, AttributeValue> request, @Nullable AttributeValue expiry) {
   public static final String EXPIRY = "TimeToLiveSpecification";
 
+  private static final String DESCRIBED_EXPIRY = "TimeToLiveDescription";
   private static final String STREAM = "StreamSpecification";
   private static final String THROUGHPUT = "ProvisionedThroughput";
   private static final String ON_DEMAND = "OnDemandThroughput";
@@ -39,7 +41,20 @@ public record TableDefinition(
     boolean isDescription = !table.equals(whole) || table.containsKey("TableStatus");
     Map<String, AttributeValue> request =
         isDescription ? toRequest(table) : new LinkedHashMap<>(table);
+    AttributeValue described = Trees.at(json, DESCRIBED_EXPIRY);
+    request.remove(DESCRIBED_EXPIRY);
+    if (Responses.text(Trees.at(described, "TimeToLiveStatus")).startsWith("ENABL")) {
+      request.put(
+          EXPIRY,
+          JsonText.object("Enabled", true, "AttributeName", Trees.at(described, "AttributeName")));
+    }
     request.putAll(only(whole, EXPIRY));
+    if (!table.equals(whole)) {
+      whole.keySet().stream()
+          .filter(name ->
+              !List.of("Table", "TableDescription", EXPIRY, DESCRIBED_EXPIRY).contains(name))
+          .forEach(unknown);
+    }
     request = RequestMembers.typed(request, unknown);
     Map<String, AttributeValue> stream =
         new LinkedHashMap<>(Responses.members(request.get(STREAM)));

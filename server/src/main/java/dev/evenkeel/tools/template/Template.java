@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 final class Template {
   private static final String SIMPLE_TABLE = "AWS::Serverless::SimpleTable";
   private static final String GLOBAL_TABLE = "AWS::DynamoDB::GlobalTable";
+  private static final List<String> STACKS =
+      List.of("AWS::CloudFormation::Stack", "AWS::Serverless::Application");
   private static final Pattern STREAM_ARN = Pattern.compile("arn:[^/]*:table/([^/]+)/stream/.*");
 
   private static final List<String> TABLE_PROPERTIES =
@@ -71,7 +73,7 @@ final class Template {
     this.file = file;
     this.resources = at(json, "Resources");
     this.project = project;
-    this.intrinsics = new Intrinsics(json, project);
+    this.intrinsics = new Intrinsics(file, json, project);
   }
 
   static boolean isTable(String type) {
@@ -92,7 +94,7 @@ final class Template {
               id, resource, at(resource, "Properties", "FunctionName"), at(resource, "Properties"));
         } else if (type.equals("AWS::Serverless::Function")) {
           readEvents(id, resource);
-        } else if (type.isEmpty() || type.matches(".*::(Stack|Application)")) {
+        } else if (type.isEmpty() || (STACKS.contains(type) && intrinsics.nested(id) == null)) {
           project.warn(
               file,
               "left out "
@@ -101,7 +103,7 @@ final class Template {
                   + (has(resource, Intrinsics.UNRESOLVED)
                       ? text(at(resource, Intrinsics.UNRESOLVED))
                       : "nested templates and macros are not expanded"));
-        } else {
+        } else if (!STACKS.contains(type)) {
           others.add(type);
         }
       } catch (SyntaxException e) {
@@ -269,10 +271,15 @@ final class Template {
   private List<String> functionNames(AttributeValue function) {
     AttributeValue target = has(function, "Ref") ? at(function, "Ref") : at(function, "Fn::GetAtt");
     String id = text(target instanceof L ? at(target, "0") : target).replaceFirst("\\..*", "");
+    boolean isFunction = has(resources, id) && !intrinsics.isQualifiedFunction(id);
     List<String> names =
-        new ArrayList<>(has(resources, id) ? names(id.replaceFirst("^function:", "")) : List.of());
+        new ArrayList<>(isFunction ? names(id.replaceFirst("^function:", "")) : List.of());
     try {
-      names.add(intrinsics.string(function).replaceFirst("^arn:.*:function:", ""));
+      String name = intrinsics.string(function).replaceFirst("^arn:.*:function:", "");
+      // An alias or a version follows the colon. An unnamed function has its logical ID here.
+      names.addAll(names(name.replaceFirst(":.*", "")));
+      names.add(name);
+      names.addAll(has(resources, id) && !isFunction ? names(id) : List.of());
     } catch (SyntaxException _) {
       // The logical ID is enough.
     }

@@ -13,8 +13,10 @@ import dev.evenkeel.data.model.AttributeValue.M;
 import dev.evenkeel.data.model.AttributeValue.Null;
 import dev.evenkeel.data.model.AttributeValue.S;
 import dev.evenkeel.data.text.SyntaxException;
+import dev.evenkeel.tools.client.DynamoJson;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +38,32 @@ final class WorkbenchModel {
     Set<AttributeValue> items = new LinkedHashSet<>(elements(at(table, "TableData")));
     objects(at(table, "TableFacets"))
         .forEach(facet -> items.addAll(elements(facet.get("TableData"))));
-    project.addItems(new Project.Items(file, name, List.copyOf(items)));
+    project.addItems(
+        new Project.Items(file, name, items.stream().map(WorkbenchModel::item).toList()));
+  }
+
+  private static AttributeValue item(AttributeValue stored) {
+    Map<String, AttributeValue> attributes = new LinkedHashMap<>(members(stored));
+    attributes.replaceAll((_, value) -> typed(value));
+    return stored instanceof M ? M.of(attributes) : stored;
+  }
+
+  /// Workbench saves a map or a list as its user typed it: as plain JSON, or as DynamoDB JSON with
+  /// a second type descriptor.
+  private static AttributeValue typed(AttributeValue value) {
+    if (members(value).size() != 1 || DynamoJson.value(value) != null) {
+      return value;
+    }
+    for (String type : List.of("M", "L")) {
+      AttributeValue content = at(value, type);
+      if (Trees.has(content, type) && DynamoJson.value(content) != null) {
+        return content;
+      }
+      if (content.type().name().equals(type)) {
+        return DynamoJson.of(content);
+      }
+    }
+    return value;
   }
 
   private AttributeValue request(AttributeValue table) {

@@ -20,6 +20,8 @@ final class CsvColumn {
   private static final Pattern WITH_POINT = Pattern.compile("-?[1-9]\\d{0,2}(,\\d{3})+(\\.\\d+)?");
   private static final Pattern MAYBE_THOUSANDS = Pattern.compile("-?[1-9]\\d{0,2}(\\.\\d{3})+");
 
+  private static final Pattern AMOUNT =
+      Pattern.compile("-?\\p{Sc}\\h?-?\\d[\\d.,]*+|-?\\d[\\d.,]*+\\h?[\\p{Sc}%]");
   private static final Pattern TRAILING_ZERO = Pattern.compile("-?\\d+\\.\\d*0");
 
   private final String name;
@@ -35,6 +37,9 @@ final class CsvColumn {
   private @Nullable String ambiguous;
   private long numbers;
   private long others;
+
+  /// The cells among `others` that are a number with a currency or percent sign.
+  private long amounts;
 
   /// Describes the first cell that is not a number.
   private String firstNonNumber = "";
@@ -96,6 +101,7 @@ final class CsvColumn {
       firstNonNumber =
           others == 0 ? "line " + line + " has '" + Cells.brief(content) + "'" : firstNonNumber;
       others++;
+      amounts += AMOUNT.matcher(content).matches() ? 1 : 0;
     }
     inferred = inferred == null || inferred == kind ? kind : Kind.TEXT;
   }
@@ -118,7 +124,7 @@ final class CsvColumn {
       return name
           + " is imported as strings because its numbers contain commas (pass --decimal comma or point)";
     }
-    return numbers > 0 && numbers >= others
+    return numbers > 0 && numbers + amounts >= others - amounts
         ? name + " is imported as strings because " + firstNonNumber + ", which is not a number"
         : "";
   }

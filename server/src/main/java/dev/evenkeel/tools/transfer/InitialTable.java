@@ -91,16 +91,19 @@ final class InitialTable {
       parts.add("a stream");
     }
     if (definition.expiry() != null) {
-      parts.add(
-          "TTL on " + Responses.text(Responses.members(definition.expiry()).get("AttributeName")));
+      parts.add("TTL on " + expiryAttribute());
     }
     return "created table " + name() + ": " + String.join(", ", parts);
+  }
+
+  private String expiryAttribute() {
+    return Responses.text(Responses.members(definition.expiry()).get("AttributeName"));
   }
 
   /// Returns the number of items.
   private long complete(TableShape table, Server server, Consumer<String> warnings)
       throws SyntaxException, ClientException, InterruptedException {
-    StrictWriter writer = new StrictWriter(table, server);
+    StrictWriter writer = new StrictWriter(table, expiryAttribute(), server);
     for (Seed seed : seeds) {
       seed.read(table, writer::writeAll).forEach(warnings);
     }

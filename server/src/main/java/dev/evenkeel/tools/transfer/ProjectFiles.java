@@ -17,13 +17,13 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -33,6 +33,8 @@ import org.jspecify.annotations.Nullable;
 final class ProjectFiles {
   private static final int DEFINITION_CHARS_MAX = 16 << 20;
   private static final String CDK = "cdk.out";
+  private static final String TERRAFORM =
+      "Terraform files are not read; apply them to the running server, and then run 'evenkeel save'";
 
   /// Workbooks cannot be read, but the error tells the user how to save them.
   private static final List<String> ITEM_EXTENSIONS =
@@ -49,13 +51,19 @@ final class ProjectFiles {
   /// Why each remaining JSON or YAML file is not a definition.
   private final Map<Path, String> rest = new LinkedHashMap<>();
 
+  /// The remaining YAML files that are lists of mappings, and so may hold items.
+  private final Map<Path, List<AttributeValue>> yamlLists = new HashMap<>();
+
   private interface Step {
     void run() throws SyntaxException;
   }
 
   private ProjectFiles(List<Path> given, Project.Options options) {
     this.given = given.stream().map(Path::normalize).toList();
-    this.project = new Project(options, ProjectFiles::parse);
+    this.project =
+        new Project(
+            options,
+            file -> parse(file, warning -> options.warnings().accept(file + ": " + warning)));
   }
 
   /// @throws SyntaxException with a reason that names the file and, if possible, the line
@@ -76,14 +84,16 @@ final class ProjectFiles {
             .toList();
     for (Path file : ordered) {
       if (!project.refersTo(file)) {
-        attempt(file, ordered, () -> readDefinition(file));
+        attempt(file, () -> readDefinition(file));
       }
     }
     for (Path file : ordered) {
-      attempt(file, ordered, () -> project.resolve(file));
+      attempt(file, () -> project.resolve(file));
     }
     for (Path file : rest.keySet()) {
-      assign(file);
+      if (!project.refersTo(file)) {
+        assign(file);
+      }
     }
     for (Project.Items items : project.items()) {
       if (project.tables().stream()
@@ -94,27 +104,11 @@ final class ProjectFiles {
     return project;
   }
 
-  /// Release 0.4.0 ignored YAML, so a directory that it could load must not fail because of that.
-  private void attempt(Path file, List<Path> all, Step step) throws SyntaxException {
+  private static void attempt(Path file, Step step) throws SyntaxException {
     try {
       step.run();
     } catch (SyntaxException e) {
-      if (!isYaml(file)
-          || given.contains(file)
-          || all.stream().noneMatch(ProjectFiles::isRequest)) {
-        throw problem(file, e.reason());
-      }
-      project.warn(file, "left out the rest of this file: " + e.reason());
-    }
-  }
-
-  private static boolean isRequest(Path file) {
-    try {
-      return extension(file).equals("json")
-          && !Collections.disjoint(
-              members(parse(file)).keySet(), Set.of("KeySchema", "Table", "TableDescription"));
-    } catch (SyntaxException _) {
-      return false;
+      throw problem(file, e.reason());
     }
   }
 
@@ -183,15 +177,27 @@ final class ProjectFiles {
     String reason = "not a table definition, and no table is named " + stem(file);
     if (isYaml(file) || extension(file).matches("json|template")) {
       AttributeValue json = Null.INSTANCE;
+      List<String> warnings = new ArrayList<>();
       try {
-        json = parse(file);
+        json = parse(file, warnings::add);
       } catch (SyntaxException e) {
         if (DEFINITION_WORD.matcher(Seed.open(file).beginning()).find()) {
           throw e;
         }
         reason = e.reason();
       }
-      if (project.read(file, json) || readBatch(file, json)) {
+      boolean isRead = project.read(file, json) || readBatch(file, json);
+      if (!isRead
+          && isYaml(file)
+          && json instanceof AttributeValue.L(var all)
+          && !all.isEmpty()
+          && all.stream().allMatch(M.class::isInstance)) {
+        yamlLists.put(file, all);
+      }
+      if (isRead || yamlLists.containsKey(file)) {
+        warnings.forEach(warning -> project.warn(file, warning));
+      }
+      if (isRead) {
         return;
       }
     }
@@ -216,11 +222,16 @@ final class ProjectFiles {
   private void assign(Path file) throws SyntaxException {
     boolean hasItems = ITEM_EXTENSIONS.contains(extension(file));
     boolean isJson = extension(file).equals("json");
+    boolean isList = yamlLists.containsKey(file);
     @Nullable String table =
-        hasItems || isJson || extension(file).equals("txt") ? tableOf(file) : null;
+        hasItems || isJson || isList || extension(file).equals("txt") ? tableOf(file) : null;
     if (table != null) {
-      project.addItems(new Project.Items(file, table, null));
-    } else if (hasItems && !name(file).endsWith(".gz")) {
+      project.addItems(new Project.Items(file, table, yamlLists.get(file)));
+    } else if (extension(file).matches("tf|tofu")) {
+      reportTerraform(file);
+    } else if (hasItems
+        && !name(file).endsWith(".gz")
+        && (given.contains(file) || !project.hasTemplate())) {
       throw problem(
           file,
           "no file defines the table "
@@ -228,10 +239,19 @@ final class ProjectFiles {
               + "; rename this file, or pass only the others to --init");
     } else if (given.contains(file) || (isJson && !project.hasTemplate())) {
       throw problem(file, rest.get(file) + "; name an item file after its table");
-    } else if (hasItems || isJson) {
+    } else if (hasItems || isJson || isList) {
       project.warn(file, "left out: " + rest.get(file));
     } else {
       project.note(file, "left out: not a table definition or an item file");
+    }
+  }
+
+  private void reportTerraform(Path file) throws SyntaxException {
+    if (given.contains(file)) {
+      throw problem(file, TERRAFORM);
+    }
+    if (project.tables().isEmpty() || Seed.open(file).beginning().contains("dynamodb")) {
+      project.warn(file, "left out: " + TERRAFORM);
     }
   }
 
@@ -258,9 +278,9 @@ final class ProjectFiles {
         .orElse(null);
   }
 
-  private static AttributeValue parse(Path file) throws SyntaxException {
+  private static AttributeValue parse(Path file, Consumer<String> warnings) throws SyntaxException {
     ItemFile opened = Seed.open(file);
-    if (name(file).startsWith(".env")) {
+    if (name(file).startsWith(".env") || extension(file).equals("toml")) {
       return new AttributeValue.S(opened.beginning());
     }
     try (Reader reader = opened.reader()) {
@@ -274,7 +294,7 @@ final class ProjectFiles {
       boolean isJson =
           extension(file).equals("json")
               || (!isYaml(file) && opened.beginning().strip().startsWith("{"));
-      return isJson ? JsonText.parse(content.toString()) : Yaml.parse(content.toString());
+      return isJson ? JsonText.parse(content.toString()) : Yaml.parse(content.toString(), warnings);
     } catch (IOException e) {
       throw new SyntaxException(reason(e));
     }

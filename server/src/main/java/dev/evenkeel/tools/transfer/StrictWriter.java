@@ -11,6 +11,7 @@ import dev.evenkeel.tools.client.Responses;
 import dev.evenkeel.tools.client.TableShape;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,12 +20,16 @@ import java.util.Map;
 final class StrictWriter {
   private static final Duration THROTTLED_PAUSE = Duration.ofMillis(100);
 
+  /// TTL ignores times that are further in the past.
+  private static final Duration EXPIRY_AGE_MAX = Duration.ofDays(5 * 365);
+
   /// Together with the pause, this allows a minute without progress.
   private static final int ATTEMPTS_MAX = 600;
 
   private record Put(Entry entry, AttributeValue item) {}
 
   private final TableShape table;
+  private final String expiry;
   private final InitialTables.Server server;
 
   /// The next batch, by key.
@@ -33,7 +38,9 @@ final class StrictWriter {
   private final RepeatedKeys keys = new RepeatedKeys();
   private long items;
 
-  StrictWriter(TableShape table, InitialTables.Server server) {
+  /// @param expiry the table's TTL attribute; empty without TTL
+  StrictWriter(TableShape table, String expiry, InitialTables.Server server) {
+    this.expiry = expiry;
     this.table = table;
     this.server = server;
   }
@@ -43,7 +50,9 @@ final class StrictWriter {
       throws SyntaxException, IOException, InterruptedException {
     long repeated = 0;
     long firstLine = 0;
+    long expired = 0;
     for (Entry entry = source.next(); entry != null; entry = source.next()) {
+      expired += hasExpired(entry) ? 1 : 0;
       if (!keys.isRepeated(add(entry))) {
         items++;
       } else if (repeated++ == 0) {
@@ -51,6 +60,15 @@ final class StrictWriter {
       }
     }
     flush();
+    if (expired > 0) {
+      warnings.add(
+          (expired == 1 ? "1 item has" : expired + " items have")
+              + " already expired, and TTL will delete "
+              + (expired == 1 ? "it" : "them")
+              + "; put later times in '"
+              + expiry
+              + "'");
+    }
     if (repeated > 0) {
       warnings.add(
           "line "
@@ -58,6 +76,14 @@ final class StrictWriter {
               + " replaced an earlier item with the same key"
               + (repeated == 1 ? "" : ", and so did " + (repeated - 1) + " more"));
     }
+  }
+
+  private boolean hasExpired(Entry entry) {
+    if (!(Responses.members(entry.item()).get(expiry) instanceof AttributeValue.N(var seconds))) {
+      return false;
+    }
+    double age = Instant.now().getEpochSecond() - seconds.doubleValue();
+    return age >= 0 && age < EXPIRY_AGE_MAX.toSeconds();
   }
 
   /// Returns the number of distinct keys that were written.

@@ -21,7 +21,9 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -30,6 +32,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -42,21 +45,27 @@ import org.junit.jupiter.params.provider.CsvSource;
 class InitialTablesTest {
   private static final Path SAMPLES =
       Path.of("src/test/resources/dev/evenkeel/tools/transfer/init");
+  private static final Set<String> CDK_FUNCTIONS = Set.of("Ship", "Bill", "Index", "Mail");
   private static Launcher.Running node;
 
   private final Queue<String> messages = new ConcurrentLinkedQueue<>();
   private final Map<String, String> values = new HashMap<>();
+  private final Set<String> functions = new HashSet<>(Set.of("audit"));
   @TempDir private Path directory;
 
   @BeforeAll
   static void start(@TempDir Path data) throws Exception {
+    String url = "http://127.0.0.1:" + ReservedPort.next();
     node =
         new NodeLauncher()
             .start(
                 SettingsFixture.of(
                     data,
                     "in-memory=true",
-                    "functions=audit=http://127.0.0.1:" + ReservedPort.next()),
+                    "functions="
+                        + Stream.concat(Stream.of("audit"), CDK_FUNCTIONS.stream())
+                            .map(name -> name + "=" + url)
+                            .collect(Collectors.joining(","))),
                 _ -> {});
   }
 
@@ -80,12 +89,7 @@ class InitialTablesTest {
 
   /// Returns the messages, and everything about the table `things`.
   private String load(Path path) throws Exception {
-    Consumer<String> print = messages::add;
-    InitialTables.load(
-        List.of(path),
-        new Project.Options("local", values, Set.of("audit"), print, print),
-        InitialTablesTest::call,
-        false);
+    messages(path);
     for (String operation :
         List.of("Scan", "DescribeTable", "DescribeTimeToLive", "Lambda.ListEventSourceMappings")) {
       messages.add(
@@ -93,6 +97,18 @@ class InitialTablesTest {
               .replaceAll("[\"\\\\]", ""));
     }
     return String.join("\n", messages);
+  }
+
+  /// Returns the messages. Each warning begins with that word.
+  private String messages(Path path) throws Exception {
+    Consumer<String> print = messages::add;
+    InitialTables.load(
+        List.of(path),
+        new Project.Options(
+            "local", values, functions, print, text -> print.accept("warning " + text)),
+        InitialTablesTest::call,
+        false);
+    return String.join("\n", messages).replace(path + "/", "");
   }
 
   @ParameterizedTest
@@ -115,9 +131,101 @@ class InitialTablesTest {
           sam | ReadCapacityUnits:3; created table Others; Tags; Misplaced (outside Properties); left out table Live; --functions Mail=URL
           serverless-variables | ScannedCount:1; NEW_IMAGE; BatchSize:10,; WindowInSeconds:3; [{exists:false}]; package.json: left out; missing.yml
           cdk | IndexName:owners; AttributeName:expires; BatchSize:7; OrdersA9B65338: 1 item; AWS::IAM::Role
+          yaml-items | ScannedCount:2
+          workbench-plain-map | options:{M:{heated:{BOOL:true},level:{N:2}}}
+          workbench-doubled-map | options:{M:{heated:{BOOL:true},level:{N:2}}}
+          described-with-ttl | TimeToLiveStatus:ENABL; left out ContinuousBackupsDescription; price is imported as strings
           """)
   void loads(String sample, String expected) throws Exception {
     assertThat(load(SAMPLES.resolve(sample))).contains(expected.split("; "));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          version-in-name | created table things-1.10:
+          same-logical-id | created table orders-Table:; created table products-Table:
+          sam-config | created table shop-things:
+          sam-overrides | created table shop-test-things:
+          repeated-yaml-key | warning template.yaml: line 6: duplicate key; created table things:
+          bare-hyphen | created table things-dev:
+          project-root | warning costs.csv: left out; created table things:
+          terraform | warning main.tf: left out: Terraform; evenkeel save
+          """)
+  void reports(String sample, String expected) throws Exception {
+    assertThat(messages(SAMPLES.resolve(sample))).contains(expected.split("; "));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          broken-template | template.yaml: line 6
+          region-mapping | Mappings.Short.local.Code is not defined; pass --region eu-west-1
+          terraform/main.tf | Terraform files are not read
+          """)
+  void rejects(String sample, String expected) {
+    assertThatThrownBy(() -> messages(SAMPLES.resolve(sample))).hasMessageContaining(expected);
+  }
+
+  @Test
+  void onlyStacksAreNestedTemplates() throws Exception {
+    assertThat(messages(SAMPLES.resolve("not-a-stack"))).doesNotContain("warning");
+  }
+
+  @Test
+  void triggersFollowAliasesAndTheOutputsAndParametersOfStacks() throws Exception {
+    functions.addAll(CDK_FUNCTIONS);
+
+    assertThat(messages(SAMPLES.resolve("cdk-stacks")))
+        .contains(
+            "created the trigger from table OrdersA9B65338 to Ship",
+            "created the trigger from table BillsDE67BFC8 to Bill",
+            "created the trigger from table Books8C439C90 to Index",
+            "created the trigger from table LettersDC1467AC to Mail")
+        .doesNotContain("nested templates");
+  }
+
+  @Test
+  void tablesWithTheSameLogicalIdAreRenamedSeparately() throws Exception {
+    values.put("orders-Table", "mine");
+
+    assertThat(messages(SAMPLES.resolve("same-logical-id")))
+        .contains("created table mine:", "created table products-Table:");
+  }
+
+  @Test
+  void expiredItemsAreReported() throws Exception {
+    Files.copy(SAMPLES.resolve("ttl-as-string/things.json"), directory.resolve("things.json"));
+    long now = Instant.now().getEpochSecond();
+    Files.writeString(
+        directory.resolve("things.csv"),
+        "id,expires\na,%d\nb,%d\nc,%d\nd,1\n".formatted(now - 60, now - 9, now + 9_000));
+
+    assertThat(messages(directory)).contains("warning things.csv: 2 items have already expired");
+  }
+
+  @Test
+  void serverlessReadsDotenvUnlessItIsTurnedOff() throws Exception {
+    String definition =
+        """
+        service: s
+        resources:
+          Resources:
+            T:
+              Type: AWS::Serverless::SimpleTable
+              Properties:
+                TableName: ${env:TABLE_OF_THIS_TEST, 'fallback'}
+        """;
+    Files.writeString(directory.resolve(".env"), "TABLE_OF_THIS_TEST=things\n");
+
+    Files.writeString(directory.resolve("serverless.yml"), definition);
+    assertThat(messages(directory)).contains("created table things:");
+    Files.writeString(directory.resolve("serverless.yml"), definition + "useDotenv: false");
+    assertThat(messages(directory)).contains("created table fallback:");
   }
 
   @Test
@@ -133,13 +241,14 @@ class InitialTablesTest {
   }
 
   @Test
-  void theAdviceForAnUnresolvedNameWorks() throws Exception {
+  void theAdviceForADefaultStackNameWorks() throws Exception {
     Path file =
         Files.writeString(
-            directory.resolve("a.yml"),
+            directory.resolve("shop.yml"),
             "Resources: {T: {Type: 'AWS::Serverless::SimpleTable', Properties: {TableName: !Ref 'AWS::StackName'}}}");
-    assertThatThrownBy(() -> load(file))
-        .hasMessageContaining("--init-values 'AWS::StackName=VALUE'");
+    assertThat(messages(file))
+        .contains(
+            "created table shop:", "the stack is named shop", "--init-values AWS::StackName=NAME");
 
     values.putAll(Map.of("AWS::StackName", "things", "Misspelt", ""));
     assertThat(load(file)).contains("no table or trigger uses Misspelt");
