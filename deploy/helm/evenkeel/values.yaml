@@ -13,7 +13,8 @@ region: local
 clusterDomain: cluster.local
 
 # How long an expired item stays before Time to Live deletes it. AWS takes minutes to days.
-ttlDelay: 15m
+# Empty means 15m, except that `helm upgrade` leaves a cluster without a delay as it is.
+ttlDelay: ""
 
 # Further settings for all nodes and routers, such as `scrub-interval: 7d`.
 settings: {}

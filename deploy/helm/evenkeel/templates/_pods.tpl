@@ -81,9 +81,13 @@ env:
   {{- $cores := divf (trimSuffix "m" $request) (ternary 1000 1 (hasSuffix "m" $request)) }}
   - {name: EVENKEEL_JAVA_OPTIONS, value: "-XX:ActiveProcessorCount={{ max 2 (ceil $cores) }}"}
   {{- end }}
+  {{- /* An upgrade must not change when a running cluster deletes its expired items. */}}
+  {{- $live := lookup "apps/v1" "StatefulSet" $.Release.Namespace (include "evenkeel.name" $) }}
+  {{- $hasNoDelay := and $live (not (contains "EVENKEEL_TTL_DELAY" (toJson $live.spec))) }}
+  {{- $ttlDelay := toString (ternary "" $.Values.ttlDelay (kindIs "invalid" $.Values.ttlDelay)) | default (ternary "0" "15m" (not (not $hasNoDelay))) }}
   {{- /* An image from before this setting ignores the variable, but would reject it in a file. */}}
-  {{- if and $.Values.ttlDelay (ne (last .) "canary") (not (hasKey $.Values.settings "ttl-delay")) }}
-  - {name: EVENKEEL_TTL_DELAY, value: {{ quote $.Values.ttlDelay }}}
+  {{- if and (ne $ttlDelay "0") (ne (last .) "canary") (not (hasKey $.Values.settings "ttl-delay")) }}
+  - {name: EVENKEEL_TTL_DELAY, value: {{ quote $ttlDelay }}}
   {{- end }}
   - name: EVENKEEL_ZONE
     {{- if $.Values.zones.single }}

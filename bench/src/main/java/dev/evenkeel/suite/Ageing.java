@@ -26,7 +26,7 @@ import java.util.function.IntFunction;
 /// are the same share of the data.
 final class Ageing {
   private static final String TABLE = "aged";
-  
+
   /// With `short-retention`, a stream lists six minutes, and keeps one more for open iterators.
   private static final Duration RETENTION = Duration.ofMinutes(7);
 
@@ -60,7 +60,7 @@ final class Ageing {
 
   private final AtomicInteger replaced = new AtomicInteger();
 
- private Ageing(Server server, Path store, int megabytes) {
+  private Ageing(Server server, Path store, int megabytes) {
     this.server = server;
     this.store = store;
     this.megabytes = megabytes;
@@ -89,7 +89,9 @@ final class Ageing {
               Text.of("%.2f", saved.number(size + " peak")),
               Text.of("< %.0f", SPACE_MAX),
               saved.number(size + " peak") < SPACE_MAX,
-              Text.of("mean %.2f; %.0f s", saved.number(size + " mean"), saved.number(size + " seconds"))));
+              Text.of(
+                  "mean %.2f; %.0f s",
+                  saved.number(size + " mean"), saved.number(size + " seconds"))));
     }
     double small = saved.number(sizes.getFirst() + " written");
     double large = saved.number(sizes.getLast() + " written");
@@ -153,7 +155,8 @@ final class Ageing {
     while (!writes.isDone()) {
       long elapsed = System.nanoTime() - start;
       replacedBy.put(elapsed, replaced.get());
-      int retained = replaced.get() - replacedBy.floorEntry(elapsed - RETENTION.toNanos()).getValue();
+      int retained =
+          replaced.get() - replacedBy.floorEntry(elapsed - RETENTION.toNanos()).getValue();
       space.accept(pollFiles() / (megabytes * 1e6 * (1 + IMAGES_PER_ITEM * retained / count)));
       Traffic.pause(POLL_INTERVAL);
     }
@@ -177,12 +180,12 @@ final class Ageing {
         switch (kind) {
           case 0 -> send(client, first, number -> Requests.putRequest(LargeItems.item(number, 1)));
           case 1 -> send(client, first, number -> Requests.deleteRequest(Requests.key(number)));
-          default ->
-              send(client, first, i -> Requests.putRequest(LargeItems.item(i, 1) + expired));
+          default -> send(client, first, i -> Requests.putRequest(LargeItems.item(i, 1) + expired));
         }
         if (kind != 0) {
-          send(client, count + first, Ageing::put); }
- replaced.addAndGet(Requests.BATCH);
+          send(client, count + first, Ageing::put);
+        }
+        replaced.addAndGet(Requests.BATCH);
       }
     }
   }

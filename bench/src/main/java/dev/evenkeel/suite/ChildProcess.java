@@ -98,11 +98,11 @@ final class ChildProcess implements AutoCloseable {
   /// Returns the CPU time of each thread that is running now.
   Map<Task, Long> threadNanos() throws IOException {
     return schedulerNanos(true, false);
- }
+  }
 
- /// Returns how long the threads that are running now have waited for a core, in total.
- long waitingNanos() throws IOException {
- return schedulerNanos(false, true).values().stream().mapToLong(Long::longValue).sum();
+  /// Returns how long the threads that are running now have waited for a core, in total.
+  long waitingNanos() throws IOException {
+    return schedulerNanos(false, true).values().stream().mapToLong(Long::longValue).sum();
   }
 
   /// Returns the time so far in which the JIT compilers ran or waited for a core.
@@ -114,7 +114,8 @@ final class ChildProcess implements AutoCloseable {
   }
 
   /// Returns each thread's time on a core, its time waiting for one, or their sum.
-  private Map<Task, Long> schedulerNanos(boolean includesRunning, boolean includesWaiting) throws IOException {
+  private Map<Task, Long> schedulerNanos(boolean includesRunning, boolean includesWaiting)
+      throws IOException {
     Map<Task, Long> nanos = new HashMap<>();
     try (DirectoryStream<Path> threads = Files.newDirectoryStream(proc("task"))) {
       for (Path thread : threads) {
@@ -123,7 +124,7 @@ final class ChildProcess implements AutoCloseable {
           String[] times = Files.readString(thread.resolve("schedstat"), UTF_8).split(" ", -1);
           long waiting = includesWaiting ? Long.parseLong(times[1]) : 0;
           long running = includesRunning ? Long.parseLong(times[0]) : 0;
- nanos.put(new Task(thread.toString(), name), running + waiting);
+          nanos.put(new Task(thread.toString(), name), running + waiting);
         } catch (IOException _) {
           // The thread has just ended.
         }

@@ -115,7 +115,11 @@ final class LoadCurves {
               Text.of("%s, %s, %.0f per second", workload, server, curve.rate(step)),
               Text.of("p50 %.2f ms, p99 %.2f ms", curve.millis(step, 50), curve.millis(step, 99)),
               Text.of(
-                  "p99 range %s; machine %.0f %% idle; %.2f threads waiting for a core", Text.range(samples.stream().mapToDouble(each -> each.sample.millis(99)).toArray()), Median.of(samples, Run::idlePercent), Median.of(samples, Run::waitingThreads))));
+                  "p99 range %s; machine %.0f %% idle; %.2f threads waiting for a core",
+                  Text.range(
+                      samples.stream().mapToDouble(each -> each.sample.millis(99)).toArray()),
+                  Median.of(samples, Run::idlePercent),
+                  Median.of(samples, Run::waitingThreads))));
     }
     double p50 = curve.millis(FLAT_STEPS - 1, 50) / curve.millis(0, 50);
     double p99 = curve.millis(FLAT_STEPS - 1, 99) / curve.millis(0, 99);
