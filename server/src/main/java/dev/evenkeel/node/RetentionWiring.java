@@ -9,13 +9,13 @@ import dev.evenkeel.replication.storagenode.ChangeRetention;
 import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.replication.storagenode.StreamRetention;
 import dev.evenkeel.service.index.Propagator;
-/// Starts the consumers of the partitions' change records: global indexes and streams.
 import dev.evenkeel.service.stream.ShardRollover;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
+/// Starts the consumers of the partitions' change records: global indexes and streams.
 record RetentionWiring(Environment environment, LocalNodes nodes, StartupState state) {
   /// Returns the conditions that must all hold before a split parent is dropped.
   List<Predicate<StorageReplica>> start(

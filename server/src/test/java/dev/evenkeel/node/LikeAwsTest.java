@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.evenkeel.kit.Await;
 import dev.evenkeel.kit.NewTable;
-/// Makes the mistakes that pass on a quick server and fail on AWS, and then does the same
 // correctly.
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/// Makes the mistakes that pass on a quick server and fail on AWS, and then does the same
 @Tag("extended")
 class LikeAwsTest {
   private static final String IN_USE = "ResourceInUseException";

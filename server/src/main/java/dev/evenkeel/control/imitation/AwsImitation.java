@@ -14,11 +14,11 @@ import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.service.index.IndexDelays;
 import java.time.Duration;
 import java.util.List;
-/// Imitates AWS's timing and limits. Until [#start], nothing takes longer and no change is counted.
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
+/// Imitates AWS's timing and limits. Until [#start], nothing takes longer and no change is counted.
 public final class AwsImitation implements Imitation, IndexDelays {
   /// A test that writes a few large items to one key passes on AWS, although it briefly exceeds the
   /// throughput of a partition.

@@ -3,6 +3,11 @@ package dev.evenkeel.engine.storage;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
 /// Keeps writes in memory while RocksDB ingests a file. Thread-safe.
 ///
 /// RocksDB blocks all writes until it has synced its manifest for the new file. That sync waits for
@@ -12,11 +17,6 @@ import java.util.NavigableMap;
 /// The store has no log of its own, so a write is no less durable here than in a memtable. Lookups
 /// must check [#lookup] first, and everything else that depends on earlier writes must [#drain]
 /// them. They enter RocksDB as one batch, so a crash still leaves a prefix of the writes.
-import java.util.TreeMap;
-import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.locks.ReentrantLock;
-import org.jspecify.annotations.Nullable;
-
 final class DeferredWrites {
   /// Later writes wait for the ingestion.
   static final long BYTES_MAX = 4 << 20;

@@ -1,11 +1,11 @@
 package dev.evenkeel.frontend.api;
 
 import dev.evenkeel.data.model.ScalableTarget;
-/// The service-linked role of auto scaling, which exists in every cluster and which nobody can
-/// assume.
 import dev.evenkeel.frontend.policy.Principal;
 import java.util.Objects;
 
+/// The service-linked role of auto scaling, which exists in every cluster and which nobody can
+/// assume.
 public final class ScalingRole {
   public static final String SERVICE = "dynamodb.application-autoscaling.amazonaws.com";
   public static final String PATH = "/aws-service-role/" + SERVICE + "/";

@@ -1,14 +1,14 @@
 package dev.evenkeel.replication.replica;
 
 import dev.evenkeel.cluster.message.HashChain;
+import dev.evenkeel.engine.paxos.Entry;
+import java.util.Arrays;
+
 /// The checksums of a follower's latest chosen entries. The log bypasses the page cache, so
 /// comparing the archive with the log itself would read every write from the disk again.
 ///
 /// Recording starts when checksums are first taken, and stops if nothing takes them for too long.
 /// Accessed only on the serial executor.
-import dev.evenkeel.engine.paxos.Entry;
-import java.util.Arrays;
-
 final class ChosenChecksums {
   private static final int COUNT_MAX = 1 << 16;
   private static final long[] NONE = {};

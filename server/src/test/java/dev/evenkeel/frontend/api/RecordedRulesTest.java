@@ -10,9 +10,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-/// Checks the rules that were inferred from AWS's responses, in the operations that share them.
 import org.junit.jupiter.params.provider.CsvSource;
 
+/// Checks the rules that were inferred from AWS's responses, in the operations that share them.
 class RecordedRulesTest {
   private static final String KEY = "'Key':{'p':{'S':'a'},'s':{'S':'1'}}";
   private static final String WHERE = " WHERE p = `a` AND s = `1`";

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.config.SettingsFixture;
 import dev.evenkeel.kit.Await;
-/// Migrates a table between two servers that have AWS's timing and limits.
 import dev.evenkeel.node.NodeLauncher;
 import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.Target;
@@ -16,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/// Migrates a table between two servers that have AWS's timing and limits.
 @Tag("extended")
 class LikeAwsMigrationTest extends MigrationFixture {
   private String startNode(Path directory) throws Exception {

@@ -2,10 +2,6 @@ package dev.evenkeel.frontend.api.item;
 
 import dev.evenkeel.cluster.message.Page;
 import dev.evenkeel.data.codec.BinaryItem;
-/// The size at which the items of a table are billed when they are read. As in a write, an indexed
-/// vector counts four bytes per dimension.
-///
-/// @param indexes the table's indexes, or none if no index is a vector index
 import dev.evenkeel.data.codec.Vectors;
 import dev.evenkeel.data.model.GlobalIndex;
 import dev.evenkeel.data.model.Table;
@@ -13,6 +9,10 @@ import dev.evenkeel.data.model.TableIndex;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
+/// The size at which the items of a table are billed when they are read. As in a write, an indexed
+/// vector counts four bytes per dimension.
+///
+/// @param indexes the table's indexes, or none if no index is a vector index
 public record BilledSize(List<GlobalIndex> indexes) {
   private static final BilledSize PLAIN = new BilledSize(List.of());
 
