@@ -100,9 +100,11 @@ final class ConditionCompiler {
     if (!function.isPredicate()) {
       throw StatementExpressions.misused(function);
     }
-    if (function == Function.ATTRIBUTE_TYPE
-        && call.arguments().size() == 2
-        && asPredicate(call.arguments().getFirst()) instanceof Condition.Predicate inner) {
+    Condition.@Nullable Predicate inner =
+        function == Function.ATTRIBUTE_TYPE && call.arguments().size() == 2
+            ? asPredicate(call.arguments().getFirst())
+            : null;
+    if (inner != null) {
       // Every predicate is a Boolean, so its value does not matter.
       var _ = StatementExpressions.condition(inner);
       Operand type = operand(call.arguments().getLast());

@@ -5,6 +5,7 @@ import dev.evenkeel.data.model.AttributeValue;
 import dev.evenkeel.data.partiql.Statement.Action;
 import dev.evenkeel.data.partiql.Statement.Returning;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +34,9 @@ final class StatementText {
 
   private static String select(Statement.Select select) {
     String columns =
-        select.columns().stream().map(each -> path(each.path())).collect(Collectors.joining(" "));
+        select.columns().stream()
+            .map(each -> path(Objects.requireNonNull(each.path())))
+            .collect(Collectors.joining(" "));
     String orderings =
         select.orderBy().stream()
             .map(each -> " by " + path(each.path()) + (each.descending() ? " down" : " up"))

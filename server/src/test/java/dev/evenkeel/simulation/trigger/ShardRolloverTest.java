@@ -155,7 +155,7 @@ class ShardRolloverTest {
   @Test
   void theStartOfABusyStreamCanBeReadSlowly() {
     for (int i = 0; i < LETTERS.length(); i++) {
-      advanceTo(0, 10 * i);
+      advanceTo(0, 10L * i);
       table.putAll(LETTERS.substring(i, i + 1));
     }
     advanceTo(24, 63);

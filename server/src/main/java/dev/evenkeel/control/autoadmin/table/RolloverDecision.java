@@ -24,8 +24,7 @@ public final class RolloverDecision {
   /// @param versionMin the cluster version that every process of the region supports
   public static boolean isDefault(SystemTable items, int versionMin) {
     SystemRecord<Boolean> decision = new SystemRecord<>(items, "shard-rollover", CODEC);
-    return Feature.SHARD_ROLLOVER.isIn(versionMin) && !LedgerBootstrap.isDecided(items)
-        ? decision.createIfAbsent(() -> true)
-        : decision.getOrElse(false);
+    boolean isNew = Feature.SHARD_ROLLOVER.isIn(versionMin) && !LedgerBootstrap.isDecided(items);
+    return isNew ? decision.createIfAbsent(() -> true) : decision.getOrElse(false);
   }
 }

@@ -114,10 +114,11 @@ public final class AdmittedRouter {
 
   /// See [ItemWrite#literalError].
   private static WriteOutcome withLiteralError(Table table, ItemWrite write, WriteOutcome outcome) {
-    return outcome instanceof WriteOutcome.ConditionFailed
-            && write.literalError(table.derivedState().maintained()) instanceof ApiException error
-        ? new WriteOutcome.Rejected(error)
-        : outcome;
+    @Nullable ApiException error =
+        outcome instanceof WriteOutcome.ConditionFailed
+            ? write.literalError(table.derivedState().maintained())
+            : null;
+    return error == null ? outcome : new WriteOutcome.Rejected(error);
   }
 
   private @Nullable ApiException admit(Table table, long halves, boolean forwarded) {

@@ -84,9 +84,11 @@ public final class AdmittedTransactions {
     for (int i = 0; i < reasons.size(); i++) {
       ItemWrite write = actions.get(i).write();
       @Nullable Table table = catalogue.find(write.table().name());
-      if (table != null
-          && reasons.get(i) instanceof Reason.ConditionFailed
-          && write.literalError(table.derivedState().maintained()) instanceof ApiException error) {
+      @Nullable ApiException error =
+          table != null && reasons.get(i) instanceof Reason.ConditionFailed
+              ? write.literalError(table.derivedState().maintained())
+              : null;
+      if (error != null) {
         reasons.set(i, new Reason.Rejected(error));
       }
     }
