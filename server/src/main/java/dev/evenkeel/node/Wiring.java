@@ -1,5 +1,7 @@
 package dev.evenkeel.node;
 
+import dev.evenkeel.service.stream.ShardCloser;
+import dev.evenkeel.service.stream.ShardRollover;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.CatalogueRefresher;
 import dev.evenkeel.cluster.catalogue.CatalogueWatch;
@@ -182,7 +184,7 @@ final class Wiring {
     this.system = new SystemPartition(router, nodes.routeService()::catalogueUpdates);
     this.startupState =
         StartupState.await(environment, nodes, zones, system, options, isMultiProcess);
-    this.live = LiveOptions.of(options);
+    this.live = LiveOptions.of(options, startupState.rollsShards());
     this.catalogue = startupState.catalogue();
     this.region = new RegionView(nodes, zones, catalogue);
     this.lifecycle = lifecycle;
@@ -546,9 +548,12 @@ final class Wiring {
     ChangeRetention retention = new ChangeRetention(nodes, environment);
     propagator.start(runner);
     retention.add(propagator);
-    StreamRetention streams =
-        new StreamRetention(environment.clock(), options.retention().streams());
-    retention.add(streams);
+    StreamRetention streams = new StreamRetention(environment.clock(), options.retention());
+retention.add(streams);
+ShardRollover rollover = new ShardRollover(nodes, catalogue, environment.clock(),
+  () -> startupState.version().allows(Feature.SHARD_ROLLOVER) ? live.shardLifetime().get() : Duration.ZERO, options.retention().streams());
+retention.add(rollover);
+runner.start(rollover.task());
     runner.start(retention.task());
     if (storesReplicas()) {
       autoadmin.start(
@@ -561,7 +566,13 @@ final class Wiring {
     }
     runner.start(
         new ExpirySweeper(
-                environment, options.telemetry(), nodes, catalogue, scheduler, testing::holdsExpiry)
+                environment,
+                options.telemetry(),
+                nodes,
+                catalogue,
+                scheduler,
+                live.ttlDelay(),
+                testing::holdsExpiry)
             .task());
     runner.start(new ExpiryBackfiller(environment, nodes, router, catalogue, scheduler).task());
   }
@@ -605,8 +616,7 @@ final class Wiring {
             all,
             faults -> onItems(items.with(faults), transactions),
             catalogue,
-            nodes,
-            items.indexWait());
+            nodes, items.indexWait(), new ShardCloser(triggers.context().streams(), router, startupState.version()));
     MonitoringWiring.registerGauges(environment, options.telemetry());
     MemoryPool memory = environment.memory().requests();
     return new MeteredDispatcher(
