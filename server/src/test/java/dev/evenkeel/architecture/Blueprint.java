@@ -175,7 +175,8 @@ final class Blueprint {
         "service.archive",
         "service.globaltable.peer");
     allow("control.startup", "control.recovery");
-    allow("control.testing", "frontend.api.item", "frontend.api.admin", "service.stream");
+    allow("control.testing", "frontend.api.item", "frontend.api.admin", "replication.storagenode", "service.stream");
+    allow("control.imitation", "frontend.api", "service.index");
     allow("control.availability", "frontend.api");
     allow("control.trigger", "control.availability", "control.membership", "frontend.api.stream");
     allow("control.trigger.api", "control.trigger", "frontend.api.admin");

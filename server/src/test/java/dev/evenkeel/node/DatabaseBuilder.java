@@ -257,6 +257,7 @@ public final class DatabaseBuilder {
         vectors,
         crashPauses,
         false,
+        false,
         settings);
   }
 

@@ -8,6 +8,7 @@ import dev.evenkeel.data.expression.Expressions;
 import dev.evenkeel.data.expression.KeyAttributes;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableSchema;
+import dev.evenkeel.frontend.api.Imitation;
 import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Shape;
@@ -88,18 +89,20 @@ final class TransactActions {
       boolean returnsItem,
       int bytes,
       boolean changes) {
-    /// @return null if the key does not match the table's schema; `keys` reports the error later
+    /// @return null if the action does not match the table's schema; `keys` reports the error later
     @Nullable TransactionAction on(ItemService service, TransactionKeys keys) {
       Table entry = service.tableEntry(tableName);
       TableSchema table = entry.schema();
       ItemKeys.Key found = keys.add(table, () -> key.apply(entry));
-      ItemWrite.Change resolvedChange = change.apply(table);
-      ConditionParameters.on(condition, table);
       return found == null
           ? null
-          : new TransactionAction(
-              new ItemWrite(table, found.partition(), found.sort(), condition, resolvedChange),
-              returnsItem);
+          : keys.validate(() -> {
+            ItemWrite.Change resolved = change.apply(table);
+            ConditionParameters.on(condition, table);
+            return new TransactionAction(
+                new ItemWrite(table, found.partition(), found.sort(), condition, resolved),
+                returnsItem);
+          });
     }
   }
 
@@ -154,11 +157,12 @@ final class TransactActions {
           .attributes(_ -> PARAMETERS.of(in, expressions).attributes(UPDATE_EXPRESSION, null));
     }
 
-    static ParsedAction parse(Members in, Expressions expressions) {
+    static ParsedAction parse(Members in, Expressions expressions, Imitation imitation) {
       ConditionParameters parameters = PARAMETERS.of(in, expressions);
       parameters.checkCombination(UPDATE_EXPRESSION, null);
       BinaryItem key = in.need(KEY);
       ConditionParameters.WithUpdate parsed = parameters.withUpdate(UPDATE_EXPRESSION, null);
+      imitation.checkUpdateExpression(parsed.update());
       return new ParsedAction(
           in.need(PARAMETERS.tableName),
           lookup(key),
