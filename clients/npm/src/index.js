@@ -1,10 +1,11 @@
 /** @import { Evenkeel, Options, Server } from '../types/index.js' */
 const { spawn } = require('node:child_process');
+const { createHash } = require('node:crypto');
 const fs = require('node:fs');
 const os = require('node:os');
 const path = require('node:path');
 const { setTimeout: sleep } = require('node:timers/promises');
-const { post } = require('./post.js');
+const { caller, controls, reportTest, sdkDatabase, warn } = require('./controls.js');
 const { findProgram } = require('./program.js');
 const { configureSdk } = require('./sdk.js');
 
@@ -16,19 +17,6 @@ const LINES_SHOWN = 20;
 const INHERITED_VARIABLES = ['EVENKEEL_HEAP', 'EVENKEEL_JAVA_OPTIONS'];
 
 /**
- * @param {string} body an error response
- * @returns {string | undefined}
- */
-function reason(body) {
-  try {
-    const error = JSON.parse(body);
-    return error.message ?? error.Message;
-  } catch {
-    return undefined;
-  }
-}
-
-/**
  * @param {string} [endpoint]
  * @returns {Evenkeel}
  */
@@ -36,31 +24,7 @@ function connect(endpoint = process.env.AWS_ENDPOINT_URL_DYNAMODB) {
   if (!endpoint) {
     throw new Error('no Evenkeel endpoint; pass one to connect(), or use the setup for Jest or Vitest');
   }
-  /**
-   * @param {string} action
-   * @param {object} request
-   */
-  async function call(action, request) {
-    const { status, body } = await post(new URL(`/admin/v1/${action}`, endpoint), request);
-    if (status !== 200) {
-      throw new Error(`Evenkeel rejected ${action}: ${reason(body) ?? `status ${status}`}`);
-    }
-  }
-  return {
-    endpoint,
-    reset: () => call('reset', {}),
-    fault: (kind, { table, operation, count, fraction, millis } = {}) =>
-      call('fault-add', {
-        Kind: kind,
-        TableName: table,
-        Operation: operation,
-        Count: count,
-        Fraction: fraction,
-        Millis: millis,
-      }),
-    clearFaults: () => call('fault-clear', {}),
-    closeShards: (table) => call('close-shards', { TableName: table }),
-  };
+  return controls(endpoint);
 }
 
 /** @returns {NodeJS.ProcessEnv} */
@@ -70,6 +34,31 @@ function serverVariables() {
   );
   // Pass our PID, because this process may be killed before the server can look up its parent.
   return { ...Object.fromEntries(inherited), EVENKEEL_STARTED_BY: String(process.pid) };
+}
+
+/** @type {Set<string>} */
+const shown = new Set();
+
+/**
+ * The servers of a test run have the same warnings. Jest's workers are processes, so they share a directory.
+ * @param {string} warning
+ */
+function warnOnce(warning) {
+  const directory = process.env.JEST_EVENKEEL_WARNINGS;
+  if (shown.has(warning)) {
+    return;
+  }
+  shown.add(warning);
+  try {
+    if (directory) {
+      fs.writeFileSync(path.join(directory, createHash('sha256').update(warning).digest('hex')), '', { flag: 'wx' });
+    }
+  } catch (error) {
+    if (/** @type {NodeJS.ErrnoException} */ (error).code === 'EEXIST') {
+      return;
+    }
+  }
+  warn(warning);
 }
 
 /**
@@ -124,7 +113,15 @@ async function start({ init, args = [] } = {}) {
     await sleep(POLL_MILLIS);
   }
   child.unref();
-  return { ...connect(fs.readFileSync(ready, 'utf8').trim()), stop };
+  const endpoint = fs.readFileSync(ready, 'utf8').trim();
+  await reportTest(caller(endpoint, undefined, warnOnce));
+  return {
+    ...connect(endpoint),
+    async stop() {
+      await reportTest(caller(endpoint, sdkDatabase()));
+      await stop();
+    },
+  };
 }
 
 module.exports = { configureSdk, connect, start };

@@ -1,5 +1,6 @@
 /** @import { SetupOptions } from '../types/index.js' */
 const { TestEnvironment } = require('jest-environment-node');
+const { caller, reportTest, sdkDatabase, warn } = require('./controls.js');
 const { configureSdk } = require('./sdk.js');
 const { freshEndpoint } = require('./setup.js');
 
@@ -9,6 +10,7 @@ class EvenkeelEnvironment extends TestEnvironment {
   #options;
   /** @type {string} */
   #root;
+  #endpoint = '';
 
   /** @param {ConstructorParameters<typeof TestEnvironment>} parameters */
   constructor(...parameters) {
@@ -24,6 +26,18 @@ class EvenkeelEnvironment extends TestEnvironment {
     configureSdk(endpoint, this.#options.services, this.global.process.env);
     // Child processes inherit the real variables, not the copy that Jest gives to tests.
     configureSdk(endpoint, this.#options.services);
+    this.#endpoint = endpoint;
+  }
+
+  /** @param {{ name: string, test?: { name: string, errors: unknown[] } }} event */
+  async handleTestEvent({ name, test }) {
+    if (name === 'test_done' && test) {
+      const call = caller(this.#endpoint, sdkDatabase(this.global.process.env), (each) => warn(`${test.name}: ${each}`));
+      const requests = await reportTest(call, test.errors.length > 0);
+      if (requests) {
+        test.errors.push(Object.assign(new Error(requests), { stack: requests }));
+      }
+    }
   }
 }
 

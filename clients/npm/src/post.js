@@ -6,12 +6,13 @@ const { text } = require('node:stream/consumers');
 /**
  * @param {URL} url
  * @param {object} json
+ * @param {object} [headers]
  * @returns {Promise<{ status: number | undefined, body: string }>}
  */
-async function post(url, json) {
+async function post(url, json, headers) {
   /** @type {http.IncomingMessage} */
   const response = await new Promise((resolve, reject) => {
-    const options = { method: 'POST', agent: false, headers: { 'Content-Type': 'application/json' } };
+    const options = { method: 'POST', agent: false, headers: { 'Content-Type': 'application/json', ...headers } };
     (url.protocol === 'https:' ? https : http)
       .request(url, options, resolve)
       .on('error', reject)

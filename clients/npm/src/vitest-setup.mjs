@@ -1,4 +1,6 @@
 // Runs before each test file, and before the project's own setup files. See vitest.mjs.
+import { beforeEach } from 'vitest';
+import { caller, reportTest, sdkDatabase } from './controls.js';
 import { post } from './post.js';
 import { configureSdk } from './sdk.js';
 
@@ -8,3 +10,12 @@ if (status !== 200) {
 }
 const { endpoint, services } = JSON.parse(body);
 configureSdk(endpoint, services);
+
+beforeEach(({ onTestFinished }) =>
+  onTestFinished(async ({ task }) => {
+    const requests = await reportTest(caller(endpoint, sdkDatabase()), task.result?.state === 'fail');
+    if (requests) {
+      console.error(requests);
+    }
+  }),
+);

@@ -3,53 +3,29 @@
 from __future__ import annotations
 
 import atexit
-import json
 import os
 import shutil
 import subprocess
 import tempfile
 import time
-import urllib.error
-import urllib.request
 from collections.abc import Sequence
 from pathlib import Path
-from typing import Literal
 
-FaultKind = Literal[
-    "error",
-    "error-after-write",
-    "latency",
-    "throttle",
-    "unprocessed",
-    "conflict",
-    "stale-read",
-    "index-lag",
-    "slow-create",
-    "no-expiry",
-]
+from evenkeel._controls import Controls, EvenkeelError, warn
 
 # Generous, because a source checkout builds itself on first start.
 _START_TIMEOUT_SECONDS = 600
-_REQUEST_TIMEOUT_SECONDS = 300
 _POLL_SECONDS = 0.02
 _LINES_SHOWN = 20
 # Any other EVENKEEL_ variable is meant for a different server.
 _INHERITED_VARIABLES = ("EVENKEEL_HEAP", "EVENKEEL_JAVA_OPTIONS")
-# The server is local, so proxy settings must not apply.
-_HTTP = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
 
-class EvenkeelError(Exception):
-    """The server failed to start, or rejected a request."""
-
-
-class Server:
+class Server(Controls):
     """A server that `start` has started. As a context manager, it stops on exit."""
 
-    endpoint: str
-    """The server's URL."""
-
     def __init__(self, process: subprocess.Popen[bytes], directory: Path) -> None:
+        super().__init__("")
         self._process = process
         self._directory = directory
         self._owner = os.getpid()
@@ -59,40 +35,9 @@ class Server:
         return self
 
     def __exit__(self, *_: object) -> None:
+        messages, _requests = self._report_test()
         self.stop()
-
-    def reset(self) -> None:
-        """Returns the server to its initial state, and clears all faults."""
-        self._post("reset", {})
-
-    def fault(
-        self,
-        kind: FaultKind,
-        *,
-        table: str | None = None,
-        operation: str | None = None,
-        count: int | None = None,
-        fraction: float | None = None,
-        millis: int | None = None,
-    ) -> None:
-        """Injects a fault into the next `count` matching requests, a `fraction` of them, or all of them."""
-        request = {
-            "Kind": kind,
-            "TableName": table,
-            "Operation": operation,
-            "Count": count,
-            "Fraction": fraction,
-            "Millis": millis,
-        }
-        self._post("fault-add", {name: value for name, value in request.items() if value is not None})
-
-    def clear_faults(self) -> None:
-        """Clears all faults."""
-        self._post("fault-clear", {})
-
-    def close_shards(self, table: str) -> None:
-        """Closes the shards of a table's stream. Later changes go to their children."""
-        self._post("close-shards", {"TableName": table})
+        warn(messages)
 
     def stop(self) -> None:
         """Stops the server and discards its data. Does nothing in a forked process."""
@@ -101,26 +46,6 @@ class Server:
             self._process.kill()
             self._process.wait()
             shutil.rmtree(self._directory, ignore_errors=True)
-
-    def _post(self, action: str, body: dict[str, object]) -> None:
-        request = urllib.request.Request(
-            f"{self.endpoint}/admin/v1/{action}", json.dumps(body).encode(), {"Content-Type": "application/json"}
-        )
-        try:
-            _HTTP.open(request, timeout=_REQUEST_TIMEOUT_SECONDS).close()
-        except urllib.error.HTTPError as error:
-            with error:
-                reason = _reason(error.read()) or f"status {error.code}"
-            raise EvenkeelError(f"Evenkeel rejected {action}: {reason}") from None
-
-
-def _reason(body: bytes) -> str | None:
-    """Returns the message of an error response."""
-    try:
-        error: dict[str, str] = json.loads(body)
-    except ValueError:
-        return None
-    return error.get("message") or error.get("Message")
 
 
 def find_program() -> str:
@@ -170,6 +95,7 @@ def start(
             raise EvenkeelError("\n".join([f"{program} {failure}:", *lines]))
         time.sleep(_POLL_SECONDS)
     server.endpoint = ready.read_text("utf-8").strip()
+    warn(Controls(server.endpoint, database="")._report_test()[0])
     return server
 
 

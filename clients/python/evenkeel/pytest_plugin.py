@@ -3,14 +3,18 @@
 from __future__ import annotations
 
 import os
+import warnings
 from collections.abc import Generator
+from typing import Any
 
 import pytest
-from evenkeel import EvenkeelError, Server, start
+from evenkeel import EvenkeelError, EvenkeelWarning, Server, start
+from evenkeel._controls import warn
 
 _SERVICES = ("application-auto-scaling", "iam", "kms", "lambda", "sts")
 _SETTINGS = ("evenkeel", "evenkeel_init", "evenkeel_args", "evenkeel_services")
 _servers: dict[pytest.Config, Server] = {}
+_start_warnings: dict[pytest.Config, list[str]] = {}
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -43,7 +47,10 @@ def _server(config: pytest.Config) -> Server:
     if unknown := [name for name in services if name not in _SERVICES]:
         raise EvenkeelError(f"unknown service '{unknown[0]}' in evenkeel_services; use {', '.join(_SERVICES)}")
     init = [config.rootpath / path for path in config.getini("evenkeel_init")]
-    server = _servers[config] = start(init=init, args=config.getini("evenkeel_args"))
+    with warnings.catch_warnings(record=True) as caught:
+        warnings.simplefilter("always", EvenkeelWarning)
+        server = _servers[config] = start(init=init, args=config.getini("evenkeel_args"))
+    _start_warnings[config] = [str(each.message) for each in caught]
     config.add_cleanup(lambda: _servers.pop(config).stop())
 
     patch = pytest.MonkeyPatch()
@@ -56,6 +63,32 @@ def _server(config: pytest.Config) -> Server:
     patch.setenv("AWS_SECRET_ACCESS_KEY", "any")
     patch.delenv("AWS_SESSION_TOKEN", raising=False)
     return server
+
+
+def pytest_terminal_summary(terminalreporter: Any, config: pytest.Config) -> None:
+    """Every worker's server has the same warnings, but only the main process prints a summary."""
+    if messages := _start_warnings.pop(config, []):
+        terminalreporter.section("Evenkeel warnings", yellow=True)
+        for message in messages:
+            terminalreporter.line(message)
+
+
+@pytest.hookimpl(hookwrapper=True)
+def pytest_runtest_makereport(item: pytest.Item) -> Generator[None, Any]:
+    report = (yield).get_result()
+    if report.failed and item.config in _servers:
+        messages, requests = _servers[item.config]._report_test(has_failed=True)
+        for title, lines in (("Requests to Evenkeel", requests), ("Evenkeel warnings", messages)):
+            if lines:
+                report.sections.append((title, "\n".join(lines)))
+
+
+@pytest.fixture(autouse=True)
+def _evenkeel_warnings(pytestconfig: pytest.Config) -> Generator[None]:
+    """Warns of the faults that a test has added in vain."""
+    yield
+    if pytestconfig in _servers:
+        warn(_servers[pytestconfig]._report_test()[0])
 
 
 @pytest.fixture(scope="session")

@@ -605,7 +605,9 @@ public final class SettingKeys {
 
   public static final SettingKey<Boolean> LIKE_AWS = toggle("like-aws", "Imitate AWS's timing and limits, for tests: slow table changes, quotas, enforced capacity, lagging indexes, late TTL and short-lived shards.");
 
-public static final SettingKey<Boolean> SHORT_RETENTION =
+public static final SettingKey<Integer> ISOLATED_DATABASES = add(TestSettings.ISOLATED_DATABASES);
+
+  public static final SettingKey<Boolean> SHORT_RETENTION =
       toggle(
           "short-retention",
           "Delete stream records, recovery history and final backups after minutes, to test Evenkeel itself. Requires a --region that begins with '"

@@ -86,9 +86,16 @@ public record Settings(
 
   /// Returns the settings of one of the `regions`.
   public Settings ofRegion(String name, Path directory) {
-    return new Settings(
-        bind,
-        port == 0 ? 0 : port + regions.indexOf(name),
+    return with(name, port == 0 ? 0 : port + regions.indexOf(name), directory, name.equals(region) ? testing : testing.withoutInit());
+  }
+
+  /// Returns the settings of the database of one access key.
+  public Settings ofIsolated(String name) {
+    return with(name, port, dataDirectory, testing);
+  }
+
+  private Settings with(String name, int ownPort, Path directory, TestSettings ownTesting) {
+    return new Settings(bind, ownPort,
         directory,
         inMemory,
         name,
@@ -118,8 +125,7 @@ public record Settings(
         monitoring,
         access,
         protection,
-        name.equals(region) ? testing : testing.withoutInit(),
-        List.of(),
+        ownTesting, List.of(),
         shown);
   }
 

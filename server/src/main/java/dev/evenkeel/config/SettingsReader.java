@@ -310,7 +310,18 @@ if (get(LIKE_AWS)) { rejectIfSet(List.of(INDEX_WAIT), " cannot be used with --li
         isSet(INIT) ? get(INIT) : List.of(),
         get(SettingKeys.INIT_VALUES),
         getOr(TEST_CONTROLS, get(IN_MEMORY)),
-        get(ROOT_STATUS), get(SHORT_RETENTION), get(LIKE_AWS));
+        get(ROOT_STATUS), get(SHORT_RETENTION), get(LIKE_AWS), isolatedDatabases());
+  }
+
+  private int isolatedDatabases() throws CommandException {
+    int databases = get(SettingKeys.ISOLATED_DATABASES);
+    if (databases > 0) {
+      if (!get(IN_MEMORY) || !getOr(TEST_CONTROLS, true)) {
+        throw error(SettingKeys.ISOLATED_DATABASES, " requires --in-memory with its test controls");
+      }
+      rejectIfSet(List.of(SettingKeys.REGIONS, SettingKeys.ARCHIVE), " cannot be used with --isolated-databases");
+    }
+    return databases;
   }
 
   private String initialSecret() throws CommandException {

@@ -15,12 +15,13 @@ import java.util.TreeMap;
 /// @param rootStatus the HTTP status of `GET /`
 /// @param hasShortRetention whether history is deleted after minutes instead of days
 /// @param isLikeAws whether the server imitates AWS's timing and limits
+/// @param isolatedDatabases the limit for the databases of access keys; 0 if all keys share one
 public record TestSettings(
     List<Path> init,
     Map<String, String> initValues,
     boolean hasControls,
     int rootStatus,
-    boolean hasShortRetention, boolean isLikeAws) {
+    boolean hasShortRetention, boolean isLikeAws, int isolatedDatabases) {
   /// Begins the name of each region with short retention. Data directories and nodes reject another
   /// region's name, so the setting cannot reach a cluster that was not named for it.
   public static final String DISPOSABLE = "disposable-";
@@ -42,6 +43,17 @@ public record TestSettings(
           "",
           TestSettings::values,
           "Values for the parameters and variables in the files of --init.");
+
+  private static final int ISOLATED_DATABASES_MAX = 256;
+
+  static final SettingKey<Integer> ISOLATED_DATABASES =
+      new SettingKey<>(
+          SettingKey.Kind.VALUE,
+          "isolated-databases",
+          "N",
+          "0",
+          value -> value.integer(ISOLATED_DATABASES_MAX),
+          "Give each access key and region its own database, up to N of them. Requires --in-memory.");
 
   private static List<Path> paths(SettingValue list) throws CommandException {
     if (Files.exists(list.path())) {
@@ -69,6 +81,6 @@ public record TestSettings(
   }
 
   TestSettings withoutInit() {
-    return new TestSettings(List.of(), initValues, hasControls, rootStatus, hasShortRetention, isLikeAws);
+    return new TestSettings(List.of(), initValues, hasControls, rootStatus, hasShortRetention, isLikeAws, isolatedDatabases);
   }
 }

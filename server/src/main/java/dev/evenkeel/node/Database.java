@@ -17,6 +17,7 @@ import dev.evenkeel.control.status.Readiness;
 import dev.evenkeel.control.status.RegionStatus;
 import dev.evenkeel.control.status.ReplicationStatus;
 import dev.evenkeel.control.status.ScrubStatus;
+import dev.evenkeel.control.testing.TestSession;
 import dev.evenkeel.control.trigger.TriggerOptions;
 import dev.evenkeel.data.admin.StatusReport;
 import dev.evenkeel.data.model.CapacityMode;
@@ -89,7 +90,7 @@ public final class Database implements AutoCloseable {
   /// @param tablesMax the table quota
   /// @param repairs one for each local node, or none if the nodes have no files
   /// @param crashPauses the lengths of the pauses of the [CrashGuard]
-  /// @param hasTestControls whether clients may request faults and resets
+  /// @param testSession null without test controls
   /// @param isLikeAws whether AWS's timing and limits apply after [Database#onInitialized]
   /// @param settings overrides some of the other options; see [LiveOptions]
   public record Options(
@@ -116,7 +117,7 @@ public final class Database implements AutoCloseable {
       TriggerOptions triggers,
       VectorMemory.Limits vectors,
       Backoff crashPauses,
-      boolean hasTestControls,
+      @Nullable TestSession testSession,
       boolean isLikeAws,
       LiveSettings settings) {
     RetentionLimits retention() {

@@ -11,6 +11,7 @@ import dev.evenkeel.control.startup.StartSequence;
 import dev.evenkeel.control.status.EncryptionStatus;
 import dev.evenkeel.control.status.HealthMonitor;
 import dev.evenkeel.control.status.RegionStatus;
+import dev.evenkeel.control.testing.TestSession;
 import dev.evenkeel.control.trigger.TriggerOptions;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.RetentionLimits;
@@ -400,11 +401,13 @@ final class Node implements Launcher.Running {
         () -> accessKeys() > 0);
   }
 
+  private @Nullable TestSession testSession() {
+    return resettable == null ? null : resettable.session(settings.region());
+  }
+
   private void loadInitialTables(Database database) throws CommandException {
     try {
-      if (!settings.testing().init().isEmpty()) {
-        InitDirectory.load(settings, database.dispatcher());
-      }
+      InitDirectory.load(settings, database.dispatcher(), testSession());
     } catch (CommandException e) {
       if (resettable == null) {
         throw e;
@@ -548,7 +551,7 @@ final class Node implements Launcher.Running {
         triggers,
         VectorMemory.Limits.of(Runtime.getRuntime().maxMemory()),
         CrashGuard.PAUSES,
-        resettable != null,
+        testSession(),
         settings.testing().isLikeAws(),
         live);
   }

@@ -47,7 +47,7 @@ public final class NodeLauncher implements Launcher {
     InetAddress address = resolve(settings.bind());
     return settings.testing().hasControls()
         ? ResettableServer.open(
-            settings, (server, stop) -> openNodes(settings, address, server, stop), stoppable)
+            settings, (own, server, stop) -> openNodes(own, address, server, stop), stoppable)
         : openNodes(settings, address, null, stoppable);
   }
 

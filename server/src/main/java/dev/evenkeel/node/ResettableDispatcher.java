@@ -45,7 +45,7 @@ final class ResettableDispatcher implements Dispatcher {
 
   @Override
   public void dispatch(String operation, byte[] body, Caller reply) {
-    Pending request = new Pending(reply, operation.equals(TestOperations.RESET));
+    Pending request = new Pending(reply, TestOperations.RESETS.contains(operation));
     pending.add(request);
     if (isRetired) {
       request.accept(unavailable());

@@ -1,12 +1,16 @@
 package dev.evenkeel.node;
 
+import java.util.Set;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.Settings;
+import dev.evenkeel.control.testing.TestSession;
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.frontend.api.Dispatcher;
 import dev.evenkeel.frontend.http.Backend;
 import dev.evenkeel.frontend.http.HttpEndpoint;
 import dev.evenkeel.frontend.http.HttpOptions;
 import dev.evenkeel.node.directory.DataDirectory;
+import dev.evenkeel.platform.runtime.RealEnvironment;
 import dev.evenkeel.tools.cli.server.Launcher;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -21,12 +25,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// A server that `evenkeel reset` returns to its initial state. A reset replaces the nodes with new
-/// ones, so no feature can leave anything behind. Only the endpoints and their connections stay.
+/// ones, so no feature can leave anything behind. Only the endpoints, their connections and each
+/// region's [TestSession] stay.
 final class ResettableServer implements Launcher.Running {
   /// Opens the nodes; see [Node#open].
   @FunctionalInterface
   interface Opener {
-    Launcher.Running open(ResettableServer server, Consumer<Runnable> stoppable)
+    Launcher.Running open(Settings settings, ResettableServer server, Consumer<Runnable> stoppable)
         throws CommandException;
   }
 
@@ -42,6 +47,16 @@ final class ResettableServer implements Launcher.Running {
   private final Opener opener;
   private final Map<String, Region> regions = new ConcurrentHashMap<>();
 
+  private final Map<String, TestSession> sessions = new ConcurrentHashMap<>();
+
+  private final Set<String> initWarnings;
+
+/// The endpoint of the process if this is one of its [IsolatedDatabases]; otherwise null.
+  private final @Nullable HttpEndpoint borrowed;
+
+  /// Null unless each access key has its own database.
+  private final @Nullable IsolatedDatabases isolated;
+
   private final StopAction stop = new StopAction();
 
   /// Held during a reset.
@@ -55,14 +70,31 @@ final class ResettableServer implements Launcher.Running {
   /// Why a reset has left the server without nodes. Guarded by `resetting`.
   private @Nullable String fatalFailure;
 
-  private ResettableServer(Settings settings, Opener opener) {
+  private ResettableServer(Settings settings, Opener opener, @Nullable ResettableServer first) {
     this.settings = settings;
     this.opener = opener;
+    this.borrowed = first == null ? null : first.region().endpoint;
+this.initWarnings = first == null ? ConcurrentHashMap.newKeySet() : first.initWarnings;
+    int databasesMax = settings.testing().isolatedDatabases();
+    this.isolated =
+        databasesMax == 0 || borrowed != null
+            ? null
+            : new IsolatedDatabases(databasesMax, this::openIsolated);
   }
 
   static ResettableServer open(Settings settings, Opener opener, Consumer<Runnable> stoppable)
       throws CommandException {
-    ResettableServer server = new ResettableServer(settings, opener);
+    return open(new ResettableServer(settings, opener, null), stoppable);
+  }
+
+  private ResettableServer openIsolated(String region, Consumer<Runnable> stoppable)
+      throws CommandException {
+    return open(
+        new ResettableServer(settings.ofIsolated(region), opener, this), stoppable);
+  }
+
+  private static ResettableServer open(ResettableServer server, Consumer<Runnable> stoppable)
+      throws CommandException {
     stoppable.accept(server::close);
     try {
       server.openNodes();
@@ -74,7 +106,28 @@ final class ResettableServer implements Launcher.Running {
   }
 
   private void openNodes() throws CommandException {
-    nodes = opener.open(this, stop::set);
+    nodes = opener.open(settings, this, stop::set);
+  }
+
+  private Region region() {
+    return Objects.requireNonNull(regions.get(settings.region()));
+  }
+
+  /// Returns the operations of the current database.
+  Dispatcher dispatcher() {
+    return region().node.backend.dispatcher();
+  }
+
+  TestSession session(String region) {
+    return sessions.computeIfAbsent(
+        region, _ -> new TestSession(RealEnvironment.CLOCK, this::snapshot, initWarnings));
+  }
+
+  private TestSession.Snapshot snapshot() {
+    if (!settings.regions().isEmpty()) {
+      throw ApiException.validation("A server with --regions cannot save its state or run a sweep");
+    }
+    return InitDirectory.snapshot(dispatcher());
   }
 
   Guarded guard(Backend backend) {
@@ -82,8 +135,9 @@ final class ResettableServer implements Launcher.Running {
     ResettableDispatcher identities =
         new ResettableDispatcher(backend.gate().identities(), this::reset);
     ResettableState state = new ResettableState(backend.state());
+    Backend guarded = backend.with(operations, backend.gate().with(identities), state);
     return new Guarded(
-        backend.with(operations, backend.gate().with(identities), state),
+        isolated == null ? guarded : guarded.with(isolated.around(backend.regions())),
         () -> {
           operations.retire();
           identities.retire();
@@ -96,6 +150,10 @@ final class ResettableServer implements Launcher.Running {
   /// @param directory the node's data directory, or null in memory
   HttpEndpoint serve(HttpOptions options, Guarded node, @Nullable Path directory)
       throws IOException {
+    if (borrowed != null) {
+      regions.put(options.region(), new Region(borrowed, node, directory));
+      return borrowed;
+    }
     @Nullable Region before = regions.get(options.region());
     HttpEndpoint endpoint =
         before == null ? HttpEndpoint.open(options, node.backend) : before.endpoint;
@@ -198,7 +256,14 @@ final class ResettableServer implements Launcher.Running {
   @Override
   public void close() {
     stop.request();
-    regions.values().parallelStream().forEach(region -> region.endpoint.close());
+    if (borrowed == null) {
+      regions.values().parallelStream().forEach(region -> region.endpoint.close());
+    } else {
+      regions.values().forEach(region -> region.node.retire.run());
+    }
+    if (isolated != null) {
+      isolated.close();
+    }
     stop.run();
   }
 }

@@ -1,13 +1,15 @@
 package dev.evenkeel.node;
 
-import dev.evenkeel.service.stream.ShardCloser;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.control.imitation.AwsImitation;
-import dev.evenkeel.control.testing.Faults;
 import dev.evenkeel.control.testing.FaultyOperation;
+import dev.evenkeel.control.testing.RecordingDispatcher;
+import dev.evenkeel.control.testing.TableCopies;
 import dev.evenkeel.control.testing.TestOperations;
+import dev.evenkeel.control.testing.TestSession;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableIndex;
+import dev.evenkeel.frontend.api.Dispatcher;
 import dev.evenkeel.frontend.api.Imitation;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.item.IndexWait;
@@ -17,6 +19,7 @@ import dev.evenkeel.platform.environment.Environment;
 import dev.evenkeel.replication.storagenode.LocalNodes;
 import dev.evenkeel.service.index.IndexDelays;
 import dev.evenkeel.service.index.IndexReadBarrier;
+import dev.evenkeel.service.stream.ShardCloser;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -27,7 +30,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Connects the faults on request and `--like-aws` to a database. Without test controls and that
+/// Connects the test controls and `--like-aws` to a database. Without test controls and that
 /// setting, it changes nothing.
 final class TestWiring {
   /// How often the start waits for an index to receive the initial items.
@@ -35,14 +38,17 @@ final class TestWiring {
 
   private final Environment environment;
   private final Catalogue catalogue;
-  private final @Nullable Faults faults;
+  private final LocalNodes nodes;
+  private final @Nullable TestSession session;
   private final @Nullable AwsImitation aws;
+  private final Set<String> recorded = new HashSet<>();
 
   TestWiring(
       Environment environment, Catalogue catalogue, LocalNodes nodes, Database.Options options) {
     this.environment = environment;
     this.catalogue = catalogue;
-    this.faults = options.hasTestControls() ? new Faults(environment.clock()) : null;
+    this.nodes = nodes;
+    this.session = options.testSession();
     this.aws =
         options.isLikeAws()
             ? new AwsImitation(environment.clock(), catalogue, options.region())
@@ -69,8 +75,16 @@ final class TestWiring {
     return aws != null && aws.isStarted();
   }
 
+  /// Call once the initial tables are loaded. Blocks.
+  void onInitialized(IndexWait indexWait, AdmissionWiring admission) {
+    if (session != null) {
+      session.onInitialized(new TableCopies(catalogue, nodes, indexWait));
+    }
+    startImitation(indexWait, admission);
+  }
+
   /// Starts `--like-aws`, if it is set, once the indexes have the initial items. Blocks.
-  void startImitation(IndexWait indexWait, AdmissionWiring admission) {
+  private void startImitation(IndexWait indexWait, AdmissionWiring admission) {
     if (aws == null) {
       return;
     }
@@ -92,11 +106,11 @@ final class TestWiring {
   }
 
   private boolean holdsCreation(Table table) {
-    return faults != null && faults.holdsCreation(table);
+    return session != null && session.faults().holdsCreation(table);
   }
 
   boolean holdsExpiry(Table table) {
-    return faults != null && faults.holdsExpiry(table);
+    return session != null && session.faults().holdsExpiry(table);
   }
 
   /// Returns a waiter that does not wait for a table that is held back.
@@ -117,19 +131,27 @@ final class TestWiring {
   List<Operation> addTo(
       List<Operation> operations,
       Function<Interference, List<Operation>> rebuilt,
-      LocalNodes nodes,
-      IndexWait indexWait, ShardCloser shards) {
+      IndexWait indexWait,
+      ShardCloser shards) {
     List<Operation> all = new ArrayList<>();
     Set<String> names = new HashSet<>();
     for (Operation each : operations) {
-      if (faults != null && each.service().startsWith("DynamoDB")) {
-        all.add(new FaultyOperation(each, rebuilt, faults, environment.tasks()));
+      if (session != null && each.service().startsWith("DynamoDB")) {
+        all.add(new FaultyOperation(each, rebuilt, session, environment.tasks()));
         names.add(each.name());
+        recorded.add(each.id());
       } else {
         all.add(each);
       }
     }
-    all.addAll(new TestOperations(environment, faults, names, catalogue, nodes, indexWait, shards).all());
+    all.addAll(
+        new TestOperations(session, names, new TableCopies(catalogue, nodes, indexWait), shards)
+            .all(environment.tasks()));
     return all;
+  }
+
+  /// @param operations serves the result of [#addTo]
+  Dispatcher recording(Dispatcher operations) {
+    return session == null ? operations : new RecordingDispatcher(operations, recorded, session);
   }
 }

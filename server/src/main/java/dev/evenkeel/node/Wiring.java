@@ -1,7 +1,5 @@
 package dev.evenkeel.node;
 
-import dev.evenkeel.service.stream.ShardCloser;
-import dev.evenkeel.service.stream.ShardRollover;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.cluster.catalogue.CatalogueRefresher;
 import dev.evenkeel.cluster.catalogue.CatalogueWatch;
@@ -117,6 +115,8 @@ import dev.evenkeel.service.index.IndexReadBarrier;
 import dev.evenkeel.service.index.Propagator;
 import dev.evenkeel.service.scrub.Scrub;
 import dev.evenkeel.service.scrub.ScrubContext;
+import dev.evenkeel.service.stream.ShardCloser;
+import dev.evenkeel.service.stream.ShardRollover;
 import dev.evenkeel.service.stream.StreamReader;
 import dev.evenkeel.service.transaction.TransactionService;
 import java.io.IOException;
@@ -365,7 +365,7 @@ final class Wiring {
         startupState.version(),
         scheduler.crashes(),
         settings.survey(),
-        () -> testing.startImitation(indexWait, limits));
+        () -> testing.onInitialized(indexWait, limits));
   }
 
   private boolean enforces() {
@@ -560,11 +560,19 @@ final class Wiring {
     propagator.start(runner);
     retention.add(propagator);
     StreamRetention streams = new StreamRetention(environment.clock(), options.retention());
-retention.add(streams);
-ShardRollover rollover = new ShardRollover(nodes, catalogue, environment.clock(),
-  () -> startupState.version().allows(Feature.SHARD_ROLLOVER) ? live.shardLifetime().get() : Duration.ZERO, options.retention().streams());
-retention.add(rollover);
-runner.start(rollover.task());
+    retention.add(streams);
+    ShardRollover rollover =
+        new ShardRollover(
+            nodes,
+            catalogue,
+            environment.clock(),
+            () ->
+                startupState.version().allows(Feature.SHARD_ROLLOVER)
+                    ? live.shardLifetime().get()
+                    : Duration.ZERO,
+            options.retention().streams());
+    retention.add(rollover);
+    runner.start(rollover.task());
     runner.start(retention.task());
     if (storesReplicas()) {
       autoadmin.start(
@@ -626,11 +634,14 @@ runner.start(rollover.task());
         testing.addTo(
             all,
             faults -> onItems(items.with(faults), transactions),
-            nodes, items.indexWait(), new ShardCloser(triggers.context().streams(), router, startupState.version()));
+            items.indexWait(),
+            new ShardCloser(triggers.context().streams(), router, startupState.version()));
     MonitoringWiring.registerGauges(environment, options.telemetry());
     MemoryPool memory = environment.memory().requests();
     return new MeteredDispatcher(
-        new Operations(served, iam.authorizer(), ErrorMembers::write, Wiring::unexpected, memory),
+        testing.recording(
+            new Operations(
+                served, iam.authorizer(), ErrorMembers::write, Wiring::unexpected, memory)),
         admission.meters(),
         monitoring.requests()::start);
   }

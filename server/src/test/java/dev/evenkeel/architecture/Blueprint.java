@@ -175,7 +175,12 @@ final class Blueprint {
         "service.archive",
         "service.globaltable.peer");
     allow("control.startup", "control.recovery");
-    allow("control.testing", "frontend.api.item", "frontend.api.admin", "replication.storagenode", "service.stream");
+    allow(
+        "control.testing",
+        "frontend.api.item",
+        "frontend.api.admin",
+        "replication.storagenode",
+        "service.stream");
     allow("control.imitation", "frontend.api", "service.index");
     allow("control.availability", "frontend.api");
     allow("control.trigger", "control.availability", "control.membership", "frontend.api.stream");
@@ -249,6 +254,7 @@ final class Blueprint {
         "tools.jackson",
         Set.of(
             "data.admin",
+            "control.testing",
             "control.trigger",
             "frontend.http",
             "frontend.api",

@@ -77,7 +77,7 @@ class SettingsReaderTest {
                     LogLevel.INFO),
                 new AccessSettings(false, null, false, null),
                 ProtectionSettings.NONE,
-                new TestSettings(List.of(), Map.of(), false, 200, false, false),
+                new TestSettings(List.of(), Map.of(), false, 200, false, false, 0),
                 List.of(),
                 Map.of()));
   }

@@ -256,7 +256,7 @@ public final class DatabaseBuilder {
         triggers,
         vectors,
         crashPauses,
-        false,
+        null,
         false,
         settings);
   }

@@ -7,11 +7,14 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Calls the admin API of a server without access keys.
-final class AdminClient {
+///
+/// @param database the access key and region, for a server that isolates them; empty for none
+record AdminClient(URI endpoint, String database) {
   private static final HttpClient CLIENT =
       HttpClient.newBuilder()
           .version(HttpClient.Version.HTTP_1_1)
@@ -24,16 +27,37 @@ final class AdminClient {
   private static final Pattern MESSAGE = Pattern.compile("\"[mM]essage\":\"(.*)\"}");
   private static final int OK = 200;
 
-  private AdminClient() {}
-
+  /// Prints the warnings of the response.
+  ///
   /// @throws IllegalStateException if the server rejects the request
-  static void call(URI endpoint, String route, String json) {
-    HttpRequest request =
+  Json call(String route, String json) {
+    Json response = send(route, json);
+    response.list("warnings", String.class).forEach(AdminClient::warn);
+    return response;
+  }
+
+  static void warn(String warning) {
+    System.err.println("Evenkeel warning: " + warning);
+  }
+
+  /// Returns the new `warnings`, and the `requests` of a test that has failed.
+  Json reportTest(boolean hasFailed) {
+    try {
+      return send("test-report", "{\"Failed\":" + hasFailed + "}");
+    } catch (IllegalStateException | UncheckedIOException e) {
+      // A server without test controls has nothing to report, and a dead one has failed the test.
+      return new Json(Map.of());
+    }
+  }
+
+  private Json send(String route, String json) {
+    HttpRequest.Builder builder =
         HttpRequest.newBuilder(endpoint.resolve("/admin/v1/" + route))
             .timeout(TIMEOUT)
             .header("Content-Type", "application/json")
-            .POST(HttpRequest.BodyPublishers.ofString(json))
-            .build();
+            .POST(HttpRequest.BodyPublishers.ofString(json));
+    HttpRequest request =
+        (database.isEmpty() ? builder : builder.header("X-Evenkeel-Database", database)).build();
     try {
       HttpResponse<String> response = CLIENT.send(request, HttpResponse.BodyHandlers.ofString());
       if (response.statusCode() != OK) {
@@ -44,6 +68,7 @@ final class AdminClient {
                 + ": "
                 + (message.find() ? message.group(1) : "status " + response.statusCode()));
       }
+      return Json.parse(response.body());
     } catch (IOException e) {
       throw new UncheckedIOException("cannot call " + request.uri(), e);
     } catch (InterruptedException e) {

@@ -105,8 +105,26 @@ public final class EvenkeelExtension
   public void afterEach(ExtensionContext context) {
     @Nullable Server server = context.getStore(NAMESPACE).remove(this, Server.class);
     if (server != null) {
+      report(server, context);
       OWN.remove();
       servers.release(server);
+    } else if (!isFresh) {
+      report(servers.shared(), context);
+    }
+  }
+
+  private static void report(Server server, ExtensionContext test) {
+    Json report = server.evenkeel().admin().reportTest(test.getExecutionException().isPresent());
+    report
+        .list("warnings", String.class)
+        .forEach(each -> AdminClient.warn(test.getDisplayName() + ": " + each));
+    List<String> requests = report.list("requests", String.class);
+    if (!requests.isEmpty()) {
+      System.err.println(
+          "Requests to Evenkeel in "
+              + test.getDisplayName()
+              + ":\n  "
+              + String.join("\n  ", requests));
     }
   }
 

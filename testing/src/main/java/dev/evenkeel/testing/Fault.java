@@ -3,7 +3,6 @@ package dev.evenkeel.testing;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /// A fault for [Evenkeel#fault], such as `Fault.of("error").onTable("orders").count(2)`. Immutable.
 public final class Fault {
@@ -43,6 +42,11 @@ public final class Fault {
     return with("Millis", Long.toString(time.toMillis()));
   }
 
+  /// Makes the fault outlast a reset.
+  public Fault keep() {
+    return with("Keep", "true");
+  }
+
   private Fault with(String name, String json) {
     Map<String, String> next = new LinkedHashMap<>(members);
     next.put(name, json);
@@ -57,8 +61,6 @@ public final class Fault {
   }
 
   String toJson() {
-    return members.entrySet().stream()
-        .map(member -> quoted(member.getKey()) + ":" + member.getValue())
-        .collect(Collectors.joining(",", "{", "}"));
+    return Json.object(members);
   }
 }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /// An in-memory server running in a child process.
@@ -25,6 +26,9 @@ final class Server {
   /// server.
   private static final Set<String> INHERITED_VARIABLES =
       Set.of("EVENKEEL_HEAP", "EVENKEEL_JAVA_OPTIONS");
+
+  /// The servers of parallel tests have the same warnings.
+  private static final Set<String> SHOWN_WARNINGS = ConcurrentHashMap.newKeySet();
 
   private final Process process;
 
@@ -81,6 +85,10 @@ final class Server {
       Thread.sleep(POLL_INTERVAL.toMillis());
     }
     URI endpoint = URI.create(Files.readString(ready).strip());
+    new AdminClient(endpoint, "")
+        .reportTest(false).list("warnings", String.class).stream()
+            .filter(SHOWN_WARNINGS::add)
+            .forEach(AdminClient::warn);
     return new Server(process, directory, new Evenkeel(endpoint));
   }
 

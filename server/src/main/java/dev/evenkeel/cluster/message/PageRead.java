@@ -48,6 +48,11 @@ public record PageRead(
         : new PageRead(range, descending, itemsMax, bytes, filter, fetch);
   }
 
+  /// Returns the request for a page that ends after one evaluated item.
+  public PageRead ofFirstItem() {
+    return new PageRead(range, descending, 1, bytesMax, filter, fetch);
+  }
+
   /// Returns the request for the rest of the page.
   ///
   /// @param before the part that has already been read

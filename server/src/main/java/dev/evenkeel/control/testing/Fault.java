@@ -1,5 +1,7 @@
 package dev.evenkeel.control.testing;
 
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import dev.evenkeel.data.model.FaultKind;
 import dev.evenkeel.frontend.api.capacity.EvenShare;
 import java.util.Map;
@@ -17,13 +19,20 @@ final class Fault {
   /// @param fraction the share of the matching requests to strike
   /// @param millis the delay of [FaultKind#LATENCY] and [FaultKind#SLOW_CREATE], and the lifetime
   ///   of other kinds; null for no limit
+  /// @param isKept whether the fault outlasts a reset
   record Request(
       FaultKind kind,
       @Nullable String table,
       @Nullable String operation,
       @Nullable Integer count,
       double fraction,
-      @Nullable Integer millis) {}
+      @Nullable Integer millis, boolean isKept) {}
+
+  /// A fault without its copy of the data.
+  record Summary(long id, Request request, long struck) {}
+
+  private final long id;
+  private final AtomicBoolean isReported = new AtomicBoolean();
 
   private final Request request;
   private final long addedMillis;
@@ -35,7 +44,7 @@ final class Fault {
   private final Map<Long, Boolean> creations = new ConcurrentHashMap<>();
 
   /// @param copy what stale reads see; null for other kinds
-  Fault(Request request, long addedMillis, @Nullable TableCopy copy) {
+  Fault(long id, Request request, long addedMillis, @Nullable TableCopy copy) { this.id = id;
     this.request = request;
     this.addedMillis = addedMillis;
     this.copy = copy;
@@ -43,6 +52,21 @@ final class Fault {
 
   Request request() {
     return request;
+  }
+
+  Summary summary() {
+    return new Summary(id, request, struck());
+  }
+
+  /// Returns a warning if the fault has not struck, but only once. `no-expiry` strikes no request.
+  Optional<String> takeWarning() {
+    if (struck() > 0 || kind() == FaultKind.NO_EXPIRY || isReported.getAndSet(true)) {
+      return Optional.empty();
+    }
+    return Optional.of("the fault " + kind().label()
+        + (request.operation == null ? "" : " for " + request.operation)
+        + (request.table == null ? "" : " on table " + request.table)
+        + " never struck; check its table and operation");
   }
 
   FaultKind kind() {

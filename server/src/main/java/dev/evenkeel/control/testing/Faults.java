@@ -1,5 +1,11 @@
 package dev.evenkeel.control.testing;
 
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import java.util.Queue;
+import java.util.ArrayDeque;
+import java.util.function.Predicate;
+import java.util.concurrent.atomic.AtomicLong;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.FaultKind;
 import dev.evenkeel.data.model.Table;
@@ -12,10 +18,16 @@ public final class Faults {
   private static final int FAULTS_MAX = 100;
 
   private final Clock clock;
+  private final Consumer<String> warnings;
   private final List<Fault> faults = new CopyOnWriteArrayList<>();
+  private final AtomicLong ids = new AtomicLong();
 
-  public Faults(Clock clock) {
+  /// The latest faults that have ended, so that a test can still read their strikes.
+  private final Queue<Fault.Summary> ended = new ArrayDeque<>();
+
+  Faults(Clock clock, Consumer<String> warnings) {
     this.clock = clock;
+    this.warnings = warnings;
   }
 
   /// Returns the faults that may still have an effect, oldest first.
@@ -24,20 +36,49 @@ public final class Faults {
       return List.of();
     }
     long now = clock.wallMillis();
-    faults.removeIf(fault -> !fault.isActive(now));
+    end(fault -> !fault.isActive(now));
     return List.copyOf(faults);
   }
 
-  void add(Fault fault) {
+  synchronized List<Fault.Summary> ended() {
+    return List.copyOf(ended);
+  }
+
+  /// Returns the fault's ID.
+  long add(Fault.Request request, @Nullable TableCopy copy) {
     if (active().size() >= FAULTS_MAX) {
       throw ApiException.validation(
           "There are already " + FAULTS_MAX + " faults; run 'evenkeel fault clear'");
     }
-    faults.add(fault);
+    long id = ids.incrementAndGet();
+    faults.add(new Fault(id, request, clock.wallMillis(), copy));
+    return id;
   }
 
   void clear() {
-    faults.clear();
+    end(_ -> true);
+  }
+
+  void onReset() {
+    end(fault -> !fault.request().isKept());
+  }
+
+  /// A kept fault may be meant for a later test, and gets no warning yet.
+  void onTestEnd() {
+    active().stream().filter(fault -> !fault.request().isKept()).forEach(fault -> fault.takeWarning().ifPresent(warnings));
+  }
+
+  private synchronized void end(Predicate<Fault> ends) {
+    for (Fault fault : faults) {
+      if (ends.test(fault)) {
+        faults.remove(fault);
+        fault.takeWarning().ifPresent(warnings);
+        ended.add(fault.summary());
+        if (ended.size() > FAULTS_MAX) {
+          ended.remove();
+        }
+      }
+    }
   }
 
   /// Whether a table must stay CREATING for now.

@@ -1,5 +1,6 @@
 package dev.evenkeel.control.testing;
 
+import java.util.ArrayList;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.FaultKind;
 import dev.evenkeel.data.monitoring.DataOperations;
@@ -22,52 +23,52 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Applies the requested faults to the requests for an operation.
+/// Applies the requested faults to the recorded requests for an operation. The server's own
+/// requests, which load and save tables, are left alone.
 ///
 /// @param rebuilt builds all operations on items for a request with faults
 public record FaultyOperation(
     Operation operation,
     Function<Interference, List<Operation>> rebuilt,
-    Faults faults,
+    TestSession session,
     Tasks tasks)
     implements ForwardingOperation {
   static final Set<String> BATCHES = Set.of("BatchGetItem", "BatchWriteItem");
 
-  private static final Pattern TABLE_IN_ARN = Pattern.compile(":table/([^/]+)");
+  
+  @Override
+  public void authorizeAndRun(Members members, Reply reply) {
+    if (reply.caller() instanceof RecordedCall call) {
+      try {
+        call.setAccesses(reply.accesses(operation, members));
+      } catch (ApiException _) {
+        // The operation reports an invalid request in its usual way.
+      }
+    }
+    ForwardingOperation.super.authorizeAndRun(members, reply);
+  }
 
   @Override
   public void run(Members members, Reply reply) {
-    List<Fault> active = faults.active();
-    List<Fault> matching = active.isEmpty() ? active : active.stream().filter(this::isFor).toList();
-    if (matching.isEmpty()) {
+    if (!(reply.caller() instanceof RecordedCall call) || !call.isValid()) {
       operation.run(members, reply);
       return;
     }
-    List<Access> accesses;
-    try {
-      accesses = reply.accesses(operation, members);
-    } catch (ApiException _) {
-      // The operation reports an invalid request in its usual way.
-      operation.run(members, reply);
-      return;
+    List<Fault> matching = new ArrayList<>(session.faults().active());
+    matching.removeIf(fault -> !isFor(fault));
+    @Nullable SweepRun run = session.sweepRun();
+    if (run != null && DataOperations.contains(name()) && !call.isInternal()) {
+      run.onRequest(call).ifPresent(matching::addFirst);
     }
-    RequestFaults request = new RequestFaults(name(), matching, () -> dropTrace(reply));
-    @Nullable Fault latency = request.striking(FaultKind.LATENCY, tables(accesses));
+    RequestFaults request = new RequestFaults(call, matching);
+    @Nullable Fault latency = request.striking(FaultKind.LATENCY, call.tables());
     if (latency == null) {
-      runNow(members, reply, request, accesses);
+      runNow(members, reply, request, call);
     } else {
-      Runnable later = RequestTrace.continued(() -> runNow(members, reply, request, accesses));
+      Runnable later = RequestTrace.continued(() -> runNow(members, reply, request, call));
       tasks.after(
           Duration.ofMillis(Objects.requireNonNull(latency.request().millis())),
           () -> tasks.fork(name(), later));
-    }
-  }
-
-  /// The diagnosis of slow and failed requests would look for a real cause, and name a wrong one.
-  private static void dropTrace(Reply reply) {
-    @Nullable MeteredRequest request = reply.caller().metered();
-    if (request != null) {
-      request.setTrace(null);
     }
   }
 
@@ -76,14 +77,13 @@ public record FaultyOperation(
     return named == null ? DataOperations.contains(name()) : named.equals(name());
   }
 
-  private void runNow(Members members, Reply reply, RequestFaults request, List<Access> accesses) {
-    List<String> tables = tables(accesses);
+  private void runNow(Members members, Reply reply, RequestFaults request, RecordedCall call) { List<String> tables = call.tables();
     if (request.striking(FaultKind.ERROR, tables) != null) {
       reply.fail(injected(FaultKind.ERROR));
       return;
     }
     Reply outcome =
-        isWrite(accesses) && request.striking(FaultKind.ERROR_AFTER_WRITE, tables) != null
+        mayWrite(name()) && !call.isSelect() && request.striking(FaultKind.ERROR_AFTER_WRITE, tables) != null
             ? reply.failingWith(injected(FaultKind.ERROR_AFTER_WRITE))
             : reply;
     try {
@@ -103,19 +103,6 @@ public record FaultyOperation(
     return DataOperations.contains(operation)
         ? DataOperations.isWrite(operation)
         : AuditLog.isChange(operation);
-  }
-
-  private boolean isWrite(List<Access> accesses) {
-    return mayWrite(name())
-        && !accesses.stream().allMatch(each -> each.action().equals("dynamodb:PartiQLSelect"));
-  }
-
-  private static List<String> tables(List<Access> accesses) {
-    return accesses.stream()
-        .map(access -> TABLE_IN_ARN.matcher(access.resource()))
-        .filter(Matcher::find)
-        .map(found -> found.group(1))
-        .toList();
   }
 
   private static ApiException injected(FaultKind kind) {

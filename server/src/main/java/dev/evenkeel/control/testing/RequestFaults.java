@@ -13,28 +13,27 @@ import org.jspecify.annotations.Nullable;
 /// Decides which faults strike one request. A fault counts the request at most once, and only at a
 /// point where it can have an effect. Thread-safe.
 final class RequestFaults implements Interference {
-  private final String operation;
-  private final List<Fault> faults;
-  private final Runnable onStrike;
-  private final Map<Fault, Boolean> decisions = new ConcurrentHashMap<>();
+  private final RecordedCall call;
+private final List<Fault> faults;
+private final Map<Fault, Boolean> decisions = new ConcurrentHashMap<>();
 
   /// The number of a batch's items that a fault could have left unprocessed so far.
   private final AtomicInteger batchItems = new AtomicInteger();
 
+private final AtomicInteger allBatchItems = new AtomicInteger();
+
   /// @param faults those that match the operation
-  RequestFaults(String operation, List<Fault> faults, Runnable onStrike) {
-    this.onStrike = onStrike;
-    this.operation = operation;
-    this.faults = faults;
+  RequestFaults(RecordedCall call, List<Fault> faults) { this.call = call;this.faults = faults;
   }
 
   /// Returns the first fault of a kind that strikes, or null.
   ///
   /// @param tables the names of the tables that the request uses
   @Nullable Fault striking(FaultKind kind, List<String> tables) {
-    for (Fault fault : faults) {
+    call.onExposed(kind);
+for (Fault fault : faults) {
       if (matches(fault, kind, tables) && decisions.computeIfAbsent(fault, Fault::strikes)) {
-        onStrike.run();
+        call.onStruck(kind);
         return fault;
       }
     }
@@ -55,8 +54,13 @@ final class RequestFaults implements Interference {
 
   /// Leaves every second item. As in AWS, a batch that succeeds has processed at least one.
   private boolean leavesUnprocessed(List<String> table) {
-    return FaultyOperation.BATCHES.contains(operation)
-        && faults.stream().anyMatch(fault -> matches(fault, FaultKind.UNPROCESSED, table))
+    if (!FaultyOperation.BATCHES.contains(call.operation())) {
+      return false;
+    }
+    if (allBatchItems.incrementAndGet() == 2) {
+      call.onExposed(FaultKind.UNPROCESSED);
+    }
+    return faults.stream().anyMatch(fault -> matches(fault, FaultKind.UNPROCESSED, table))
         && batchItems.incrementAndGet() % 2 == 0
         && striking(FaultKind.UNPROCESSED, table) != null;
   }
@@ -74,5 +78,21 @@ final class RequestFaults implements Interference {
       fault = striking(FaultKind.INDEX_LAG, name);
     }
     return fault == null ? null : fault.copy();
+  }
+
+
+  @Override
+  public boolean shortensPage(Table table) {
+    return striking(FaultKind.SHORT_PAGE, List.of(table.name())) != null;
+  }
+
+  @Override
+  public void onRead(int items) {
+    call.onRead(items);
+  }
+
+  @Override
+  public void onConsumed(boolean isWrite, long halves) {
+    call.onConsumed(isWrite, halves);
   }
 }

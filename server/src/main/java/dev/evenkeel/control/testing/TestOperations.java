@@ -1,5 +1,7 @@
 package dev.evenkeel.control.testing;
 
+import java.util.EnumSet;
+import dev.evenkeel.platform.environment.Tasks;
 import dev.evenkeel.service.stream.ShardCloser;
 import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.data.model.ApiException;
@@ -26,19 +28,15 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The admin operations for tests.
+/// The admin operations for faults, shards, `save` and the reset.
 ///
-/// @param faults null if the server has no test controls, so that every request is rejected
+/// @param session null if the server has no test controls, so that every request is rejected
 /// @param operations the names of the operations that can have faults
 public record TestOperations(
-    Environment environment,
-    @Nullable Faults faults,
-    Set<String> operations,
-    Catalogue catalogue,
-    LocalNodes nodes,
-    IndexWait indexWait, ShardCloser shards) {
-  /// This operation only authorizes and audits a reset. The process then replaces the database.
-  public static final String RESET = "Reset";
+    @Nullable TestSession session, Set<String> operations, TableCopies copies, ShardCloser shards) {
+  /// These operations only prepare a reset. The process replaces the database before it sends
+  /// their response.
+  public static final Set<String> RESETS = Set.of("Reset", SweepOperations.START, SweepOperations.CONTINUE);
 
   private static final int MILLIS_MAX = 3_600_000;
 
@@ -52,43 +50,57 @@ public record TestOperations(
   private static final Member<Double> FRACTION = INPUT.optional("Fraction", Shape.decimal());
   private static final Member<Integer> MILLIS =
       INPUT.optional("Millis", Shape.integer(1, MILLIS_MAX));
-  private static final Structure ADD_FAULT = INPUT.build();
+  private static final Member<Boolean> KEEP = INPUT.optional("Keep", Shape.bool());
+private static final Structure ADD_FAULT = INPUT.build();
 
   private static final Structure.Builder CLOSE = Structure.of("CloseShardsInput");
   private static final Member<String> CLOSED_TABLE = CLOSE.required("TableName", Shape.name(3, 255));
   private static final Structure CLOSE_SHARDS = CLOSE.build();
 
-  public List<Operation> all() {
-    return Stream.of(
-            new JsonOperation("AddFault", ADD_FAULT, this::add),
-            withoutInput("ListFaults", TestOperations::list),
-            withoutInput("ClearFaults", TestOperations::clear),
-            new JsonOperation("CloseShards", CLOSE_SHARDS, this::closeShards),
-withoutInput(RESET, _ -> JsonOut.start()))
-        .map(each -> Operation.onVirtualThread(each, environment.tasks()))
-        .toList();
+  /// Returns all operations of the test controls.
+  public List<Operation> all(Tasks tasks) {
+    RequestOperations requests = new RequestOperations(this::enabled, copies.catalogue());
+    List<JsonOperation> all = new ArrayList<>(requests.all());
+    all.addAll(new SweepOperations(this::enabled, requests).all());
+    all.add(new JsonOperation("AddFault", ADD_FAULT, this::add));
+    all.add(withoutInput("ListFaults", test -> list(test.faults())));
+    all.add(withoutInput("ClearFaults", TestOperations::clear));
+    all.add(new JsonOperation("CloseShards", CLOSE_SHARDS, this::closeShards));
+    all.add(withoutInput("Save", TestOperations::save));
+    all.add(withoutInput("Reset", TestOperations::reset));
+    return all.stream().map(each -> Operation.onVirtualThread(each, tasks)).toList();
   }
 
-  private JsonOperation withoutInput(String name, Function<Faults, JsonOut> action) {
+  private JsonOperation withoutInput(String name, Function<TestSession, JsonOut> action) {
     return new JsonOperation(
         name, Structure.of(name + "Input").build(), _ -> action.apply(enabled()));
   }
 
-  private Faults enabled() {
-    if (faults == null) {
+  private TestSession enabled() {
+    if (session == null) {
       throw ApiException.validation(
-          "Reset, faults and closing shards need a server that was started with --in-memory or --test-controls");
+          "Test controls need a server that was started with --in-memory or --test-controls");
     }
-    return faults;
+    return session;
+  }
+
+  private static JsonOut save(TestSession test) {
+    test.save();
+    return JsonOut.start();
+  }
+
+  private static JsonOut reset(TestSession test) {
+    test.prepareReset();
+    return test.withWarnings(JsonOut.start());
   }
 
   private JsonOut closeShards(Members in) {
     var _ = enabled();
-    return JsonOut.start().number("closed", shards.close(catalogue.named(in.need(CLOSED_TABLE))));
+    return JsonOut.start().number("closed", shards.close(copies.catalogue().named(in.need(CLOSED_TABLE))));
   }
 
   private JsonOut add(Members in) {
-    Faults all = enabled();
+    Faults all = enabled().faults();
     Fault.Request request =
         new Fault.Request(
             FaultKind.of(in.need(KIND)),
@@ -96,11 +108,10 @@ withoutInput(RESET, _ -> JsonOut.start()))
             in.get(OPERATION),
             in.get(COUNT),
             in.get(FRACTION, 1.0),
-            in.get(MILLIS));
+            in.get(MILLIS), in.get(KEEP, false));
     check(request);
-    @Nullable TableCopy copy = copy(request);
-    all.add(new Fault(request, environment.clock().wallMillis(), copy));
-    return list(all);
+    long id = all.add(request, copies.of(request));
+    return list(all).number("id", id);
   }
 
   /// Rejects a fault that could never strike as requested.
@@ -115,6 +126,9 @@ withoutInput(RESET, _ -> JsonOut.start()))
     }
     if (kind == FaultKind.NO_EXPIRY && (request.count() != null || request.fraction() < 1)) {
       throw ApiException.validation("The fault no-expiry takes no count or fraction");
+    }
+    if (request.isKept() && EnumSet.of(FaultKind.STALE_READ, FaultKind.INDEX_LAG, FaultKind.SLOW_CREATE).contains(kind)) {
+      throw ApiException.validation("The fault " + kind.label() + " cannot outlast a reset");
     }
     if (operation != null && !operations.contains(operation)) {
       throw ApiException.validation("Unknown operation: " + operation);
@@ -142,53 +156,27 @@ withoutInput(RESET, _ -> JsonOut.start()))
               || operation.equals("SearchVectors");
       case INDEX_LAG ->
           isPage || operation.equals("ExecuteStatement") || operation.equals("SearchVectors");
-      case SLOW_CREATE -> operation.equals("CreateTable");
+      case SHORT_PAGE -> isPage || operation.equals("ExecuteStatement");
+case SLOW_CREATE -> operation.equals("CreateTable");
       case NO_EXPIRY -> false;
     };
   }
 
-  private @Nullable TableCopy copy(Fault.Request request) {
-    if (request.kind() != FaultKind.STALE_READ && request.kind() != FaultKind.INDEX_LAG) {
-      return null;
-    }
-    List<Partitioning> sources = new ArrayList<>();
-    for (Table table : catalogue.tables()) {
-      if (table.servesItems()
-          && !table.isInternal()
-          && (request.table() == null || request.table().equals(table.name()))) {
-        if (request.kind() == FaultKind.STALE_READ) {
-          sources.add(table.schema().partitioning());
-        }
-        sources.addAll(currentIndexes(table));
-      }
-    }
-    return TableCopy.of(sources, nodes);
-  }
-
-  /// Waits until the table's global indexes have its writes, as a read would.
-  private List<Partitioning> currentIndexes(Table table) {
-    List<Partitioning> indexes = new ArrayList<>();
-    for (TableIndex index : table.derivedState().globalIndexes()) {
-      if (index.serves()) {
-        Stream.ofNullable(indexWait.whenCaughtUp(table.schema(), index.definition()))
-            .forEach(CompletableFuture::join);
-        indexes.add(index.definition().partitioning());
-      }
-    }
-    return indexes;
-  }
-
-  private static JsonOut clear(Faults all) {
-    all.clear();
-    return list(all);
+  private static JsonOut clear(TestSession test) {
+    test.faults().clear();
+    return test.withWarnings(list(test.faults()));
   }
 
   private static JsonOut list(Faults all) {
-    JsonOut out = JsonOut.start().array("faults");
-    for (Fault fault : all.active()) {
+    JsonOut out = write(JsonOut.start().array("faults"), all.active().stream().map(Fault::summary).toList());
+    return write(out.array("ended"), all.ended());
+  }
+
+  private static JsonOut write(JsonOut out, List<Fault.Summary> faults) {
+    for (Fault.Summary fault : faults) {
       Fault.Request request = fault.request();
-      out.object()
-          .string("kind", request.kind().label())
+      out.object().number("id", fault.id()).bool("keep", request.isKept())
+.string("kind", request.kind().label())
           .string("table", request.table())
           .string("operation", request.operation())
           .number("count", widened(request.count()))

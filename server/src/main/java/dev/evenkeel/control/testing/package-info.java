@@ -1,13 +1,19 @@
-/// Faults on request, with which users test the code paths that only production reaches.
+/// The test controls, with which users test the code paths that only production reaches.
 ///
 /// ```
-/// TestOperations ─▶ Faults ◀── autoadmin and TTL ask whether to hold back their work
-///                     ▲
-/// request ─▶ FaultyOperation ─▶ RequestFaults ─▶ an operation that is built for this request
-///            delays and errors  throttling, conflicts and reads of a TableCopy
+/// TestOperations ─▶ TestSession ─▶ Faults ◀── autoadmin and TTL ask whether to hold back work
+///                     │   └─▶ Sweep ─▶ SweepRun: one fault for one request
+///                     └─▶ RequestLog
+///
+/// request ─▶ RecordingDispatcher ─▶ FaultyOperation ─▶ RequestFaults ─▶ an operation that is built
+///            adds a RecordedCall    delays and errors  other faults     for this request
 /// ```
 ///
-/// Faults exist only in the memory of one process. Without test controls, no operation is wrapped.
+/// A reset replaces the whole database. Whatever must outlast it belongs to the `TestSession`: kept
+/// faults, the saved state, the requests, and a sweep, which resets before each of its runs.
+///
+/// All this exists only in the memory of one process. Without test controls, no operation and no
+/// dispatcher is wrapped.
 @NullMarked
 package dev.evenkeel.control.testing;
 

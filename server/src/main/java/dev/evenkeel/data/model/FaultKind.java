@@ -13,7 +13,7 @@ public enum FaultKind {
   UNPROCESSED,
   CONFLICT,
   STALE_READ,
-  INDEX_LAG,
+  INDEX_LAG, SHORT_PAGE,
   SLOW_CREATE,
   NO_EXPIRY;
 

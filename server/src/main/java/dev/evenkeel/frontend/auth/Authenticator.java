@@ -52,6 +52,16 @@ public interface Authenticator {
     }
   }
 
+  /// Returns the access key that a request claims to be signed with. Returns null if it has no
+  /// well-formed signature, or if IAM or STS has issued the key.
+  static @Nullable String claimedRootKey(RequestHead head) {
+    try {
+      return Issuer.isClaimedBy(head) ? null : SignatureParser.read(head).keyId();
+    } catch (ApiException _) {
+      return null;
+    }
+  }
+
   /// Requires a signature once there are keys. Until then, every caller is the root principal,
   /// except one that uses credentials from IAM or STS, so that policies can be tried out.
   static Authenticator whenConfigured(

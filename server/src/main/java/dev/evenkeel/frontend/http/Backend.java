@@ -30,6 +30,10 @@ public record Backend(
     this(dispatcher, gate, telemetry, state, clock, eventLoopRegistrar, Regions.NONE);
   }
 
+  public Backend with(Regions other) {
+    return new Backend(dispatcher, gate, telemetry, state, clock, eventLoopRegistrar, other);
+  }
+
   public Backend with(Dispatcher other) {
     return with(other, gate, state);
   }

@@ -17,7 +17,7 @@ public interface Regions {
   byte[] servePeer(RequestHead head, byte[] body) throws InterruptedException;
 
   /// Returns the backend that serves a request. It is another one only if the process runs several
-  /// regions.
+  /// regions or databases.
   default Backend select(Backend own, RequestHead head) {
     return own;
   }

@@ -26,7 +26,10 @@ record HelpGroup(String heading, String everyday, String others) {
           new HelpGroup("Replicate tables between regions", "", "peers replicas"),
           new HelpGroup("Place partitions manually", "", "partitions split move transfer"),
           new HelpGroup("Diagnose and repair", "", "support-bundle scrub recover unblock dump"),
-          new HelpGroup("Test an application", "", "reset fault close-shards ttl link isolate"),
+          new HelpGroup(
+              "Test an application",
+              "",
+              "requests fault sweep save reset close-shards ttl link isolate"),
           new HelpGroup("Test a cluster", "", "bench gameday forget-routes"),
           new HelpGroup("Use the command line", "", "completion help"));
 
@@ -69,7 +72,7 @@ record HelpGroup(String heading, String everyday, String others) {
           new HelpGroup(
               "Tests",
               "",
-              "init init-values test-controls like-aws regions allow-anonymous root-status short-retention"));
+              "init init-values test-controls like-aws isolated-databases regions allow-anonymous root-status short-retention"));
 
   /// Returns the everyday names, followed by the others if `isComplete`.
   List<String> names(boolean isComplete) {

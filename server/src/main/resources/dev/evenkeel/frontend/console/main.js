@@ -12,6 +12,7 @@ import { amount } from './format.js';
 import { Problem, useWork } from './parts.js';
 import { usePermissions } from './permissions.js';
 import { usePoll } from './poll.js';
+import { Requests } from './requests.js';
 import { linkTo, useRoute } from './route.js';
 import { SignIn } from './sign-in.js';
 import { Statement } from './statement.js';
@@ -24,10 +25,10 @@ import { dictionary } from './values.js';
 /** @typedef {import('./api.js').Session} Session */
 
 const PAGES = { 'overview': 'Overview', 'cluster': 'Cluster', 'slow': 'Slow requests', 'verification': 'Verification',
-  'backups': 'Backups', 'sql': 'PartiQL', '': 'Tables' };
+  'requests': 'Requests', 'backups': 'Backups', 'sql': 'PartiQL', '': 'Tables' };
 
 const VIEWS = dictionary(Object.entries({ overview: Overview, cluster: ClusterMap, verification: Verification,
-  slow: SlowRequests, backups: AllBackups, sql: Statement, new: TableForm }));
+  slow: SlowRequests, requests: Requests, backups: AllBackups, sql: Statement, new: TableForm }));
 
 /** The server waits up to four seconds for a health verdict. */
 const STATUS_TIMEOUT_MILLIS = 6000;

@@ -154,10 +154,22 @@ final class Operator {
 
   private void checkTestControlsAreRejected() {
     for (String operation :
-        List.of("Reset", "AddFault", "ListFaults", "ClearFaults", "CloseShards")) {
+        List.of(
+            "Reset",
+            "AddFault",
+            "ListFaults",
+            "ClearFaults",
+            "CloseShards",
+            "Save",
+            "ListRequests",
+            "ReportTest",
+            "StartSweep",
+            "CheckSweep",
+            "ContinueSweep")) {
       String body =
           switch (operation) {
             case "AddFault" -> "{'Kind':'error'}";
+            case "CheckSweep", "ContinueSweep" -> "{'Id':1}";
             case "CloseShards" -> "{'TableName':'any'}";
             default -> "{}";
           };

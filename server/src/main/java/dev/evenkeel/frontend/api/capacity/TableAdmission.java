@@ -33,6 +33,15 @@ public final class TableAdmission {
   /// Selects the requests to throttle regardless of load.
   private final Predicate<Table> isThrottled;
 
+  /// Null except in the view for one request of a test.
+  private final @Nullable Usage usage;
+
+  /// Receives the capacity that a request consumes.
+  @FunctionalInterface
+  public interface Usage {
+    void consumed(boolean isWrite, long halves);
+  }
+
   /// @param enforces whether to enforce throughput limits; if false, usage is only counted
   /// @param node the limits of the node that receives the requests
   public TableAdmission(
@@ -48,10 +57,10 @@ public final class TableAdmission {
     this.hot = new HotTables(clock);
     this.meters = new RequestMeters();
     this.activity = new ActivityCounters();
-    this.isThrottled = new ThrottleTag()::throttles;
+    this.isThrottled = new ThrottleTag()::throttles; this.usage = null;
   }
 
-  private TableAdmission(TableAdmission other, Predicate<Table> isThrottled) {
+  private TableAdmission(TableAdmission other, Predicate<Table> isThrottled, Usage usage) { this.usage = usage;
     this.node = other.node;
     this.buckets = other.buckets;
     this.clock = other.clock;
@@ -63,9 +72,9 @@ public final class TableAdmission {
     this.isThrottled = isThrottled;
   }
 
-  /// Returns a view that also throttles whatever `more` selects.
-  public TableAdmission throttling(Predicate<Table> more) {
-    return new TableAdmission(this, more.or(isThrottled));
+  /// Returns a view that also throttles whatever `more` selects, and reports to `usage`.
+  public TableAdmission observed(Predicate<Table> more, Usage usage) {
+    return new TableAdmission(this, more.or(isThrottled), usage);
   }
 
   /// Whether an overloaded node forwards the next request that writes to the table. Rejecting it
@@ -215,7 +224,8 @@ public final class TableAdmission {
   }
 
   private void settle(Resource resource, long taken, long consumed) {
-    metrics.consumed(resource.writes(), consumed);
+    if (usage != null) { usage.consumed(resource.writes(), consumed); }
+metrics.consumed(resource.writes(), consumed);
     activity.add(
         resource.id(), resource.writes() ? Measure.WRITE_HALVES : Measure.READ_HALVES, consumed);
     meters.of(resource.table().name(), resource.writes()).consumed(consumed);

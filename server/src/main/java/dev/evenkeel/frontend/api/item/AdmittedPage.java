@@ -28,11 +28,15 @@ public record AdmittedPage(
     SearchRange range,
     @Nullable AttributeValue partition,
     boolean consistent,
-    Interference.@Nullable PastState past) {
+    Interference.@Nullable PastState past,
+    Interference interference) {
   /// See [RequestRouter#pageFromMemory].
   @Nullable Page fromMemory(PageRead read) {
     @Nullable Page page =
         past != null ? null : router.pageFromMemory(range.partitioning(), read, consistent);
+    if (page != null && isShortened(read, page)) {
+      page = router.pageFromMemory(range.partitioning(), read.ofFirstItem(), consistent);
+    }
     if (page != null) {
       settle(page);
       recordRequest(false);
@@ -45,12 +49,25 @@ public record AdmittedPage(
   /// @throws ApiException if the read fails or a partition throttles it
   public Page read(PageRead read, BooleanSupplier abandoned) {
     Page page =
-        call(() ->
-            past != null
-                ? past.page(read)
-                : router.page(range.partitioning(), read, consistent, abandoned));
+        call(() -> {
+          Page whole = page(read, abandoned);
+          return isShortened(read, whole) ? page(read.ofFirstItem(), abandoned) : whole;
+        });
     settle(page);
     return page;
+  }
+
+  private Page page(PageRead read, BooleanSupplier abandoned) {
+    return past != null
+        ? past.page(read)
+        : router.page(range.partitioning(), read, consistent, abandoned);
+  }
+
+  private boolean isShortened(PageRead read, Page whole) {
+    return table != null
+        && read.itemsMax() > 1
+        && whole.evaluated() > 0
+        && interference.shortensPage(table);
   }
 
   /// Searches a vector index instead, which counts as the smallest read. Blocks.
@@ -63,6 +80,7 @@ public record AdmittedPage(
                     .vectors()
                     .search(range.partitioning(), search, bytes -> budget.require(2 * bytes)));
     settle(Page.NONE);
+    interference.onRead((int) Math.min(found.compared(), Integer.MAX_VALUE));
     return found;
   }
 
@@ -99,6 +117,7 @@ public record AdmittedPage(
   }
 
   private void settle(@Nullable Page page) {
+    interference.onRead(page == null ? 0 : page.evaluated());
     if (table != null) {
       long consumed =
           page == null

@@ -278,6 +278,7 @@ public final class AdmittedRouter {
               : 0;
       admission.hot().recordRequest(table.id(), partition, false);
       admission.settleRead(table, table.id(), taken, consumed);
+      interference.onRead(outcome instanceof ReadOutcome.Item(var item) && item != null ? 1 : 0);
       done.accept(outcome);
     }
   }
@@ -299,7 +300,8 @@ public final class AdmittedRouter {
             ? null
             : interference.pastState(table, range instanceof GlobalRange);
     AdmittedPage page =
-        new AdmittedPage(router, admission, table, range, partition, consistent, past);
+        new AdmittedPage(
+            router, admission, table, range, partition, consistent, past, interference);
     if (table != null) {
       long number = range.partitioning().table();
       ApiException rejection = admission.read(table, number, Capacity.readHalves(0, consistent));

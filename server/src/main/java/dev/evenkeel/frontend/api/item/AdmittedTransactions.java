@@ -213,6 +213,9 @@ public final class AdmittedTransactions {
       throw TransactionErrors.canceled(reasons);
     }
     ReadResult result = coordinator.read(items, budget::requireItems);
+    if (result instanceof ReadResult.Items(var found)) {
+      found.forEach(item -> interference.onRead(item == null ? 0 : 1));
+    }
     boolean isBusy = result instanceof ReadResult.Busy;
     for (int i = 0; i < items.size(); i++) {
       long bytes =

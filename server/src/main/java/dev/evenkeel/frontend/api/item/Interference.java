@@ -6,8 +6,8 @@ import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.model.Table;
 import org.jspecify.annotations.Nullable;
 
-/// The faults that a test has requested for one request. The methods do not block, and are called
-/// just before an item or page is read or written.
+/// Applies a test's faults to one request, and observes the request's work. The methods do not
+/// block, and are called at the point where the fault would have its effect.
 public interface Interference {
   Interference NONE = new Interference() {};
 
@@ -26,6 +26,16 @@ public interface Interference {
   default @Nullable PastState pastState(Table table, boolean isOfIndex) {
     return null;
   }
+
+  /// Whether a page ends after its first item.
+  default boolean shortensPage(Table table) {
+    return false;
+  }
+
+  /// Reports items that were read, before any filter.
+  default void onRead(int items) {}
+
+  default void onConsumed(boolean isWrite, long halves) {}
 
   /// Tables and indexes as they once were.
   interface PastState {

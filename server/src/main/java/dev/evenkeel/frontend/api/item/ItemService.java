@@ -56,7 +56,7 @@ public final class ItemService {
     this.imitation = other.imitation;
     this.version = other.version;
     this.catalogue = other.catalogue;
-    this.admission = other.admission.throttling(interference::throttles);
+    this.admission = other.admission.observed(interference::throttles, interference::onConsumed);
     this.router = other.router.with(admission, interference);
     this.interference = interference;
     this.indexWait = other.indexWait;

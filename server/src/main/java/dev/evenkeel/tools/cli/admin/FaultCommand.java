@@ -39,7 +39,8 @@ import picocli.CommandLine.Parameters;
       "  conflict           Report a conflict with a transaction.",
       "  stale-read         Eventually consistent reads see the data as it is now.",
       "  index-lag          Global indexes stay as they are now.",
-      "  slow-create        New tables stay CREATING.",
+      "  short-page         End each page after one item, with a key to continue.",
+      "  slow-create         New tables stay CREATING.",
       "  no-expiry          Expired items stay visible.",
       "",
       "  evenkeel fault error --table orders --operation PutItem --count 2",
@@ -82,6 +83,12 @@ public final class FaultCommand extends ClientCommand {
       description = "The delay of latency and slow-create. Other faults end after this time.")
   private @Nullable Integer millis;
 
+  @Option(names = "--keep", description = "Outlast a reset.")
+  private boolean isKept;
+
+  @Option(names = "--ended", description = "List the latest faults that have ended.")
+  private boolean listsEnded;
+
   public FaultCommand(CommandContext context) {
     super(context);
   }
@@ -89,7 +96,10 @@ public final class FaultCommand extends ClientCommand {
   @Override
   protected int run(DynamoClient client)
       throws ClientException, CommandException, InterruptedException {
-    List<Map<String, AttributeValue>> faults = Responses.objects(call(client).get("faults"));
+    Map<String, AttributeValue> response = call(client);
+    ResetCommand.printWarnings(response, context());
+    List<Map<String, AttributeValue>> faults =
+        Responses.objects(response.get(listsEnded ? "ended" : "faults"));
     if (faults.isEmpty()) {
       print("no faults");
       return ExitCodes.OK;
@@ -126,6 +136,9 @@ public final class FaultCommand extends ClientCommand {
     Stream.ofNullable(operation).forEach(each -> request.put("Operation", new S(each)));
     Stream.ofNullable(count).forEach(each -> request.put("Count", N.of(each)));
     Stream.ofNullable(millis).forEach(each -> request.put("Millis", N.of(each)));
+    if (isKept) {
+      request.put("Keep", new AttributeValue.Bool(true));
+    }
     if (fraction != null) {
       @Nullable N share = DynamoJson.number(fraction);
       if (share == null) {

@@ -1,0 +1,232 @@
+package dev.evenkeel.control.testing;
+
+import java.util.function.Consumer;
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
+import dev.evenkeel.frontend.api.Caller;
+import dev.evenkeel.frontend.api.wire.ResponseBudget;
+import java.util.Set;
+import dev.evenkeel.data.admin.RequestList;
+import dev.evenkeel.data.model.InternalTable;
+import dev.evenkeel.frontend.policy.Access;
+import org.jspecify.annotations.Nullable;
+import java.math.BigDecimal;
+import dev.evenkeel.data.model.FaultKind;
+import java.util.TreeSet;
+import dev.evenkeel.platform.telemetry.MeteredRequest;
+import java.util.List;
+import dev.evenkeel.frontend.api.Response;
+import java.util.regex.Matcher;
+import java.util.ArrayList;
+import dev.evenkeel.frontend.api.Origin;
+import java.util.EnumSet;
+import java.util.Arrays;
+import java.util.Objects;
+/// One request of a client, and what it did. It stands in for the request's caller until the
+/// response, and is then kept by the [RequestLog]. Thread-safe.
+final class RecordedCall implements Caller {
+  private static final int PARAMETER_BYTES_MAX = 2_000;
+  private static final int MESSAGE_CHARS_MAX = 500;
+  private static final int SHOWN_CHARS_MAX = 300;
+
+  /// An estimate for this object and its collections.
+  private static final int OVERHEAD_BYTES = 400;
+
+  private static final Pattern TABLE_IN_ARN = Pattern.compile(":table/([^/]+)(?:/index/([^/]+))?");
+  private static final Pattern TABLE_IN_JSON = Pattern.compile("\"TableName\"\\s*:\\s*\"([\\w.-]{1,255})\"");
+
+  private final String operation;
+  private final byte[] parameters;
+  private final boolean isCut;
+  private final long timeMillis;
+  private final Consumer<RecordedCall> onResponse;
+
+  /// The faults that could have had an effect on this request.
+  private final Set<FaultKind> exposures = EnumSet.noneOf(FaultKind.class);
+
+  private final Set<FaultKind> strikes = EnumSet.noneOf(FaultKind.class);
+
+  /// Replaced after the response, so that the log retains no connection.
+  private volatile Caller caller;
+
+  /// Null if the request is too malformed to name its tables.
+  private volatile @Nullable List<String> tables;
+
+  private volatile @Nullable String index;
+  private volatile boolean isSelect;
+  private volatile ResponseSummary response = ResponseSummary.NONE;
+  private long itemsRead;
+  private long readHalves;
+  private long writeHalves;
+
+  /// @param onResponse runs before the client receives the response
+  RecordedCall(String operation, byte[] body, long timeMillis, Caller caller, Consumer<RecordedCall> onResponse) {
+    this.operation = operation;
+    this.parameters = Arrays.copyOf(body, Math.min(body.length, PARAMETER_BYTES_MAX));
+    this.isCut = body.length > PARAMETER_BYTES_MAX;
+    this.timeMillis = timeMillis;
+    this.caller = caller;
+    this.onResponse = onResponse;
+  }
+
+  void setAccesses(List<Access> accesses) {
+    Set<String> names = new TreeSet<>();
+    for (Access access : accesses) {
+      Matcher found = TABLE_IN_ARN.matcher(access.resource());
+      if (found.find() && !found.group(1).equals("*")) {
+        names.add(found.group(1));
+        if (found.group(2) != null) {
+          index = found.group(2);
+        }
+      }
+    }
+    isSelect = accesses.stream().allMatch(each -> each.action().equals("dynamodb:PartiQLSelect"));
+    tables = List.copyOf(names);
+  }
+
+  String operation() {
+    return operation;
+  }
+
+  /// Whether the request is well-formed enough to name its tables.
+  boolean isValid() {
+    return tables != null;
+  }
+
+  List<String> tables() {
+    return Objects.requireNonNullElse(tables, List.of());
+  }
+
+  boolean isInternal() {
+    return tables().stream().anyMatch(InternalTable::isName);
+  }
+
+  /// Whether the request has only PartiQL statements that read.
+  boolean isSelect() {
+    return isSelect;
+  }
+
+  boolean hasSucceeded() {
+    return response.error() == null;
+  }
+
+  synchronized void onExposed(FaultKind kind) {
+    exposures.add(kind);
+  }
+
+  synchronized boolean wasExposed(FaultKind kind) {
+    return exposures.contains(kind);
+  }
+
+  synchronized void onStruck(FaultKind kind) {
+    strikes.add(kind);
+    // The diagnosis of slow and failed requests would look for a real cause, and name a wrong one.
+    @Nullable MeteredRequest request = metered();
+    if (request != null) {
+      request.setTrace(null);
+    }
+  }
+
+  synchronized void onRead(int items) {
+    itemsRead += items;
+  }
+
+  synchronized void onConsumed(boolean isWrite, long halves) {
+    if (isWrite) {
+      writeHalves += halves;
+    } else {
+      readHalves += halves;
+    }
+  }
+
+  /// Estimates the retained memory.
+  long bytes() {
+    return OVERHEAD_BYTES
+        + parameters.length
+        + 2L * Objects.toString(index, "").length()
+        + 2L * Objects.toString(response.message(), "").length()
+        + tables().stream().mapToLong(each -> 2L * each.length() + 50).sum();
+  }
+
+  synchronized RequestList.Request describe(long number) {
+    String json = PlainText.line(new String(parameters, StandardCharsets.UTF_8)) + (isCut ? "…" : "");
+    List<String> names =
+        isValid()
+            ? tables().stream().map(PlainText::line).toList()
+            : TABLE_IN_JSON.matcher(json).results().map(found -> found.group(1)).distinct().toList();
+    @Nullable String indexName = index;
+    @Nullable String message = response.message();
+    return new RequestList.Request(
+        number,
+        timeMillis,
+        operation,
+        names,
+        indexName == null ? null : PlainText.line(indexName),
+        json,
+        response.error(),
+        message == null ? null : PlainText.line(message),
+        itemsRead,
+        response.items(),
+        units(readHalves),
+        units(writeHalves),
+        strikes.stream().map(FaultKind::label).toList(),
+        PlainText.line(String.join(" ", operation, String.join(",", names)).strip()
+            + (indexName == null ? "" : "/" + indexName)
+            + ": " + outcome() + "  " + PlainText.cut(json, SHOWN_CHARS_MAX)));
+  }
+
+  private String outcome() {
+    List<String> parts = new ArrayList<>();
+    strikes.forEach(kind -> parts.add("FAULT " + kind.label()));
+    @Nullable String error = response.error();
+    parts.add(error == null ? "OK" : error + (response.message() == null ? "" : " (" + response.message() + ")"));
+    if (readHalves > 0) {
+      parts.add(itemsRead + " read, " + response.items() + " returned, " + units(readHalves) + " RCU");
+    }
+    if (writeHalves > 0) {
+      parts.add(units(writeHalves) + " WCU");
+    }
+    return String.join(", ", parts);
+  }
+
+  private static BigDecimal units(long halves) {
+    return BigDecimal.valueOf(halves).divide(BigDecimal.TWO);
+  }
+
+  @Override
+  public void accept(Response sent) {
+    Caller client = caller;
+    caller = _ -> {};
+    try {
+      response = ResponseSummary.of(sent, MESSAGE_CHARS_MAX);
+      onResponse.accept(this);
+    } finally {
+      client.accept(sent);
+    }
+  }
+
+  @Override
+  public Origin origin() {
+    return caller.origin();
+  }
+
+  @Override
+  public ResponseBudget budget() {
+    return caller.budget();
+  }
+
+  @Override
+  public @Nullable MeteredRequest metered() {
+    return caller.metered();
+  }
+
+  @Override
+  public void offload(Runnable work) {
+    caller.offload(work);
+  }
+
+  @Override
+  public boolean hasDisconnected() {
+    return caller.hasDisconnected();
+  }
+}

@@ -1,0 +1,85 @@
+package dev.evenkeel.control.testing;
+
+import dev.evenkeel.frontend.api.Response;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.json.JsonFactory;
+
+/// What a client received, read from the response itself so that it holds for every operation.
+///
+/// @param error null on success
+/// @param items the items or stream records in the response
+record ResponseSummary(@Nullable String error, @Nullable String message, long items) {
+  static final ResponseSummary NONE = new ResponseSummary(null, null, 0);
+
+  private static final JsonFactory JSON =
+      JsonFactory.builder()
+          .disable(JsonFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
+          .streamReadConstraints(StreamReadConstraints.builder().maxNameLength(Integer.MAX_VALUE).build())
+          .build();
+
+  static ResponseSummary of(Response response, int messageCharsMax) {
+    @Nullable String message = null;
+    long items = 0;
+    if (response.length() > "{}".length()) {
+      try (JsonParser in = JSON.createParser(ObjectReadContext.empty(), response.body())) {
+        in.nextToken();
+        for (String name = in.nextName(); name != null; name = in.nextName()) {
+          in.nextToken();
+          if (name.equalsIgnoreCase("message")) {
+            message = PlainText.cut(in.getString(), messageCharsMax);
+          } else {
+            items += count(name, in);
+          }
+        }
+      }
+    }
+    return new ResponseSummary(response.error().isEmpty() ? null : response.error(), message, items);
+  }
+
+  /// Counts the items in the member at which the parser is, and moves to the member's end.
+  private static long count(String name, JsonParser in) {
+    return switch (name) {
+      case "Items", "Records", "SearchResults" -> elements(in);
+      case "Responses" -> in.currentToken() == JsonToken.START_ARRAY ? responses(in) : tables(in);
+      default -> {
+        boolean isItem = in.currentToken() == JsonToken.START_OBJECT && (name.equals("Item") || name.equals("Attributes"));
+        in.skipChildren();
+        yield isItem ? 1 : 0;
+      }
+    };
+  }
+
+  private static long elements(JsonParser in) {
+    long items = 0;
+    for (; in.nextToken() != JsonToken.END_ARRAY; in.skipChildren()) {
+      items++;
+    }
+    return items;
+  }
+
+  /// BatchGetItem returns a list of items for each table.
+  private static long tables(JsonParser in) {
+    long items = 0;
+    while (in.nextName() != null) {
+      in.nextToken();
+      items += elements(in);
+    }
+    return items;
+  }
+
+  /// Transactions and batches of statements return one object for each action.
+  private static long responses(JsonParser in) {
+    long items = 0;
+    for (JsonToken token = in.nextToken(); token != JsonToken.END_ARRAY; token = in.nextToken()) {
+      while (token == JsonToken.START_OBJECT && in.nextName() instanceof String name) {
+        in.nextToken();
+        items += count(name, in);
+      }
+    }
+    return items;
+  }
+}

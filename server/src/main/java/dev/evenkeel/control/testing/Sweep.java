@@ -1,0 +1,97 @@
+package dev.evenkeel.control.testing;
+
+import dev.evenkeel.data.model.FaultKind;
+import java.util.Queue;
+import java.util.List;
+import java.util.ArrayDeque;
+import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
+import dev.evenkeel.data.model.ApiException;
+/// Runs a test once to learn its requests, and then once for each [Trial]. Every run starts from
+/// the state in which the sweep began. Thread-safe.
+final class Sweep {
+  /// @param runsMax the limit for the runs with a fault
+  /// @param only the single trial to run, or null
+  record Options(int runsMax, @Nullable Trial only, List<FaultKind> skipped) {}
+
+  private final long id;
+  private final TestSession.Snapshot start;
+  private final Options options;
+  private final Queue<Trial> remaining = new ArrayDeque<>();
+  private final SweepReport report = new SweepReport();
+  private @Nullable SweepRun run;
+  private boolean isDone;
+
+  Sweep(long id, TestSession.Snapshot start, Options options) {
+    this.id = id;
+    this.start = start;
+    this.options = options;
+    if (options.only != null) {
+      remaining.add(options.only);
+    }
+  }
+
+  long id() {
+    return id;
+  }
+
+  TestSession.Snapshot start() {
+    return start;
+  }
+
+  synchronized boolean isDone() {
+    return isDone;
+  }
+
+  SweepReport report() {
+    return report;
+  }
+
+  /// Blocks.
+  synchronized SweepRun beginRun(TableCopies copies) {
+    run = new SweepRun(remaining.poll(), copies);
+    return run;
+  }
+
+  synchronized void endAction() {
+    current().end();
+  }
+
+  /// @param error why the test failed, or null if it passed
+  /// @param requests returns the lines of the run's requests
+  synchronized void endRun(@Nullable String error, Supplier<List<String>> requests) {
+    SweepRun ended = current();
+    ended.end();
+    run = null;
+    @Nullable Trial trial = ended.trial();
+    if (trial == null) {
+      if (error == null) {
+        plan(ended);
+      } else {
+        report.onFailureWithoutFault(error, requests.get());
+      }
+    } else if (error != null) {
+      report.onFailure(trial, ended.hasStruck(), error, requests);
+    } else if (ended.hasStruck()) {
+      report.onPass();
+    } else {
+      report.onMiss(trial);
+    }
+    isDone = remaining.isEmpty();
+  }
+
+  private void plan(SweepRun learnt) {
+    List<Trial> trials =
+        SweepPlan.of(learnt.calls()).stream().filter(trial -> !options.skipped.contains(trial.kind())).toList();
+    int runs = Math.min(trials.size(), options.runsMax);
+    remaining.addAll(trials.subList(0, runs));
+    report.onLimit(trials.subList(runs, trials.size()), learnt.uncollected());
+  }
+
+  private SweepRun current() {
+    if (run == null) {
+      throw ApiException.validation("The sweep has no run in progress");
+    }
+    return run;
+  }
+}

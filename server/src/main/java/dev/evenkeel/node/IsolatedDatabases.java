@@ -1,0 +1,183 @@
+package dev.evenkeel.node;
+
+import dev.evenkeel.config.CommandException;
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.frontend.api.Caller;
+import dev.evenkeel.frontend.api.Dispatcher;
+/// Gives each access key and region its own database, which opens at its first request.
+///
+/// The server's first database still authenticates every request, so a rejected one opens nothing.
+/// It also serves the requests that have no key of their own: unsigned ones, the console's, IAM's,
+/// and those with the credentials of IAM, whose policies belong to that database. Thread-safe.
+import dev.evenkeel.frontend.api.Response;
+import dev.evenkeel.frontend.auth.Authenticator;
+import dev.evenkeel.frontend.auth.RequestHead;
+import dev.evenkeel.frontend.http.Backend;
+import dev.evenkeel.frontend.http.Regions;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+final class IsolatedDatabases implements AutoCloseable {
+  /// Names a database as `KEY/REGION` in an unsigned request. The launchers cannot sign.
+  private static final String HEADER = "x-evenkeel-database";
+
+  private static final Pattern NAME = Pattern.compile("[^/]{1,128}/([a-z0-9][a-z0-9-]{0,62})");
+
+  @FunctionalInterface
+  interface Opener {
+    ResettableServer open(String region, Consumer<Runnable> stoppable) throws CommandException;
+  }
+
+  private final int databasesMax;
+  private final Opener opener;
+  private final Map<String, CompletableFuture<ResettableServer>> databases = new HashMap<>();
+  private final Map<String, Runnable> stops = new HashMap<>();
+  private boolean isClosed;
+
+  IsolatedDatabases(int databasesMax, Opener opener) {
+    this.databasesMax = databasesMax;
+    this.opener = opener;
+  }
+
+  Regions around(Regions peers) {
+    return new Regions() {
+      @Override
+      public byte[] servePeer(RequestHead head, byte[] body) throws InterruptedException {
+        return peers.servePeer(head, body);
+      }
+
+      @Override
+      public Backend select(Backend own, RequestHead head) {
+        @Nullable String name = name(head);
+        return name == null ? own : own.with(new Forwarder(name, own.dispatcher()));
+      }
+    };
+  }
+
+  private static @Nullable String name(RequestHead head) {
+    @Nullable String region = Authenticator.claimedRegion(head);
+    if (region == null) {
+      return head.header(HEADER);
+    }
+    @Nullable String key = Authenticator.claimedRootKey(head);
+    return key == null ? null : key + "/" + region;
+  }
+
+  private synchronized CompletableFuture<ResettableServer> database(String name) {
+    @Nullable CompletableFuture<ResettableServer> known = databases.get(name);
+    if (known != null) {
+      return known;
+    }
+    Matcher parts = NAME.matcher(name);
+    if (!parts.matches()) {
+      return CompletableFuture.failedFuture(
+          ApiException.validation(
+              "With --isolated-databases, an access key has at most 128 characters and no slash, and a region has only lowercase letters, digits and dashes"));
+    }
+    if (databases.size() >= databasesMax) {
+      return CompletableFuture.failedFuture(
+          ApiException.validation(
+              "The server has reached its limit of "
+                  + databasesMax
+                  + " databases; use an earlier access key and region, or raise --isolated-databases"));
+    }
+    CompletableFuture<ResettableServer> opened = new CompletableFuture<>();
+    databases.put(name, opened);
+    Thread.ofVirtual().name("isolated-database").start(() -> run(name, parts.group(1), opened));
+    return opened;
+  }
+
+  /// Opens a database, and waits until it stops.
+  private void run(String name, String region, CompletableFuture<ResettableServer> opened) {
+    try (ResettableServer server = opener.open(region, stop -> onOpening(name, stop))) {
+      opened.complete(server);
+      // Another database under this name would hide that the data is gone.
+      onStopped(name, server.await().orElse("the server is shutting down"));
+    } catch (CommandException | RuntimeException e) {
+      forget(name);
+      opened.completeExceptionally(
+          ApiException.validation(
+              "Cannot open the database of this access key: " + e.getMessage()));
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private synchronized void onOpening(String name, Runnable stop) {
+    if (isClosed) {
+      throw new IllegalStateException("the server is shutting down");
+    }
+    stops.put(name, stop);
+  }
+
+  private synchronized void onStopped(String name, String reason) {
+    databases.put(
+        name,
+        CompletableFuture.failedFuture(
+            ApiException.internal("The database of this access key has stopped: " + reason)));
+  }
+
+  private synchronized void forget(String name) {
+    databases.remove(name);
+    stops.remove(name);
+  }
+
+  @Override
+  public void close() {
+    List<Runnable> all;
+    synchronized (this) {
+      isClosed = true;
+      all = List.copyOf(stops.values());
+    }
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      all.forEach(threads::execute);
+    }
+  }
+
+  /// Passes a request on to its database, once that is open.
+  private final class Forwarder implements Dispatcher {
+    private final String name;
+    private final Dispatcher first;
+
+    Forwarder(String name, Dispatcher first) {
+      this.name = name;
+      this.first = first;
+    }
+
+    @Override
+    public String operation(String target) {
+      return first.operation(target);
+    }
+
+    @Override
+    public void dispatch(String operation, byte[] body, Caller reply) {
+      var _ =
+          database(name)
+              .whenComplete((server, failure) -> {
+                if (failure instanceof ApiException error) {
+                  reply.accept(error(error));
+                } else {
+                  server.dispatcher().dispatch(operation, body, reply);
+                }
+              });
+    }
+
+    @Override
+    public void deny(String operation, ApiException error, Caller reply) {
+      first.deny(operation, error, reply);
+    }
+
+    @Override
+    public Response error(ApiException error) {
+      return first.error(error);
+    }
+  }
+}
