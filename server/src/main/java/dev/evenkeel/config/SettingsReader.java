@@ -169,8 +169,10 @@ public final class SettingsReader {
         get(PARTITION_MAX),
         get(COPY_MAX),
         get(REBUILD_AFTER),
-        isSet(SHARD_LIFETIME) ? get(SHARD_LIFETIME) : null,
-        get(TTL_DELAY),
+        isSet(SHARD_LIFETIME)
+            ? get(SHARD_LIFETIME)
+            : get(LIKE_AWS) ? TestSettings.LIKE_AWS_SHARD_LIFETIME : null,
+        get(LIKE_AWS) ? getOr(TTL_DELAY, TestSettings.LIKE_AWS_TTL_DELAY) : get(TTL_DELAY),
         capacity,
         archive,
         archiveLimits(archive),
@@ -193,16 +195,16 @@ public final class SettingsReader {
   }
 
   private CapacityMode capacity(@Nullable MemberSettings member) throws CommandException {
-  if (member != null || !get(LIKE_AWS)) {
-    return getOr(CAPACITY, CapacityMode.AS_FOUNDED);
+    if (member != null || !get(LIKE_AWS)) {
+      return getOr(CAPACITY, CapacityMode.AS_FOUNDED);
+    }
+    if (getOr(CAPACITY, CapacityMode.ENFORCE) != CapacityMode.ENFORCE) {
+      throw error(CAPACITY, " must be 'enforce' with --like-aws");
+    }
+    return CapacityMode.ENFORCE;
   }
-  if (getOr(CAPACITY, CapacityMode.ENFORCE) != CapacityMode.ENFORCE) {
-    throw error(CAPACITY, " must be 'enforce' with --like-aws");
-  }
-  return CapacityMode.ENFORCE;
-}
 
-private Map<String, SettingValue> shown() throws CommandException {
+  private Map<String, SettingValue> shown() throws CommandException {
     Map<String, SettingValue> shown = new TreeMap<>();
     for (SettingKey<?> key : SettingKeys.all()) {
       if (isSet(key)) {
@@ -293,8 +295,14 @@ private Map<String, SettingValue> shown() throws CommandException {
     }
   }
 
-  private TestSettings testing(@Nullable MemberSettings member, List<String> regions) throws CommandException { if (member != null) { rejectIfSet(List.of(INIT, TEST_CONTROLS, LIKE_AWS), SINGLE_PROCESS_ONLY); }
-if (get(LIKE_AWS)) { rejectIfSet(List.of(INDEX_WAIT), " cannot be used with --like-aws"); }
+  private TestSettings testing(@Nullable MemberSettings member, List<String> regions)
+      throws CommandException {
+    if (member != null) {
+      rejectIfSet(List.of(INIT, TEST_CONTROLS, LIKE_AWS), SINGLE_PROCESS_ONLY);
+    }
+    if (get(LIKE_AWS)) {
+      rejectIfSet(List.of(INDEX_WAIT), " cannot be used with --like-aws");
+    }
     for (String region : regions) {
       if (get(SHORT_RETENTION) && !region.startsWith(TestSettings.DISPOSABLE)) {
         throw error(
@@ -310,7 +318,10 @@ if (get(LIKE_AWS)) { rejectIfSet(List.of(INDEX_WAIT), " cannot be used with --li
         isSet(INIT) ? get(INIT) : List.of(),
         get(SettingKeys.INIT_VALUES),
         getOr(TEST_CONTROLS, get(IN_MEMORY)),
-        get(ROOT_STATUS), get(SHORT_RETENTION), get(LIKE_AWS), isolatedDatabases());
+        get(ROOT_STATUS),
+        get(SHORT_RETENTION),
+        get(LIKE_AWS),
+        isolatedDatabases());
   }
 
   private int isolatedDatabases() throws CommandException {
@@ -319,7 +330,9 @@ if (get(LIKE_AWS)) { rejectIfSet(List.of(INDEX_WAIT), " cannot be used with --li
       if (!get(IN_MEMORY) || !getOr(TEST_CONTROLS, true)) {
         throw error(SettingKeys.ISOLATED_DATABASES, " requires --in-memory with its test controls");
       }
-      rejectIfSet(List.of(SettingKeys.REGIONS, SettingKeys.ARCHIVE), " cannot be used with --isolated-databases");
+      rejectIfSet(
+          List.of(SettingKeys.REGIONS, SettingKeys.ARCHIVE),
+          " cannot be used with --isolated-databases");
     }
     return databases;
   }

@@ -1,31 +1,22 @@
 package dev.evenkeel.control.testing;
 
-import java.util.EnumSet;
-import dev.evenkeel.platform.environment.Tasks;
-import dev.evenkeel.service.stream.ShardCloser;
-import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.FaultKind;
-import dev.evenkeel.data.model.Partitioning;
-import dev.evenkeel.data.model.Table;
-import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.data.monitoring.DataOperations;
 import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.admin.JsonOperation;
-import dev.evenkeel.frontend.api.item.IndexWait;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
-import dev.evenkeel.platform.environment.Environment;
-import dev.evenkeel.replication.storagenode.LocalNodes;
+import dev.evenkeel.platform.environment.Tasks;
+import dev.evenkeel.service.stream.ShardCloser;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The admin operations for faults, shards, `save` and the reset.
@@ -34,9 +25,10 @@ import org.jspecify.annotations.Nullable;
 /// @param operations the names of the operations that can have faults
 public record TestOperations(
     @Nullable TestSession session, Set<String> operations, TableCopies copies, ShardCloser shards) {
-  /// These operations only prepare a reset. The process replaces the database before it sends
-  /// their response.
-  public static final Set<String> RESETS = Set.of("Reset", SweepOperations.START, SweepOperations.CONTINUE);
+  /// These operations only prepare a reset. The process replaces the database before it sends their
+  /// response.
+  public static final Set<String> RESETS =
+      Set.of("Reset", SweepOperations.START, SweepOperations.CONTINUE);
 
   private static final int MILLIS_MAX = 3_600_000;
 
@@ -51,10 +43,11 @@ public record TestOperations(
   private static final Member<Integer> MILLIS =
       INPUT.optional("Millis", Shape.integer(1, MILLIS_MAX));
   private static final Member<Boolean> KEEP = INPUT.optional("Keep", Shape.bool());
-private static final Structure ADD_FAULT = INPUT.build();
+  private static final Structure ADD_FAULT = INPUT.build();
 
   private static final Structure.Builder CLOSE = Structure.of("CloseShardsInput");
-  private static final Member<String> CLOSED_TABLE = CLOSE.required("TableName", Shape.name(3, 255));
+  private static final Member<String> CLOSED_TABLE =
+      CLOSE.required("TableName", Shape.name(3, 255));
   private static final Structure CLOSE_SHARDS = CLOSE.build();
 
   /// Returns all operations of the test controls.
@@ -96,7 +89,8 @@ private static final Structure ADD_FAULT = INPUT.build();
 
   private JsonOut closeShards(Members in) {
     var _ = enabled();
-    return JsonOut.start().number("closed", shards.close(copies.catalogue().named(in.need(CLOSED_TABLE))));
+    return JsonOut.start()
+        .number("closed", shards.close(copies.catalogue().named(in.need(CLOSED_TABLE))));
   }
 
   private JsonOut add(Members in) {
@@ -108,7 +102,8 @@ private static final Structure ADD_FAULT = INPUT.build();
             in.get(OPERATION),
             in.get(COUNT),
             in.get(FRACTION, 1.0),
-            in.get(MILLIS), in.get(KEEP, false));
+            in.get(MILLIS),
+            in.get(KEEP, false));
     check(request);
     long id = all.add(request, copies.of(request));
     return list(all).number("id", id);
@@ -127,7 +122,9 @@ private static final Structure ADD_FAULT = INPUT.build();
     if (kind == FaultKind.NO_EXPIRY && (request.count() != null || request.fraction() < 1)) {
       throw ApiException.validation("The fault no-expiry takes no count or fraction");
     }
-    if (request.isKept() && EnumSet.of(FaultKind.STALE_READ, FaultKind.INDEX_LAG, FaultKind.SLOW_CREATE).contains(kind)) {
+    if (request.isKept()
+        && EnumSet.of(FaultKind.STALE_READ, FaultKind.INDEX_LAG, FaultKind.SLOW_CREATE)
+            .contains(kind)) {
       throw ApiException.validation("The fault " + kind.label() + " cannot outlast a reset");
     }
     if (operation != null && !operations.contains(operation)) {
@@ -157,7 +154,7 @@ private static final Structure ADD_FAULT = INPUT.build();
       case INDEX_LAG ->
           isPage || operation.equals("ExecuteStatement") || operation.equals("SearchVectors");
       case SHORT_PAGE -> isPage || operation.equals("ExecuteStatement");
-case SLOW_CREATE -> operation.equals("CreateTable");
+      case SLOW_CREATE -> operation.equals("CreateTable");
       case NO_EXPIRY -> false;
     };
   }
@@ -168,15 +165,18 @@ case SLOW_CREATE -> operation.equals("CreateTable");
   }
 
   private static JsonOut list(Faults all) {
-    JsonOut out = write(JsonOut.start().array("faults"), all.active().stream().map(Fault::summary).toList());
+    JsonOut out =
+        write(JsonOut.start().array("faults"), all.active().stream().map(Fault::summary).toList());
     return write(out.array("ended"), all.ended());
   }
 
   private static JsonOut write(JsonOut out, List<Fault.Summary> faults) {
     for (Fault.Summary fault : faults) {
       Fault.Request request = fault.request();
-      out.object().number("id", fault.id()).bool("keep", request.isKept())
-.string("kind", request.kind().label())
+      out.object()
+          .number("id", fault.id())
+          .bool("keep", request.isKept())
+          .string("kind", request.kind().label())
           .string("table", request.table())
           .string("operation", request.operation())
           .number("count", widened(request.count()))
