@@ -67,3 +67,21 @@ test('the stream tab follows a shard to its children', { skip }, async () => {
   await page.getByText('2 records').waitFor();
   assert.deepEqual(await page.locator('.records strong').allTextContents(), ['grandchild', 'child']);
 });
+
+test('the requests of a test are listed with their faults, as text', { skip }, async () => {
+  await createTable(endpoint, 'notes');
+  await fetch(`${endpoint}/admin/v1/fault-add`, { method: 'POST', headers: { 'Content-Type': 'application/json' },
+    body: JSON.stringify({ Kind: 'error', TableName: 'notes', Count: 1 }) });
+  const put = () => api('PutItem', { TableName: 'notes', Item: { id: { S: '<img src=x>' } } });
+  await assert.rejects(put());
+  await put();
+  await page.visit(`${endpoint}/console/#/requests`);
+  await page.getByText('Fault: error').waitFor();
+  await inspect(page, 'requests');
+
+  await page.getByLabel('Filter').fill('InternalServerError');
+  await until(async () => await page.button('PutItem').count() === 1);
+  await page.button('PutItem').click();
+  await page.getByRole('dialog').getByText('{"S":"<img src=x>"}').waitFor();
+  await inspect(page, 'request');
+});

@@ -1,5 +1,5 @@
 /** @import { AttributeValue } from '@aws-sdk/client-dynamodb' */
-const { ConditionalCheckFailedException, DynamoDB, TransactionCanceledException } = require('@aws-sdk/client-dynamodb');
+const { ConditionalCheckFailedException, DynamoDB, TransactionCanceledException, TransactionConflictException } = require('@aws-sdk/client-dynamodb');
 
 const STAGE = process.env.STAGE ?? 'dev';
 const dynamodb = new DynamoDB({ maxAttempts: 3 });
@@ -7,8 +7,9 @@ const dynamodb = new DynamoDB({ maxAttempts: 3 });
 /**
  * Stores an order. Repeating the call has no effect.
  * @param {{ id: string, product: string, quantity: number }} order
+ * @returns {Promise<void>}
  */
-async function placeOrder({ id, product, quantity }) {
+async function placeOrder({ id, product, quantity }, attemptsLeft = 3) {
   try {
     await dynamodb.putItem({
       TableName: `orders-${STAGE}`,
@@ -16,6 +17,10 @@ async function placeOrder({ id, product, quantity }) {
       ConditionExpression: 'attribute_not_exists(id)',
     });
   } catch (error) {
+    // The SDK does not retry a conflict with the trigger's transaction.
+    if (error instanceof TransactionConflictException && attemptsLeft > 1) {
+      return placeOrder({ id, product, quantity }, attemptsLeft - 1);
+    }
     if (!(error instanceof ConditionalCheckFailedException)) {
       throw error;
     }

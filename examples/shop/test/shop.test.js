@@ -2,7 +2,7 @@ const assert = require('node:assert/strict');
 const { EventEmitter, once } = require('node:events');
 const { createServer } = require('node:http');
 const { json } = require('node:stream/consumers');
-const { after, before, test } = require('node:test');
+const { after, before, beforeEach, test } = require('node:test');
 const { DynamoDB } = require('@aws-sdk/client-dynamodb');
 const { configureSdk, start } = require('evenkeel');
 
@@ -37,18 +37,42 @@ after(async () => {
   await evenkeel?.stop();
 });
 
-test('an order takes its stock once, although writes report errors', { timeout: 120_000 }, async () => {
-  await evenkeel.fault('error-after-write', { operation: 'PutItem', count: 1 });
-  // Three errors use up the SDK's attempts, so the function fails and the trigger calls it again.
-  await evenkeel.fault('error-after-write', { operation: 'TransactWriteItems', count: 3 });
+beforeEach(() => evenkeel.reset());
 
-  await Promise.all([once(calls, 'success'), shop.placeOrder({ id: 'first', product: 'rope', quantity: 3 })]);
+/** Places an order, and waits until the trigger has handled it. */
+function orderRope() {
+  return Promise.all([once(calls, 'success'), shop.placeOrder({ id: 'first', product: 'rope', quantity: 3 })]);
+}
 
+async function checkStock() {
   const { Item } = await new DynamoDB({}).getItem({
     TableName: 'products-dev',
     Key: { id: { S: 'rope' } },
     ConsistentRead: true,
   });
   assert.equal(Item.stock.N, '7');
+}
+
+test('an order takes its stock once, although writes report errors', { timeout: 120_000 }, async () => {
+  await evenkeel.fault('error-after-write', { operation: 'PutItem', count: 1 });
+  // Three errors use up the SDK's attempts, so the function fails and the trigger calls it again.
+  const fault = await evenkeel.fault('error-after-write', { operation: 'TransactWriteItems', count: 3 });
+
+  await orderRope();
+
+  await checkStock();
+  assert.equal(await fault.strikes(), 3);
   assert.equal(failedCalls, 1);
+});
+
+test('an order survives every fault that AWS could give its requests', { timeout: 120_000 }, async (t) => {
+  t.diagnostic(await evenkeel.sweep(orderRope, { check: checkStock }));
+});
+
+test('an order needs no Scan, and at most five write units', { timeout: 120_000 }, async () => {
+  await orderRope();
+
+  const requests = await evenkeel.requests();
+  assert.deepEqual(requests.map((each) => each.operation), ['PutItem', 'TransactWriteItems']);
+  assert.ok(requests.reduce((sum, each) => sum + each.writeUnits, 0) <= 5);
 });

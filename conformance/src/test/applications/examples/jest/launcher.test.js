@@ -33,3 +33,33 @@ test('closeShards() closes the shards of a stream', async () => {
 test('an invalid fault is rejected', async () => {
   await expect(connect().fault('latency')).rejects.toThrow(/rejected fault-add: The fault latency needs a delay/);
 });
+
+test('a fault counts its strikes, and the requests show them', async () => {
+  await connect().reset();
+  const fault = await connect().fault('error', { count: 1 });
+  await new DynamoDB({}).scan({ TableName: 'places' });
+  expect(await fault.strikes()).toBe(1);
+  expect((await connect().requests()).map((each) => each.faults)).toEqual([['error'], []]);
+});
+
+test('a sweep finds a counter that a retry increments twice', async () => {
+  const dynamodb = new DynamoDB({});
+  const place = { TableName: 'places', Key: { city: { S: 'Porto' } } };
+  const visit = () =>
+    dynamodb.updateItem({ ...place, UpdateExpression: 'ADD n :one', ExpressionAttributeValues: { ':one': { N: '1' } } });
+  const check = async () => expect((await dynamodb.getItem(place)).Item.n.N).toBe('1');
+  await expect(connect().sweep(visit, { check })).rejects.toThrow(/1 of 3 runs.*UpdateItem:places:1:error-after-write/s);
+  expect(await connect().sweep(visit, { check, skip: ['error-after-write'] })).toMatch('passed: 2 runs');
+});
+
+test('an access key saves and resets its own database', async () => {
+  const server = await start({ init: 'tables', args: ['--isolated-databases=2'] });
+  const credentials = { accessKeyId: 'other', secretAccessKey: 'any' };
+  const other = new DynamoDB({ endpoint: server.endpoint, region: 'local', credentials });
+  await other.putItem({ TableName: 'places', Item: { city: { S: 'Porto' } } });
+  await server.database('other', 'local').save();
+  await server.database('other', 'local').reset();
+  expect((await other.scan({ TableName: 'places' })).Count).toBe(1);
+  expect((await new DynamoDB({ endpoint: server.endpoint }).scan({ TableName: 'places' })).Count).toBe(0);
+  await server.stop();
+});

@@ -168,8 +168,7 @@ final class Ageing {
         switch (kind) {
           case 0 -> send(client, first, number -> Requests.putRequest(LargeItems.item(number, 1)));
           case 1 -> send(client, first, number -> Requests.deleteRequest(Requests.key(number)));
-          default ->
-              send(client, first, i -> Requests.putRequest(LargeItems.item(i, 1) + expired));
+          default -> send(client, first, i -> Requests.putRequest(LargeItems.item(i, 1) + expired));
         }
         if (kind != 0) {
           send(client, count + first, Ageing::put);

@@ -35,7 +35,9 @@ public final class BenchSuite {
   /// Parts that run only on request, because they take long or build another commit.
   private static final Set<String> EXTRA =
       Set.of(
-          "curves", "emptied", "against",
+          "curves",
+          "emptied",
+          "against",
           "warm-up-against",
           "encryption",
           "sites",
@@ -83,7 +85,7 @@ public final class BenchSuite {
     parts.put("tls", few -> SignedTls.measure(plan, few));
     parts.put("peer", _ -> Peer.measure(plan));
     parts.put("curves", _ -> LoadCurves.measure(plan));
- parts.put("tests", _ -> TestServer.measure(plan));
+    parts.put("tests", _ -> TestServer.measure(plan));
     parts.put("cluster", _ -> Clusters.againstEtcd(plan));
     parts.put("cores", _ -> SerialShare.measure(plan));
     parts.put("routers", _ -> Routers.measure(plan));

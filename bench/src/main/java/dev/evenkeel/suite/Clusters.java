@@ -86,7 +86,8 @@ final class Clusters {
         figures.add(
             rounds
                 .cpuFigure(
-                    Text.of("CPU of three nodes per %s, against %s", Text.operation(workload), commit),
+                    Text.of(
+                        "CPU of three nodes per %s, against %s", Text.operation(workload), commit),
                     workload == Workload.GET ? READ_COST_MAX : WRITE_COST_MAX,
                     commit,
                     "here")
@@ -96,7 +97,8 @@ final class Clusters {
       figures.add(
           rounds
               .cpuFigure(
-                  "CPU of three nodes per KB of new 4 KB items by BatchWriteItem, against " + commit,
+                  "CPU of three nodes per KB of new 4 KB items by BatchWriteItem, against "
+                      + commit,
                   LOAD_COST_MAX,
                   commit,
                   "here")

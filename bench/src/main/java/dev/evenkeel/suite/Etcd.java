@@ -2,7 +2,6 @@ package dev.evenkeel.suite;
 
 import dev.evenkeel.tools.bench.BenchFailure;
 import io.netty.handler.ssl.SslContext;
-import org.jspecify.annotations.Nullable;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Three members of etcd with their default settings. They are the replicated peer.
 final class Etcd implements AutoCloseable {
@@ -34,7 +34,7 @@ final class Etcd implements AutoCloseable {
   ///
   /// @param hasTls whether clients use TLS, and the members mutual TLS; needs `openssl`
   Etcd(Plan plan, boolean hasTls) throws IOException, BenchFailure {
-Path log = plan.work().resolve("etcd.log");
+    Path log = plan.work().resolve("etcd.log");
     ChildProcess.run(List.of("etcd", "--version"), log);
     version = Files.readAllLines(log).getFirst().replaceAll(".* ", "");
     Path certificate = plan.work().resolve("etcd.crt");
@@ -46,7 +46,7 @@ Path log = plan.work().resolve("etcd.log");
     }
     tls = hasTls ? EtcdLoad.trusting(certificate) : null;
     String scheme = hasTls ? "https" : "http";
-List<Integer> peerPorts = new ArrayList<>();
+    List<Integer> peerPorts = new ArrayList<>();
     List<String> named = new ArrayList<>();
     for (int member = 0; member < MEMBERS; member++) {
       ports.add(Probe.freePort());
@@ -64,18 +64,22 @@ List<Integer> peerPorts = new ArrayList<>();
                   "--listen-client-urls=" + scheme + "://127.0.0.1:" + ports.get(member),
                   "--advertise-client-urls=" + scheme + "://localhost:" + ports.get(member),
                   "--listen-peer-urls=" + scheme + "://127.0.0.1:" + peerPorts.get(member),
-                  "--initial-advertise-peer-urls=" + scheme + "://localhost:" + peerPorts.get(member),
+                  "--initial-advertise-peer-urls="
+                      + scheme
+                      + "://localhost:"
+                      + peerPorts.get(member),
                   "--initial-cluster=" + String.join(",", named),
                   // etcd keeps every version of a key, and stops at 2 GB by default.
                   "--quota-backend-bytes=" + (8L << 30)));
       if (hasTls) {
-        command.addAll(List.of(
-          "--cert-file=" + certificate,
-          "--key-file=" + key,
-          "--peer-cert-file=" + certificate,
-          "--peer-key-file=" + key,
-          "--peer-trusted-ca-file=" + certificate,
-          "--peer-client-cert-auth"));
+        command.addAll(
+            List.of(
+                "--cert-file=" + certificate,
+                "--key-file=" + key,
+                "--peer-cert-file=" + certificate,
+                "--peer-key-file=" + key,
+                "--peer-trusted-ca-file=" + certificate,
+                "--peer-client-cert-auth"));
       }
       members.add(ChildProcess.start(command, plan.work().resolve(name + ".log")));
     }

@@ -24,15 +24,14 @@ import io.netty.handler.codec.http2.Http2HeadersFrame;
 import io.netty.handler.codec.http2.Http2MultiplexHandler;
 import io.netty.handler.codec.http2.Http2StreamChannelBootstrap;
 import io.netty.handler.codec.http2.Http2StreamFrame;
-import java.io.ByteArrayOutputStream;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ApplicationProtocolNames;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
-import java.nio.file.Path;
-import org.jspecify.annotations.Nullable;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -42,6 +41,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /// A closed-loop gRPC load on etcd: puts or linearizable reads of 1 KB, with uniform keys. Like the
 /// generator for Evenkeel, it uses one thread, and one request at a time on each connection.
@@ -49,7 +49,12 @@ import java.util.function.LongSupplier;
 /// A third of the requests go to the leader, as they do for a table of three partitions.
 @SuppressWarnings("FutureReturnValueIgnored")
 record EtcdLoad(
-    List<ChildProcess> members, List<Integer> ports, @Nullable SslContext tls, long keys, boolean writes, int connections)
+    List<ChildProcess> members,
+    List<Integer> ports,
+    @Nullable SslContext tls,
+    long keys,
+    boolean writes,
+    int connections)
     implements Rounds.Side {
   private static final int VALUE_BYTES = 1_024;
 
@@ -129,7 +134,11 @@ record EtcdLoad(
                 new ChannelInitializer<>() {
                   @Override
                   protected void initChannel(Channel channel) {
- if (tls != null && channel.parent() == null) { channel.pipeline().addLast(tls.newHandler(channel.alloc(), "localhost", port)); }
+                    if (tls != null && channel.parent() == null) {
+                      channel
+                          .pipeline()
+                          .addLast(tls.newHandler(channel.alloc(), "localhost", port));
+                    }
                     channel
                         .pipeline()
                         .addLast(
@@ -144,7 +153,8 @@ record EtcdLoad(
     }
     @Nullable SslHandler handshake = connected.channel().pipeline().get(SslHandler.class);
     if (handshake != null && !handshake.handshakeFuture().awaitUninterruptibly().isSuccess()) {
-      throw new IOException("cannot secure a connection to etcd", handshake.handshakeFuture().cause());
+      throw new IOException(
+          "cannot secure a connection to etcd", handshake.handshakeFuture().cause());
     }
     return connected.channel();
   }

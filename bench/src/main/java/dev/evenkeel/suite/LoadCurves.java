@@ -96,7 +96,8 @@ final class LoadCurves {
               Text.of("%s, %s, %.0f per second", workload, server, curve.rate(step)),
               Text.of("p50 %.2f ms, p99 %.2f ms", curve.millis(step, 50), curve.millis(step, 99)),
               Text.of(
-                  "p99 range %s", Text.range(samples.stream().mapToDouble(each -> each.millis(99)).toArray()))));
+                  "p99 range %s",
+                  Text.range(samples.stream().mapToDouble(each -> each.millis(99)).toArray()))));
     }
     double p50 = curve.millis(FLAT_STEPS - 1, 50) / curve.millis(0, 50);
     double p99 = curve.millis(FLAT_STEPS - 1, 99) / curve.millis(0, 99);

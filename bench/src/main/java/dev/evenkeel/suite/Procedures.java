@@ -113,7 +113,7 @@ final class Procedures {
     }
     client.await(ADMIN + "ListJobs", "{}", text -> !text.contains("\"running\""));
     cluster.awaitIdle();
-cluster.syncDisk();
+    cluster.syncDisk();
   }
 
   private void delete(String table) throws IOException, BenchFailure {

@@ -19,7 +19,6 @@ public final class PublishedResults {
   private static final Pattern TABLE =
       Pattern.compile("(<!--results.tsv:(\\w+)-->\\n\\n(?:\\|.*\\n){2})(?:\\|.*\\n)*");
 
-  
   /// The most that a job may raise another table's p99 on two shared cores.
   static final double JOB_RATIO_MAX = 3;
 

@@ -9,9 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -184,7 +182,7 @@ record RealSize(Plan plan, String part, Path directory, Set<String> rows, Consum
             "EVENKEEL_PARTITION_MAX=256MB",
             "EVENKEEL_BUCKETS=bench=file:" + Files.createDirectories(data.resolve("bucket")));
     try (SecureCluster cluster = new SecureCluster(plan, data.resolve("large"), 3, variables);
- ControlProcess control = new ControlProcess(plan)) {
+        ControlProcess control = new ControlProcess(plan)) {
       if (part.equals(JOBS)) {
         cluster.removeTls();
       }
@@ -235,9 +233,9 @@ record RealSize(Plan plan, String part, Path directory, Set<String> rows, Consum
     double seconds;
     String detail;
     try (@Nullable QuietTable quiet = control == null ? null : new QuietTable(cluster, control)) {
-double idle = idleSeconds();
+      double idle = idleSeconds();
       long from = System.nanoTime();
-      
+
       procedure.work().run();
       seconds = (System.nanoTime() - from) / 1e9;
       detail =

@@ -29,6 +29,7 @@ final class TestServer {
   static List<Figure> measure(Plan plan) throws IOException, BenchFailure {
     List<Figure> figures = new ArrayList<>(tables(plan));
     figures.add(reset(plan));
+    figures.addAll(TestStates.measure(plan));
     figures.addAll(commands(plan));
     return figures;
   }

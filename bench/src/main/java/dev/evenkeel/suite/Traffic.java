@@ -48,7 +48,7 @@ final class Traffic implements AutoCloseable {
     this.rate = rate;
     this.script = script;
     micros = new AtomicIntegerArray(rate * SECONDS_MAX);
-    
+
     start = System.nanoTime();
     for (int i = 0; i < clients; i++) {
       int number = i;
@@ -59,7 +59,7 @@ final class Traffic implements AutoCloseable {
   private void run(IntSupplier port) {
     try (Client client = new Client(port)) {
       for (int step = next.getAndIncrement(); awaitTurn(step); step = next.getAndIncrement()) {
-        
+
         int result = FAILED;
         try {
           script.run(client, step);
@@ -69,7 +69,7 @@ final class Traffic implements AutoCloseable {
           failure = e;
         }
         if (step < micros.length()) {
-          
+
           micros.set(step, result);
         }
       }
@@ -109,9 +109,7 @@ final class Traffic implements AutoCloseable {
         pause(Duration.ofMillis(10));
       }
       millis[step - from] =
-          micros.get(step) > 0
-              ? micros.get(step) / 1e3
-              : Double.POSITIVE_INFINITY;
+          micros.get(step) > 0 ? micros.get(step) / 1e3 : Double.POSITIVE_INFINITY;
     }
     return new Latencies(millis);
   }

@@ -86,7 +86,11 @@ public record Settings(
 
   /// Returns the settings of one of the `regions`.
   public Settings ofRegion(String name, Path directory) {
-    return with(name, port == 0 ? 0 : port + regions.indexOf(name), directory, name.equals(region) ? testing : testing.withoutInit());
+    return with(
+        name,
+        port == 0 ? 0 : port + regions.indexOf(name),
+        directory,
+        name.equals(region) ? testing : testing.withoutInit());
   }
 
   /// Returns the settings of the database of one access key.
@@ -95,7 +99,9 @@ public record Settings(
   }
 
   private Settings with(String name, int ownPort, Path directory, TestSettings ownTesting) {
-    return new Settings(bind, ownPort,
+    return new Settings(
+        bind,
+        ownPort,
         directory,
         inMemory,
         name,
@@ -125,7 +131,8 @@ public record Settings(
         monitoring,
         access,
         protection,
-        ownTesting, List.of(),
+        ownTesting,
+        List.of(),
         shown);
   }
 

@@ -1,6 +1,5 @@
 package dev.evenkeel.node;
 
-import java.util.Set;
 import dev.evenkeel.config.CommandException;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.control.testing.TestSession;
@@ -19,6 +18,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -51,7 +51,7 @@ final class ResettableServer implements Launcher.Running {
 
   private final Set<String> initWarnings;
 
-/// The endpoint of the process if this is one of its [IsolatedDatabases]; otherwise null.
+  /// The endpoint of the process if this is one of its [IsolatedDatabases]; otherwise null.
   private final @Nullable HttpEndpoint borrowed;
 
   /// Null unless each access key has its own database.
@@ -74,7 +74,7 @@ final class ResettableServer implements Launcher.Running {
     this.settings = settings;
     this.opener = opener;
     this.borrowed = first == null ? null : first.region().endpoint;
-this.initWarnings = first == null ? ConcurrentHashMap.newKeySet() : first.initWarnings;
+    this.initWarnings = first == null ? ConcurrentHashMap.newKeySet() : first.initWarnings;
     int databasesMax = settings.testing().isolatedDatabases();
     this.isolated =
         databasesMax == 0 || borrowed != null
@@ -89,8 +89,7 @@ this.initWarnings = first == null ? ConcurrentHashMap.newKeySet() : first.initWa
 
   private ResettableServer openIsolated(String region, Consumer<Runnable> stoppable)
       throws CommandException {
-    return open(
-        new ResettableServer(settings.ofIsolated(region), opener, this), stoppable);
+    return open(new ResettableServer(settings.ofIsolated(region), opener, this), stoppable);
   }
 
   private static ResettableServer open(ResettableServer server, Consumer<Runnable> stoppable)

@@ -85,7 +85,9 @@ class InitAndResetTest {
         assertThat(node.run(user, "reset").text()).contains("evenkeel:Reset");
         assertThat(node.run(root, "fault", "error").status()).isZero();
 
-        assertThat(node.run(root, "reset").text()).endsWith("never struck; check its table and operation\nthe server is in its initial state\n");
+        assertThat(node.run(root, "reset").text())
+            .endsWith(
+                "never struck; check its table and operation\nthe server is in its initial state\n");
         assertThat(user.read("things")).isEqualTo("UnrecognizedClientException");
       }
       assertThat(root.read("things")).isEqualTo("OK");

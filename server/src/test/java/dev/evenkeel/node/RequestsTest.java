@@ -1,26 +1,29 @@
 package dev.evenkeel.node;
 
-import dev.evenkeel.tools.client.JsonText;
-import dev.evenkeel.data.model.AttributeValue;
-import java.util.stream.IntStream;
-import dev.evenkeel.data.admin.RequestList;
-import dev.evenkeel.data.admin.AdminJson;
-import java.util.Map;
-import java.util.LinkedHashMap;
-import java.util.List;
-import dev.evenkeel.data.text.SyntaxException;
-import dev.evenkeel.tools.client.Responses;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.data.admin.AdminJson;
+import dev.evenkeel.data.admin.RequestList;
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.text.SyntaxException;
+import dev.evenkeel.tools.client.JsonText;
+import dev.evenkeel.tools.client.Responses;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /// The recorded requests, the strikes of faults, and short pages.
 class RequestsTest extends TestServerFixture {
   private static List<RequestList.Request> requests(AccessClient caller) throws SyntaxException {
-    return AdminJson.read(RequestList.class, members(caller.call("EvenkeelAdmin_1.ListRequests", "{}"))).requests();
+    return AdminJson.read(
+            RequestList.class, members(caller.call("EvenkeelAdmin_1.ListRequests", "{}")))
+        .requests();
   }
 
-  private static RequestList.Request recorded(String operation, String json) throws SyntaxException {
+  private static RequestList.Request recorded(String operation, String json)
+      throws SyntaxException {
     client.call(operation, json);
     return requests(client).getLast();
   }
@@ -35,31 +38,48 @@ class RequestsTest extends TestServerFixture {
     String gets = "{'Get':{'TableName':'things','Key':%s}}";
     Map<String, String> expected = new LinkedHashMap<>();
     expected.put("GetItem {'TableName':'things','Key':" + key("1") + "}", "1 1 0.5");
-    expected.put("GetItem {'TableName':'things','ConsistentRead':true,'Key':" + key("9") + "}", "0 0 1");
+    expected.put(
+        "GetItem {'TableName':'things','ConsistentRead':true,'Key':" + key("9") + "}", "0 0 1");
     expected.put("Query " + query("p", "a", ",'FilterExpression':'v = :v'"), "3 0 0.5");
     expected.put("Scan {'TableName':'things','Limit':2}", "2 2 0.5");
-    expected.put("BatchGetItem {'RequestItems':{'things':{'Keys':[%s,%s,%s]}}}".formatted(key("1"), key("2"), key("9")), "2 2 1.5");
-    expected.put("TransactGetItems {'TransactItems':[%s,%s]}".formatted(gets.formatted(key("9")), gets.formatted(key("1"))), "1 1 4");
+    expected.put(
+        "BatchGetItem {'RequestItems':{'things':{'Keys':[%s,%s,%s]}}}"
+            .formatted(key("1"), key("2"), key("9")),
+        "2 2 1.5");
+    expected.put(
+        "TransactGetItems {'TransactItems':[%s,%s]}"
+            .formatted(gets.formatted(key("9")), gets.formatted(key("1"))),
+        "1 1 4");
     expected.put("ExecuteStatement {'Statement':'SELECT * FROM things WHERE p = `a`'}", "3 3 0.5");
     for (Map.Entry<String, String> each : expected.entrySet()) {
       String[] call = each.getKey().split(" ", 2);
       RequestList.Request request = recorded(call[0], call[1]);
-      assertThat(request.itemsRead() + " " + request.itemsReturned() + " " + request.readUnits()).as(request.text()).isEqualTo(each.getValue());
+      assertThat(request.itemsRead() + " " + request.itemsReturned() + " " + request.readUnits())
+          .as(request.text())
+          .isEqualTo(each.getValue());
       assertThat(request.tables()).containsExactly("things");
     }
-    assertThat(recorded("Query", query("v", "x", ",'IndexName':'values'")).index()).isEqualTo("values");
-    assertThat(recorded("PutItem", put("4")).writeUnits()).as("with the index").isEqualByComparingTo("2");
+    assertThat(recorded("Query", query("v", "x", ",'IndexName':'values'")).index())
+        .isEqualTo("values");
+    assertThat(recorded("PutItem", put("4")).writeUnits())
+        .as("with the index")
+        .isEqualByComparingTo("2");
   }
 
   @Test
   void rejectedRequestsAreRecordedAsText() throws SyntaxException {
-    RequestList.Request update = recorded("UpdateItem", "{'TableName':'things','UpdateExpression':'SET \\u001b[2J','Key':" + key("1") + "}");
+    RequestList.Request update =
+        recorded(
+            "UpdateItem",
+            "{'TableName':'things','UpdateExpression':'SET \\u001b[2J','Key':" + key("1") + "}");
     assertThat(update.error()).isEqualTo("ValidationException");
     assertThat(update.message()).contains("Invalid UpdateExpression", "\\u001b");
     RequestList.Request broken = recorded("PutItem", "{'TableName':'things',\033[2J\n\u202e");
     assertThat(broken.error()).isEqualTo("SerializationException");
     assertThat(broken.tables()).containsExactly("things");
-    assertThat(run("requests")).contains("UpdateItem things: ValidationException").doesNotContain("\033", "\u202e");
+    assertThat(run("requests"))
+        .contains("UpdateItem things: ValidationException")
+        .doesNotContain("\033", "\u202e");
     assertThat(run("requests --json").lines()).hasSameSizeAs(requests(client));
   }
 
@@ -72,13 +92,17 @@ class RequestsTest extends TestServerFixture {
     client.read("other");
     String list = AccessClient.allow("evenkeel:*", "*");
     String scan = AccessClient.allow("dynamodb:Scan", "*");
-    String deny = AccessClient.allow("dynamodb:Scan", AccessClient.TABLE + "things").replace("Allow", "Deny");
+    String deny =
+        AccessClient.allow("dynamodb:Scan", AccessClient.TABLE + "things").replace("Allow", "Deny");
 
     assertThat(requests(client.newUser("none", list))).isEmpty();
-    assertThat(client.newUser("reader", scan).call("EvenkeelAdmin_1.ListRequests", "{}").code()).isEqualTo("AccessDeniedException");
+    assertThat(client.newUser("reader", scan).call("EvenkeelAdmin_1.ListRequests", "{}").code())
+        .isEqualTo("AccessDeniedException");
     AccessClient some = client.newUser("some", list, scan, deny);
     assertThat(requests(some).toString()).contains("GetItem other").doesNotContain("secret");
-    assertThat(some.call("EvenkeelAdmin_1.ReportTest", "{'Failed':true}").ok().body()).contains("GetItem other").doesNotContain("secret");
+    assertThat(some.call("EvenkeelAdmin_1.ReportTest", "{'Failed':true}").ok().body())
+        .contains("GetItem other")
+        .doesNotContain("secret");
   }
 
   @Test
@@ -98,7 +122,8 @@ class RequestsTest extends TestServerFixture {
     long last = recorded("PutItem", put("1")).number();
     run("reset");
     assertThat(requests(client)).isEmpty();
-    assertThat(admin("ListRequests", "{'After':" + (last - 1) + "}").toString()).contains("PutItem things");
+    assertThat(admin("ListRequests", "{'After':" + (last - 1) + "}").toString())
+        .contains("PutItem things");
   }
 
   @Test
@@ -107,7 +132,9 @@ class RequestsTest extends TestServerFixture {
     run("fault error --table things --count 1");
     assertThat(recorded("PutItem", put("1")).faults()).containsExactly("error");
     assertThat(run("fault --ended").lines().toList().getLast()).contains("things").endsWith(" 1");
-    assertThat(run("reset")).containsOnlyOnce("warning: the fault").contains("error on table thinks never struck");
+    assertThat(run("reset"))
+        .containsOnlyOnce("warning: the fault")
+        .contains("error on table thinks never struck");
     assertThat(run("reset")).doesNotContain("warning");
   }
 
@@ -115,10 +142,19 @@ class RequestsTest extends TestServerFixture {
   void shortPagesStillLeadToEveryItem() {
     putThree();
     run("fault short-page");
-    assertThat(client.call("Query", query("p", "a", ",'FilterExpression':'v = :v'")).body()).contains("\"Items\":[]", "LastEvaluatedKey");
-    assertThat(pages("Query", query("p", "a", "%s"), "LastEvaluatedKey", "ExclusiveStartKey")).isEqualTo("[1][2][3][]");
-    assertThat(pages("Scan", "{'TableName':'things'%s}", "LastEvaluatedKey", "ExclusiveStartKey")).isEqualTo("[1][2][3][]");
-    assertThat(pages("ExecuteStatement", "{'Statement':'SELECT * FROM things'%s}", "NextToken", "NextToken")).isEqualTo("[1][2][3][]");
+    assertThat(client.call("Query", query("p", "a", ",'FilterExpression':'v = :v'")).body())
+        .contains("\"Items\":[]", "LastEvaluatedKey");
+    assertThat(pages("Query", query("p", "a", "%s"), "LastEvaluatedKey", "ExclusiveStartKey"))
+        .isEqualTo("[1][2][3][]");
+    assertThat(pages("Scan", "{'TableName':'things'%s}", "LastEvaluatedKey", "ExclusiveStartKey"))
+        .isEqualTo("[1][2][3][]");
+    assertThat(
+            pages(
+                "ExecuteStatement",
+                "{'Statement':'SELECT * FROM things'%s}",
+                "NextToken",
+                "NextToken"))
+        .isEqualTo("[1][2][3][]");
   }
 
   private static String pages(String operation, String request, String last, String start) {

@@ -142,7 +142,14 @@ class SaveAndIsolationTest {
       assertThat(two.read("things")).isEqualTo("InternalServerError");
 
       assertThat(
-              one.http("POST", "/admin/v1/reset", "{}", "Content-Type", "application/json", "X-Evenkeel-Database", "two/local")
+              one.http(
+                      "POST",
+                      "/admin/v1/reset",
+                      "{}",
+                      "Content-Type",
+                      "application/json",
+                      "X-Evenkeel-Database",
+                      "two/local")
                   .statusCode())
           .isEqualTo(200);
       assertThat(keys(two)).containsExactly("initial");
@@ -162,7 +169,13 @@ class SaveAndIsolationTest {
       root.createTable("things", "").ok();
       assertThat(
               root.http(
-                      "POST", "/admin/v1/requests", "{}", "Content-Type", "application/json", "X-Evenkeel-Database", root.id() + "/local")
+                      "POST",
+                      "/admin/v1/requests",
+                      "{}",
+                      "Content-Type",
+                      "application/json",
+                      "X-Evenkeel-Database",
+                      root.id() + "/local")
                   .body())
           .contains("MissingAuthenticationToken");
     }

@@ -1,15 +1,15 @@
 package dev.evenkeel.node;
 
-import java.util.List;
-import dev.evenkeel.data.text.SyntaxException;
-import dev.evenkeel.kit.NewTable;
-import dev.evenkeel.tools.client.Responses;
-import dev.evenkeel.tools.client.JsonText;
-import dev.evenkeel.data.model.AttributeValue;
-import java.util.Map;
-import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.text.SyntaxException;
+import dev.evenkeel.kit.NewTable;
+import dev.evenkeel.tools.client.JsonText;
+import dev.evenkeel.tools.client.Responses;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,7 +35,9 @@ abstract class TestServerFixture {
   @BeforeEach
   void createTable() {
     admin("Reset", "{}");
-    client.call("CreateTable", NewTable.of("things", "p:S s:S").global("values", "v:S", "ALL").json()).ok();
+    client
+        .call("CreateTable", NewTable.of("things", "p:S s:S").global("values", "v:S", "ALL").json())
+        .ok();
     client.awaitActive("things");
   }
 
@@ -71,10 +73,13 @@ abstract class TestServerFixture {
 
   /// @param more JSON members, each preceded by a comma
   static String query(String attribute, String value, String more) {
-    return "{'TableName':'things','KeyConditionExpression':'%s = :v','ExpressionAttributeValues':{':v':{'S':'%s'}}%s}".formatted(attribute, value, more);
+    return "{'TableName':'things','KeyConditionExpression':'%s = :v','ExpressionAttributeValues':{':v':{'S':'%s'}}%s}"
+        .formatted(attribute, value, more);
   }
 
   static List<String> sortKeys(AccessClient.Result response) {
-    return Responses.objects(members(response).get("Items")).stream().map(item -> Responses.text(Responses.members(item.get("s")).get("S"))).toList();
+    return Responses.objects(members(response).get("Items")).stream()
+        .map(item -> Responses.text(Responses.members(item.get("s")).get("S")))
+        .toList();
   }
 }

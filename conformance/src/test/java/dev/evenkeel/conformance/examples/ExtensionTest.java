@@ -8,8 +8,13 @@ import dev.evenkeel.kit.NewTable;
 import dev.evenkeel.testing.Evenkeel;
 import dev.evenkeel.testing.EvenkeelExtension;
 import dev.evenkeel.testing.Fault;
+import dev.evenkeel.testing.Request;
+import dev.evenkeel.testing.Sweep;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -105,6 +110,74 @@ class ExtensionTest {
   }
 
   @Test
+  void sweepSaveAndRequestsReachTheServer(@TempDir Path tables) throws IOException {
+    Files.writeString(tables.resolve("places.json"), NewTable.of("places", "k:S").json());
+    Evenkeel server =
+        new EvenkeelExtension()
+            .withOptions("--init", tables.toString(), "--isolated-databases=2")
+            .server();
+    Map<String, AttributeValue> key = Map.of("k", AttributeValue.fromS("\"é\n"));
+    try (DynamoDbClient client = client(server.endpoint())) {
+      client.putItem(put -> put.tableName("places").item(key));
+      server.save();
+      server.reset();
+      Evenkeel.Injected fault = server.fault(Fault.of("error").count(1).keep());
+      server.reset();
+      assertThat(client.scan(scan -> scan.tableName("places")).items()).containsExactly(key);
+      assertThat(fault.strikes()).isEqualTo(1);
+      assertThat(server.requests()).extracting(Request::readUnits).containsExactly(0.0, 0.5);
+      assertThat(server.database("other", "local").requests()).isEmpty();
+
+      Sweep sweep =
+          Sweep.of(() ->
+                  client.updateItem(update ->
+                      update
+                          .tableName("places")
+                          .key(key)
+                          .updateExpression("ADD n :one")
+                          .expressionAttributeValues(Map.of(":one", AttributeValue.fromN("1")))))
+              .check(() ->
+                  assertThat(client.getItem(get -> get.tableName("places").key(key)).item())
+                      .containsEntry("n", AttributeValue.fromN("1")));
+      assertThatExceptionOfType(AssertionError.class)
+          .isThrownBy(() -> server.sweep(sweep))
+          .withMessageContainingAll("1 of 3 runs", "é", "UpdateItem:places:1:error-after-write");
+      assertThat(server.sweep(sweep.skip("error-after-write").maxRuns(1))).contains("left out 1");
+    }
+  }
+
+  /// Run by the test below.
+  static final class Failing {
+    @RegisterExtension
+    static final EvenkeelExtension FRESH =
+        EvenkeelExtension.withFreshTables()
+            .withOptions("--init-values=Unused=1", "--init=src/test/applications/examples/tables");
+
+    @RepeatedTest(2)
+    void readsAMissingTable() {
+      FRESH.server().fault(Fault.of("error").onTable("plaecs"));
+      try (DynamoDbClient client = client(FRESH.endpoint())) {
+        client.scan(scan -> scan.tableName("missing"));
+      }
+    }
+  }
+
+  @Test
+  void warningsAndTheRequestsOfAFailureArePrinted() {
+    PrintStream original = System.err;
+    ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    System.setErr(new PrintStream(printed, true, StandardCharsets.UTF_8));
+    try {
+      assertThat(run(Failing.class).getTestsFailedCount()).isEqualTo(2);
+    } finally {
+      System.setErr(original);
+    }
+    assertThat(printed.toString(StandardCharsets.UTF_8))
+        .containsOnlyOnce("uses Unused")
+        .contains("plaecs never struck", "Scan missing: ResourceNotFoundException");
+  }
+
+  @Test
   void freshEndpointIsUnavailableOutsideTest() {
     assertThatIllegalStateException()
         .isThrownBy(EvenkeelExtension.withFreshTables()::endpoint)
@@ -133,7 +206,8 @@ class ExtensionTest {
   void testsInParallelDoNotSeeEachOthersTables() {
     List<CompletableFuture<TestExecutionSummary>> runs =
         Stream.generate(() ->
-                CompletableFuture.supplyAsync(ExtensionTest::run, task -> new Thread(task).start()))
+                CompletableFuture.supplyAsync(
+                    () -> run(Parallel.class), task -> new Thread(task).start()))
             .limit(2)
             .toList();
     for (CompletableFuture<TestExecutionSummary> run : runs) {
@@ -144,12 +218,12 @@ class ExtensionTest {
     assertThat(Parallel.SERVERS).hasSize(2);
   }
 
-  private static TestExecutionSummary run() {
+  private static TestExecutionSummary run(Class<?> tests) {
     SummaryGeneratingListener listener = new SummaryGeneratingListener();
     LauncherFactory.create()
         .execute(
             LauncherDiscoveryRequestBuilder.request()
-                .selectors(DiscoverySelectors.selectClass(Parallel.class))
+                .selectors(DiscoverySelectors.selectClass(tests))
                 .build(),
             listener);
     return listener.getSummary();

@@ -1,15 +1,16 @@
 package dev.evenkeel.control.imitation;
 
-import java.util.Objects;
-import dev.evenkeel.data.model.TableIndex;
-import dev.evenkeel.data.model.Limits;
-import dev.evenkeel.data.model.GlobalTable;
-import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.ApiException;
-import java.time.Duration;
+import dev.evenkeel.data.model.GlobalTable;
+import dev.evenkeel.data.model.Limits;
+import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableCapacity;
-import org.jspecify.annotations.Nullable;
+import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.platform.environment.Clock;
+import java.time.Duration;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
 /// AWS's limits on provisioned throughput and on how often a table can change. Every server that
 /// enforces capacity also limits decreases, so that quota is not here. Thread-safe.
 final class Quotas {

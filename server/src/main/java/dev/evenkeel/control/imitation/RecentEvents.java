@@ -1,9 +1,10 @@
 package dev.evenkeel.control.imitation;
 
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.time.Duration;
 import dev.evenkeel.platform.environment.Clock;
+import java.time.Duration;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
 /// Counts the events of one kind within a sliding window of time. Thread-safe.
 ///
 /// @param <K> identifies the subject of an event

@@ -1,21 +1,22 @@
 package dev.evenkeel.control.imitation;
 
-import dev.evenkeel.platform.environment.Clock;
+import dev.evenkeel.cluster.catalogue.Catalogue;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Backup;
-import java.util.concurrent.ConcurrentHashMap;
-import java.time.Duration;
-import dev.evenkeel.cluster.catalogue.Catalogue;
-import java.util.Objects;
-import dev.evenkeel.data.model.TableIndex;
-import dev.evenkeel.data.model.Expiry;
-import java.util.List;
 import dev.evenkeel.data.model.DerivedState;
+import dev.evenkeel.data.model.Expiry;
 import dev.evenkeel.data.model.Table;
+import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.data.model.TableSettings;
+import dev.evenkeel.platform.environment.Clock;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+
 /// Makes each transitional state last for at least [#DURATION]. Thread-safe.
 final class Transitions {
   static final Duration DURATION = Duration.ofSeconds(2);
@@ -46,8 +47,8 @@ final class Transitions {
     this.insights = new RecentEvents<>(clock, DURATION);
   }
 
-  /// Whether the step that would advance the table must wait. The first call for a state starts
-  /// its time.
+  /// Whether the step that would advance the table must wait. The first call for a state starts its
+  /// time.
   boolean holds(Table table) {
     if (table.isInternal() || !isTransitional(table)) {
       return false;

@@ -1,11 +1,11 @@
 package dev.evenkeel.control.testing;
 
-import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import dev.evenkeel.data.model.FaultKind;
 import dev.evenkeel.frontend.api.capacity.EvenShare;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +26,8 @@ final class Fault {
       @Nullable String operation,
       @Nullable Integer count,
       double fraction,
-      @Nullable Integer millis, boolean isKept) {}
+      @Nullable Integer millis,
+      boolean isKept) {}
 
   /// A fault without its copy of the data.
   record Summary(long id, Request request, long struck) {}
@@ -44,7 +45,8 @@ final class Fault {
   private final Map<Long, Boolean> creations = new ConcurrentHashMap<>();
 
   /// @param copy what stale reads see; null for other kinds
-  Fault(long id, Request request, long addedMillis, @Nullable TableCopy copy) { this.id = id;
+  Fault(long id, Request request, long addedMillis, @Nullable TableCopy copy) {
+    this.id = id;
     this.request = request;
     this.addedMillis = addedMillis;
     this.copy = copy;
@@ -63,10 +65,12 @@ final class Fault {
     if (struck() > 0 || kind() == FaultKind.NO_EXPIRY || isReported.getAndSet(true)) {
       return Optional.empty();
     }
-    return Optional.of("the fault " + kind().label()
-        + (request.operation == null ? "" : " for " + request.operation)
-        + (request.table == null ? "" : " on table " + request.table)
-        + " never struck; check its table and operation");
+    return Optional.of(
+        "the fault "
+            + kind().label()
+            + (request.operation == null ? "" : " for " + request.operation)
+            + (request.table == null ? "" : " on table " + request.table)
+            + " never struck; check its table and operation");
   }
 
   FaultKind kind() {

@@ -1,17 +1,17 @@
 package dev.evenkeel.control.testing;
 
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
-import java.util.Queue;
-import java.util.ArrayDeque;
-import java.util.function.Predicate;
-import java.util.concurrent.atomic.AtomicLong;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.FaultKind;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.platform.environment.Clock;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// The faults that tests have requested from this process. Thread-safe and non-blocking.
 public final class Faults {
@@ -65,7 +65,9 @@ public final class Faults {
 
   /// A kept fault may be meant for a later test, and gets no warning yet.
   void onTestEnd() {
-    active().stream().filter(fault -> !fault.request().isKept()).forEach(fault -> fault.takeWarning().ifPresent(warnings));
+    active().stream()
+        .filter(fault -> !fault.request().isKept())
+        .forEach(fault -> fault.takeWarning().ifPresent(warnings));
   }
 
   private synchronized void end(Predicate<Fault> ends) {

@@ -1,6 +1,5 @@
 package dev.evenkeel.control.testing;
 
-import java.util.ArrayList;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.FaultKind;
 import dev.evenkeel.data.monitoring.DataOperations;
@@ -10,17 +9,14 @@ import dev.evenkeel.frontend.api.Operation;
 import dev.evenkeel.frontend.api.Reply;
 import dev.evenkeel.frontend.api.item.Interference;
 import dev.evenkeel.frontend.api.wire.Members;
-import dev.evenkeel.frontend.policy.Access;
 import dev.evenkeel.platform.environment.Tasks;
-import dev.evenkeel.platform.telemetry.MeteredRequest;
 import dev.evenkeel.platform.telemetry.RequestTrace;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Applies the requested faults to the recorded requests for an operation. The server's own
@@ -35,7 +31,6 @@ public record FaultyOperation(
     implements ForwardingOperation {
   static final Set<String> BATCHES = Set.of("BatchGetItem", "BatchWriteItem");
 
-  
   @Override
   public void authorizeAndRun(Members members, Reply reply) {
     if (reply.caller() instanceof RecordedCall call) {
@@ -77,13 +72,16 @@ public record FaultyOperation(
     return named == null ? DataOperations.contains(name()) : named.equals(name());
   }
 
-  private void runNow(Members members, Reply reply, RequestFaults request, RecordedCall call) { List<String> tables = call.tables();
+  private void runNow(Members members, Reply reply, RequestFaults request, RecordedCall call) {
+    List<String> tables = call.tables();
     if (request.striking(FaultKind.ERROR, tables) != null) {
       reply.fail(injected(FaultKind.ERROR));
       return;
     }
     Reply outcome =
-        mayWrite(name()) && !call.isSelect() && request.striking(FaultKind.ERROR_AFTER_WRITE, tables) != null
+        mayWrite(name())
+                && !call.isSelect()
+                && request.striking(FaultKind.ERROR_AFTER_WRITE, tables) != null
             ? reply.failingWith(injected(FaultKind.ERROR_AFTER_WRITE))
             : reply;
     try {

@@ -1,6 +1,7 @@
 package dev.evenkeel.control.testing;
 
 import java.util.HexFormat;
+
 /// Keeps users' data from acting as commands in a terminal.
 final class PlainText {
   private PlainText() {}

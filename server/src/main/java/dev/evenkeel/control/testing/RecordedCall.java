@@ -1,27 +1,28 @@
 package dev.evenkeel.control.testing;
 
-import java.util.function.Consumer;
-import java.nio.charset.StandardCharsets;
-import java.util.regex.Pattern;
-import dev.evenkeel.frontend.api.Caller;
-import dev.evenkeel.frontend.api.wire.ResponseBudget;
-import java.util.Set;
 import dev.evenkeel.data.admin.RequestList;
-import dev.evenkeel.data.model.InternalTable;
-import dev.evenkeel.frontend.policy.Access;
-import org.jspecify.annotations.Nullable;
-import java.math.BigDecimal;
 import dev.evenkeel.data.model.FaultKind;
-import java.util.TreeSet;
-import dev.evenkeel.platform.telemetry.MeteredRequest;
-import java.util.List;
-import dev.evenkeel.frontend.api.Response;
-import java.util.regex.Matcher;
-import java.util.ArrayList;
+import dev.evenkeel.data.model.InternalTable;
+import dev.evenkeel.frontend.api.Caller;
 import dev.evenkeel.frontend.api.Origin;
-import java.util.EnumSet;
+import dev.evenkeel.frontend.api.Response;
+import dev.evenkeel.frontend.api.wire.ResponseBudget;
+import dev.evenkeel.frontend.policy.Access;
+import dev.evenkeel.platform.telemetry.MeteredRequest;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
 /// One request of a client, and what it did. It stands in for the request's caller until the
 /// response, and is then kept by the [RequestLog]. Thread-safe.
 final class RecordedCall implements Caller {
@@ -33,7 +34,8 @@ final class RecordedCall implements Caller {
   private static final int OVERHEAD_BYTES = 400;
 
   private static final Pattern TABLE_IN_ARN = Pattern.compile(":table/([^/]+)(?:/index/([^/]+))?");
-  private static final Pattern TABLE_IN_JSON = Pattern.compile("\"TableName\"\\s*:\\s*\"([\\w.-]{1,255})\"");
+  private static final Pattern TABLE_IN_JSON =
+      Pattern.compile("\"TableName\"\\s*:\\s*\"([\\w.-]{1,255})\"");
 
   private final String operation;
   private final byte[] parameters;
@@ -60,7 +62,12 @@ final class RecordedCall implements Caller {
   private long writeHalves;
 
   /// @param onResponse runs before the client receives the response
-  RecordedCall(String operation, byte[] body, long timeMillis, Caller caller, Consumer<RecordedCall> onResponse) {
+  RecordedCall(
+      String operation,
+      byte[] body,
+      long timeMillis,
+      Caller caller,
+      Consumer<RecordedCall> onResponse) {
     this.operation = operation;
     this.parameters = Arrays.copyOf(body, Math.min(body.length, PARAMETER_BYTES_MAX));
     this.isCut = body.length > PARAMETER_BYTES_MAX;
@@ -149,11 +156,17 @@ final class RecordedCall implements Caller {
   }
 
   synchronized RequestList.Request describe(long number) {
-    String json = PlainText.line(new String(parameters, StandardCharsets.UTF_8)) + (isCut ? "…" : "");
+    String json =
+        PlainText.line(new String(parameters, StandardCharsets.UTF_8)) + (isCut ? "…" : "");
     List<String> names =
         isValid()
             ? tables().stream().map(PlainText::line).toList()
-            : TABLE_IN_JSON.matcher(json).results().map(found -> found.group(1)).distinct().toList();
+            : TABLE_IN_JSON
+                .matcher(json)
+                .results()
+                .map(found -> found.group(1))
+                .distinct()
+                .toList();
     @Nullable String indexName = index;
     @Nullable String message = response.message();
     return new RequestList.Request(
@@ -170,18 +183,26 @@ final class RecordedCall implements Caller {
         units(readHalves),
         units(writeHalves),
         strikes.stream().map(FaultKind::label).toList(),
-        PlainText.line(String.join(" ", operation, String.join(",", names)).strip()
-            + (indexName == null ? "" : "/" + indexName)
-            + ": " + outcome() + "  " + PlainText.cut(json, SHOWN_CHARS_MAX)));
+        PlainText.line(
+            String.join(" ", operation, String.join(",", names)).strip()
+                + (indexName == null ? "" : "/" + indexName)
+                + ": "
+                + outcome()
+                + "  "
+                + PlainText.cut(json, SHOWN_CHARS_MAX)));
   }
 
   private String outcome() {
     List<String> parts = new ArrayList<>();
     strikes.forEach(kind -> parts.add("FAULT " + kind.label()));
     @Nullable String error = response.error();
-    parts.add(error == null ? "OK" : error + (response.message() == null ? "" : " (" + response.message() + ")"));
+    parts.add(
+        error == null
+            ? "OK"
+            : error + (response.message() == null ? "" : " (" + response.message() + ")"));
     if (readHalves > 0) {
-      parts.add(itemsRead + " read, " + response.items() + " returned, " + units(readHalves) + " RCU");
+      parts.add(
+          itemsRead + " read, " + response.items() + " returned, " + units(readHalves) + " RCU");
     }
     if (writeHalves > 0) {
       parts.add(units(writeHalves) + " WCU");

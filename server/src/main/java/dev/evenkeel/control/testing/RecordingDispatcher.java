@@ -1,10 +1,11 @@
 package dev.evenkeel.control.testing;
 
-import dev.evenkeel.frontend.api.Dispatcher;
-import dev.evenkeel.frontend.api.Caller;
-import java.util.Set;
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.frontend.api.Caller;
+import dev.evenkeel.frontend.api.Dispatcher;
 import dev.evenkeel.frontend.api.Response;
+import java.util.Set;
+
 /// Records the requests that clients send to DynamoDB and its streams.
 ///
 /// @param recorded the IDs of their operations
@@ -18,7 +19,8 @@ public record RecordingDispatcher(Dispatcher operations, Set<String> recorded, T
   @Override
   public void dispatch(String operation, byte[] body, Caller reply) {
     boolean isRecorded = recorded.contains(operation) && reply.origin().address() != null;
-    operations.dispatch(operation, body, isRecorded ? session.record(operation, body, reply) : reply);
+    operations.dispatch(
+        operation, body, isRecorded ? session.record(operation, body, reply) : reply);
   }
 
   @Override

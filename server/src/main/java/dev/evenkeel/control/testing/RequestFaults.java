@@ -14,16 +14,18 @@ import org.jspecify.annotations.Nullable;
 /// point where it can have an effect. Thread-safe.
 final class RequestFaults implements Interference {
   private final RecordedCall call;
-private final List<Fault> faults;
-private final Map<Fault, Boolean> decisions = new ConcurrentHashMap<>();
+  private final List<Fault> faults;
+  private final Map<Fault, Boolean> decisions = new ConcurrentHashMap<>();
 
   /// The number of a batch's items that a fault could have left unprocessed so far.
   private final AtomicInteger batchItems = new AtomicInteger();
 
-private final AtomicInteger allBatchItems = new AtomicInteger();
+  private final AtomicInteger allBatchItems = new AtomicInteger();
 
   /// @param faults those that match the operation
-  RequestFaults(RecordedCall call, List<Fault> faults) { this.call = call;this.faults = faults;
+  RequestFaults(RecordedCall call, List<Fault> faults) {
+    this.call = call;
+    this.faults = faults;
   }
 
   /// Returns the first fault of a kind that strikes, or null.
@@ -31,7 +33,7 @@ private final AtomicInteger allBatchItems = new AtomicInteger();
   /// @param tables the names of the tables that the request uses
   @Nullable Fault striking(FaultKind kind, List<String> tables) {
     call.onExposed(kind);
-for (Fault fault : faults) {
+    for (Fault fault : faults) {
       if (matches(fault, kind, tables) && decisions.computeIfAbsent(fault, Fault::strikes)) {
         call.onStruck(kind);
         return fault;
@@ -79,7 +81,6 @@ for (Fault fault : faults) {
     }
     return fault == null ? null : fault.copy();
   }
-
 
   @Override
   public boolean shortensPage(Table table) {

@@ -1,12 +1,13 @@
 package dev.evenkeel.control.testing;
 
-import java.util.function.Predicate;
-import java.util.function.Consumer;
-import java.util.Deque;
 import dev.evenkeel.data.admin.RequestList;
-import java.util.List;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
 /// The latest requests of clients, numbered from 1. It outlasts a reset, because a terminal that
 /// follows a test suite would otherwise miss the end of each test. Thread-safe.
 final class RequestLog {
@@ -25,8 +26,8 @@ final class RequestLog {
   private long beforeTest;
   private long resets;
 
-  /// Returns the receiver of a request that starts now. A request that a reset overtakes belongs
-  /// to a database that is gone, and is not recorded.
+  /// Returns the receiver of a request that starts now. A request that a reset overtakes belongs to
+  /// a database that is gone, and is not recorded.
   synchronized Consumer<RecordedCall> receiver() {
     long resetsBefore = resets;
     return call -> add(call, resetsBefore);
@@ -69,7 +70,12 @@ final class RequestLog {
       newest = last;
     }
     return new RequestList(
-        found.stream().filter(each -> isVisible.test(each.call)).limit(limit).map(each -> each.call.describe(each.number)).toList().reversed(),
+        found.stream()
+            .filter(each -> isVisible.test(each.call))
+            .limit(limit)
+            .map(each -> each.call.describe(each.number))
+            .toList()
+            .reversed(),
         Math.max(0, newest - number - found.size()),
         newest);
   }

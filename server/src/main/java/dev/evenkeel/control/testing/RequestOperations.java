@@ -1,19 +1,20 @@
 package dev.evenkeel.control.testing;
 
-import dev.evenkeel.data.model.Table;
-import dev.evenkeel.frontend.api.admin.JsonOperation;
-import java.util.function.Supplier;
-import dev.evenkeel.frontend.api.wire.Shape;
-import dev.evenkeel.frontend.api.Permissions;
-import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.cluster.catalogue.Catalogue;
-import java.util.Map;
-import dev.evenkeel.frontend.api.wire.Structure;
-import dev.evenkeel.frontend.api.wire.Member;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.frontend.api.Permissions;
+import dev.evenkeel.frontend.api.admin.JsonOperation;
 import dev.evenkeel.frontend.api.wire.JsonOut;
-import java.util.List;
-import java.util.function.Predicate;
+import dev.evenkeel.frontend.api.wire.Member;
+import dev.evenkeel.frontend.api.wire.Members;
+import dev.evenkeel.frontend.api.wire.Shape;
+import dev.evenkeel.frontend.api.wire.Structure;
 import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
 /// The admin operations that show the recorded requests.
 ///
 /// @param session throws if the server has no test controls
@@ -22,7 +23,8 @@ record RequestOperations(Supplier<TestSession> session, Catalogue catalogue) {
 
   private static final Structure.Builder LIST = Structure.of("ListRequestsInput");
   private static final Member<Long> AFTER = LIST.optional("After", Shape.number(0));
-  private static final Member<Integer> LIMIT = LIST.optional("Limit", Shape.integer(1, Integer.MAX_VALUE));
+  private static final Member<Integer> LIMIT =
+      LIST.optional("Limit", Shape.integer(1, Integer.MAX_VALUE));
   private static final Structure LIST_INPUT = LIST.build();
 
   private static final Structure.Builder REPORT = Structure.of("ReportTestInput");
@@ -38,7 +40,10 @@ record RequestOperations(Supplier<TestSession> session, Catalogue catalogue) {
   private JsonOut list(Members in, Permissions permissions) {
     RequestLog log = session.get().log();
     return JsonOut.of(
-        log.after(in.get(AFTER, log.beforeReset()), in.get(LIMIT, Integer.MAX_VALUE), visibility(permissions)));
+        log.after(
+            in.get(AFTER, log.beforeReset()),
+            in.get(LIMIT, Integer.MAX_VALUE),
+            visibility(permissions)));
   }
 
   /// A launcher reports the end of a test, and receives what the runner should print.
@@ -46,7 +51,8 @@ record RequestOperations(Supplier<TestSession> session, Catalogue catalogue) {
     TestSession test = session.get();
     test.faults().onTestEnd();
     long before = test.log().onTestEnd();
-    List<String> lines = in.get(FAILED, false) ? test.log().lines(before, visibility(permissions)) : List.of();
+    List<String> lines =
+        in.get(FAILED, false) ? test.log().lines(before, visibility(permissions)) : List.of();
     return test.withWarnings(JsonOut.start().strings("requests", lines));
   }
 
@@ -58,7 +64,10 @@ record RequestOperations(Supplier<TestSession> session, Catalogue catalogue) {
         table -> known.computeIfAbsent(table, _ -> permissions.allows(READ_ALL, table));
     boolean mayReadAll =
         permissions.allows(READ_ALL, null)
-            && catalogue.tables().stream().filter(each -> !each.isInternal()).map(Table::name).allMatch(mayRead);
+            && catalogue.tables().stream()
+                .filter(each -> !each.isInternal())
+                .map(Table::name)
+                .allMatch(mayRead);
     return call -> call.tables().isEmpty() ? mayReadAll : call.tables().stream().allMatch(mayRead);
   }
 }

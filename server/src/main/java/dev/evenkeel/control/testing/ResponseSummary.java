@@ -18,7 +18,8 @@ record ResponseSummary(@Nullable String error, @Nullable String message, long it
   private static final JsonFactory JSON =
       JsonFactory.builder()
           .disable(JsonFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
-          .streamReadConstraints(StreamReadConstraints.builder().maxNameLength(Integer.MAX_VALUE).build())
+          .streamReadConstraints(
+              StreamReadConstraints.builder().maxNameLength(Integer.MAX_VALUE).build())
           .build();
 
   static ResponseSummary of(Response response, int messageCharsMax) {
@@ -37,7 +38,8 @@ record ResponseSummary(@Nullable String error, @Nullable String message, long it
         }
       }
     }
-    return new ResponseSummary(response.error().isEmpty() ? null : response.error(), message, items);
+    return new ResponseSummary(
+        response.error().isEmpty() ? null : response.error(), message, items);
   }
 
   /// Counts the items in the member at which the parser is, and moves to the member's end.
@@ -46,7 +48,9 @@ record ResponseSummary(@Nullable String error, @Nullable String message, long it
       case "Items", "Records", "SearchResults" -> elements(in);
       case "Responses" -> in.currentToken() == JsonToken.START_ARRAY ? responses(in) : tables(in);
       default -> {
-        boolean isItem = in.currentToken() == JsonToken.START_OBJECT && (name.equals("Item") || name.equals("Attributes"));
+        boolean isItem =
+            in.currentToken() == JsonToken.START_OBJECT
+                && (name.equals("Item") || name.equals("Attributes"));
         in.skipChildren();
         yield isItem ? 1 : 0;
       }

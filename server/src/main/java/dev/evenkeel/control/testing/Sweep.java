@@ -1,12 +1,13 @@
 package dev.evenkeel.control.testing;
 
-import dev.evenkeel.data.model.FaultKind;
-import java.util.Queue;
-import java.util.List;
-import java.util.ArrayDeque;
-import org.jspecify.annotations.Nullable;
-import java.util.function.Supplier;
 import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.FaultKind;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
 /// Runs a test once to learn its requests, and then once for each [Trial]. Every run starts from
 /// the state in which the sweep began. Thread-safe.
 final class Sweep {
@@ -82,7 +83,9 @@ final class Sweep {
 
   private void plan(SweepRun learnt) {
     List<Trial> trials =
-        SweepPlan.of(learnt.calls()).stream().filter(trial -> !options.skipped.contains(trial.kind())).toList();
+        SweepPlan.of(learnt.calls()).stream()
+            .filter(trial -> !options.skipped.contains(trial.kind()))
+            .toList();
     int runs = Math.min(trials.size(), options.runsMax);
     remaining.addAll(trials.subList(0, runs));
     report.onLimit(trials.subList(runs, trials.size()), learnt.uncollected());

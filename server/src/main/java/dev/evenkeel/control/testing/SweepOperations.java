@@ -1,17 +1,18 @@
 package dev.evenkeel.control.testing;
 
+import dev.evenkeel.data.model.FaultKind;
+import dev.evenkeel.frontend.api.Permissions;
+import dev.evenkeel.frontend.api.admin.JsonOperation;
 import dev.evenkeel.frontend.api.wire.JsonOut;
+import dev.evenkeel.frontend.api.wire.Member;
+import dev.evenkeel.frontend.api.wire.Members;
+import dev.evenkeel.frontend.api.wire.Shape;
+import dev.evenkeel.frontend.api.wire.Structure;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import dev.evenkeel.frontend.api.wire.Shape;
-import dev.evenkeel.frontend.api.Permissions;
 import org.jspecify.annotations.Nullable;
-import dev.evenkeel.frontend.api.wire.Members;
-import dev.evenkeel.frontend.api.admin.JsonOperation;
-import dev.evenkeel.frontend.api.wire.Structure;
-import dev.evenkeel.frontend.api.wire.Member;
-import dev.evenkeel.data.model.FaultKind;
+
 /// The admin operations of a [Sweep]. A client needs only this loop:
 ///
 /// ```
@@ -29,10 +30,12 @@ record SweepOperations(Supplier<TestSession> session, RequestOperations requests
   private static final int RUNS_MAX = 10_000;
 
   private static final Structure.Builder STARTING = Structure.of("StartSweepInput");
-  private static final Member<Integer> RUNS = STARTING.optional("MaxRuns", Shape.integer(1, RUNS_MAX));
+  private static final Member<Integer> RUNS =
+      STARTING.optional("MaxRuns", Shape.integer(1, RUNS_MAX));
   private static final Member<String> ONLY = STARTING.optional("Only", Shape.string());
   private static final Member<List<String>> SKIP =
-      STARTING.optional("Skip", Shape.list(Shape.enumeration(FaultKind.labels().toArray(String[]::new))));
+      STARTING.optional(
+          "Skip", Shape.list(Shape.enumeration(FaultKind.labels().toArray(String[]::new))));
   private static final Structure START_INPUT = STARTING.build();
 
   private static final Structure.Builder CHECKING = Structure.of("CheckSweepInput");
@@ -41,7 +44,8 @@ record SweepOperations(Supplier<TestSession> session, RequestOperations requests
 
   private static final Structure.Builder CONTINUING = Structure.of("ContinueSweepInput");
   private static final Member<Long> CONTINUED = CONTINUING.required("Id", Shape.number(1));
-  private static final Member<String> ERROR = CONTINUING.optional("Error", Shape.string()).sensitive();
+  private static final Member<String> ERROR =
+      CONTINUING.optional("Error", Shape.string()).sensitive();
   private static final Structure CONTINUE_INPUT = CONTINUING.build();
 
   List<JsonOperation> all() {
@@ -77,7 +81,9 @@ record SweepOperations(Supplier<TestSession> session, RequestOperations requests
     JsonOut out = JsonOut.start().bool("done", sweep.isDone());
     if (sweep.isDone()) {
       SweepReport report = sweep.report();
-      out.bool("passed", report.hasPassed()).number("runs", report.runs()).string("report", report.text());
+      out.bool("passed", report.hasPassed())
+          .number("runs", report.runs())
+          .string("report", report.text());
       if (report.hasPassed()) {
         report.omissions().forEach(test::warn);
       }

@@ -1,14 +1,15 @@
 package dev.evenkeel.control.testing;
 
 import dev.evenkeel.data.model.FaultKind;
-import java.util.List;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Comparator;
-import java.util.Collections;
-import java.util.Set;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+
 /// Selects the faults that AWS could return for each request of a test.
 final class SweepPlan {
   /// The faults of a sweep. Those that the SDKs do not hide come first, in case of a limit.
@@ -30,24 +31,30 @@ final class SweepPlan {
 
   private SweepPlan() {}
 
-  /// Returns the trials, with the first request to each target first. A loop of equal requests
-  /// then cannot use up the limit.
+  /// Returns the trials, with the first request to each target first. A loop of equal requests then
+  /// cannot use up the limit.
   ///
   /// @param calls the requests of a run without faults, in the order of their arrival
   static List<Trial> of(List<RecordedCall> calls) {
     SweepPlan plan = new SweepPlan();
-    calls.stream().filter(SweepPlan::isTransaction).forEach(call -> plan.inTransactions.addAll(call.tables()));
+    calls.stream()
+        .filter(SweepPlan::isTransaction)
+        .forEach(call -> plan.inTransactions.addAll(call.tables()));
     Map<Trial.Target, Integer> positions = new HashMap<>();
     List<Trial> trials = new ArrayList<>();
     for (RecordedCall call : calls) {
       Trial.Target target = Trial.Target.of(call);
       int position = positions.merge(target, 1, Integer::sum);
-      KINDS.stream().filter(kind -> plan.isPossible(kind, call)).forEach(kind -> trials.add(new Trial(target, position, kind)));
+      KINDS.stream()
+          .filter(kind -> plan.isPossible(kind, call))
+          .forEach(kind -> trials.add(new Trial(target, position, kind)));
       if (plan.isPossible(FaultKind.ERROR_AFTER_WRITE, call)) {
         plan.written.addAll(call.tables());
       }
     }
-    trials.sort(Comparator.comparingInt(Trial::position).thenComparingInt(trial -> KINDS.indexOf(trial.kind())));
+    trials.sort(
+        Comparator.comparingInt(Trial::position)
+            .thenComparingInt(trial -> KINDS.indexOf(trial.kind())));
     return trials;
   }
 
@@ -56,7 +63,9 @@ final class SweepPlan {
         && switch (kind) {
           case ERROR_AFTER_WRITE -> call.hasSucceeded();
           case INDEX_LAG -> !Collections.disjoint(written, call.tables());
-          case STALE_READ -> !Collections.disjoint(written, call.tables()) && !call.wasExposed(FaultKind.INDEX_LAG);
+          case STALE_READ ->
+              !Collections.disjoint(written, call.tables())
+                  && !call.wasExposed(FaultKind.INDEX_LAG);
           case CONFLICT -> !Collections.disjoint(inTransactions, call.tables());
           default -> true;
         };

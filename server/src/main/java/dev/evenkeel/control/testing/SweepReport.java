@@ -3,9 +3,10 @@ package dev.evenkeel.control.testing;
 import dev.evenkeel.data.model.FaultKind;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+
 /// The outcome of a [Sweep], as text for the user. Thread-safe.
 final class SweepReport {
   private static final int FAILURES_SHOWN = 5;
@@ -31,7 +32,11 @@ final class SweepReport {
 
   synchronized void onLimit(List<Trial> leftOut, long requestsLeftOut) {
     if (!leftOut.isEmpty()) {
-      limits.add("the sweep reached its limit of runs, and left out " + leftOut.size() + ": " + names(leftOut));
+      limits.add(
+          "the sweep reached its limit of runs, and left out "
+              + leftOut.size()
+              + ": "
+              + names(leftOut));
     }
     if (requestsLeftOut > 0) {
       limits.add("the sweep left out the test's last " + requestsLeftOut + " requests");
@@ -42,21 +47,34 @@ final class SweepReport {
     details.add("The test fails without any fault:\n" + evidence(error, requests));
   }
 
-  synchronized void onFailure(Trial trial, boolean hasStruck, String error, Supplier<List<String>> requests) {
+  synchronized void onFailure(
+      Trial trial, boolean hasStruck, String error, Supplier<List<String>> requests) {
     failed.add(trial);
     if (failed.size() <= FAILURES_SHOWN) {
       details.add(
-          "The test fails " + (hasStruck ? "with " : "before ") + trial.description() + ":\n"
+          "The test fails "
+              + (hasStruck ? "with " : "before ")
+              + trial.description()
+              + ":\n"
               + evidence(error, requests.get())
               + "  Usual cause: "
-              + (hasStruck ? cause(trial.kind()) : "The fault did not strike. The test keeps state between runs, or depends on timing.")
-              + "\n  To repeat only this run, set the sweep's option 'only' to " + trial.name() + "\n");
+              + (hasStruck
+                  ? cause(trial.kind())
+                  : "The fault did not strike. The test keeps state between runs, or depends on timing.")
+              + "\n  To repeat only this run, set the sweep's option 'only' to "
+              + trial.name()
+              + "\n");
     }
   }
 
   private static String evidence(String error, List<String> requests) {
     StringBuilder text = new StringBuilder();
-    COLOUR.matcher(PlainText.cut(error, ERROR_CHARS_MAX)).replaceAll("").lines().filter(line -> !line.isBlank()).limit(ERROR_LINES_MAX)
+    COLOUR
+        .matcher(PlainText.cut(error, ERROR_CHARS_MAX))
+        .replaceAll("")
+        .lines()
+        .filter(line -> !line.isBlank())
+        .limit(ERROR_LINES_MAX)
         .forEach(line -> text.append("    ").append(PlainText.line(line)).append('\n'));
     text.append("  Requests:\n");
     requests.forEach(line -> text.append("    ").append(line).append('\n'));
@@ -95,7 +113,8 @@ final class SweepReport {
   synchronized List<String> omissions() {
     List<String> all = new ArrayList<>(limits);
     if (!missed.isEmpty()) {
-      all.add("the sweep's fault did not strike, because the requests differed, in " + names(missed));
+      all.add(
+          "the sweep's fault did not strike, because the requests differed, in " + names(missed));
     }
     return all;
   }
@@ -118,7 +137,9 @@ final class SweepReport {
     if (details.isEmpty()) {
       return "Fault sweep failed: no fault struck. Check that the action reads or writes items on this server.";
     }
-    return failed.isEmpty() ? "Fault sweep failed." : "Fault sweep failed in " + failed.size() + " of " + total + ".";
+    return failed.isEmpty()
+        ? "Fault sweep failed."
+        : "Fault sweep failed in " + failed.size() + " of " + total + ".";
   }
 
   private static String names(List<Trial> trials) {

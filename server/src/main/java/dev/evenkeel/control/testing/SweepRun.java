@@ -1,9 +1,10 @@
 package dev.evenkeel.control.testing;
 
-import java.util.List;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+
 /// One run of a sweep's action. It either strikes one request, or collects them all. Thread-safe.
 final class SweepRun {
   private static final int CALLS_MAX = 5_000;

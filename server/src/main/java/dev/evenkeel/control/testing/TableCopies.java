@@ -1,21 +1,22 @@
 package dev.evenkeel.control.testing;
 
-import java.util.stream.Stream;
-import dev.evenkeel.frontend.api.item.IndexWait;
-import org.jspecify.annotations.Nullable;
-import java.util.concurrent.CompletableFuture;
 import dev.evenkeel.cluster.catalogue.Catalogue;
-import dev.evenkeel.data.model.Partitioning;
 import dev.evenkeel.data.model.FaultKind;
+import dev.evenkeel.data.model.Partitioning;
+import dev.evenkeel.data.model.Table;
+import dev.evenkeel.data.model.TableIndex;
+import dev.evenkeel.frontend.api.item.IndexWait;
 import dev.evenkeel.replication.storagenode.LocalNodes;
 import java.util.ArrayList;
 import java.util.List;
-import dev.evenkeel.data.model.TableIndex;
-import dev.evenkeel.data.model.Table;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /// Copies the tables and indexes that a fault shows to stale reads.
 public record TableCopies(Catalogue catalogue, LocalNodes nodes, IndexWait indexWait) {
   /// Returns null unless the fault needs a copy. Blocks.
-@Nullable TableCopy of(Fault.Request request) {
+  @Nullable TableCopy of(Fault.Request request) {
     if (request.kind() != FaultKind.STALE_READ && request.kind() != FaultKind.INDEX_LAG) {
       return null;
     }
@@ -45,5 +46,4 @@ public record TableCopies(Catalogue catalogue, LocalNodes nodes, IndexWait index
     }
     return indexes;
   }
-
 }

@@ -1,18 +1,18 @@
 package dev.evenkeel.control.testing;
 
-import dev.evenkeel.platform.environment.Clock;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
+import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.frontend.api.Caller;
 import dev.evenkeel.frontend.api.Dispatcher;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Set;
-import java.util.function.Supplier;
-import java.util.Queue;
 import dev.evenkeel.frontend.api.wire.JsonOut;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import dev.evenkeel.platform.environment.Clock;
 import java.util.Objects;
-import dev.evenkeel.data.model.ApiException;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /// The state of the test controls. A reset replaces the database, but not this object. Thread-safe.
 public final class TestSession {
   private static final int WARNINGS_MAX = 100;
@@ -46,7 +46,8 @@ public final class TestSession {
 
   /// @param snapshots copies the current database; blocks, and throws an [ApiException] on failure
   /// @param initWarnings the warnings that the process has passed on already; thread-safe
-public TestSession(Clock clock, Supplier<Snapshot> snapshots, Set<String> initWarnings) { this.initWarnings = initWarnings;
+  public TestSession(Clock clock, Supplier<Snapshot> snapshots, Set<String> initWarnings) {
+    this.initWarnings = initWarnings;
     this.clock = clock;
     this.snapshots = snapshots;
     this.faults = new Faults(clock, this::warn);
@@ -81,7 +82,8 @@ public TestSession(Clock clock, Supplier<Snapshot> snapshots, Set<String> initWa
 
   /// Adds the new warnings to a response.
   JsonOut withWarnings(JsonOut out) {
-    return out.strings("warnings", Stream.generate(warnings::poll).takeWhile(Objects::nonNull).toList());
+    return out.strings(
+        "warnings", Stream.generate(warnings::poll).takeWhile(Objects::nonNull).toList());
   }
 
   /// Blocks.

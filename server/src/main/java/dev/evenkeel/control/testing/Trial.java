@@ -1,9 +1,10 @@
 package dev.evenkeel.control.testing;
 
+import dev.evenkeel.data.model.ApiException;
+import dev.evenkeel.data.model.FaultKind;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import dev.evenkeel.data.model.FaultKind;
-import dev.evenkeel.data.model.ApiException;
+
 /// One fault on one request of a test.
 ///
 /// Concurrent requests arrive in any order, and keys may be random. A request is therefore known by
@@ -11,7 +12,8 @@ import dev.evenkeel.data.model.ApiException;
 ///
 /// @param position counts from 1
 record Trial(Target target, int position, FaultKind kind) {
-  private static final Pattern NAME = Pattern.compile("(\\w+):([\\w.+-]*):([1-9]\\d{0,8}):([a-z-]+)");
+  private static final Pattern NAME =
+      Pattern.compile("(\\w+):([\\w.+-]*):([1-9]\\d{0,8}):([a-z-]+)");
 
   /// @param tables the sorted names, joined by `+`
   record Target(String operation, String tables) {
@@ -23,12 +25,17 @@ record Trial(Target target, int position, FaultKind kind) {
   /// @throws ApiException unless the text is a [#name]
   static Trial parse(String name) {
     Matcher parts = NAME.matcher(name);
-    if (!parts.matches() || SweepPlan.KINDS.stream().noneMatch(kind -> kind.label().equals(parts.group(4)))) {
+    if (!parts.matches()
+        || SweepPlan.KINDS.stream().noneMatch(kind -> kind.label().equals(parts.group(4)))) {
       throw ApiException.validation(
-          "Invalid run '" + PlainText.line(name) + "'; copy its name from a sweep's report, such as PutItem:orders:1:error");
+          "Invalid run '"
+              + PlainText.line(name)
+              + "'; copy its name from a sweep's report, such as PutItem:orders:1:error");
     }
     return new Trial(
-        new Target(parts.group(1), parts.group(2)), Integer.parseInt(parts.group(3)), FaultKind.of(parts.group(4)));
+        new Target(parts.group(1), parts.group(2)),
+        Integer.parseInt(parts.group(3)),
+        FaultKind.of(parts.group(4)));
   }
 
   String name() {
@@ -36,11 +43,19 @@ record Trial(Target target, int position, FaultKind kind) {
   }
 
   String description() {
-    return "the fault " + kind.label() + " on " + target.operation + " number " + position + " to table " + target.tables;
+    return "the fault "
+        + kind.label()
+        + " on "
+        + target.operation
+        + " number "
+        + position
+        + " to table "
+        + target.tables;
   }
 
   Fault.Request fault() {
     boolean hasOneTable = !target.tables.isEmpty() && !target.tables.contains("+");
-    return new Fault.Request(kind, hasOneTable ? target.tables : null, target.operation, 1, 1, null, false);
+    return new Fault.Request(
+        kind, hasOneTable ? target.tables : null, target.operation, 1, 1, null, false);
   }
 }

@@ -1,8 +1,9 @@
 package dev.evenkeel.data.admin;
 
+import java.math.BigDecimal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import java.math.BigDecimal;
+
 /// The response of `ListRequests`.
 ///
 /// @param requests in the order of their responses

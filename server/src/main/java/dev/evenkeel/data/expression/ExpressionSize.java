@@ -2,6 +2,7 @@ package dev.evenkeel.data.expression;
 
 import dev.evenkeel.data.model.Limits;
 import java.util.List;
+
 /// The size that AWS counts for an update expression, apart from the item that results.
 ///
 /// AWS does not document this sum. It is inferred from the largest updates that AWS accepts.

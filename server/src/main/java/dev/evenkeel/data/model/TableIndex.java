@@ -58,11 +58,11 @@ public record TableIndex(
   }
 
   /// Whether the index is new, and its backfill has not begun.
-public boolean isAllocating() {
-  return status == Status.CREATING && !backfilling;
-}
+  public boolean isAllocating() {
+    return status == Status.CREATING && !backfilling;
+  }
 
-/// Returns a copy with a different partitioning.
+  /// Returns a copy with a different partitioning.
   public TableIndex withPartitioning(UnaryOperator<Partitioning> change) {
     return new TableIndex(
         definition.with(change.apply(definition.partitioning())),

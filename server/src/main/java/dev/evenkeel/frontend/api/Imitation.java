@@ -1,14 +1,15 @@
 package dev.evenkeel.frontend.api;
 
-import java.time.Duration;
+import dev.evenkeel.data.expression.Condition;
 import dev.evenkeel.data.expression.Update;
 import dev.evenkeel.data.model.Backup;
-import dev.evenkeel.data.model.Table;
-import org.jspecify.annotations.Nullable;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
 import dev.evenkeel.data.model.KeySchema;
-import dev.evenkeel.data.expression.Condition;
+import dev.evenkeel.data.model.Table;
+import java.time.Duration;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /// The places where operations are slower or stricter with `--like-aws`. The defaults are the
 /// behaviour without it. A check throws the [ApiException] that AWS would return.
 ///

@@ -2,6 +2,7 @@ package dev.evenkeel.service.index;
 
 import dev.evenkeel.data.model.Table;
 import java.time.Duration;
+
 /// Slows global indexes down on purpose, for `--like-aws`. Thread-safe and non-blocking.
 public interface IndexDelays {
   IndexDelays NONE = new IndexDelays() {};

@@ -74,11 +74,20 @@ public final class TableLifecycle {
 
   private Reconciler loop(
       Environment environment, String name, Predicate<Table> due, Reconciler.Step step) {
-    return new Reconciler(environment, catalogue, "table-" + name, due, table -> { if (!isHeld.test(table)) { step.run(table); } });
+    return new Reconciler(
+        environment,
+        catalogue,
+        "table-" + name,
+        due,
+        table -> {
+          if (!isHeld.test(table)) {
+            step.run(table);
+          }
+        });
   }
 
   private void create(Table table) throws IOException, InterruptedException {
-    
+
     if (table.restoreState() == null) {
       // A restored table's partitions already exist, and their membership may have changed.
       partitions.create(table.schema().partitioning());

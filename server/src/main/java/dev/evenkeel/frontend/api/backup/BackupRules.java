@@ -1,12 +1,12 @@
 package dev.evenkeel.frontend.api.backup;
 
-import dev.evenkeel.frontend.api.Imitation;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.Backup;
 import dev.evenkeel.data.model.RetentionLimits;
 import dev.evenkeel.data.model.Table;
 import dev.evenkeel.data.model.TableSettings;
 import dev.evenkeel.frontend.api.Arns;
+import dev.evenkeel.frontend.api.Imitation;
 import dev.evenkeel.frontend.api.wire.Shape;
 import java.util.List;
 import java.util.regex.Matcher;

@@ -29,7 +29,9 @@ final class PointInTimeRecovery {
     JsonOut out =
         JsonOut.start()
             .object("ContinuousBackupsDescription")
-            .string("ContinuousBackupsStatus", rules.imitation().hasContinuousBackups(table) ? "ENABLED" : "DISABLED")
+            .string(
+                "ContinuousBackupsStatus",
+                rules.imitation().hasContinuousBackups(table) ? "ENABLED" : "DISABLED")
             .object("PointInTimeRecoveryDescription")
             .string("PointInTimeRecoveryStatus", recovery == null ? "DISABLED" : "ENABLED");
     if (recovery != null) {

@@ -47,7 +47,7 @@ final class RestoreTableFromBackup implements Operation.Blocking {
     rules.requireLocal(request.need(BACKUP));
     Backup backup = rules.byArn(request.need(BACKUP));
     rules.imitation().checkAvailable(backup);
-if (backup.isDamaged()) {
+    if (backup.isDamaged()) {
       throw ApiException.validation(
           "The backup is damaged: "
               + backup.problem()

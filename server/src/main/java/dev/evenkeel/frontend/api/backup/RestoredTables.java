@@ -1,6 +1,5 @@
 package dev.evenkeel.frontend.api.backup;
 
-import dev.evenkeel.frontend.api.Imitation;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.DerivedState;
 import dev.evenkeel.data.model.Limits;
@@ -13,6 +12,7 @@ import dev.evenkeel.data.model.TableCapacity.BillingMode;
 import dev.evenkeel.data.model.TableIndex;
 import dev.evenkeel.data.model.TableSchema;
 import dev.evenkeel.data.model.TableSettings;
+import dev.evenkeel.frontend.api.Imitation;
 import dev.evenkeel.frontend.api.Needs;
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.api.schema.CapacityRules;
@@ -54,7 +54,7 @@ public final class RestoredTables {
   private final TableWaiter waiter;
   private final InitialPartitions partitions;
   private final ResourceIds ids;
-private final Imitation imitation;
+  private final Imitation imitation;
 
   /// The shape of a new table's name.
   public static final Shape<String> NAME =
@@ -92,7 +92,7 @@ private final Imitation imitation;
     this.waiter = service.waiter();
     this.partitions = service.partitions();
     this.ids = service.ids();
-this.imitation = service.imitation();
+    this.imitation = service.imitation();
   }
 
   /// Builds the new table from the source table and the request's overrides.
@@ -169,7 +169,7 @@ this.imitation = service.imitation();
 
   /// @throws ApiException if a table with that name already exists
   public void add(Table table) {
-imitation.checkCreation(table);
+    imitation.checkCreation(table);
     if (!tables.catalogue().create(table)) {
       throw exists(table.name());
     }

@@ -1,6 +1,5 @@
 package dev.evenkeel.frontend.api.backup;
 
-import java.util.Optional;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.data.model.TableSettings;
 import dev.evenkeel.frontend.api.Needs;
@@ -11,6 +10,7 @@ import dev.evenkeel.frontend.api.wire.Member;
 import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -51,8 +51,9 @@ final class UpdateContinuousBackups implements Operation.Blocking {
   @Override
   public Response run(Members request) {
     PointInTimeRecovery.checkExists(tables, request.need(TABLE_NAME));
-    Optional.ofNullable(tables.find(request.need(TABLE_NAME))).ifPresent(rules.imitation()::checkContinuousBackups);
-Members requested = request.need(RECOVERY);
+    Optional.ofNullable(tables.find(request.need(TABLE_NAME)))
+        .ifPresent(rules.imitation()::checkContinuousBackups);
+    Members requested = request.need(RECOVERY);
     if (requested.need(ENABLED)) {
       if (rules.archive() == null) {
         throw ApiException.of(

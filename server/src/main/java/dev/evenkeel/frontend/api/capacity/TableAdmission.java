@@ -1,6 +1,5 @@
 package dev.evenkeel.frontend.api.capacity;
 
-import java.util.function.BooleanSupplier;
 import dev.evenkeel.cluster.admission.NodeLimits;
 import dev.evenkeel.cluster.admission.RouterBuckets;
 import dev.evenkeel.cluster.message.WriteOutcome;
@@ -14,6 +13,7 @@ import dev.evenkeel.platform.environment.Clock;
 import dev.evenkeel.platform.telemetry.RequestMeters;
 import dev.evenkeel.platform.telemetry.Telemetry;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +47,8 @@ public final class TableAdmission {
   public TableAdmission(
       RouterBuckets buckets,
       Clock clock,
-      BooleanSupplier enforces, Supplier<NodeLimits> node,
+      BooleanSupplier enforces,
+      Supplier<NodeLimits> node,
       Telemetry telemetry) {
     this.node = node;
     this.buckets = buckets;
@@ -57,10 +58,12 @@ public final class TableAdmission {
     this.hot = new HotTables(clock);
     this.meters = new RequestMeters();
     this.activity = new ActivityCounters();
-    this.isThrottled = new ThrottleTag()::throttles; this.usage = null;
+    this.isThrottled = new ThrottleTag()::throttles;
+    this.usage = null;
   }
 
-  private TableAdmission(TableAdmission other, Predicate<Table> isThrottled, Usage usage) { this.usage = usage;
+  private TableAdmission(TableAdmission other, Predicate<Table> isThrottled, Usage usage) {
+    this.usage = usage;
     this.node = other.node;
     this.buckets = other.buckets;
     this.clock = other.clock;
@@ -203,7 +206,8 @@ public final class TableAdmission {
       return exhaustedError(resource);
     }
     boolean isAdmitted =
-        !enforces.getAsBoolean() || buckets.take(resource.meter(), resource.rate(), resource.ceiling(), halves, now());
+        !enforces.getAsBoolean()
+            || buckets.take(resource.meter(), resource.rate(), resource.ceiling(), halves, now());
     return isAdmitted ? null : exhaustedError(resource);
   }
 
@@ -224,8 +228,10 @@ public final class TableAdmission {
   }
 
   private void settle(Resource resource, long taken, long consumed) {
-    if (usage != null) { usage.consumed(resource.writes(), consumed); }
-metrics.consumed(resource.writes(), consumed);
+    if (usage != null) {
+      usage.consumed(resource.writes(), consumed);
+    }
+    metrics.consumed(resource.writes(), consumed);
     activity.add(
         resource.id(), resource.writes() ? Measure.WRITE_HALVES : Measure.READ_HALVES, consumed);
     meters.of(resource.table().name(), resource.writes()).consumed(consumed);

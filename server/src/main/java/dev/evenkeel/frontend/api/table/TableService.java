@@ -1,7 +1,7 @@
 package dev.evenkeel.frontend.api.table;
 
-import dev.evenkeel.frontend.api.Imitation;
 import dev.evenkeel.cluster.catalogue.TableStatistics;
+import dev.evenkeel.frontend.api.Imitation;
 import dev.evenkeel.frontend.api.schema.InitialPartitions;
 import dev.evenkeel.platform.environment.Environment;
 import java.util.function.Supplier;
@@ -14,7 +14,7 @@ public final class TableService {
   private final TableWaiter waiter;
   private final InitialPartitions partitions;
   private final ResourceIds ids;
-private final Imitation imitation;
+  private final Imitation imitation;
 
   /// Creates the service.
   ///
@@ -24,8 +24,9 @@ private final Imitation imitation;
       TableResolver tables,
       TableStatistics statistics,
       TableWaiter waiter,
-      Supplier<Integer> partitions, Imitation imitation) {
-this.imitation = imitation;
+      Supplier<Integer> partitions,
+      Imitation imitation) {
+    this.imitation = imitation;
     this.environment = environment;
     this.tables = tables;
     this.json = new TableJson(statistics, environment.clock(), tables.arns());
@@ -58,5 +59,7 @@ this.imitation = imitation;
     return partitions;
   }
 
-public Imitation imitation() { return imitation; }
+  public Imitation imitation() {
+    return imitation;
+  }
 }
