@@ -72,7 +72,7 @@ async function sweep(call, action, { check, maxRuns, only, skip }) {
     let failure;
     try {
       await action();
-      await call('sweep-check', { Id: id });
+      await call('sweep-check', { SweepId: id });
       if ((await check?.()) === false) {
         throw new Error('check returned false');
       }
@@ -80,7 +80,7 @@ async function sweep(call, action, { check, maxRuns, only, skip }) {
       cause ??= error;
       failure = String(error);
     }
-    const { done, passed, report } = await call('sweep-continue', { Id: id, Error: failure });
+    const { done, passed, report } = await call('sweep-continue', { SweepId: id, Error: failure });
     if (done) {
       if (!passed) {
         throw new Error(report, { cause });

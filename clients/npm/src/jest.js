@@ -32,7 +32,9 @@ class EvenkeelEnvironment extends TestEnvironment {
   /** @param {{ name: string, test?: { name: string, errors: unknown[] } }} event */
   async handleTestEvent({ name, test }) {
     if (name === 'test_done' && test) {
-      const call = caller(this.#endpoint, sdkDatabase(this.global.process.env), (each) => warn(`${test.name}: ${each}`));
+      const call = caller(this.#endpoint, sdkDatabase(this.global.process.env), (each) =>
+        warn(`${test.name}: ${each}`),
+      );
       const requests = await reportTest(call, test.errors.length > 0);
       if (requests) {
         test.errors.push(Object.assign(new Error(requests), { stack: requests }));

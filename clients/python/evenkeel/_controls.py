@@ -181,7 +181,7 @@ class Controls:
             failure = None
             try:
                 _call(action)
-                self._post("sweep-check", Id=number)
+                self._post("sweep-check", SweepId=number)
                 if check and _call(check) is False:
                     raise AssertionError("check returned False")
             except (KeyboardInterrupt, SystemExit):
@@ -189,7 +189,7 @@ class Controls:
             except BaseException as error:  # The failures of pytest.raises() and pytest.fail() are not Exceptions.
                 cause = cause or error
                 failure = "".join(traceback.format_exception_only(type(error), error))
-            step = self._post("sweep-continue", Id=number, Error=failure)
+            step = self._post("sweep-continue", SweepId=number, Error=failure)
             if step["done"]:
                 if not step["passed"]:
                     raise AssertionError(step["report"]) from cause
@@ -199,10 +199,10 @@ class Controls:
         """Returns the new warnings, and the requests of a test that has failed."""
         try:
             response = self._send("test-report", {"Failed": has_failed})
-        except (EvenkeelError, OSError):
-            # A server without test controls has nothing to report, and a dead one has already failed the test.
+            return response["warnings"], response["requests"]
+        except Exception:
+            # The server may have no test controls, or the test may have mocked or blocked the network.
             return [], []
-        return response["warnings"], response["requests"]
 
     def _post(self, action: str, **members: object) -> dict[str, Any]:
         response = self._send(action, {name: value for name, value in members.items() if value is not None})

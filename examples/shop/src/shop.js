@@ -1,5 +1,10 @@
 /** @import { AttributeValue } from '@aws-sdk/client-dynamodb' */
-const { ConditionalCheckFailedException, DynamoDB, TransactionCanceledException, TransactionConflictException } = require('@aws-sdk/client-dynamodb');
+const {
+  ConditionalCheckFailedException,
+  DynamoDB,
+  TransactionCanceledException,
+  TransactionConflictException,
+} = require('@aws-sdk/client-dynamodb');
 
 const STAGE = process.env.STAGE ?? 'dev';
 const dynamodb = new DynamoDB({ maxAttempts: 3 });

@@ -73,6 +73,9 @@ test('an order needs no Scan, and at most five write units', { timeout: 120_000 
   await orderRope();
 
   const requests = await evenkeel.requests();
-  assert.deepEqual(requests.map((each) => each.operation), ['PutItem', 'TransactWriteItems']);
+  assert.deepEqual(
+    requests.map((each) => each.operation),
+    ['PutItem', 'TransactWriteItems'],
+  );
   assert.ok(requests.reduce((sum, each) => sum + each.writeUnits, 0) <= 5);
 });

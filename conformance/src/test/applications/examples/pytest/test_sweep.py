@@ -104,7 +104,9 @@ def test_requests_show_their_faults_and_capacity(evenkeel, orders):
 def test_each_access_key_saves_and_resets_its_own_database():
     with start(init="tables", args=["--isolated-databases=2"]) as server:
         ours, theirs = (
-            boto3.resource("dynamodb", "local", endpoint_url=server.endpoint, aws_access_key_id=key, aws_secret_access_key="any").Table("places")
+            boto3.resource(
+                "dynamodb", "local", endpoint_url=server.endpoint, aws_access_key_id=key, aws_secret_access_key="any"
+            ).Table("places")
             for key in ("ours", "theirs")
         )
         ours.put_item(Item={"city": "Porto"})

@@ -53,8 +53,8 @@ final class TestStates {
           client.send("PutItem", "{'TableName':'orders','Item':" + key + "}");
           client.send("GetItem", "{'TableName':'orders','Key':" + key + "}");
         }
-        client.send(DynamoClient.ADMIN + "CheckSweep", "{'Id':1}");
-        step = client.send(DynamoClient.ADMIN + "ContinueSweep", "{'Id':1}");
+        client.send(DynamoClient.ADMIN + "CheckSweep", "{'SweepId':1}");
+        step = client.send(DynamoClient.ADMIN + "ContinueSweep", "{'SweepId':1}");
       } while (step.contains("\"done\":false"));
       double seconds = (System.nanoTime() - start) / 1e9;
       if (!step.contains("passed: " + RUNS + " runs")) {

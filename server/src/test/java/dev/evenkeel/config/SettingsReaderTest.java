@@ -292,6 +292,18 @@ class SettingsReaderTest {
   }
 
   @Test
+  void isolatedDatabasesNeedOneRegionInMemory() {
+    assertRejected(
+        Map.of("isolated-databases", "2"),
+        Map.of(),
+        "--isolated-databases requires --in-memory with its test controls");
+    assertRejected(
+        Map.of("isolated-databases", "2", "in-memory", "true", "regions", "one,two"),
+        Map.of(),
+        "--regions cannot be used with --isolated-databases");
+  }
+
+  @Test
   void rejectsInvalidJoinSettings() {
     Map<String, String> flags = Map.of("node", "4", "zone", "a", "listen", "h:4", "join", "h:1");
     for (String name : List.of("node", "zone", "listen")) {

@@ -24,7 +24,7 @@ class SweepTest extends TestServerFixture {
   }
 
   private static String sweep(String options, Runnable action, Runnable check) {
-    String id = "{'Id':" + Responses.number(admin("StartSweep", options).get("id"));
+    String id = "{'SweepId':" + Responses.number(admin("StartSweep", options).get("id"));
     while (true) {
       String error = "";
       try {
@@ -163,7 +163,7 @@ class SweepTest extends TestServerFixture {
   void resetEndsASweep() {
     long id = Responses.number(admin("StartSweep", "{}").get("id"));
     run("reset");
-    assertThat(client.call("EvenkeelAdmin_1.ContinueSweep", "{'Id':" + id + "}").body())
+    assertThat(client.call("EvenkeelAdmin_1.ContinueSweep", "{'SweepId':" + id + "}").body())
         .contains("ended by a reset");
   }
 }

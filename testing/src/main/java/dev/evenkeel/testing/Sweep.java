@@ -55,7 +55,8 @@ public final class Sweep {
   }
 
   String run(AdminClient server) {
-    String id = "{\"Id\":" + (long) server.call("sweep-start", Json.object(members)).number("id");
+    String id =
+        "{\"SweepId\":" + (long) server.call("sweep-start", Json.object(members)).number("id");
     @Nullable Throwable cause = null;
     while (true) {
       String failure = "";

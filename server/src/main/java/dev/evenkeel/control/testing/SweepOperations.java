@@ -39,11 +39,11 @@ record SweepOperations(Supplier<TestSession> session, RequestOperations requests
   private static final Structure START_INPUT = STARTING.build();
 
   private static final Structure.Builder CHECKING = Structure.of("CheckSweepInput");
-  private static final Member<Long> CHECKED = CHECKING.required("Id", Shape.number(1));
+  private static final Member<Long> CHECKED = CHECKING.required("SweepId", Shape.number(1));
   private static final Structure CHECK_INPUT = CHECKING.build();
 
   private static final Structure.Builder CONTINUING = Structure.of("ContinueSweepInput");
-  private static final Member<Long> CONTINUED = CONTINUING.required("Id", Shape.number(1));
+  private static final Member<Long> CONTINUED = CONTINUING.required("SweepId", Shape.number(1));
   private static final Member<String> ERROR =
       CONTINUING.optional("Error", Shape.string()).sensitive();
   private static final Structure CONTINUE_INPUT = CONTINUING.build();

@@ -5,12 +5,12 @@ import dev.evenkeel.frontend.api.Caller;
 import dev.evenkeel.frontend.api.Dispatcher;
 import dev.evenkeel.frontend.api.wire.JsonOut;
 import dev.evenkeel.platform.environment.Clock;
-import java.util.Objects;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The state of the test controls. A reset replaces the database, but not this object. Thread-safe.
@@ -82,8 +82,11 @@ public final class TestSession {
 
   /// Adds the new warnings to a response.
   JsonOut withWarnings(JsonOut out) {
-    return out.strings(
-        "warnings", Stream.generate(warnings::poll).takeWhile(Objects::nonNull).toList());
+    List<String> taken = new ArrayList<>();
+    for (String each = warnings.poll(); each != null; each = warnings.poll()) {
+      taken.add(each);
+    }
+    return out.strings("warnings", taken);
   }
 
   /// Blocks.

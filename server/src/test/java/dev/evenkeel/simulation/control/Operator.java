@@ -169,7 +169,7 @@ final class Operator {
       String body =
           switch (operation) {
             case "AddFault" -> "{'Kind':'error'}";
-            case "CheckSweep", "ContinueSweep" -> "{'Id':1}";
+            case "CheckSweep", "ContinueSweep" -> "{'SweepId':1}";
             case "CloseShards" -> "{'TableName':'any'}";
             default -> "{}";
           };

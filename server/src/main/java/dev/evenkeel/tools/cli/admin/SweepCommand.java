@@ -75,7 +75,7 @@ public final class SweepCommand extends ClientCommand {
     Stream.ofNullable(only).forEach(each -> options.put("Only", new AttributeValue.S(each)));
     Map<String, AttributeValue> step = client.callOnce(DynamoClient.ADMIN + "StartSweep", options);
     Map<String, AttributeValue> id =
-        Map.of("Id", AttributeValue.N.of(Responses.number(step.get("id"))));
+        Map.of("SweepId", AttributeValue.N.of(Responses.number(step.get("id"))));
     while (!Responses.isTrue(step.get("done"))) {
       ResetCommand.printWarnings(step, context());
       @Nullable String error = execute(action, client.target());
