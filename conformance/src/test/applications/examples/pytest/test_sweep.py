@@ -20,7 +20,7 @@ COUNTER = {
 @pytest.fixture
 def orders(evenkeel):
     def keys(*names):
-        return [{"AttributeName": name, "KeyType": kind} for name, kind in zip(names, ("HASH", "RANGE"))]
+        return [{"AttributeName": name, "KeyType": ("HASH", "RANGE")[i]} for i, name in enumerate(names)]
 
     table = boto3.resource("dynamodb").create_table(
         TableName="orders",

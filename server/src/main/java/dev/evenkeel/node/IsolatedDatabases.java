@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -36,6 +37,7 @@ final class IsolatedDatabases implements AutoCloseable {
     ResettableServer open(String region, Consumer<Runnable> stoppable) throws CommandException;
   }
 
+  private final ReentrantLock lock = new ReentrantLock();
   private final int databasesMax;
   private final Opener opener;
   private final Map<String, CompletableFuture<ResettableServer>> databases = new HashMap<>();
@@ -71,28 +73,33 @@ final class IsolatedDatabases implements AutoCloseable {
     return key == null ? null : key + "/" + region;
   }
 
-  private synchronized CompletableFuture<ResettableServer> database(String name) {
-    @Nullable CompletableFuture<ResettableServer> known = databases.get(name);
-    if (known != null) {
-      return known;
+  private CompletableFuture<ResettableServer> database(String name) {
+    lock.lock();
+    try {
+      @Nullable CompletableFuture<ResettableServer> known = databases.get(name);
+      if (known != null) {
+        return known;
+      }
+      Matcher parts = NAME.matcher(name);
+      if (!parts.matches()) {
+        return CompletableFuture.failedFuture(
+            ApiException.validation(
+                "With --isolated-databases, an access key has at most 128 characters and no slash, and a region has only lowercase letters, digits and dashes"));
+      }
+      if (databases.size() >= databasesMax) {
+        return CompletableFuture.failedFuture(
+            ApiException.validation(
+                "The server has reached its limit of "
+                    + databasesMax
+                    + " databases; use an earlier access key and region, or raise --isolated-databases"));
+      }
+      CompletableFuture<ResettableServer> opened = new CompletableFuture<>();
+      databases.put(name, opened);
+      Thread.ofVirtual().name("isolated-database").start(() -> run(name, parts.group(1), opened));
+      return opened;
+    } finally {
+      lock.unlock();
     }
-    Matcher parts = NAME.matcher(name);
-    if (!parts.matches()) {
-      return CompletableFuture.failedFuture(
-          ApiException.validation(
-              "With --isolated-databases, an access key has at most 128 characters and no slash, and a region has only lowercase letters, digits and dashes"));
-    }
-    if (databases.size() >= databasesMax) {
-      return CompletableFuture.failedFuture(
-          ApiException.validation(
-              "The server has reached its limit of "
-                  + databasesMax
-                  + " databases; use an earlier access key and region, or raise --isolated-databases"));
-    }
-    CompletableFuture<ResettableServer> opened = new CompletableFuture<>();
-    databases.put(name, opened);
-    Thread.ofVirtual().name("isolated-database").start(() -> run(name, parts.group(1), opened));
-    return opened;
   }
 
   /// Opens a database, and waits until it stops.
@@ -111,31 +118,49 @@ final class IsolatedDatabases implements AutoCloseable {
     }
   }
 
-  private synchronized void onOpening(String name, Runnable stop) {
-    if (isClosed) {
-      throw new IllegalStateException("the server is shutting down");
+  private void onOpening(String name, Runnable stop) {
+    lock.lock();
+    try {
+      if (isClosed) {
+        throw new IllegalStateException("the server is shutting down");
+      }
+      stops.put(name, stop);
+    } finally {
+      lock.unlock();
     }
-    stops.put(name, stop);
   }
 
-  private synchronized void onStopped(String name, String reason) {
-    databases.put(
-        name,
-        CompletableFuture.failedFuture(
-            ApiException.internal("The database of this access key has stopped: " + reason)));
+  private void onStopped(String name, String reason) {
+    lock.lock();
+    try {
+      databases.put(
+          name,
+          CompletableFuture.failedFuture(
+              ApiException.internal("The database of this access key has stopped: " + reason)));
+    } finally {
+      lock.unlock();
+    }
   }
 
-  private synchronized void forget(String name) {
-    databases.remove(name);
-    stops.remove(name);
+  private void forget(String name) {
+    lock.lock();
+    try {
+      databases.remove(name);
+      stops.remove(name);
+    } finally {
+      lock.unlock();
+    }
   }
 
   @Override
   public void close() {
     List<Runnable> all;
-    synchronized (this) {
+    lock.lock();
+    try {
       isClosed = true;
       all = List.copyOf(stops.values());
+    } finally {
+      lock.unlock();
     }
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       all.forEach(threads::execute);

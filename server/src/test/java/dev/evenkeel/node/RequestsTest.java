@@ -100,7 +100,7 @@ class RequestsTest extends TestServerFixture {
         .isEqualTo("AccessDeniedException");
     AccessClient some = client.newUser("some", list, scan, deny);
     assertThat(requests(some).toString()).contains("GetItem other").doesNotContain("secret");
-    assertThat(some.call("EvenkeelAdmin_1.ReportTest", "{'Failed':true}").ok().body())
+    assertThat(some.call("EvenkeelAdmin_1.ReportOutcome", "{'Failed':true}").ok().body())
         .contains("GetItem other")
         .doesNotContain("secret");
   }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class Faults {
   private static final int FAULTS_MAX = 100;
 
+  private final ReentrantLock lock = new ReentrantLock();
   private final Clock clock;
   private final Consumer<String> warnings;
   private final List<Fault> faults = new CopyOnWriteArrayList<>();
@@ -40,8 +42,13 @@ public final class Faults {
     return List.copyOf(faults);
   }
 
-  synchronized List<Fault.Summary> ended() {
-    return List.copyOf(ended);
+  List<Fault.Summary> ended() {
+    lock.lock();
+    try {
+      return List.copyOf(ended);
+    } finally {
+      lock.unlock();
+    }
   }
 
   /// Returns the fault's ID.
@@ -70,16 +77,21 @@ public final class Faults {
         .forEach(fault -> fault.takeWarning().ifPresent(warnings));
   }
 
-  private synchronized void end(Predicate<Fault> ends) {
-    for (Fault fault : faults) {
-      if (ends.test(fault)) {
-        faults.remove(fault);
-        fault.takeWarning().ifPresent(warnings);
-        ended.add(fault.summary());
-        if (ended.size() > FAULTS_MAX) {
-          ended.remove();
+  private void end(Predicate<Fault> ends) {
+    lock.lock();
+    try {
+      for (Fault fault : faults) {
+        if (ends.test(fault)) {
+          faults.remove(fault);
+          fault.takeWarning().ifPresent(warnings);
+          ended.add(fault.summary());
+          if (ended.size() > FAULTS_MAX) {
+            ended.remove();
+          }
         }
       }
+    } finally {
+      lock.unlock();
     }
   }
 

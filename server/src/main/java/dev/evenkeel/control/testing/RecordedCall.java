@@ -13,11 +13,12 @@ import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -31,7 +32,7 @@ final class RecordedCall implements Caller {
   private static final int SHOWN_CHARS_MAX = 300;
 
   /// An estimate for this object and its collections.
-  private static final int OVERHEAD_BYTES = 400;
+  private static final int OVERHEAD_BYTES = 500;
 
   private static final Pattern TABLE_IN_ARN = Pattern.compile(":table/([^/]+)(?:/index/([^/]+))?");
   private static final Pattern TABLE_IN_JSON =
@@ -44,9 +45,9 @@ final class RecordedCall implements Caller {
   private final Consumer<RecordedCall> onResponse;
 
   /// The faults that could have had an effect on this request.
-  private final Set<FaultKind> exposures = EnumSet.noneOf(FaultKind.class);
+  private final Set<FaultKind> exposures = new CopyOnWriteArraySet<>();
 
-  private final Set<FaultKind> strikes = EnumSet.noneOf(FaultKind.class);
+  private final Set<FaultKind> strikes = new CopyOnWriteArraySet<>();
 
   /// Replaced after the response, so that the log retains no connection.
   private volatile Caller caller;
@@ -57,9 +58,9 @@ final class RecordedCall implements Caller {
   private volatile @Nullable String index;
   private volatile boolean isSelect;
   private volatile ResponseSummary response = ResponseSummary.NONE;
-  private long itemsRead;
-  private long readHalves;
-  private long writeHalves;
+  private final AtomicLong itemsRead = new AtomicLong();
+  private final AtomicLong readHalves = new AtomicLong();
+  private final AtomicLong writeHalves = new AtomicLong();
 
   /// @param onResponse runs before the client receives the response
   RecordedCall(
@@ -117,15 +118,15 @@ final class RecordedCall implements Caller {
     return response.error() == null;
   }
 
-  synchronized void onExposed(FaultKind kind) {
+  void onExposed(FaultKind kind) {
     exposures.add(kind);
   }
 
-  synchronized boolean wasExposed(FaultKind kind) {
+  boolean wasExposed(FaultKind kind) {
     return exposures.contains(kind);
   }
 
-  synchronized void onStruck(FaultKind kind) {
+  void onStruck(FaultKind kind) {
     strikes.add(kind);
     // The diagnosis of slow and failed requests would look for a real cause, and name a wrong one.
     @Nullable MeteredRequest request = metered();
@@ -134,16 +135,12 @@ final class RecordedCall implements Caller {
     }
   }
 
-  synchronized void onRead(int items) {
-    itemsRead += items;
+  void onRead(int items) {
+    itemsRead.addAndGet(items);
   }
 
-  synchronized void onConsumed(boolean isWrite, long halves) {
-    if (isWrite) {
-      writeHalves += halves;
-    } else {
-      readHalves += halves;
-    }
+  void onConsumed(boolean isWrite, long halves) {
+    (isWrite ? writeHalves : readHalves).addAndGet(halves);
   }
 
   /// Estimates the retained memory.
@@ -155,7 +152,7 @@ final class RecordedCall implements Caller {
         + tables().stream().mapToLong(each -> 2L * each.length() + 50).sum();
   }
 
-  synchronized RequestList.Request describe(long number) {
+  RequestList.Request describe(long number) {
     String json =
         PlainText.line(new String(parameters, StandardCharsets.UTF_8)) + (isCut ? "…" : "");
     List<String> names =
@@ -178,7 +175,7 @@ final class RecordedCall implements Caller {
         json,
         response.error(),
         message == null ? null : PlainText.line(message),
-        itemsRead,
+        itemsRead.get(),
         response.items(),
         units(readHalves),
         units(writeHalves),
@@ -200,18 +197,23 @@ final class RecordedCall implements Caller {
         error == null
             ? "OK"
             : error + (response.message() == null ? "" : " (" + response.message() + ")"));
-    if (readHalves > 0) {
+    if (readHalves.get() > 0) {
       parts.add(
-          itemsRead + " read, " + response.items() + " returned, " + units(readHalves) + " RCU");
+          itemsRead.get()
+              + " read, "
+              + response.items()
+              + " returned, "
+              + units(readHalves)
+              + " RCU");
     }
-    if (writeHalves > 0) {
+    if (writeHalves.get() > 0) {
       parts.add(units(writeHalves) + " WCU");
     }
     return String.join(", ", parts);
   }
 
-  private static BigDecimal units(long halves) {
-    return BigDecimal.valueOf(halves).divide(BigDecimal.TWO);
+  private static BigDecimal units(AtomicLong halves) {
+    return BigDecimal.valueOf(halves.get()).divide(BigDecimal.TWO);
   }
 
   @Override

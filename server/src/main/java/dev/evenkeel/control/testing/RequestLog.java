@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -16,58 +17,79 @@ final class RequestLog {
 
   private record Entry(long number, RecordedCall call, long bytes) {}
 
+  private final ReentrantLock lock = new ReentrantLock();
   private final Deque<Entry> entries = new ArrayDeque<>();
   private long bytes;
   private long last;
 
   /// The numbers of the last requests before the latest reset, and before the current test.
-  private long beforeReset;
+  private volatile long beforeReset;
 
   private long beforeTest;
-  private long resets;
+
+  /// Stands for the current database.
+  private volatile Object database = new Object();
 
   /// Returns the receiver of a request that starts now. A request that a reset overtakes belongs to
   /// a database that is gone, and is not recorded.
-  synchronized Consumer<RecordedCall> receiver() {
-    long resetsBefore = resets;
-    return call -> add(call, resetsBefore);
+  Consumer<RecordedCall> receiver() {
+    Object receiving = database;
+    return call -> add(call, receiving);
   }
 
-  private synchronized void add(RecordedCall call, long resetsBefore) {
-    if (resetsBefore == resets && !call.isInternal()) {
-      Entry entry = new Entry(++last, call, call.bytes());
-      entries.add(entry);
-      bytes += entry.bytes;
-      while (bytes > BYTES_MAX) {
-        bytes -= entries.remove().bytes;
+  private void add(RecordedCall call, Object receiving) {
+    lock.lock();
+    try {
+      if (receiving.equals(database) && !call.isInternal()) {
+        Entry entry = new Entry(++last, call, call.bytes());
+        entries.add(entry);
+        bytes += entry.bytes;
+        while (bytes > BYTES_MAX) {
+          bytes -= entries.remove().bytes;
+        }
       }
+    } finally {
+      lock.unlock();
     }
   }
 
-  synchronized void onReset() {
-    resets++;
-    beforeReset = last;
-    beforeTest = last;
+  void onReset() {
+    lock.lock();
+    try {
+      database = new Object();
+      beforeReset = last;
+      beforeTest = last;
+    } finally {
+      lock.unlock();
+    }
   }
 
-  synchronized long beforeReset() {
+  long beforeReset() {
     return beforeReset;
   }
 
   /// Returns the number of the last request before the test that has ended.
-  synchronized long onTestEnd() {
-    long before = beforeTest;
-    beforeTest = last;
-    return before;
+  long onTestEnd() {
+    lock.lock();
+    try {
+      long before = beforeTest;
+      beforeTest = last;
+      return before;
+    } finally {
+      lock.unlock();
+    }
   }
 
   /// Returns the newest `limit` of the visible requests that follow a number.
   RequestList after(long number, int limit, Predicate<RecordedCall> isVisible) {
     List<Entry> found;
     long newest;
-    synchronized (this) {
+    lock.lock();
+    try {
       found = entries.reversed().stream().takeWhile(each -> each.number > number).toList();
       newest = last;
+    } finally {
+      lock.unlock();
     }
     return new RequestList(
         found.stream()

@@ -27,14 +27,14 @@ record RequestOperations(Supplier<TestSession> session, Catalogue catalogue) {
       LIST.optional("Limit", Shape.integer(1, Integer.MAX_VALUE));
   private static final Structure LIST_INPUT = LIST.build();
 
-  private static final Structure.Builder REPORT = Structure.of("ReportTestInput");
+  private static final Structure.Builder REPORT = Structure.of("ReportOutcomeInput");
   private static final Member<Boolean> FAILED = REPORT.optional("Failed", Shape.bool());
   private static final Structure REPORT_INPUT = REPORT.build();
 
   List<JsonOperation> all() {
     return List.of(
         new JsonOperation("ListRequests", LIST_INPUT, this::list),
-        new JsonOperation("ReportTest", REPORT_INPUT, this::report));
+        new JsonOperation("ReportOutcome", REPORT_INPUT, this::report));
   }
 
   private JsonOut list(Members in, Permissions permissions) {

@@ -5,6 +5,7 @@ import dev.evenkeel.data.model.FaultKind;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -15,13 +16,14 @@ final class Sweep {
   /// @param only the single trial to run, or null
   record Options(int runsMax, @Nullable Trial only, List<FaultKind> skipped) {}
 
+  private final ReentrantLock lock = new ReentrantLock();
   private final long id;
   private final TestSession.Snapshot start;
   private final Options options;
   private final Queue<Trial> remaining = new ArrayDeque<>();
   private final SweepReport report = new SweepReport();
-  private @Nullable SweepRun run;
-  private boolean isDone;
+  private volatile @Nullable SweepRun run;
+  private volatile boolean isDone;
 
   Sweep(long id, TestSession.Snapshot start, Options options) {
     this.id = id;
@@ -40,45 +42,57 @@ final class Sweep {
     return start;
   }
 
-  synchronized boolean isDone() {
+  boolean isDone() {
     return isDone;
   }
 
+  /// Call once the sweep is done.
   SweepReport report() {
     return report;
   }
 
   /// Blocks.
-  synchronized SweepRun beginRun(TableCopies copies) {
-    run = new SweepRun(remaining.poll(), copies);
-    return run;
+  SweepRun beginRun(TableCopies copies) {
+    lock.lock();
+    try {
+      SweepRun begun = new SweepRun(remaining.poll(), copies);
+      run = begun;
+      return begun;
+    } finally {
+      lock.unlock();
+    }
   }
 
-  synchronized void endAction() {
+  void endAction() {
     current().end();
   }
 
   /// @param error why the test failed, or null if it passed
   /// @param requests returns the lines of the run's requests
-  synchronized void endRun(@Nullable String error, Supplier<List<String>> requests) {
-    SweepRun ended = current();
-    ended.end();
-    run = null;
-    @Nullable Trial trial = ended.trial();
-    if (trial == null) {
-      if (error == null) {
-        plan(ended);
+  void endRun(@Nullable String error, Supplier<List<String>> requests) {
+    lock.lock();
+    try {
+      SweepRun ended = current();
+      ended.end();
+      run = null;
+      @Nullable Trial trial = ended.trial();
+      if (trial == null) {
+        if (error == null) {
+          plan(ended);
+        } else {
+          report.onFailureWithoutFault(error, requests.get());
+        }
+      } else if (error != null) {
+        report.onFailure(trial, ended.hasStruck(), error, requests);
+      } else if (ended.hasStruck()) {
+        report.onPass();
       } else {
-        report.onFailureWithoutFault(error, requests.get());
+        report.onMiss(trial);
       }
-    } else if (error != null) {
-      report.onFailure(trial, ended.hasStruck(), error, requests);
-    } else if (ended.hasStruck()) {
-      report.onPass();
-    } else {
-      report.onMiss(trial);
+      isDone = remaining.isEmpty();
+    } finally {
+      lock.unlock();
     }
-    isDone = remaining.isEmpty();
   }
 
   private void plan(SweepRun learnt) {
@@ -92,9 +106,10 @@ final class Sweep {
   }
 
   private SweepRun current() {
-    if (run == null) {
+    @Nullable SweepRun current = run;
+    if (current == null) {
       throw ApiException.validation("The sweep has no run in progress");
     }
-    return run;
+    return current;
   }
 }

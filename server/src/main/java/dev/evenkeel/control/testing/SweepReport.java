@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// The outcome of a [Sweep], as text for the user. Thread-safe.
+/// The outcome of a [Sweep], as text for the user. Used by one thread at a time.
 final class SweepReport {
   private static final int FAILURES_SHOWN = 5;
   private static final int NAMES_SHOWN = 5;
@@ -21,16 +21,16 @@ final class SweepReport {
   private final List<String> limits = new ArrayList<>();
   private int passed;
 
-  synchronized void onPass() {
+  void onPass() {
     passed++;
   }
 
   /// The test passed, but the request did not come, or could not have the fault this time.
-  synchronized void onMiss(Trial trial) {
+  void onMiss(Trial trial) {
     missed.add(trial);
   }
 
-  synchronized void onLimit(List<Trial> leftOut, long requestsLeftOut) {
+  void onLimit(List<Trial> leftOut, long requestsLeftOut) {
     if (!leftOut.isEmpty()) {
       limits.add(
           "the sweep reached its limit of runs, and left out "
@@ -43,12 +43,11 @@ final class SweepReport {
     }
   }
 
-  synchronized void onFailureWithoutFault(String error, List<String> requests) {
+  void onFailureWithoutFault(String error, List<String> requests) {
     details.add("The test fails without any fault:\n" + evidence(error, requests));
   }
 
-  synchronized void onFailure(
-      Trial trial, boolean hasStruck, String error, Supplier<List<String>> requests) {
+  void onFailure(Trial trial, boolean hasStruck, String error, Supplier<List<String>> requests) {
     failed.add(trial);
     if (failed.size() <= FAILURES_SHOWN) {
       details.add(
@@ -101,16 +100,16 @@ final class SweepReport {
   }
 
   /// A sweep in which no fault struck has shown nothing, and does not pass.
-  synchronized boolean hasPassed() {
+  boolean hasPassed() {
     return details.isEmpty() && passed > 0;
   }
 
   /// Returns the number of runs that had a fault to apply.
-  synchronized int runs() {
+  int runs() {
     return passed + failed.size() + missed.size();
   }
 
-  synchronized List<String> omissions() {
+  List<String> omissions() {
     List<String> all = new ArrayList<>(limits);
     if (!missed.isEmpty()) {
       all.add(
@@ -119,7 +118,7 @@ final class SweepReport {
     return all;
   }
 
-  synchronized String text() {
+  String text() {
     List<String> parts = new ArrayList<>(List.of(headline() + "\n"));
     parts.addAll(details);
     if (failed.size() > FAILURES_SHOWN) {

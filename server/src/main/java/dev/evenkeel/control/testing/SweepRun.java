@@ -3,12 +3,14 @@ package dev.evenkeel.control.testing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /// One run of a sweep's action. It either strikes one request, or collects them all. Thread-safe.
 final class SweepRun {
   private static final int CALLS_MAX = 5_000;
 
+  private final ReentrantLock lock = new ReentrantLock();
   private final @Nullable Trial trial;
   private final @Nullable Fault fault;
   private final List<RecordedCall> calls = new ArrayList<>();
@@ -16,7 +18,7 @@ final class SweepRun {
   /// The requests to the trial's target, or all requests if there is no trial.
   private long seen;
 
-  private boolean hasEnded;
+  private volatile boolean hasEnded;
 
   /// @param trial null for the run without faults
   SweepRun(@Nullable Trial trial, TableCopies copies) {
@@ -25,20 +27,25 @@ final class SweepRun {
   }
 
   /// Returns the fault for a request that has arrived, if there is one.
-  synchronized Optional<Fault> onRequest(RecordedCall call) {
-    if (hasEnded || (trial != null && !trial.target().equals(Trial.Target.of(call)))) {
+  Optional<Fault> onRequest(RecordedCall call) {
+    lock.lock();
+    try {
+      if (hasEnded || (trial != null && !trial.target().equals(Trial.Target.of(call)))) {
+        return Optional.empty();
+      }
+      seen++;
+      if (trial == null ? seen <= CALLS_MAX : seen == trial.position()) {
+        calls.add(call);
+        return Optional.ofNullable(fault);
+      }
       return Optional.empty();
+    } finally {
+      lock.unlock();
     }
-    seen++;
-    if (trial == null ? seen <= CALLS_MAX : seen == trial.position()) {
-      calls.add(call);
-      return Optional.ofNullable(fault);
-    }
-    return Optional.empty();
   }
 
   /// Later requests belong to the test's assertions, and get no fault.
-  synchronized void end() {
+  void end() {
     hasEnded = true;
   }
 
@@ -51,11 +58,21 @@ final class SweepRun {
   }
 
   /// Returns the collected requests, or only the trial's.
-  synchronized List<RecordedCall> calls() {
-    return List.copyOf(calls);
+  List<RecordedCall> calls() {
+    lock.lock();
+    try {
+      return List.copyOf(calls);
+    } finally {
+      lock.unlock();
+    }
   }
 
-  synchronized long uncollected() {
-    return seen - calls.size();
+  long uncollected() {
+    lock.lock();
+    try {
+      return seen - calls.size();
+    } finally {
+      lock.unlock();
+    }
   }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,7 @@ public final class TestSession {
     void load(Dispatcher database);
   }
 
+  private final ReentrantLock lock = new ReentrantLock();
   private final Clock clock;
   private final Supplier<Snapshot> snapshots;
   private final Faults faults;
@@ -95,9 +97,14 @@ public final class TestSession {
   }
 
   /// Ends any sweep. The caller's response then triggers the reset.
-  synchronized void prepareReset() {
-    sweep = null;
-    prepare(saved);
+  void prepareReset() {
+    lock.lock();
+    try {
+      sweep = null;
+      prepare(saved);
+    } finally {
+      lock.unlock();
+    }
   }
 
   private void prepare(@Nullable Snapshot state) {
@@ -109,11 +116,14 @@ public final class TestSession {
   /// Replaces any earlier sweep, whose test may have timed out. Blocks.
   Sweep startSweep(Sweep.Options options) {
     Snapshot start = snapshots.get();
-    synchronized (this) {
+    lock.lock();
+    try {
       Sweep started = new Sweep(++sweeps, start, options);
       sweep = started;
       prepare(start);
       return started;
+    } finally {
+      lock.unlock();
     }
   }
 
@@ -128,9 +138,14 @@ public final class TestSession {
   }
 
   /// Prepares the next run, or the return to the state before the sweep if it has ended.
-  synchronized void continueSweep(Sweep current) {
-    sweep = current.isDone() ? null : current;
-    prepare(current.start());
+  void continueSweep(Sweep current) {
+    lock.lock();
+    try {
+      sweep = current.isDone() ? null : current;
+      prepare(current.start());
+    } finally {
+      lock.unlock();
+    }
   }
 
   @Nullable SweepRun sweepRun() {

@@ -162,7 +162,7 @@ final class Operator {
             "CloseShards",
             "Save",
             "ListRequests",
-            "ReportTest",
+            "ReportOutcome",
             "StartSweep",
             "CheckSweep",
             "ContinueSweep")) {

@@ -79,7 +79,7 @@ public final class AdminOperations {
           Map.entry("/admin/v1/fault-add", SERVICE + ".AddFault"),
           Map.entry("/admin/v1/save", SERVICE + ".Save"),
           Map.entry("/admin/v1/requests", SERVICE + ".ListRequests"),
-          Map.entry("/admin/v1/test-report", SERVICE + ".ReportTest"),
+          Map.entry("/admin/v1/test-report", SERVICE + ".ReportOutcome"),
           Map.entry("/admin/v1/sweep-start", SERVICE + ".StartSweep"),
           Map.entry("/admin/v1/sweep-check", SERVICE + ".CheckSweep"),
           Map.entry("/admin/v1/sweep-continue", SERVICE + ".ContinueSweep"),

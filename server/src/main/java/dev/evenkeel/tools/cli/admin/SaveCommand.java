@@ -12,10 +12,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "save",
     description = "Make a test server's tables, items and triggers the state to which it resets.",
-    footer = {
-      "",
-      "The state replaces --init until the server stops. The server must run with --in-memory or --test-controls."
-    })
+    footer = {"", "The state replaces --init until the server stops. It needs test controls."})
 public final class SaveCommand extends ClientCommand {
   public SaveCommand(CommandContext context) {
     super(context);
