@@ -8,6 +8,7 @@ import dev.evenkeel.tools.client.Responses;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /// Sweeps an application that has one of four usual bugs, and then its fixed version.
@@ -145,6 +146,18 @@ class SweepTest extends TestServerFixture {
     Runnable action = () -> List.of("1", "2").forEach(each -> call("PutItem", put(each)));
     assertThat(sweep("{'MaxRuns':3,'Skip':['throttle']}", action, () -> {}))
         .contains("passed: 3 runs", "left out 1: PutItem:things:2:error");
+  }
+
+  @Test
+  void reportOfALongRunShowsTheStruckRequest() {
+    Runnable action =
+        () -> IntStream.range(0, 30).forEach(each -> client.call("PutItem", put("n" + each)));
+    assertThat(
+            sweep(
+                "{'Only':'PutItem:things:1:error'}",
+                action,
+                () -> assertThat(stored()).hasSize(30)))
+        .contains("FAULT error", "\"n0\"", "(11 more not shown)", "\"n29\"");
   }
 
   @Test

@@ -6,7 +6,8 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Supplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Runs a test once to learn its requests, and then once for each [Trial]. Every run starts from
@@ -68,8 +69,8 @@ final class Sweep {
   }
 
   /// @param error why the test failed, or null if it passed
-  /// @param requests returns the lines of the run's requests
-  void endRun(@Nullable String error, Supplier<List<String>> requests) {
+  /// @param isVisible selects the requests that the report may show
+  void endRun(@Nullable String error, RequestLog log, Predicate<RecordedCall> isVisible) {
     lock.lock();
     try {
       SweepRun ended = current();
@@ -80,10 +81,10 @@ final class Sweep {
         if (error == null) {
           plan(ended);
         } else {
-          report.onFailureWithoutFault(error, requests.get());
+          report.onFailureWithoutFault(error, log.lines(log.beforeReset(), isVisible));
         }
       } else if (error != null) {
-        report.onFailure(trial, ended.hasStruck(), error, requests);
+        report.onFailure(trial, ended.hasStruck(), error, () -> lines(ended, log, isVisible));
       } else if (ended.hasStruck()) {
         report.onPass();
       } else {
@@ -93,6 +94,15 @@ final class Sweep {
     } finally {
       lock.unlock();
     }
+  }
+
+  /// A long run shows only its last requests, so the struck one may have to be added.
+  private static List<String> lines(
+      SweepRun run, RequestLog log, Predicate<RecordedCall> isVisible) {
+    List<String> last = log.lines(log.beforeReset(), isVisible);
+    Stream<String> struck =
+        run.calls().stream().filter(isVisible).map(call -> call.describe(0).text());
+    return Stream.concat(struck.filter(line -> !last.contains(line)), last.stream()).toList();
   }
 
   private void plan(SweepRun learnt) {

@@ -9,7 +9,6 @@ import dev.evenkeel.frontend.api.wire.Members;
 import dev.evenkeel.frontend.api.wire.Shape;
 import dev.evenkeel.frontend.api.wire.Structure;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -75,8 +74,7 @@ record SweepOperations(Supplier<TestSession> session, RequestOperations requests
   private JsonOut proceed(Members in, Permissions permissions) {
     TestSession test = session.get();
     Sweep sweep = test.sweep(in.need(CONTINUED));
-    Predicate<RecordedCall> isVisible = requests.visibility(permissions);
-    sweep.endRun(in.get(ERROR), () -> test.log().lines(test.log().beforeReset(), isVisible));
+    sweep.endRun(in.get(ERROR), test.log(), requests.visibility(permissions));
     test.continueSweep(sweep);
     JsonOut out = JsonOut.start().bool("done", sweep.isDone());
     if (sweep.isDone()) {
