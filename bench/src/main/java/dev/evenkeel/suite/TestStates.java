@@ -1,6 +1,7 @@
 package dev.evenkeel.suite;
 
 import dev.evenkeel.kit.NewTable;
+import dev.evenkeel.tools.bench.BenchFailure;
 import dev.evenkeel.tools.client.Credentials;
 import dev.evenkeel.tools.client.DynamoClient;
 import dev.evenkeel.tools.client.Target;
