@@ -66,8 +66,8 @@ public interface Imitation {
 
   /// Returns what a repeated transaction must have in common with the first, beside its actions.
   ///
-  /// @param options the members of the request that only affect the response; null if absent
-  default String tokenScope(Supplier<Stream<@Nullable String>> options) {
+  /// @param options the members of the request that only affect the response; `NONE` if absent
+  default String tokenScope(Supplier<Stream<String>> options) {
     return "";
   }
 

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-record ChangeWiring(Environment environment, LocalNodes nodes, StartupState state) {
+record RetentionWiring(Environment environment, LocalNodes nodes, StartupState state) {
   /// Returns the conditions that must all hold before a split parent is dropped.
   List<Predicate<StorageReplica>> start(
       TaskRunner runner,
