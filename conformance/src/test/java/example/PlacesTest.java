@@ -11,20 +11,17 @@ import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
-import software.amazon.awssdk.services.dynamodb.model.AttributeDefinition;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
-import software.amazon.awssdk.services.dynamodb.model.BillingMode;
-import software.amazon.awssdk.services.dynamodb.model.KeySchemaElement;
-import software.amazon.awssdk.services.dynamodb.model.KeyType;
-import software.amazon.awssdk.services.dynamodb.model.ScalarAttributeType;
 
 class PlacesTest {
-  @RegisterExtension static final EvenkeelExtension evenkeel = EvenkeelExtension.withFreshTables();
+  @RegisterExtension
+  static final EvenkeelExtension evenkeel =
+      EvenkeelExtension.withFreshTables().withOptions("--init", "src/test/tables");
 
   DynamoDbClient dynamodb;
 
   @BeforeEach
-  void makeTable() {
+  void connect() {
     dynamodb =
         DynamoDbClient.builder()
             .endpointOverride(evenkeel.endpoint())
@@ -32,18 +29,6 @@ class PlacesTest {
             .credentialsProvider(
                 StaticCredentialsProvider.create(AwsBasicCredentials.create("any", "any")))
             .build();
-    dynamodb.createTable(table ->
-        table
-            .tableName("places")
-            .billingMode(BillingMode.PAY_PER_REQUEST)
-            .attributeDefinitions(
-                AttributeDefinition.builder()
-                    .attributeName("city")
-                    .attributeType(ScalarAttributeType.S)
-                    .build())
-            .keySchema(
-                KeySchemaElement.builder().attributeName("city").keyType(KeyType.HASH).build()));
-    dynamodb.waiter().waitUntilTableExists(table -> table.tableName("places"));
   }
 
   @Test
