@@ -608,6 +608,8 @@ public final class SettingKeys {
           "like-aws",
           "Imitate AWS's timing and limits, for tests: slow table changes, quotas, enforced capacity, lagging indexes, late TTL and short-lived shards.");
 
+  public static final SettingKey<Integer> ISOLATED_DATABASES = add(TestSettings.ISOLATED_DATABASES);
+
   public static final SettingKey<Boolean> SHORT_RETENTION =
       toggle(
           "short-retention",

@@ -363,7 +363,7 @@ final class Wiring {
         startupState.version(),
         scheduler.crashes(),
         settings.survey(),
-        () -> testing.startImitation(indexWait, limits));
+        () -> testing.onInitialized(indexWait, limits));
   }
 
   private boolean enforces() {
@@ -611,13 +611,14 @@ final class Wiring {
         testing.addTo(
             all,
             faults -> onItems(items.with(faults), transactions),
-            nodes,
             items.indexWait(),
             new ShardCloser(triggers.context().streams(), router, startupState.version()));
     MonitoringWiring.registerGauges(environment, options.telemetry());
     MemoryPool memory = environment.memory().requests();
     return new MeteredDispatcher(
-        new Operations(served, iam.authorizer(), ErrorMembers::write, Wiring::unexpected, memory),
+        testing.recording(
+            new Operations(
+                served, iam.authorizer(), ErrorMembers::write, Wiring::unexpected, memory)),
         admission.meters(),
         monitoring.requests()::start);
   }

@@ -249,6 +249,7 @@ final class Blueprint {
         "tools.jackson",
         Set.of(
             "data.admin",
+            "control.testing",
             "control.trigger",
             "frontend.http",
             "frontend.api",

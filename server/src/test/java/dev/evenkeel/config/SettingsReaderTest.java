@@ -77,7 +77,7 @@ class SettingsReaderTest {
                     LogLevel.INFO),
                 new AccessSettings(false, null, false, null),
                 ProtectionSettings.NONE,
-                new TestSettings(List.of(), Map.of(), false, 200, false, false),
+                new TestSettings(List.of(), Map.of(), false, 200, false, false, 0),
                 List.of(),
                 Map.of()));
   }
@@ -289,6 +289,18 @@ class SettingsReaderTest {
         "EVENKEEL_LIKE_AWS applies only to a single-process cluster");
     assertRejected(Map.of("capacity", "count"), on, "--capacity must be 'enforce' with --like-aws");
     assertRejected(Map.of("index-wait", "900"), on, "--index-wait cannot be used with --like-aws");
+  }
+
+  @Test
+  void isolatedDatabasesNeedOneRegionInMemory() {
+    assertRejected(
+        Map.of("isolated-databases", "2"),
+        Map.of(),
+        "--isolated-databases requires --in-memory with its test controls");
+    assertRejected(
+        Map.of("isolated-databases", "2", "in-memory", "true", "regions", "one,two"),
+        Map.of(),
+        "--regions cannot be used with --isolated-databases");
   }
 
   @Test

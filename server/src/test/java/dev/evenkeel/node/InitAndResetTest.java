@@ -86,7 +86,8 @@ class InitAndResetTest {
         assertThat(node.run(root, "fault", "error").status()).isZero();
 
         assertThat(node.run(root, "reset").text())
-            .isEqualTo("the server is in its initial state\n");
+            .endsWith(
+                "never struck; check its table and operation\nthe server is in its initial state\n");
         assertThat(user.read("things")).isEqualTo("UnrecognizedClientException");
       }
       assertThat(root.read("things")).isEqualTo("OK");

@@ -14,6 +14,7 @@ public enum FaultKind {
   CONFLICT,
   STALE_READ,
   INDEX_LAG,
+  SHORT_PAGE,
   SLOW_CREATE,
   NO_EXPIRY;
 
