@@ -4,11 +4,6 @@ import dev.evenkeel.config.CommandException;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.frontend.api.Caller;
 import dev.evenkeel.frontend.api.Dispatcher;
-/// Gives each access key and region its own database, which opens at its first request.
-///
-/// The server's first database still authenticates every request, so a rejected one opens nothing.
-/// It also serves the requests that have no key of their own: unsigned ones, the console's, IAM's,
-/// and those with the credentials of IAM, whose policies belong to that database. Thread-safe.
 import dev.evenkeel.frontend.api.Response;
 import dev.evenkeel.frontend.auth.Authenticator;
 import dev.evenkeel.frontend.auth.RequestHead;
@@ -26,6 +21,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
+/// Gives each access key and region its own database, which opens at its first request.
+///
+/// The server's first database still authenticates every request, so a rejected one opens nothing.
+/// It also serves the requests that have no key of their own: unsigned ones, the console's, IAM's,
+/// and those with the credentials of IAM, whose policies belong to that database. Thread-safe.
 final class IsolatedDatabases implements AutoCloseable {
   /// Names a database as `KEY/REGION` in an unsigned request. The launchers cannot sign.
   private static final String HEADER = "x-evenkeel-database";
