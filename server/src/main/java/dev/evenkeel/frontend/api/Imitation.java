@@ -8,7 +8,6 @@ import dev.evenkeel.data.model.Table;
 import java.time.Duration;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// The places where operations are slower or stricter with `--like-aws`. The defaults are the
 /// behaviour without it. A check throws the [ApiException] that AWS would return.
