@@ -162,7 +162,8 @@ class RequestsTest extends TestServerFixture {
     for (String more = ""; ; ) {
       AccessClient.Result page = client.call(operation, request.formatted(more));
       pages.append(sortKeys(page));
-      if (!(members(page).get(last) instanceof AttributeValue key)) {
+      AttributeValue key = members(page).get(last);
+      if (key == null) {
         return pages.toString();
       }
       more = ",'" + start + "':" + JsonText.text(key);

@@ -8,6 +8,7 @@ import dev.evenkeel.tools.client.Responses;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -86,8 +87,9 @@ class SweepTest extends TestServerFixture {
           for (String rest = items; !rest.equals("{}"); ) {
             rest =
                 JsonText.text(
-                    members(call("BatchWriteItem", "{'RequestItems':" + rest + "}"))
-                        .get("UnprocessedItems"));
+                    Objects.requireNonNull(
+                        members(call("BatchWriteItem", "{'RequestItems':" + rest + "}"))
+                            .get("UnprocessedItems")));
           }
         },
         () -> assertThat(stored()).containsExactly("1", "2"));
@@ -103,7 +105,7 @@ class SweepTest extends TestServerFixture {
         () -> {
           AccessClient.Result page = call("Query", query("p", "a", ""));
           List<String> found = new ArrayList<>(sortKeys(page));
-          while (members(page).get("LastEvaluatedKey") instanceof AttributeValue last) {
+          while (members(page).get("LastEvaluatedKey") instanceof AttributeValue.M last) {
             page = call("Query", query("p", "a", ",'ExclusiveStartKey':" + JsonText.text(last)));
             found.addAll(sortKeys(page));
           }

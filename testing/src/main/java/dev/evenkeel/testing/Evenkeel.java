@@ -35,7 +35,12 @@ public record Evenkeel(URI endpoint, String accessKey, String region) {
   /// Adds a fault, which lasts until it ends, is cleared or the server is reset.
   ///
   /// @throws IllegalStateException if the fault is invalid
-  public Injected fault(Fault fault) {
+  public void fault(Fault fault) {
+    inject(fault);
+  }
+
+  /// Like [#fault], and returns a handle that counts the fault's strikes.
+  public Injected inject(Fault fault) {
     return new Injected(admin(), (long) admin().call("fault-add", fault.toJson()).number("id"));
   }
 

@@ -80,7 +80,7 @@ public final class Faults {
   private void end(Predicate<Fault> ends) {
     lock.lock();
     try {
-      for (Fault fault : faults) {
+      for (Fault fault : List.copyOf(faults)) {
         if (ends.test(fault)) {
           faults.remove(fault);
           fault.takeWarning().ifPresent(warnings);

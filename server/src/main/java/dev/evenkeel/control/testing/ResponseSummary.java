@@ -79,7 +79,8 @@ record ResponseSummary(@Nullable String error, @Nullable String message, long it
   private static long responses(JsonParser in) {
     long items = 0;
     for (JsonToken token = in.nextToken(); token != JsonToken.END_ARRAY; token = in.nextToken()) {
-      while (token == JsonToken.START_OBJECT && in.nextName() instanceof String name) {
+      while (token == JsonToken.START_OBJECT && in.nextToken() == JsonToken.PROPERTY_NAME) {
+        String name = in.currentName();
         in.nextToken();
         items += count(name, in);
       }
