@@ -12,6 +12,7 @@ import dev.evenkeel.frontend.http.Regions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -95,10 +96,28 @@ final class IsolatedDatabases implements AutoCloseable {
       }
       CompletableFuture<ResettableServer> opened = new CompletableFuture<>();
       databases.put(name, opened);
+      warnOfOtherRegions(name);
       Thread.ofVirtual().name("isolated-database").start(() -> run(name, parts.group(1), opened));
       return opened;
     } finally {
       lock.unlock();
+    }
+  }
+
+  /// A client with another region than its test's plugin would silently miss its tables, resets and
+  /// assertions on requests. This warns in each database of an access key that has several.
+  private void warnOfOtherRegions(String name) {
+    String key = name.substring(0, name.indexOf('/') + 1);
+    List<String> all =
+        databases.keySet().stream().filter(it -> it.startsWith(key)).sorted().toList();
+    String warning =
+        "with --isolated-databases, "
+            + String.join(" and ", all)
+            + " are separate databases; give all clients of a test the same region";
+    for (String each : all.size() > 1 ? all : List.<String>of()) {
+      var _ =
+          Objects.requireNonNull(databases.get(each))
+              .thenAccept(server -> server.session(each.substring(key.length())).warn(warning));
     }
   }
 

@@ -126,6 +126,8 @@ class SaveAndIsolationTest {
       put(one, "one", "");
       put(two, "two", "");
       assertThat(keys(abroad)).containsExactly("initial");
+      assertThat(one.call("EvenkeelAdmin_1.ClearFaults", "{}").body())
+          .contains("one/eu-west-1 and one/local are separate databases");
       assertThat(keys(one.as("", ""))).as("unsigned").containsExactly("initial");
       assertThat(abroad.call("DescribeTable", "{'TableName':'things'}").get("TableArn"))
           .contains(":eu-west-1:");

@@ -83,7 +83,7 @@ final class SweepReport {
   private static String cause(FaultKind kind) {
     return switch (kind) {
       case ERROR_AFTER_WRITE ->
-          "The write was applied, but its response was an error, so the SDK sent it again. Make the write safe to repeat: use a transaction, whose token prevents a repeat, or a condition on a unique ID, and expect that condition to fail.";
+          "The write was applied, but its response was an error, so the SDK sent it again. Make the write safe to repeat: use a condition on a unique ID, and expect that condition to fail. Or use a transaction, and retry it with the same token if it is canceled.";
       case UNPROCESSED ->
           "A batch can succeed in part, and the SDK does not send the rest. Send UnprocessedItems or UnprocessedKeys again until none are left.";
       case SHORT_PAGE ->
@@ -134,7 +134,8 @@ final class SweepReport {
       return "Fault sweep passed: " + total + ".";
     }
     if (details.isEmpty()) {
-      return "Fault sweep failed: no fault struck. Check that the action reads or writes items on this server.";
+      return "Fault sweep failed: no fault struck. Check that the action reads or writes items on this server"
+          + (missed.isEmpty() ? "." : ", and that the option 'only' is spelled as in a report.");
     }
     return failed.isEmpty()
         ? "Fault sweep failed."

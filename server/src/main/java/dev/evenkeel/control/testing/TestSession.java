@@ -74,7 +74,8 @@ public final class TestSession {
     }
   }
 
-  void warn(String warning) {
+  /// The next response of a control carries the warning.
+  public void warn(String warning) {
     if (warnings.size() < WARNINGS_MAX) {
       warnings.add(PlainText.line(warning));
     } else if (warnings.size() == WARNINGS_MAX) {
