@@ -4,13 +4,10 @@ import dev.evenkeel.control.testing.TestOperations;
 import dev.evenkeel.data.model.ApiException;
 import dev.evenkeel.frontend.api.Caller;
 import dev.evenkeel.frontend.api.Dispatcher;
-import dev.evenkeel.frontend.api.Origin;
+import dev.evenkeel.frontend.api.ForwardingCaller;
 import dev.evenkeel.frontend.api.Response;
-import dev.evenkeel.frontend.api.wire.ResponseBudget;
-import dev.evenkeel.platform.telemetry.MeteredRequest;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.jspecify.annotations.Nullable;
 
 /// The operations of a database that a reset may close. A closed database never responds, so this
 /// keeps track of the requests in progress. Thread-safe.
@@ -83,7 +80,7 @@ final class ResettableDispatcher implements Dispatcher {
     return ApiException.of(ApiException.Kind.SERVICE_UNAVAILABLE, "The server is being reset");
   }
 
-  private final class Pending implements Caller {
+  private final class Pending implements ForwardingCaller {
     private final Caller caller;
     private final boolean isReset;
 
@@ -118,28 +115,8 @@ final class ResettableDispatcher implements Dispatcher {
     }
 
     @Override
-    public Origin origin() {
-      return caller.origin();
-    }
-
-    @Override
-    public ResponseBudget budget() {
-      return caller.budget();
-    }
-
-    @Override
-    public @Nullable MeteredRequest metered() {
-      return caller.metered();
-    }
-
-    @Override
-    public void offload(Runnable work) {
-      caller.offload(work);
-    }
-
-    @Override
-    public boolean hasDisconnected() {
-      return caller.hasDisconnected();
+    public Caller original() {
+      return caller;
     }
   }
 }

@@ -4,9 +4,8 @@ import dev.evenkeel.data.admin.RequestList;
 import dev.evenkeel.data.model.FaultKind;
 import dev.evenkeel.data.model.InternalTable;
 import dev.evenkeel.frontend.api.Caller;
-import dev.evenkeel.frontend.api.Origin;
+import dev.evenkeel.frontend.api.ForwardingCaller;
 import dev.evenkeel.frontend.api.Response;
-import dev.evenkeel.frontend.api.wire.ResponseBudget;
 import dev.evenkeel.frontend.policy.Access;
 import dev.evenkeel.platform.telemetry.MeteredRequest;
 import java.math.BigDecimal;
@@ -24,9 +23,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// One request of a client, and what it did. It stands in for the request's caller until the
-/// response, and is then kept by the [RequestLog]. Thread-safe.
-final class RecordedCall implements Caller {
+/// One request of a client, and what it did. It replaces the request's caller until the response,
+/// and is then kept by the [RequestLog]. Thread-safe.
+final class RecordedCall implements ForwardingCaller {
   private static final int PARAMETER_BYTES_MAX = 2_000;
   private static final int MESSAGE_CHARS_MAX = 500;
   private static final int SHOWN_CHARS_MAX = 300;
@@ -229,27 +228,7 @@ final class RecordedCall implements Caller {
   }
 
   @Override
-  public Origin origin() {
-    return caller.origin();
-  }
-
-  @Override
-  public ResponseBudget budget() {
-    return caller.budget();
-  }
-
-  @Override
-  public @Nullable MeteredRequest metered() {
-    return caller.metered();
-  }
-
-  @Override
-  public void offload(Runnable work) {
-    caller.offload(work);
-  }
-
-  @Override
-  public boolean hasDisconnected() {
-    return caller.hasDisconnected();
+  public Caller original() {
+    return caller;
   }
 }
