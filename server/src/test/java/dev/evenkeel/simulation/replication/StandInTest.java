@@ -58,6 +58,16 @@ class StandInTest {
     // Let the rebalancer finish.
     calls.sleep(10 * SECOND);
     original = members();
+    // A node that still has a moved replica would replace the absent member at once, with its
+    // items.
+    long group = Long.parseLong(partition().partition());
+    calls.await(
+        "the moved replicas are deleted",
+        () ->
+            calls.region.nodes().stream()
+                    .filter(node -> requireNonNull(node.storage()).replica(group) != null)
+                    .count()
+                == original.size());
     follower =
         storageReplicas().stream()
             .filter(node -> node.number() != partition().leader())

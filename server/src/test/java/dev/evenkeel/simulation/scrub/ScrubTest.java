@@ -355,6 +355,10 @@ class ScrubTest {
     }
     region.calls.ok("VerifyArchive", "{}");
     calls.sleep(15 * SECOND);
+    // The old log may have been archived again meanwhile, and would be a separate copy.
+    for (String kind : List.of("/log/", "/journal/")) {
+      region.archive.objects.delete(region.archive.names(kind));
+    }
     if (restarts) {
       region.storageNodes().forEach(ZonedNode::stop);
       region.storageNodes().forEach(node -> node.resume(false));
