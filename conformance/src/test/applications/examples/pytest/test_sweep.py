@@ -22,7 +22,7 @@ def orders(evenkeel):
     def keys(*names):
         return [{"AttributeName": name, "KeyType": ("HASH", "RANGE")[i]} for i, name in enumerate(names)]
 
-    table = boto3.resource("dynamodb").create_table(
+    table = boto3.resource("dynamodb", endpoint_url=evenkeel.endpoint).create_table(
         TableName="orders",
         BillingMode="PAY_PER_REQUEST",
         AttributeDefinitions=[{"AttributeName": name, "AttributeType": "S"} for name in ORDERS[0]],
@@ -129,7 +129,8 @@ def test_runner_prints_warnings_and_the_requests_of_a_failure(tmp_path):
     (tmp_path / "test_a.py").write_text(
         "import boto3\n"
         "def test_a(evenkeel): evenkeel.fault('error', table='plaecs')\n"
-        "def test_b(evenkeel): assert not boto3.client('dynamodb').scan(TableName='places')\n"
+        "def test_b(evenkeel):\n"
+        "    assert not boto3.client('dynamodb', endpoint_url=evenkeel.endpoint).scan(TableName='places')\n"
     )
     output = subprocess.run(
         [sys.executable, "-m", "pytest", "-p", "evenkeel.pytest_plugin"],
