@@ -1,5 +1,6 @@
 package dev.evenkeel.node;
 
+import java.util.function.Consumer;
 import dev.evenkeel.cluster.catalogue.ClusterVersion;
 import dev.evenkeel.cluster.catalogue.DeletionMarks;
 import dev.evenkeel.cluster.catalogue.IamStore;
@@ -391,7 +392,7 @@ final class ArchiveWiring {
       Lifecycle lifecycle,
       Telemetry telemetry,
       Autoadmin autoadmin,
-      TransferStore transfers,
+      TransferStore transfers, Consumer<ArchiveContext> startTransfers,
       ScheduleRunner schedules,
       Supplier<String> keyProblem,
       RecoveryPoint point) {
@@ -427,7 +428,7 @@ final class ArchiveWiring {
     runner.start(new RestoreCoordinator(context, autoadmin.partitions()::preload).task());
     runner.start(
         new ArchiveCleaner(context, marks, schedules::active, this::referenceMicros).task());
-    new TransferWorker(context, options.buckets, new TextFormats()).start(runner);
+    startTransfers.accept(context);
     ArchiveWatch watch = new ArchiveWatch(context);
     runner.start(watch.task());
     ArchiveAuditor auditor = new ArchiveAuditor(context, archiver);

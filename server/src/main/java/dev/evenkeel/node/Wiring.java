@@ -152,7 +152,7 @@ final class Wiring {
   private final RegionView region;
   private final CatalogueRefresher refresher;
   private final @Nullable ArchiveWiring archiving;
-  private final TransferStore transfers;
+  private final TransferWiring transfers;
   private final Autoadmin autoadmin;
   private final ScrubStore scrubs;
   private final IamStore identities;
@@ -205,7 +205,7 @@ final class Wiring {
     this.scrubs = new ScrubStore(system, catalogue);
     this.identities = new IamStore(system, catalogue.iam(), refresher, startupState.version());
     this.iam = newIam();
-    this.transfers = new TransferStore(system, options.retention().tokens());
+    
     this.archiving = options.archive() == null ? null : newArchiving(options.archive());
     if (archiving != null) {
       lifecycle.add(archiving.readers());
@@ -224,6 +224,7 @@ final class Wiring {
                 archived(archive -> archive::awaitEnd),
                 testing::holds));
     this.triggers = newTriggers();
+    this.transfers = new TransferWiring(new TransferStore(system, options.retention().tokens()), triggers.context().identity());
   }
 
   private ArchiveWiring newArchiving(ArchiveWiring.Options archive) {
@@ -322,7 +323,7 @@ final class Wiring {
       runner.start(fleet.permitTask());
     }
     ItemService items = newItemService(admission, indexWait);
-    DisasterStatus disaster = startArchive(schedules);
+    DisasterStatus disaster = startArchive(schedules, admission);
     lifecycle.add(triggers).start(runner);
     startScrub(propagator, fleet);
 
@@ -480,8 +481,7 @@ final class Wiring {
             new BackfillJobs(catalogue),
             autoadmin.splits(),
             autoadmin.backups(),
-            transfers,
-            scrub),
+            transfers.store(), scrub),
         archived(archive ->
             archive.restorer(
                 autoadmin,
@@ -594,7 +594,7 @@ final class Wiring {
     control.addAll(
         ReplicaAutoScaling.operations(tables.tables(), global.tables().scaling(), tasks));
     control.addAll(BackupOperations.of(tables, backupArchive()));
-    control.addAll(transferOperations(tables, policies));
+    control.addAll(transfers.operations(tables, policies, startupState.version(), archiving, backupArchive()));
     control.addAll(
         TriggerOperations.of(
             triggers, iam.authorizer(), startupState.version(), tables.ids()::table));
@@ -676,18 +676,6 @@ final class Wiring {
     return all;
   }
 
-  private List<Operation> transferOperations(TableService tables, PolicyRules policies) {
-    TransferRequests requests =
-        new TransferRequests(
-            transfers,
-            buckets(),
-            startupState.version(),
-            backupArchive(),
-            tables.ids(),
-            tables.imitation());
-    return TransferOperations.of(tables, policies, requests, archived(ArchiveWiring::importErrors));
-  }
-
   private LongFunction<List<KeyUsage>> hotKeys(TableAdmission admission) {
     if (!isMultiProcess) {
       return table -> KeyUsage.top(admission.hot().of(table));
@@ -697,7 +685,7 @@ final class Wiring {
     return collector::collect;
   }
 
-  private DisasterStatus startArchive(ScheduleRunner schedules) {
+  private DisasterStatus startArchive(ScheduleRunner schedules, TableAdmission admission) {
     @Nullable ArchiveOptions log = options.archive() == null ? null : options.archive().log();
     Clock time = nodes.peers().time();
     Duration interval =
@@ -719,9 +707,7 @@ final class Wiring {
                     scheduler,
                     lifecycle,
                     options.telemetry(),
-                    autoadmin,
-                    transfers,
-                    schedules,
+                    autoadmin, transfers.store(), transfers.worker(runner, buckets(), router, admission), schedules,
                     options.encryption()::problem,
                     point);
     if (archiving != null) {

@@ -59,6 +59,7 @@ final class SystemRecordSamples {
           Map.entry("removed-keys", "cluster.catalogue.RemovedKeys#CODEC"),
           Map.entry("peers", "service.globaltable.peer.PeerStore#CODEC"),
           Map.entry("replica-status/*", "service.globaltable.StatusStore#CODEC"),
+          Map.entry("bulk-put-hosts", "control.membership.CopyGuard#CODEC"),
           Map.entry("transfer/*", "cluster.catalogue.TransferItem#CODEC"),
           Map.entry("transfer-token/*/*", "cluster.catalogue.TransferStore#TOKEN"),
           Map.entry("alarms", "control.alarm.AlarmBook#CODEC"),

@@ -25,7 +25,7 @@ class RequestsTest {
           "RestoreTableToPointInTime",
           "ExportTableToPointInTime",
           "ImportTable",
-          "SearchVectors",
+          "StartBulkPutItems", "DescribeBulkOperation", "CancelBulkOperation", "SearchVectors",
           "DescribeExport",
           "DescribeGlobalTable",
           "DescribeGlobalTableSettings",

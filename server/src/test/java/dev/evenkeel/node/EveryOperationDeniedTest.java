@@ -79,6 +79,8 @@ class EveryOperationDeniedTest {
       'TargetTableName':'copy','SourceTableName':'things','StreamArn':'$T/stream/2026-01-01T00:00:00.000',
       'ShardId':'shardId-00000000000000000000-00000000','ShardIteratorType':'LATEST','ShardIterator':'$T/stream/x|y|z',
       'ExportArn':'$T/export/1','ImportArn':'$T/import/1','GlobalTableName':'things',
+      'BulkOperationArn':'arn:aws:dynamodb:local:000000000000:bulk-operation/1',
+      'InputS3Configuration':{'S3Bucket':'bucket','InputFormat':'ION'},'OutputS3Configuration':{'OutputType':['ERROR']},
       'Statement':'SELECT * FROM things','Statements':[{'Statement':'SELECT * FROM things'}],
       'TransactStatements':[{'Statement':'SELECT * FROM things'}],'ContributorInsightsAction':'ENABLE',
       'TimeToLiveSpecification':{'Enabled':true,'AttributeName':'t'},

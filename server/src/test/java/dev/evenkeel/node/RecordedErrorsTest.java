@@ -48,7 +48,6 @@ class RecordedErrorsTest {
           UpdateGlobalTable | {'GlobalTableName':'things','ReplicaUpdates':[{'Create':{'RegionName':'far'}}]} | version 2017.11.29 is not supported
           UpdateGlobalTable | {'GlobalTableName':'things','ReplicaUpdates':[{'Delete':{'RegionName':'far'}}]} | GlobalTableNotFoundException
           UpdateGlobalTableSettings | {'GlobalTableName':'things'} | GlobalTableNotFoundException
-          StartBulkPutItems | {} | does not support StartBulkPutItems
           EnableKinesisStreamingDestination | {} | does not support EnableKinesisStreamingDestination
           GetItem | {'TableName':'arn:aws:dynamodb:local:000000000000:chair/things','Key':KEY} | chair/things' at 'tableName' failed to satisfy constraint: Invalid resource type
           TransactGetItems | {'TransactItems':[{'Get':{'TableName':FOREIGN,'Key':KEY}}]} | at 'transactItems.1.member.get.tableName' failed to satisfy constraint: Invalid AWS region

@@ -36,7 +36,7 @@ public final class PartitionLimiter {
   }
 
   private record Sides(
-      Side reads, Side writes, LongAdder followerWrites, LoadShedder.Tenant tenant) {}
+      Side reads, Side writes, LongAdder followerWrites, LongAdder bulkWrites, LoadShedder.Tenant tenant) {}
 
   /// The bucket and demand counter for either reads or writes.
   private static final class Side {
@@ -61,8 +61,7 @@ public final class PartitionLimiter {
           new Sides(
               new Side(READS, node.burstSeconds(), now),
               new Side(WRITES, node.burstSeconds(), now),
-              new LongAdder(),
-              node.loadShedder().tenant(owner));
+              new LongAdder(), new LongAdder(), node.loadShedder().tenant(owner));
       sides = owner == 0 ? null : known;
     }
     return known;
@@ -94,10 +93,10 @@ public final class PartitionLimiter {
   }
 
   /// Counts writes that this replica applied as a follower.
-  public void recordFollowerWrite(long halves) {
+  public void recordFollowerWrite(long halves, boolean isOfClient) {
     if (isClientTable()) {
       Sides all = sides();
-      all.followerWrites.add(halves);
+      all.followerWrites.add(isOfClient ? halves : 0);
       node.loadShedder().recordFollowerWrite(all.tenant, halves);
     }
   }
@@ -120,7 +119,7 @@ public final class PartitionLimiter {
 
   public void recordRead(long halves) {
     if (node.isClientTable(table)) {
-      record(sides(), sides().reads, halves);
+      record(sides(), sides().reads, sides().reads.demand, halves);
     }
   }
 
@@ -130,18 +129,22 @@ public final class PartitionLimiter {
 
   public void recordWrite(long halves) {
     if (node.isClientTable(table)) {
-      record(sides(), sides().writes, halves);
+      record(sides(), sides().writes, sides().writes.demand, halves); } }
+
+  public void recordBulkWrite(long halves) {
+    if (node.isClientTable(table)) {
+      record(sides(), sides().writes, sides().bulkWrites, halves);
     }
   }
 
-  private void record(Sides all, Side side, long halves) {
+  private void record(Sides all, Side side, LongAdder demand, long halves) {
     if (node.enforces()) {
       side.bucket.correct(halves);
     }
     if (halves > 0) {
       lastUnits = (int) (halves / 2);
     }
-    side.demand.add(halves);
+    demand.add(halves);
     all.tenant.consumed.add(halves);
   }
 
@@ -156,13 +159,19 @@ public final class PartitionLimiter {
     return known == null ? 0 : known.reads.demand.sum();
   }
 
-  /// Returns the total write demand from clients, including rejected requests.
+  /// Returns the total write demand from clients and bulk puts, including rejected requests.
   public long writeDemand() {
+    @Nullable Sides known = sides;
+    return known == null ? 0 : known.writes.demand.sum() + known.bulkWrites.sum();
+  }
+
+  /// Jobs slow down for clients, so this omits what bulk puts have written.
+  public long clientWriteDemand() {
     @Nullable Sides known = sides;
     return known == null ? 0 : known.writes.demand.sum();
   }
 
-  /// Returns the total of [#recordFollowerWrite].
+  /// Returns the clients' part of [#recordFollowerWrite].
   public long followerWrites() {
     @Nullable Sides known = sides;
     return known == null ? 0 : known.followerWrites.sum();

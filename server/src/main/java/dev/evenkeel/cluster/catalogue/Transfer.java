@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// An export or an import. Times are epoch milliseconds.
+/// An export, an import or a bulk put. Times are epoch milliseconds.
 ///
 /// @param id sorts by start time; see `Backup.newId`
 /// @param table the table's number
@@ -75,17 +75,44 @@ public record Transfer(
       List<String> header)
       implements Spec {}
 
+  /// A load into an existing table. Since cluster version 6.
+  ///
+  /// @param unitsMax the most write units per second, or 0 for no limit
+  public record BulkPut(Import input, Output output, long unitsMax) implements Spec {
+    @Override
+    public String bucket() {
+      return input.bucket();
+    }
+
+    @Override
+    public String prefix() {
+      return input.prefix();
+    }
+  }
+
+  /// Where a bulk put reports the items that it has not written, and which of them.
+  public record Output(String bucket, String prefix, boolean hasErrors, boolean hasConditionFailures) {}
+
+  public boolean isBulkPut() {
+    return spec instanceof BulkPut;
+  }
+
   public boolean isExport() {
     return spec instanceof Export;
   }
 
-  /// Returns `export` or `import`.
   public String kind() {
-    return isExport() ? "export" : "import";
+    return switch (spec) {
+      case Export _ -> "export";
+      case Import _ -> "import";
+      case BulkPut _ -> "bulk-put";
+    };
   }
 
   public String arn() {
-    return tableArn + "/" + kind() + "/" + id;
+    return isBulkPut()
+        ? tableArn.substring(0, tableArn.lastIndexOf(':') + 1) + "bulk-operation/" + id
+        : tableArn + "/" + kind() + "/" + id;
   }
 
   public String tableName() {

@@ -47,16 +47,29 @@ final class TransferItem {
                     .put("reason", problem.reason())
                     .put("since", problem.sinceMillis())
                     .toValue())
-        .put(
-            "end",
-            state.end(),
-            end ->
-                new ItemFields()
-                    .put("status", end.status().name())
-                    .put("time", end.millis())
-                    .put("code", end.code())
-                    .put("message", end.message())
-                    .toValue());
+        .put("end", state.end(), TransferItem::value)
+        .put("bulk", transfer.isBulkPut() ? state.bulk() : null, TransferItem::value);
+  }
+
+  private static AttributeValue value(TransferState.End end) {
+    return new ItemFields()
+        .put("status", end.status().name())
+        .put("time", end.millis())
+        .put("code", end.code())
+        .put("message", end.message())
+        .toValue();
+  }
+
+  private static AttributeValue value(BulkProgress bulk) {
+    return new ItemFields()
+        .put("serial", bulk.serial())
+        .put("listing", bulk.listing())
+        .put("total", bulk.totalBytes())
+        .put("object", bulk.object())
+        .put("index", bulk.index())
+        .putList("failed", bulk.failed(), record -> N.of(record))
+        .put("result", bulk.result(), TransferItem::value)
+        .toValue();
   }
 
   private static ItemFields spec(Transfer.Spec spec) {
@@ -79,6 +92,13 @@ final class TransferItem {
               .put("compression", source.compression().name())
               .put("delimiter", String.valueOf(source.delimiter()))
               .putList("header", source.header(), S::new);
+      case Transfer.BulkPut(var input, var output, long unitsMax) ->
+          spec(input)
+              .put("outputBucket", output.bucket())
+              .put("outputPrefix", output.prefix())
+              .put("reportsErrors", output.hasErrors())
+              .put("reportsConditions", output.hasConditionFailures())
+              .put("units", unitsMax);
     };
   }
 
@@ -92,7 +112,7 @@ final class TransferItem {
         item.text("fingerprint"),
         item.has("export")
             ? export(ItemFields.of(item.value("export")))
-            : source(ItemFields.of(item.value("import"))),
+            : item.has("import") ? source(ItemFields.of(item.value("import"))) : bulkPut(ItemFields.of(item.value("bulk-put"))),
         item.number("started"),
         new TransferState(
             TransferState.Stage.valueOf(item.text("stage")),
@@ -105,7 +125,26 @@ final class TransferItem {
                 item.number("errors"),
                 item.text("firstError")),
             item.optional("problem", problem -> problem(ItemFields.of(problem))),
-            item.optional("end", end -> end(ItemFields.of(end)))));
+            item.optional("end", end -> end(ItemFields.of(end))),
+   item.has("bulk") ? bulk(ItemFields.of(item.value("bulk"))) : BulkProgress.NONE));
+  }
+
+  private static Transfer.BulkPut bulkPut(ItemFields spec) {
+    return new Transfer.BulkPut(
+        source(spec),
+        new Transfer.Output(spec.text("outputBucket"), spec.text("outputPrefix"), spec.bool("reportsErrors"), spec.bool("reportsConditions")),
+        spec.number("units"));
+  }
+
+  private static BulkProgress bulk(ItemFields bulk) {
+    return new BulkProgress(
+        bulk.number("serial"),
+        bulk.number("listing"),
+        bulk.number("total"),
+        (int) bulk.number("object"),
+        bulk.number("index"),
+        bulk.list("failed", ItemFields::asNumber),
+        bulk.optional("result", end -> end(ItemFields.of(end))));
   }
 
   private static Transfer.Export export(ItemFields spec) {

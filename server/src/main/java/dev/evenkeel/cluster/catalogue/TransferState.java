@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// @param done the shares that are complete
 /// @param problem why the last attempt has failed; null after a success
 /// @param end null while the transfer is running
+/// @param bulk [BulkProgress#NONE] except in a bulk put
 public record TransferState(
     Stage stage,
     int shares,
@@ -17,7 +18,7 @@ public record TransferState(
     List<Claim> claims,
     Counts counts,
     @Nullable Problem problem,
-    @Nullable End end) {
+    @Nullable End end, BulkProgress bulk) {
   public static final int SHARES_MAX = 256;
 
   /// Stored by name.
@@ -28,8 +29,10 @@ public record TransferState(
     LIST,
     READ,
     MERGE,
-    LOAD
-  }
+ LOAD,
+ PUT,
+ FENCE
+ }
 
   /// The names are those of the API.
   public enum Status {
@@ -61,7 +64,7 @@ public record TransferState(
   }
 
   public static TransferState first(Stage stage) {
-    return new TransferState(stage, 1, List.of(), List.of(), Counts.NONE, null, null);
+    return new TransferState(stage, 1, List.of(), List.of(), Counts.NONE, null, null, BulkProgress.NONE);
   }
 
   public @Nullable Claim claim(int share) {
@@ -79,32 +82,45 @@ public record TransferState(
         done,
         Stream.concat(claimsWithout(claim.share).stream(), Stream.of(claim)).toList(),
         counts,
-        problem,
-        end);
+        problem, end, bulk);
   }
 
   public TransferState with(Problem next) {
-    return new TransferState(stage, shares, done, claims, counts, next, end);
+    return new TransferState(stage, shares, done, claims, counts, next, end, bulk);
   }
 
   public TransferState with(End next) {
     return end != null
         ? this
-        : new TransferState(stage, shares, List.of(), List.of(), counts, null, next);
+        : new TransferState(stage, shares, List.of(), List.of(), counts, null, next, bulk);
   }
 
   /// Completes an open share, and begins the next stage if it was the last one.
   public TransferState completing(int share, Counts added, Stage next, int nextShares) {
     return done.size() + 1 == shares
-        ? new TransferState(next, nextShares, List.of(), List.of(), counts.plus(added), null, null)
+        ? new TransferState(next, nextShares, List.of(), List.of(), counts.plus(added), null, null, bulk)
         : new TransferState(
             stage,
             shares,
             Stream.concat(done.stream(), Stream.of(share)).toList(),
             claimsWithout(share),
-            counts.plus(added),
-            null,
-            null);
+            counts.plus(added), null, null, bulk);
+  }
+
+  /// Stores the checkpoint of a bulk put. Progress ends any period of failures.
+  public TransferState with(Counts total, BulkProgress next) {
+    return new TransferState(stage, shares, done, claims, total, total.items > counts.items ? null : problem, end, next);
+  }
+
+  /// Begins the last stage of a bulk put. Only a cancellation replaces an earlier result.
+  public TransferState stopping(End result) {
+    if (end != null
+        || bulk.isCancelled()
+        || (bulk.result() != null && result.status != Status.CANCELLED)) {
+      return this;
+    }
+    return new TransferState(
+        Stage.FENCE, 1, List.of(), List.of(), counts, null, null, bulk.with(result));
   }
 
   private List<Claim> claimsWithout(int share) {

@@ -9,7 +9,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// Stores the exports and imports in the system table, under `transfer/<id>`. The item
+/// Stores the exports, imports and bulk puts in the system table, under `transfer/<id>`. The item
 /// `transfer-token/<token>` holds the ID of the transfer that a client token has started. All
 /// methods except [#cachedRunning] and [#cachedJobs] block.
 public final class TransferStore implements JobSource {
@@ -144,6 +144,8 @@ public final class TransferStore implements JobSource {
           case LIST, READ -> "reading bucket " + transfer.spec().bucket();
           case MERGE -> "sorting the items";
           case LOAD -> "loading the table";
+          case PUT -> "writing the items of bucket " + transfer.spec().bucket();
+          case FENCE -> "stopping the writes";
         };
     // The state keeps the problem during a retry, which may succeed after many minutes.
     OptionalLong retry =
@@ -161,7 +163,7 @@ public final class TransferStore implements JobSource {
             new JobStatus.Amount(
                 meter(transfer),
                 (double) state.done().size() / Math.max(1, state.shares()),
-                state.stage() == TransferState.Stage.MERGE ? state.counts().bytes() : 0,
+                state.stage() == TransferState.Stage.MERGE ? state.counts().bytes() : state.bulk().totalBytes(),
                 state.stage() == TransferState.Stage.WRITE ? transfer.table() : 0))
         .withProgress(state.done().size(), state.shares())
         .withProblem(

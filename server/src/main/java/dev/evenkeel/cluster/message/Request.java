@@ -51,6 +51,25 @@ public sealed interface Request {
     }
   }
 
+  /// Puts distinct items of a bulk put in order, and skips those below the [BulkPosition]. A late
+  /// or repeated request therefore writes nothing twice. Since cluster version 6.
+  ///
+  /// The position passes every record before the last one written. The sender must therefore
+  /// include all earlier records of the partition that are neither written nor reported as failed.
+  ///
+  /// The response is `Batch`, in which a skipped write counts as done. Nothing after the first
+  /// failure is written: each later part is a failure too, or `TooLarge`. If the bulk put has ended
+  /// or was replaced, the response is a failed condition that carries the position.
+  ///
+  /// @param records the number of each write's record in the input, ascending
+  record BulkPut(long group, long serial, String job, List<Long> records, List<ItemWrite> writes)
+      implements Change {}
+
+  /// Makes the partition reject all further writes of a bulk put. The response is `Applied`, or a
+  /// failed condition that carries the [BulkPosition] if it already does. So the serial 0 only
+  /// reads the position. Since cluster version 6.
+  record EndBulkPut(long group, long serial, String job) implements Change {}
+
   /// Sets the schema that applies to subsequent changes. Has no effect unless its generation is
   /// higher than the partition's current one.
   record Configure(long group, PartitionSchema schema) implements Change {}

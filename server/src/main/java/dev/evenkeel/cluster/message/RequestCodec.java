@@ -48,6 +48,8 @@ public final class RequestCodec {
   private static final int CLOSE_TIME = 0x30;
   private static final int SEARCH_VECTORS = 0x31;
   private static final int CLOSE_SHARD = 0x32;
+  private static final int BULK_PUT = 0x38;
+  private static final int END_BULK_PUT = 0x39;
 
   private static final int PUT = 0x01;
   private static final int DELETE = 0x02;
@@ -74,6 +76,9 @@ public final class RequestCodec {
         out.int8(isBulkLoad ? LOAD : BATCH_WRITE).int64(group).varint(writes.size());
         writes.forEach(write -> write(write, out));
       }
+      case Request.BulkPut put -> write(put, out.int8(BULK_PUT).int64(put.group()));
+      case Request.EndBulkPut(long group, long serial, var job) ->
+          out.int8(END_BULK_PUT).int64(group).int64(serial).text(job);
       case Request.Configure(long group, var schema) ->
           out.int8(CONFIGURE).int64(group).bytes(SchemaCodec.encode(schema));
       case Request.Retire(long group) -> out.int8(RETIRE).int64(group);
@@ -175,6 +180,8 @@ public final class RequestCodec {
           case WRITE -> new Request.Write(group, itemWrite(in));
           case BATCH_WRITE, LOAD -> batchWrite(group, in, kind == LOAD);
           case CONFIGURE -> new Request.Configure(group, SchemaCodec.partition(in.bytes()));
+          case BULK_PUT -> bulkPut(group, in);
+          case END_BULK_PUT -> new Request.EndBulkPut(group, in.int64(), in.text());
           case RETIRE -> new Request.Retire(group);
           case CLOSE_TIME -> new Request.CloseTime(group, in.int64());
           case CLOSE_SHARD -> new Request.CloseShard(group, in.text(), in.int64());
@@ -229,13 +236,17 @@ public final class RequestCodec {
   private static int itemBytes(Request request) {
     return switch (request) {
       case Request.Write(long _, ItemWrite write) -> write.bytes();
-      case Request.BatchWrite(long _, var writes, _) ->
-          writes.stream().mapToInt(write -> BYTES_TYPICAL + write.bytes()).sum();
+      case Request.BatchWrite batch -> writeBytes(batch.writes());
+      case Request.BulkPut put -> writeBytes(put.writes());
       case Request.ApplyIndexBatch(long _, var batch) -> IndexBatchCodec.bytes(batch);
       case Request.Prepare(_, _, var actions) -> itemBytes(actions);
       case Request.Transact(_, _, var actions) -> itemBytes(actions);
       default -> 0;
     };
+  }
+
+  private static int writeBytes(List<ItemWrite> writes) {
+    return writes.stream().mapToInt(write -> BYTES_TYPICAL + write.bytes()).sum();
   }
 
   private static int itemBytes(List<TransactionAction> actions) {
@@ -299,6 +310,23 @@ public final class RequestCodec {
       writes.add(itemWrite(in));
     }
     return new Request.BatchWrite(group, writes, isBulkLoad);
+  }
+
+  private static void write(Request.BulkPut put, WireWriter out) {
+    out.int64(put.serial()).text(put.job()).varint(put.writes().size());
+    for (int i = 0; i < put.writes().size(); i++) {
+      write(put.writes().get(i), out.int64(put.records().get(i)));
+    }
+  }
+
+  private static Request bulkPut(long group, WireReader in) throws IOException {
+    Request.BulkPut put =
+        new Request.BulkPut(group, in.int64(), in.text(), new ArrayList<>(), new ArrayList<>());
+    for (int left = in.count(Request.WRITES_MAX); left > 0; left--) {
+      put.records().add(in.int64());
+      put.writes().add(itemWrite(in));
+    }
+    return put;
   }
 
   private static Request backfillExpiry(long group, WireReader in) throws IOException {

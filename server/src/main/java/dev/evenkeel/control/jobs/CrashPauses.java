@@ -51,7 +51,8 @@ public final class CrashPauses {
       case "restore" -> List.of(Work.RESTORE, Work.REPLAY);
       case "export" -> List.of(Work.EXPORT, Work.REPLAY);
       case "import" -> List.of(Work.IMPORT, Work.RESTORE);
-      case "backfill" -> List.of(Work.INDEX_BACKFILL);
+      case "bulk-put" -> List.of(Work.IMPORT);
+ case "backfill" -> List.of(Work.INDEX_BACKFILL);
       case "scrub" -> List.of(Work.SCRUB, Work.REPLAY);
       default -> List.of();
     };

@@ -56,7 +56,7 @@ public final class ClientTraffic {
     boolean followsAnotherProcess = table.id() == replica.partition().table() && nodes.size() == 1;
     PartitionLimiter limiter = replica.limiter();
     return limiter.readDemand()
-        + limiter.writeDemand()
+        + limiter.clientWriteDemand()
         + (followsAnotherProcess ? limiter.followerWrites() : 0);
   }
 }

@@ -55,7 +55,8 @@ public final class StoredKeys {
     SPLIT_RECORD(15),
     REPLICA_STATE(16),
     LOST_RANGE(17),
-    REPLICATION_STATE(18);
+    REPLICATION_STATE(18),
+    BULK_POSITION(24);
 
     private final byte number;
 
@@ -273,6 +274,11 @@ public final class StoredKeys {
   /// Returns the key of a partition's progress in replicating a global table.
   public static byte[] replicationState(long group) {
     return start(group, Kind.REPLICATION_STATE).toByteArray();
+  }
+
+  /// Returns the key of a partition's progress in its table's latest bulk put.
+  public static byte[] bulkPosition(long group) {
+    return start(group, Kind.BULK_POSITION).toByteArray();
   }
 
   /// Returns the key of the item that a lock protects.

@@ -233,6 +233,14 @@ public final class ApiException extends ExpectedException {
     return of(Kind.INTERNAL, message);
   }
 
+  /// Whether a valid request was throttled.
+  public boolean isThrottle() {
+    return switch (kind) {
+      case PROVISIONED_THROUGHPUT_EXCEEDED, THROTTLING, REQUEST_LIMIT_EXCEEDED -> true;
+      default -> false;
+    };
+  }
+
   public Kind kind() {
     return kind;
   }

@@ -40,12 +40,7 @@ public final class MissingOperations {
       case "UpdateGlobalTableSettings" -> ofLegacyUpdate(body, "");
       case "EnableKinesisStreamingDestination",
           "DisableKinesisStreamingDestination",
-          "UpdateKinesisStreamingDestination",
-          "StartBulkOperation",
-          "StartBulkPutItems",
-          "DescribeBulkOperation",
-          "ListBulkOperations",
-          "CancelBulkOperation" ->
+          "UpdateKinesisStreamingDestination" ->
           ApiException.of(ApiException.Kind.UNKNOWN_OPERATION, "Evenkeel does not support " + name);
       default -> ApiException.of(ApiException.Kind.UNKNOWN_OPERATION, null);
     };

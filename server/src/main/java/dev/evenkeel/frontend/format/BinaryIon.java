@@ -68,7 +68,7 @@ final class BinaryIon {
     IonReader in = READERS.build(feed);
     try {
       for (int first = object.read(); first >= 0; first = object.read()) {
-        BinaryItem item;
+        ItemRecord item;
         try {
           supply(first);
           item = parse(in, first >> 4);
@@ -77,7 +77,7 @@ final class BinaryIon {
           continue;
         }
         if (item != null) {
-          sink.accept(record++, item);
+          item.sendTo(sink, record++);
         }
       }
     } catch (ItemFormats.MalformedException e) {
@@ -137,7 +137,7 @@ final class BinaryIon {
   }
 
   /// Returns null for a version marker, a symbol table or padding.
-  private @Nullable BinaryItem parse(IonReader in, int type) throws IOException {
+  private @Nullable ItemRecord parse(IonReader in, int type) throws IOException {
     int bytes = feed.value.available();
     try {
       // A rejected item leaves the reader inside its value.

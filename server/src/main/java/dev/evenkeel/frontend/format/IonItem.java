@@ -39,11 +39,15 @@ final class IonItem {
   /// Reads the reader's current value.
   ///
   /// @throws ApiException if the value is not an item
-  static BinaryItem read(IonReader in) {
+  static ItemRecord read(IonReader in) {
     if (new IonItem(in).value(0) instanceof AttributeValue.M(var members)
-        && members.size() == 1
-        && members.get("Item") instanceof AttributeValue.M(var attributes)) {
-      return BinaryItem.of(attributes);
+        && members.get(ItemRecord.ITEM) instanceof AttributeValue.M(var attributes)) {
+      Map<String, AttributeValue> others = new LinkedHashMap<>(members);
+      others.remove(ItemRecord.ITEM);
+      @Nullable ItemRecord record = ItemRecord.of(BinaryItem.of(attributes), others);
+      if (record != null) {
+        return record;
+      }
     }
     throw ApiException.validation("expected a struct whose only field is Item");
   }

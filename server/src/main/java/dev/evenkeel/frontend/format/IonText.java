@@ -27,7 +27,7 @@ final class IonText {
   /// Returns the record's item, or none for a version marker or a symbol table.
   ///
   /// @throws ApiException if the record is malformed
-  List<BinaryItem> parse(String record) {
+  List<ItemRecord> parse(String record) {
     if (record.equals("$ion_1_0")) {
       symbols.setLength(0);
       return List.of();
@@ -46,7 +46,7 @@ final class IonText {
       if (shortened.length() < text.length()) {
         items(shortened);
       }
-      List<BinaryItem> items = items(text);
+      List<ItemRecord> items = items(text);
       isTable = items.isEmpty();
       return items;
     } finally {
@@ -65,9 +65,9 @@ final class IonText {
         + digits.substring(digits.length() - KEPT_DIGITS - digits.length() % 4);
   }
 
-  private static List<BinaryItem> items(String text) {
+  private static List<ItemRecord> items(String text) {
     try (IonReader in = READERS.build(text)) {
-      List<BinaryItem> items = new ArrayList<>(1);
+      List<ItemRecord> items = new ArrayList<>(1);
       while (in.next() != null) {
         items.add(IonItem.read(in));
       }

@@ -1,5 +1,10 @@
 package dev.evenkeel.frontend.format;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Map;
+import java.util.LinkedHashMap;
+import java.util.Objects;
+import java.util.SequencedMap;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.data.codec.BinaryItem;
@@ -44,22 +49,31 @@ final class JsonLines {
     return out.toLine();
   }
 
+  static byte[] line(ItemFormats.Failure failure) {
+    JsonOut out =
+        JsonOut.start()
+            .object("itemLocation")
+            .string("inputSourceArn", failure.source())
+            .number("itemIndex", failure.index())
+            .end()
+            .strings("errorMessages", List.of(Objects.requireNonNullElse(failure.error(), "The conditional request failed")));
+    if (failure.item() != null) {
+      out.object("newImage").name("Item").item(failure.item()).end();
+    }
+    if (failure.before() != null) {
+      out.object("oldImage").name("Item").item(failure.before()).end();
+    }
+    return out.toLine();
+  }
+
   /// @throws ApiException if the record is malformed
-  static List<BinaryItem> parse(String record) {
-    List<BinaryItem> items = new ArrayList<>(1);
+  static List<ItemRecord> parse(String record) {
+ List<ItemRecord> items = new ArrayList<>(1);
     try (JsonParser parser = Json.parser(record.getBytes(UTF_8))) {
       while (parser.nextToken() != null) {
-        if (parser.currentToken() != JsonToken.START_OBJECT
-            || !"Item".equals(parser.nextName())
-            || parser.nextToken() != JsonToken.START_OBJECT) {
-          throw ApiException.validation(NOT_AN_ITEM);
-        }
-        items.add(ItemJsonReader.read(parser));
-        if (parser.nextToken() != JsonToken.END_OBJECT) {
-          throw ApiException.validation(NOT_AN_ITEM);
-        }
-      }
-    } catch (JacksonException e) {
+        items.add(record(parser));
+}
+} catch (JacksonException e) {
       throw ApiException.validation(
           "invalid JSON: " + e.getOriginalMessage().replaceFirst("(?s) \\([^(]*\\[Source.*", ""));
     } catch (ApiException e) {
@@ -68,5 +82,49 @@ final class JsonLines {
           : e;
     }
     return items;
+  }
+
+
+  private static ItemRecord record(JsonParser parser) {
+    require(parser.currentToken() == JsonToken.START_OBJECT);
+    @Nullable BinaryItem item = null;
+    Map<String, AttributeValue> others = new LinkedHashMap<>();
+    for (String name = parser.nextName(); name != null; name = parser.nextName()) {
+      boolean isText = name.equals(ItemRecord.EXPRESSION);
+      require(parser.nextToken() == (isText ? JsonToken.VALUE_STRING : JsonToken.START_OBJECT));
+      if (name.equals(ItemRecord.ITEM)) {
+        require(item == null);
+        item = ItemJsonReader.read(parser);
+      } else {
+        require(others.put(name, conditionMember(name, parser)) == null);
+      }
+    }
+    @Nullable ItemRecord record = item == null ? null : ItemRecord.of(item, others);
+    if (record == null) {
+      throw ApiException.validation(NOT_AN_ITEM);
+    }
+    return record;
+  }
+
+  private static AttributeValue conditionMember(String name, JsonParser parser) {
+    if (name.equals(ItemRecord.EXPRESSION)) {
+      return new AttributeValue.S(parser.getString());
+    }
+    if (name.equals(ItemRecord.VALUES)) {
+      return new AttributeValue.M(ItemJsonReader.read(parser).toMap());
+    }
+    require(name.equals(ItemRecord.NAMES));
+    SequencedMap<String, AttributeValue> names = new LinkedHashMap<>();
+    for (String key = parser.nextName(); key != null; key = parser.nextName()) {
+      require(parser.nextToken() == JsonToken.VALUE_STRING);
+      names.put(key, new AttributeValue.S(parser.getString()));
+    }
+    return new AttributeValue.M(names);
+  }
+
+  private static void require(boolean isWellFormed) {
+    if (!isWellFormed) {
+      throw ApiException.validation(NOT_AN_ITEM);
+    }
   }
 }

@@ -39,6 +39,11 @@ public final class TextFormats implements ItemFormats {
   }
 
   @Override
+  public byte[] line(Failure failure) {
+    return JsonLines.line(failure);
+  }
+
+  @Override
   public byte[] manifestLine(SequencedMap<String, @Nullable Object> members) {
     Map<String, @Nullable Object> tree = new LinkedHashMap<>();
     members.forEach((name, value) ->
@@ -69,7 +74,7 @@ public final class TextFormats implements ItemFormats {
   }
 
   private static void readRecords(
-      Reader text, Syntax syntax, Function<String, List<BinaryItem>> parser, Sink sink)
+      Reader text, Syntax syntax, Function<String, List<ItemRecord>> parser, Sink sink)
       throws IOException {
     TextCursor cursor = new TextCursor(text);
     RecordReader records = new RecordReader(cursor, syntax);
@@ -77,8 +82,8 @@ public final class TextFormats implements ItemFormats {
     try {
       for (TextRecord record = records.next(); record != null; record = records.next()) {
         line = cursor.line();
-        for (BinaryItem item : parse(record, parser, sink)) {
-          sink.accept(record.line(), item);
+        for (ItemRecord item : parse(record, parser, sink)) {
+ item.sendTo(sink, record.line());
         }
       }
     } catch (MalformedException | SyntaxException e) {
@@ -86,15 +91,15 @@ public final class TextFormats implements ItemFormats {
     }
   }
 
-  private static List<BinaryItem> parse(
-      TextRecord record, Function<String, List<BinaryItem>> parser, Sink sink) throws IOException {
+  private static List<ItemRecord> parse(
+      TextRecord record, Function<String, List<ItemRecord>> parser, Sink sink) throws IOException {
     String problem = record.problem();
     String text = record.text();
     if (text != null) {
       try {
         Utf8Text.requireValid(text);
         // The parser describes an unbalanced record more precisely.
-        List<BinaryItem> items = parser.apply(text);
+        List<ItemRecord> items = parser.apply(text);
         if (record.isBalanced()) {
           return items;
         }

@@ -241,4 +241,12 @@ public record Command(
   private static ByteBuffer part(ByteBuffer out, byte[] bytes) {
     return out.putInt(bytes.length).put(bytes);
   }
+
+
+  /// Whether the command ends with the position of a bulk put.
+  public boolean isOfBulkPut() {
+    return !mutations.isEmpty()
+        && mutations.getLast() instanceof Mutation.Put(var key, _)
+        && StoredKeys.isOf(StoredKeys.Kind.BULK_POSITION, key);
+  }
 }

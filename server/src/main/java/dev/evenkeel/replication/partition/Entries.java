@@ -23,12 +23,17 @@ final class Entries {
   ///
   /// @param bytesMax the most that the change adds
   CommandBuilder next(long bytesMax) {
-    long room = Math.min(Request.BATCH_BYTES, CommandBuilder.BYTES_MAX - bytesMax);
-    if (!builder.isEmpty() && builder.bytes() >= room) {
-      all.add(builder.entry(micros()));
+    if (isFull(builder, bytesMax)) {
+all.add(builder.entry(micros()));
       builder = builder.next();
     }
     return builder;
+  }
+
+  /// Whether a change of at most this size needs a new entry.
+  static boolean isFull(CommandBuilder builder, long bytesMax) {
+    long room = Math.min(Request.BATCH_BYTES, CommandBuilder.BYTES_MAX - bytesMax);
+    return !builder.isEmpty() && builder.bytes() >= room;
   }
 
   /// Returns the builder for a write that replaces `before`.

@@ -80,7 +80,7 @@ public record SplitEntry(
   }
 
   /// Copies the parent's per-group state to the children: its schema, active stream, index
-  /// positions and transaction epoch. The parent keeps its own copy for consumers that still need
+  /// and bulk put positions and transaction epoch. The parent keeps its own copy for consumers that still need
   /// its change records, and its stream ends.
   ///
   /// @param store must contain all entries before the split
@@ -91,6 +91,7 @@ public record SplitEntry(
     batch.put(StoredKeys.splitRecord(group), SplitRecord.encode(slot, this));
     byte[] stored = store.get(StoredKeys.partitionSchema(group));
     byte[] epoch = store.get(StoredKeys.transactionEpoch(group));
+    byte[] bulk = store.get(StoredKeys.bulkPosition(group));
     PartitionSchema schema =
         stored == null ? PartitionSchema.NONE : SchemaCodec.decodePartition(stored);
     for (Partition child : children(parent)) {
@@ -101,6 +102,9 @@ public record SplitEntry(
       }
       if (epoch != null) {
         batch.put(StoredKeys.transactionEpoch(child.group()), epoch);
+      }
+      if (bulk != null) {
+        batch.put(StoredKeys.bulkPosition(child.group()), bulk);
       }
       if (schema.expiryAttribute() != null) {
         batch.put(StoredKeys.expiryBackfill(child.group()), PartitionKeys.items(child).from());

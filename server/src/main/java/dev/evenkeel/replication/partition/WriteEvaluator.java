@@ -166,6 +166,8 @@ public final class WriteEvaluator {
       case Request.BatchWrite(_, var writes, boolean loads) -> loads ? load(writes) : batch(writes);
       case Request.Configure(_, var next) ->
           (micros, _) -> configure(next, micros, PartitionStats.NONE, List.of());
+      case Request.BulkPut put -> BulkPutEvaluation.of(this, put);
+      case Request.EndBulkPut end -> (micros, _) -> BulkPutEvaluation.end(this, end, micros);
       case Request.Retire _ -> (micros, _) -> retire(micros);
       case Request.TrimChanges trimChanges ->
           inLongStep((micros, _) -> trimChanges(trimChanges, micros));

@@ -114,6 +114,7 @@ final class Applier implements ChosenEntry.Observer {
   private long halves;
 
   private boolean hasChangedItems;
+  private boolean hasClientWrites;
 
   /// Notified of a split's children after the store has them, but before the split becomes visible
   /// to other threads.
@@ -239,7 +240,13 @@ final class Applier implements ChosenEntry.Observer {
     long taken = hasChangedItems ? halves : 0;
     halves = 0;
     hasChangedItems = false;
+    hasClientWrites = false;
     return taken;
+  }
+
+  /// Whether [#takeHalves] would include writes other than those of a bulk put.
+  boolean hasClientWrites() {
+    return hasClientWrites;
   }
 
   private boolean isTracked(Command command) {
@@ -484,7 +491,10 @@ final class Applier implements ChosenEntry.Observer {
 
   @Override
   public void onApplied(long slot, Command command) {
-    hasChangedItems = hasChangedItems || command.changesItems();
+    if (!hasClientWrites && command.changesItems()) {
+      hasChangedItems = true;
+      hasClientWrites = !command.isOfBulkPut();
+    }
     commands.add(command);
     if (isTracked(command)) {
       tracked.add(new TrackedCommand(slot, command));

@@ -94,9 +94,10 @@ final class ApplyScheduler {
       problem(null);
       stalls = 0;
       backlog.close();
-      long halves = applier.takeHalves();
+      boolean isOfClient = applier.hasClientWrites();
+ long halves = applier.takeHalves();
       if (halves > 0 && !replica.participant().leads() && isCaughtUp()) {
-        replica.limiter().recordFollowerWrite(halves);
+        replica.limiter().recordFollowerWrite(halves, isOfClient);
       }
       if (applier.takeRecorded()) {
         node.host().onChangeRecords(replica);

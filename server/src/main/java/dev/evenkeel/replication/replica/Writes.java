@@ -125,6 +125,8 @@ final class Writes {
   /// The kind of change that a request makes.
   private enum Kind {
     ITEMS,
+    /// The writes of a bulk put.
+    BULK,
     /// A transaction that only checks and deletes items.
     DELETES,
     /// Adds existing items to a new global index.
@@ -140,7 +142,8 @@ final class Writes {
     static Kind of(Request.Change change) {
       return switch (change) {
         case Request.BatchWrite batch -> batch.isBulkLoad() ? LOAD : ITEMS;
-        case Request.Prepare prepare when Growth.storesNothing(prepare.actions()) -> DELETES;
+        case Request.BulkPut _ -> BULK;
+ case Request.Prepare prepare when Growth.storesNothing(prepare.actions()) -> DELETES;
         case Request.Transact transact when Growth.storesNothing(transact.actions()) -> DELETES;
         case Request.Write _, Request.Prepare _, Request.Transact _ -> ITEMS;
         case Request.ApplyIndexBatch(_, var batch)
@@ -229,11 +232,9 @@ final class Writes {
     return switch (change) {
       case Request.BatchWrite batch when batch.isBulkLoad() || isFilling() ->
           replica.limiter().mayLoad() ? null : throttled();
-      case Request.BatchWrite batch -> {
-        batch.writes().forEach(reads::sample);
-        yield mayWrite() ? null : throttled();
-      }
-      case Request.ApplyIndexBatch(_, var batch) -> {
+      case Request.BatchWrite batch -> throttleWrites(batch.writes());
+      case Request.BulkPut put -> throttleWrites(put.writes());
+case Request.ApplyIndexBatch(_, var batch) -> {
         countEntries(batch);
         yield null;
       }
@@ -241,6 +242,11 @@ final class Writes {
       case Request.Transact transact -> throttle(transact.actions());
       default -> null;
     };
+  }
+
+  private @Nullable WriteOutcome throttleWrites(List<ItemWrite> writes) {
+    writes.forEach(reads::sample);
+    return mayWrite() ? null : throttled();
   }
 
   /// Whether the partition belongs to a new replica of a global table, which is loaded like a
@@ -557,6 +563,8 @@ final class Writes {
     long halves = new WriteUnits(replica.schema().globalIndexes()).halves(outcome);
     if (kind == Kind.LOAD) {
       replica.limiter().recordLoad(halves);
+    } else if (kind == Kind.BULK) {
+      replica.limiter().recordBulkWrite(halves);
     } else if ((kind == Kind.ITEMS || kind == Kind.DELETES) && !isEmptyBatch(outcome)) {
       // A write that changes nothing still costs one unit.
       replica.limiter().recordWrite(Math.max(Capacity.HALVES, halves));

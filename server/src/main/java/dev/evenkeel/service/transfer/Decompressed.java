@@ -1,5 +1,8 @@
 package dev.evenkeel.service.transfer;
 
+import dev.evenkeel.data.model.Table;
+import java.io.FilterInputStream;
+import java.util.function.LongConsumer;
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import dev.evenkeel.cluster.catalogue.Transfer;
 import dev.evenkeel.data.text.BulkInputStream;
@@ -26,6 +29,7 @@ final class Decompressed extends BulkInputStream {
 
   private final Share share;
   private final Source source;
+  private final LongConsumer onRead;
   private final Transfer.Compression compression;
   private @Nullable InputStream content;
   private long bytes;
@@ -63,8 +67,19 @@ final class Decompressed extends BulkInputStream {
     }
   }
 
-  Decompressed(Share share, Bucket.Entry object, Transfer.Compression compression)
-      throws IOException {
+  /// A parser closes its input, possibly before it has reached the checksum.
+  private static final class KeptOpen extends FilterInputStream {
+    KeptOpen(InputStream in) {
+      super(in);
+    }
+
+    @Override
+    public void close() {}
+  }
+
+  /// @param onRead receives the number of bytes after each read from the bucket
+  Decompressed(Share share, Bucket.Entry object, Transfer.Compression compression, LongConsumer onRead) throws IOException {
+    this.onRead = onRead;
     this.share = share;
     this.source = new Source(share.bucket().open(object.key()));
     this.compression = compression;
@@ -86,6 +101,10 @@ final class Decompressed extends BulkInputStream {
       damage = e;
       throw e;
     }
+  }
+
+  void parse(Transfer.Import spec, Table table, ItemFormats.Sink sink) throws IOException {
+    share.formats().read(spec, table, new KeptOpen(this), sink);
   }
 
   /// Reads on to the checksum, and returns why the content cannot be trusted, if it cannot.
@@ -125,7 +144,7 @@ final class Decompressed extends BulkInputStream {
       throw new ItemFormats.MalformedException(
           "the object expands to more than " + RATIO_MAX + " times its size");
     }
-    share.meter().add(source.bytes - before);
+    onRead.accept(source.bytes - before);
     share.charge(Math.max(0, count));
     return count;
   }

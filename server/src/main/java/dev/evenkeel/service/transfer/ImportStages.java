@@ -58,15 +58,8 @@ final class ImportStages {
 
   /// Divides the objects into shares.
   Share.Result list() throws IOException {
-    List<Bucket.Entry> objects =
-        new ArrayList<>(share.bucket().list(spec.prefix(), Limits.IMPORT_OBJECTS_MAX + 1));
-    if (objects.size() > Limits.IMPORT_OBJECTS_MAX) {
-      throw new Bucket.RejectedException(
-          "S3ObjectLimitExceeded",
-          "An import can read at most " + Limits.IMPORT_OBJECTS_MAX + " objects");
-    }
-    objects.sort(Comparator.comparing(Bucket.Entry::key));
-    long shareBytes =
+    List<Bucket.Entry> objects = share.listInput();
+long shareBytes =
         Math.max(
             SHARE_BYTES_MIN,
             objects.stream().mapToLong(Bucket.Entry::bytes).sum() / (TransferState.SHARES_MAX - 1)

@@ -15,6 +15,11 @@ public interface ItemFormats {
     /// @param line where the record starts, counted from 1
     void accept(long line, BinaryItem item) throws IOException;
 
+    /// Receives an item whose record also has a condition or its placeholders.
+    default void accept(long line, BinaryItem item, Transfer.Filter condition) throws IOException {
+      reject(line, "only a bulk put accepts a condition; the only member must be \"Item\"");
+    }
+
     void reject(long line, String reason) throws IOException;
   }
 
@@ -32,6 +37,19 @@ public interface ItemFormats {
   /// @param micros the time of the item's last write
   record Change(
       BinaryItem key, long micros, @Nullable BinaryItem before, @Nullable BinaryItem after) {}
+
+  /// A record that a bulk put has not written.
+  ///
+  /// @param source the ARN of its object
+  /// @param index its position in the object, from 0
+  /// @param error null if its condition was false
+  /// @param item null if the record cannot be parsed
+  /// @param before the item for which the condition was false, if there was one
+  record Failure(
+      String source, long index, @Nullable String error, @Nullable BinaryItem item, @Nullable BinaryItem before) {}
+
+  /// Returns a line of a bulk put's report, with its line break.
+  byte[] line(Failure failure);
 
   /// Returns a line of a full export, with its line break.
   byte[] line(Transfer.Format format, BinaryItem item);

@@ -1,5 +1,6 @@
 package dev.evenkeel.service.transfer;
 
+import dev.evenkeel.data.model.TableSchema;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.evenkeel.cluster.catalogue.Transfer;
@@ -62,21 +63,11 @@ final class ObjectReader implements ItemFormats.Sink {
   /// Returns the damage that the decompression has found, if any.
   Optional<String> read(Bucket.Entry object) throws IOException {
     key = object.key();
-    try (Decompressed content = new Decompressed(share, object, spec.compression())) {
-      share.formats().read(spec, table, new KeptOpen(content), this);
-      bytes += content.bytes();
+    try (Decompressed content = new Decompressed(share, object, spec.compression(), share.meter()::add)) {
+      content.parse(spec, table, this);
+bytes += content.bytes();
       return content.verify();
     }
-  }
-
-  /// A parser closes its input, possibly before it has reached the checksum.
-  private static final class KeptOpen extends FilterInputStream {
-    KeptOpen(InputStream in) {
-      super(in);
-    }
-
-    @Override
-    public void close() {}
   }
 
   void rejectWhole(Bucket.Entry object, String reason) throws IOException {
@@ -87,7 +78,7 @@ final class ObjectReader implements ItemFormats.Sink {
   @Override
   public void accept(long line, BinaryItem item) throws IOException {
     try {
-      validate(item);
+      validate(table.schema(), indexes, item);
     } catch (ApiException e) {
       reject(line, String.valueOf(e.getMessage()));
       return;
@@ -96,19 +87,20 @@ final class ObjectReader implements ItemFormats.Sink {
     receiver.accept(item);
   }
 
-  private void validate(BinaryItem item) {
+  /// @throws ApiException if the table does not accept the item
+  static void validate(TableSchema table, List<GlobalIndex> indexes, BinaryItem item) {
     if (item.size() > Limits.ITEM_BYTES_MAX) {
       throw ApiException.validation(SizeLimits.TOO_LARGE);
     }
     if (item.weight() > Limits.ITEM_BYTES_MAX) {
       throw ApiException.storedItemTooLarge();
     }
-    KeySchema keys = table.schema().keys();
+    KeySchema keys = table.keys();
     validateKey(item, keys.partition(), Limits.PARTITION_KEY_BYTES_MAX);
     if (keys.sort() != null) {
       validateKey(item, keys.sort(), Limits.SORT_KEY_BYTES_MAX);
     }
-    IndexKeys.check(table.schema(), indexes, item, IndexKeys.Origin.PUT);
+    IndexKeys.check(table, indexes, item, IndexKeys.Origin.PUT);
   }
 
   private static void validateKey(BinaryItem item, KeySchema.KeyAttribute attribute, int bytesMax) {
@@ -134,12 +126,8 @@ final class ObjectReader implements ItemFormats.Sink {
 
   @Override
   public void reject(long line, String reason) throws IOException {
-    // The round trip replaces a surrogate that has no partner.
-    String shown =
-        new String(
-            reason.substring(0, Math.min(reason.length(), REASON_CHARS_MAX)).getBytes(UTF_8),
-            UTF_8);
-    items++;
+    String shown = shown(reason);
+items++;
     if (errors++ == 0) {
       firstError = key + ", line " + line + ": " + shown;
     }
@@ -150,6 +138,13 @@ final class ObjectReader implements ItemFormats.Sink {
     if (rejections.size() == ImportErrors.PAGE_ERRORS) {
       writePage();
     }
+  }
+
+  /// Shortens a reason, which may quote the input.
+  static String shown(String reason) {
+    // The round trip replaces a surrogate that has no partner.
+    return new String(
+        reason.substring(0, Math.min(reason.length(), REASON_CHARS_MAX)).getBytes(UTF_8), UTF_8);
   }
 
   boolean hasDroppedErrors() {

@@ -1,5 +1,10 @@
 package dev.evenkeel.service.transfer;
 
+import java.util.ArrayList;
+import java.util.Comparator;
+import org.jspecify.annotations.Nullable;
+import dev.evenkeel.data.model.Limits;
+import java.util.Objects;
 import dev.evenkeel.cluster.catalogue.Transfer;
 import dev.evenkeel.cluster.catalogue.TransferState;
 import dev.evenkeel.data.model.Backup;
@@ -16,7 +21,7 @@ import java.util.function.BooleanSupplier;
 
 /// One attempt at one share of a transfer's stage. Methods block.
 ///
-/// @param backup the transfer's temporary backup
+/// @param temporaryBackup null for a bulk put
 /// @param nonce a random number that distinguishes this attempt from all others
 /// @param isCancelled whether the result is no longer needed
 record Share(
@@ -24,7 +29,7 @@ record Share(
     ItemFormats formats,
     Bucket bucket,
     Transfer transfer,
-    Backup backup,
+    @Nullable Backup temporaryBackup,
     int number,
     long nonce,
     BooleanSupplier isCancelled,
@@ -43,13 +48,30 @@ record Share(
     pace().charge(bytes);
   }
 
+  Backup backup() {
+    return Objects.requireNonNull(temporaryBackup);
+  }
+
+  /// Returns the objects under the transfer's prefix, sorted by key.
+  List<Bucket.Entry> listInput() throws IOException {
+    List<Bucket.Entry> objects =
+        new ArrayList<>(bucket.list(transfer.spec().prefix(), Limits.IMPORT_OBJECTS_MAX + 1));
+    if (objects.size() > Limits.IMPORT_OBJECTS_MAX) {
+      throw new Bucket.RejectedException(
+          "S3ObjectLimitExceeded",
+          (transfer.isBulkPut() ? "A bulk put" : "An import") + " can read at most " + Limits.IMPORT_OBJECTS_MAX + " objects");
+    }
+    objects.sort(Comparator.comparing(Bucket.Entry::key));
+    return objects;
+  }
+
   Pace pace() {
     return archive.scheduler().pace(transfer.isExport() ? Work.EXPORT : Work.IMPORT);
   }
 
   /// Returns the name of a temporary object or directory in the archive.
   String temporary(String name) {
-    return RegionArchive.backupDirectory(backup) + name;
+    return RegionArchive.backupDirectory(backup()) + name;
   }
 
   ChunkedObject create(String directory) {

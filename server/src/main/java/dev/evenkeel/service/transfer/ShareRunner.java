@@ -1,5 +1,6 @@
 package dev.evenkeel.service.transfer;
 
+import dev.evenkeel.cluster.message.BulkPosition;
 import dev.evenkeel.cluster.catalogue.Transfer;
 import dev.evenkeel.cluster.catalogue.TransferState;
 import dev.evenkeel.cluster.catalogue.TransferState.End;
@@ -23,7 +24,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Runs a share, and records its result in the transfer. Methods block.
-record ShareRunner(ArchiveContext archive, Bucket.Resolver buckets, ItemFormats formats) {
+record ShareRunner(ArchiveContext archive, Bucket.Resolver buckets, ItemFormats formats, BulkContext bulk) {
   /// A request adds the transfer just before its table.
   private static final Duration TABLE_GRACE = Duration.ofMinutes(1);
 
@@ -32,6 +33,9 @@ record ShareRunner(ArchiveContext archive, Bucket.Resolver buckets, ItemFormats 
 
   /// A transfer fails once no share has succeeded for this long after a failure.
   private static final Duration FAILING_MAX = Duration.ofHours(1);
+
+  /// A bulk put takes a while in AWS, so a client may expect that it can still cancel a small one.
+  private static final Duration BULK_PUT_MIN = Duration.ofSeconds(1);
 
   private static final long RETRY_MILLIS_MIN = 500;
   private static final long RETRY_MILLIS_MAX = 30_000;
@@ -42,9 +46,10 @@ record ShareRunner(ArchiveContext archive, Bucket.Resolver buckets, ItemFormats 
     @Nullable Table table = archive.catalogue().owner(transfer.table());
     return switch (transfer.state().stage()) {
       case START -> isArchived(transfer, table);
-      case LIST -> table != null || now() - transfer.startMillis() > TABLE_GRACE.toMillis();
+      case LIST -> table != null || transfer.isBulkPut() || now() - transfer.startMillis() > TABLE_GRACE.toMillis();
       case LOAD -> table == null || table.status() != Table.Status.CREATING;
-      case WRITE, MANIFEST, READ, MERGE -> true;
+      case FENCE -> transfer.state().bulk().isCancelled() || Math.abs(now() - transfer.startMillis()) >= BULK_PUT_MIN.toMillis();
+      case WRITE, MANIFEST, READ, MERGE, PUT -> true;
     };
   }
 
@@ -58,7 +63,7 @@ record ShareRunner(ArchiveContext archive, Bucket.Resolver buckets, ItemFormats 
             .hasReached(table.schema().partitioning(), Objects.requireNonNull(backup.moment()));
   }
 
-  /// Whether the table of an import may have been deleted. The cached catalogue may lag.
+  /// Whether the table of an import or a bulk put may have been deleted. The cached catalogue may lag.
   boolean lacksTable(Transfer transfer) {
     @Nullable Table table = archive.catalogue().owner(transfer.table());
     return !transfer.isExport() && (table == null || table.status() == Table.Status.DELETING);
@@ -81,6 +86,10 @@ record ShareRunner(ArchiveContext archive, Bucket.Resolver buckets, ItemFormats 
   private void attempt(Transfer transfer, int number, long nonce, BooleanSupplier isCancelled)
       throws IOException {
     archive.catalogue().refresh();
+    if (transfer.spec() instanceof Transfer.BulkPut spec) {
+      attemptBulkPut(transfer, spec, nonce, isCancelled);
+      return;
+    }
     if (lacksTable(transfer)) {
       end(transfer, new End(Status.CANCELLED, now(), "", ""));
       return;
@@ -92,12 +101,8 @@ record ShareRunner(ArchiveContext archive, Bucket.Resolver buckets, ItemFormats 
       }
       return;
     }
-    @Nullable Bucket bucket = buckets.find(transfer.spec().bucket());
-    if (bucket == null) {
-      throw new IOException(
-          "node " + archive.node() + " does not allow the bucket; check its --buckets");
-    }
-    @Nullable Backup backup = archive.backups().find(transfer.id());
+    Bucket bucket = bucket(transfer.spec().bucket());
+@Nullable Backup backup = archive.backups().find(transfer.id());
     String loss =
         backup == null || !transfer.isExport() || transfer.state().problem() == null
             ? ""
@@ -117,6 +122,48 @@ record ShareRunner(ArchiveContext archive, Bucket.Resolver buckets, ItemFormats 
     } else {
       throw new IOException("its temporary backup no longer exists");
     }
+  }
+
+  private Bucket bucket(String name) throws IOException {
+    @Nullable Bucket bucket = buckets.find(name);
+    if (bucket == null) {
+      throw new IOException(
+          "node " + archive.node() + " does not allow the bucket; check its --buckets");
+    }
+    return bucket;
+  }
+
+  private void attemptBulkPut(Transfer transfer, Transfer.BulkPut spec, long nonce, BooleanSupplier isCancelled)
+      throws IOException {
+    if (transfer.state().stage() == Stage.FENCE) {
+      endBulkPut(transfer);
+    } else if (lacksTable(transfer)) {
+      fail(transfer, "DynamoDBResourceNotFoundException", "The table was deleted");
+    } else {
+      try (JobMeters.Meter meter = archive.scheduler().meters().open(TransferStore.meter(transfer))) {
+        BulkStages stages =
+            new BulkStages(
+                new Share(archive, formats, bucket(spec.bucket()), transfer, null, 0, nonce, isCancelled, meter), bulk);
+        if (transfer.state().stage() == Stage.LIST) {
+          stages.list();
+        } else {
+          stages.put(bucket(spec.output().bucket()));
+        }
+      }
+    }
+  }
+
+  /// A worker may be paused with writes in hand, so the end is reported only once every partition
+  /// rejects them.
+  private void endBulkPut(Transfer transfer) throws IOException {
+    @Nullable Table table = archive.catalogue().owner(transfer.table());
+    if (table != null && !lacksTable(transfer)) { BulkPosition ended = BulkPosition.ended(transfer.state().bulk().serial(), transfer.id());
+      BulkStages.fence(bulk, table.schema().partitioning().all(), ended);
+    }
+    archive.transfers().change(transfer.id(), state -> {
+      End result = Objects.requireNonNull(state.bulk().result());
+      return state.with(new End(result.status(), now(), result.code(), result.message()));
+    });
   }
 
   /// An incremental export also needs the state at its start.
@@ -140,7 +187,8 @@ record ShareRunner(ArchiveContext archive, Bucket.Resolver buckets, ItemFormats 
         ExportStages stages = new ExportStages(share, spec);
         complete(transfer, share.number(), stage == Stage.START ? stages.start() : stages.write());
       }
-      case Transfer.Import spec -> {
+      case Transfer.BulkPut _ -> throw new IllegalArgumentException("a bulk put has no backup");
+ case Transfer.Import spec -> {
         ImportStages stages = new ImportStages(share, spec);
         complete(
             transfer,
@@ -222,6 +270,11 @@ record ShareRunner(ArchiveContext archive, Bucket.Resolver buckets, ItemFormats 
     if (current == null
         || !current.isRunning()
         || current.state().stage() != transfer.state().stage()) {
+      return;
+    }
+    if (transfer.isBulkPut()) {
+      End failure = new End(Status.FAILED, now(), code, message);
+      archive.transfers().change(transfer.id(), state -> state.stopping(failure));
       return;
     }
     @Nullable Table table = archive.catalogue().owner(transfer.table());

@@ -48,11 +48,11 @@ public final class TransferWorker {
     }
   }
 
-  public TransferWorker(ArchiveContext archive, Bucket.Resolver buckets, ItemFormats formats) {
+  public TransferWorker(ArchiveContext archive, Bucket.Resolver buckets, ItemFormats formats, BulkContext bulk) {
     this.archive = archive;
     this.sharesMax =
         Math.clamp(archive.environment().memory().jobBytes() / SHARE_BYTES, 1, SHARES_MAX);
-    this.runner = new ShareRunner(archive, buckets, formats);
+    this.runner = new ShareRunner(archive, buckets, formats, bulk);
     this.random = archive.environment().entropy().stream("transfers");
     this.cleaner =
         BackgroundTask.every(
@@ -79,7 +79,7 @@ public final class TransferWorker {
           archive.transfers().all().stream().filter(Transfer::isRunning).toList();
       attempts.forEach(attempt -> keep(attempt, running));
       for (Transfer transfer : running) {
-        if (attempts.size() < sharesMax && !task.isStopped() && runner.isReady(transfer)) {
+        if (hasRoom(transfer) && !task.isStopped() && runner.isReady(transfer)) {
           claimShares(transfer);
         }
       }
@@ -92,6 +92,18 @@ public final class TransferWorker {
     }
   }
 
+  /// A throttled bulk put can write for hours in little memory, so that stage has places of its
+  /// own. Its end never waits for a place.
+  private boolean hasRoom(Transfer transfer) {
+    Stage stage = transfer.state().stage();
+    long writing = attempts.stream().filter(each -> each.stage == Stage.PUT).count();
+    return switch (stage) {
+      case FENCE -> true;
+      case PUT -> writing < 2L * sharesMax;
+      default -> attempts.size() - writing < sharesMax;
+    };
+  }
+
   /// Renews the claim of a share, or cancels the share if it is no longer needed from this process.
   private void keep(Attempt attempt, List<Transfer> running) {
     @Nullable Transfer transfer = running.stream().filter(attempt::isOf).findFirst().orElse(null);
@@ -100,7 +112,7 @@ public final class TransferWorker {
       attempt.isCancelled.set(true);
     } else if (runner.lacksTable(transfer)
         && attempt.stage != Stage.LIST
-        && attempt.stage != Stage.LOAD) {
+        && attempt.stage != Stage.LOAD && attempt.stage != Stage.FENCE) {
       attempt.isCancelled.set(true);
     } else if (claim.untilMillis() - archive.time().wallMillis() < CLAIM.toMillis() / 2) {
       claim(transfer, attempt.share);
@@ -108,7 +120,7 @@ public final class TransferWorker {
   }
 
   private void claimShares(Transfer transfer) {
-    for (int share = 0; share < transfer.state().shares() && attempts.size() < sharesMax; share++) {
+    for (int share = 0; share < transfer.state().shares() && hasRoom(transfer); share++) {
       int number = share;
       boolean isRunningHere =
           attempts.stream().anyMatch(each -> each.isOf(transfer) && each.share == number);

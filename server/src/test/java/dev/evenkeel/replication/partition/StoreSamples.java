@@ -1,5 +1,6 @@
 package dev.evenkeel.replication.partition;
 
+import dev.evenkeel.cluster.message.BulkPosition;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -69,7 +70,8 @@ public final class StoreSamples {
           case "replica state" -> StoredKeys.replicaState(7);
           case "item version" -> StoredKeys.version(ITEM);
           case "replication state" -> StoredKeys.replicationState(7);
-          case "lost range" -> StoredKeys.all(0, Kind.LOST_RANGE).from();
+          case "bulk position" -> StoredKeys.bulkPosition(7);
+ case "lost range" -> StoredKeys.all(0, Kind.LOST_RANGE).from();
           default -> throw Sample.unknown("the key of a " + name);
         };
     return new Decoded(kind(key)).writes(key, () -> built);
@@ -145,6 +147,10 @@ public final class StoreSamples {
       }
       case INDEX_POSITION -> {
         IndexPosition position = IndexPosition.of(BinaryItem.parse(value));
+        yield new Decoded(position).writes(value, () -> position.toItem().bytes());
+      }
+      case BULK_POSITION -> {
+        BulkPosition position = BulkPosition.of(BinaryItem.parse(value));
         yield new Decoded(position).writes(value, () -> position.toItem().bytes());
       }
       case STREAM -> streamBound(group, key, value);

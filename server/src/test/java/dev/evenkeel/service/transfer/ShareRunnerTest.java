@@ -28,7 +28,8 @@ class ShareRunnerTest {
   @Test
   void staleCatalogueDoesNotEndAnImportBeforeItsTableIsLoaded() throws IOException {
     try (OnePartition partition = new OnePartition()) {
-      ShareRunner runner = new ShareRunner(context(partition), _ -> null, new TextFormats());
+      ShareRunner runner =
+          new ShareRunner(context(partition), _ -> null, new TextFormats(), unusedBulk());
       Catalogue ofOtherNode = Catalogue.open(items);
       Table table = Tables.rich(7, "tab", Table.Status.CREATING);
       ofOtherNode.create(table);
@@ -46,6 +47,11 @@ class ShareRunnerTest {
       runner.run(transfer, 0, 0, () -> false);
       assertThat(transfers.all().getFirst().isRunning()).isFalse();
     }
+  }
+
+  @SuppressWarnings("NullAway") // An import does not use it.
+  private static BulkContext unusedBulk() {
+    return new BulkContext(null, null, () -> false);
   }
 
   @SuppressWarnings("NullAway") // The last stage does not use the archive.

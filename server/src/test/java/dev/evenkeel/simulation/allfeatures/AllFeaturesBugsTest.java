@@ -62,6 +62,9 @@ class AllFeaturesBugsTest extends MutantSuite {
         mutant("imports items from a damaged object")
             .patch("service/transfer/ImportStages.java", "found.size() > damaged.size()", "false")
             .caughtBy(plan(Procedure.EXPORT_AND_IMPORT).seed(1), broken(Guarantee.READS)),
+        mutant("a resumed bulk put writes its items again")
+            .patch("replication/partition/BulkPutEvaluation.java", "record < next", "record < 0")
+            .caughtBy(plan(Procedure.BULK_PUT).seed(1), broken(Guarantee.BULK)),
         mutant("a preload never ends")
             .patch(
                 "replication/replica/Preload.java",

@@ -194,6 +194,7 @@ public final class ControlPlaneScenario {
       other.run(operator::act);
     }
     new ExportedTables(calls).check(seed % 3 == 1 ? operator::act : () -> {});
+    new BulkPuts(calls).check(seed % 3 == 2 ? operator::act : () -> {});
     new Tenant(calls).run(seed % 3 == 2 ? operator::act : () -> {});
     if (seed % 3 == 0) {
       new ScheduledCopy(calls).check(operator::act);

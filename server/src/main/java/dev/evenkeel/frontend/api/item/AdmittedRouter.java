@@ -175,7 +175,7 @@ public final class AdmittedRouter {
   }
 
   private static boolean isThrottled(WriteOutcome outcome) {
-    return outcome instanceof WriteOutcome.Rejected(var error) && WriteFailures.isThrottle(error);
+    return outcome instanceof WriteOutcome.Rejected(var error) && error.isThrottle();
   }
 
   private WriteOutcome.Part settlePart(ItemWrite write, WriteOutcome.Part part) {
@@ -224,7 +224,7 @@ public final class AdmittedRouter {
 
   private WriteOutcome toClientOutcome(Table table, ItemWrite write, WriteOutcome outcome) {
     admission.hot().recordRequest(table.id(), write.partition(), isThrottled(outcome));
-    if (outcome instanceof WriteOutcome.Rejected(var error) && WriteFailures.isThrottle(error)) {
+    if (outcome instanceof WriteOutcome.Rejected(var error) && error.isThrottle()) {
       return new WriteOutcome.Rejected(admission.writeWasThrottled(table, error));
     }
     return outcome;

@@ -119,7 +119,7 @@ public final class AdmittedTransactions {
         && reported.stream().anyMatch(AdmittedTransactions::isThrottle)) {
       return throttled(reported, tables, taken);
     }
-    if (result instanceof WriteResult.Rejected(var error) && WriteFailures.isThrottle(error)) {
+    if (result instanceof WriteResult.Rejected(var error) && error.isThrottle()) {
       refund(tables, taken);
       return new WriteResult.Rejected(throttleError(tables.getFirst(), error));
     }
@@ -153,8 +153,7 @@ public final class AdmittedTransactions {
     refund(tables, taken);
     List<Reason> reasons = new ArrayList<>(reported);
     for (int i = 0; i < reported.size(); i++) {
-      if (reported.get(i) instanceof Reason.Rejected(var error)
-          && WriteFailures.isThrottle(error)) {
+      if (reported.get(i) instanceof Reason.Rejected(var error) && error.isThrottle()) {
         reasons.set(i, new Reason.Rejected(throttleError(tables.get(i), error)));
       }
     }
@@ -174,7 +173,7 @@ public final class AdmittedTransactions {
   }
 
   private static boolean isThrottle(Reason reason) {
-    return reason instanceof Reason.Rejected(var error) && WriteFailures.isThrottle(error);
+    return reason instanceof Reason.Rejected(var error) && error.isThrottle();
   }
 
   private static long estimatedHalves(ItemWrite write) {

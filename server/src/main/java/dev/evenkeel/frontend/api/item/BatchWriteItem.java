@@ -150,7 +150,7 @@ final class BatchWriteItem implements Operation.WithCaller {
   }
 
   private static boolean isPermanent(WriteOutcome failure) {
-    return failure instanceof WriteOutcome.Rejected(var error) && !WriteFailures.isThrottle(error);
+    return failure instanceof WriteOutcome.Rejected(var error) && !error.isThrottle();
   }
 
   private List<Request> requests(

@@ -8,14 +8,6 @@ import dev.evenkeel.data.model.ApiException;
 public final class WriteFailures {
   private WriteFailures() {}
 
-  /// Whether the error means that a valid request was throttled.
-  public static boolean isThrottle(ApiException error) {
-    return switch (error.kind()) {
-      case PROVISIONED_THROUGHPUT_EXCEEDED, THROTTLING, REQUEST_LIMIT_EXCEEDED -> true;
-      default -> false;
-    };
-  }
-
   static ApiException error(WriteOutcome outcome) {
     return switch (outcome) {
       case WriteOutcome.Rejected(var error) -> error;

@@ -17,7 +17,6 @@ import dev.evenkeel.frontend.api.item.ConsumedCapacity;
 import dev.evenkeel.frontend.api.item.GlobalRange;
 import dev.evenkeel.frontend.api.item.QueryRange;
 import dev.evenkeel.frontend.api.item.Selection;
-import dev.evenkeel.frontend.api.item.WriteFailures;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -119,7 +118,7 @@ record StatementSearch(
     try {
       return router.admit(search.table(), search.range(), key, consistent).read(read, abandoned);
     } catch (ApiException error) {
-      if (mayEnd && WriteFailures.isThrottle(error)) {
+      if (mayEnd && error.isThrottle()) {
         return null;
       }
       throw error;

@@ -98,11 +98,8 @@ final class ExportTableToPointInTime implements Operation.Blocking {
           "One or more parameter values were invalid: tableArn is not a valid ARN");
     }
     checkType(request);
-    if (request.has(KMS_KEY) || request.get(ENCRYPTION, "").equals("KMS")) {
-      throw ApiException.validation(
-          "S3SseAlgorithm KMS and S3SseKmsKeyId are not supported; set the bucket's default encryption instead");
-    }
-    String echo = echo(request);
+    TransferRequests.rejectKms(request.get(ENCRYPTION), request.get(KMS_KEY));
+String echo = echo(request);
     Transfer export =
         requests.startOnce(
             "export",

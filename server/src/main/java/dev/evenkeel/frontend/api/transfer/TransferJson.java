@@ -74,7 +74,8 @@ final class TransferJson {
     switch (transfer.spec()) {
       case Transfer.Export export ->
           out.string("ExportType", export.isIncremental() ? "INCREMENTAL_EXPORT" : "FULL_EXPORT");
-      case Transfer.Import source -> {
+      case Transfer.BulkPut _ -> throw new IllegalArgumentException("not an export or import");
+ case Transfer.Import source -> {
         out.string("TableArn", transfer.tableArn()).string("InputFormat", source.format().name());
         out.object("S3BucketSource")
             .string("S3Bucket", source.bucket())
@@ -93,7 +94,7 @@ final class TransferJson {
         .string(kind + "Status", end == null ? "IN_PROGRESS" : end.status().name());
   }
 
-  private static void times(Transfer transfer, JsonOut out) {
+  static void times(Transfer transfer, JsonOut out) {
     out.seconds("StartTime", transfer.startMillis());
     if (transfer.state().end() != null) {
       out.seconds("EndTime", Math.max(transfer.startMillis(), transfer.state().end().millis()));

@@ -9,16 +9,18 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Creates the operations for exports and imports, which run on virtual threads.
+/// Creates the operations for exports, imports and bulk puts, which run on virtual threads.
 public final class TransferOperations {
   private TransferOperations() {}
 
   /// @param errors null if the region has no archive
+  /// @param beforeBulkPut called before a bulk put is stored
   public static List<Operation> of(
       TableService service,
       PolicyRules policies,
       TransferRequests requests,
-      @Nullable ImportErrors errors) {
+      @Nullable ImportErrors errors, Runnable beforeBulkPut) {
+ BulkOperations bulk = new BulkOperations(requests);
     DescribeTransfer imports = new DescribeTransfer(requests.transfers(), "Import");
     return Stream.of(
             new ExportTableToPointInTime(service.tables(), requests),
@@ -27,7 +29,9 @@ public final class TransferOperations {
             new ImportTable(new ImportedTables(service, policies), requests),
             imports,
             new ListTransfers(requests.transfers(), service.tables(), false),
-            new ListImportErrors(imports, errors))
+            new ListImportErrors(imports, errors),
+ new StartBulkPutItems(service.tables(), requests, beforeBulkPut),
+ new DescribeBulkOperation(bulk), new CancelBulkOperation(bulk), new ListBulkOperations(requests.transfers()))
         .map(operation -> Operation.onVirtualThread(operation, service.environment().tasks()))
         .toList();
   }

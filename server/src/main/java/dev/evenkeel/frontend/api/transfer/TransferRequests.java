@@ -65,6 +65,13 @@ public record TransferRequests(
     return bucket;
   }
 
+  static void rejectKms(@Nullable String algorithm, @Nullable String key) {
+    if (key != null || "KMS".equals(algorithm)) {
+      throw ApiException.validation(
+          "S3SseAlgorithm KMS and S3SseKmsKeyId are not supported; set the bucket's default encryption instead");
+    }
+  }
+
   BackupOperations.Archive requireArchive() {
     if (archive == null) {
       throw ApiException.validation(
@@ -91,6 +98,11 @@ public record TransferRequests(
     boolean isExport = kind.equals("export");
     if (earlier != null && earlier.fingerprint().equals(digest(request))) {
       return earlier;
+    }
+    if (earlier != null && kind.equals("bulk-put")) {
+      throw ApiException.of(
+          ApiException.Kind.IDEMPOTENT_PARAMETER_MISMATCH,
+          "Specified idempotent token was already used with different request parameters within the idempotency window");
     }
     if (earlier != null) {
       throw ApiException.of(

@@ -55,7 +55,7 @@ final class JobLines {
               + (job.table().isEmpty()
                   ? "all tables"
                   : job.hasPartition() ? partition : job.table());
-      case "backfill", "restore", "export", "import" -> kind + " " + job.table();
+      case "backfill", "restore", "export", "import", "bulk-put" -> kind + " " + job.table();
       case "pause" -> "pause work on node " + job.to();
       case "backup" -> "back up " + job.table();
       default -> kind + " " + partition;
