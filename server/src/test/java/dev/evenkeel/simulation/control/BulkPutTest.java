@@ -312,7 +312,7 @@ class BulkPutTest {
     String valid = BulkPuts.request(TABLE, "token", "");
     Map.of(
             valid.replace("'things'", "'absent'"), "ResourceNotFoundException",
-            valid.replace("transfers", "forbidden"), "ValidationException",
+            valid.replace("transfers", "-"), "ValidationException",
             valid.replace("DYNAMODB_JSON", "CSV"), "ValidationException",
             valid.replace("'ERROR','CONDITION_CHECK_FAILURE'", ""), "ValidationException",
             BulkPuts.request(TABLE, "token", ",'MaxWriteRequestUnits':1023"), "ValidationException")
