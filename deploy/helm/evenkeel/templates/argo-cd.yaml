@@ -1,19 +1,23 @@
 {{- /* Argo CD renders the chart without `lookup`, so this hook replaces the health check in storage.yaml. */ -}}
 {{- $hasArgo := .Capabilities.APIVersions.Has "argoproj.io/v1alpha1/Application" }}
 {{- $isArgo := or .Values.argoCd (and $hasArgo (not (lookup "v1" "Secret" .Release.Namespace ""))) }}
-{{- $checksum := include "evenkeel.storagePod" . | sha256sum }}
+{{- /* Kubernetes rejects a StatefulSet with other volumes. The sync that corrects them must be checked again. */}}
+{{- $storage := .Values.storage }}
+{{- $checksum := list (include "evenkeel.storagePod" .) $storage.volumeSize $storage.storageClass | toJson | sha256sum }}
 {{- if $isArgo }}
-{{- /* After a failed sync, the StatefulSet has the checksum of that sync or of an earlier one. */}}
-{{- range list "-attempted" "-synced" }}
+{{- $secrets := dict "accessKey" true "tls" .Values.tls.enabled "nodeTls" .Values.nodeTls.enabled }}
+{{- range $name, $isNeeded := $secrets }}
+{{- if and $isNeeded (not (get $.Values $name).existingSecret) }}
+{{- fail (printf "under Argo CD, every sync would replace the generated Secrets; create your own and set %s.existingSecret" $name) }}
+{{- end }}
+{{- end }}
+{{- /* A later sync wave would wait for healthy pods, and Argo CD cannot roll back while a sync is waiting. */}}
 apiVersion: v1
 kind: ConfigMap
-metadata: {{- include "evenkeel.metadata" (list $ . "check") | nindent 2 }}
-  annotations:
-    argocd.argoproj.io/sync-wave: {{ eq . "-synced" | ternary 1 -1 | quote }}
+metadata: {{- include "evenkeel.metadata" (list . "-synced" "check") | nindent 2 }}
 data:
   storage-pod: {{ $checksum | quote }}
 ---
-{{- end }}
 {{- end }}
 {{- if and $isArgo (eq .Values.storage.updateStrategy "RollingUpdate") }}
 {{- $canary := list . "canary" }}
@@ -26,6 +30,8 @@ metadata: {{- include "evenkeel.metadata" (list . "-check" "check") | nindent 2 
     argocd.argoproj.io/hook-delete-policy: BeforeHookCreation
 spec:
   backoffLimit: 0
+  # Without a deadline, an image that cannot be pulled would keep the sync running.
+  activeDeadlineSeconds: 300
   template:
     spec:
       restartPolicy: Never
@@ -37,9 +43,6 @@ spec:
             - name: INSTALLED
               valueFrom:
                 configMapKeyRef: {name: {{ include "evenkeel.name" . }}, key: router.properties, optional: true}
-            - name: ATTEMPTED_POD
-              valueFrom:
-                configMapKeyRef: {name: {{ include "evenkeel.name" . }}-attempted, key: storage-pod, optional: true}
             - name: SYNCED_POD
               valueFrom:
                 configMapKeyRef: {name: {{ include "evenkeel.name" . }}-synced, key: storage-pod, optional: true}
@@ -48,7 +51,13 @@ spec:
             - -c
             - |
               [ -n "$INSTALLED" ] || exit 0
-              [ "$ATTEMPTED_POD $SYNCED_POD" != "{{ $checksum }} {{ $checksum }}" ] || exit 0
+              [ "$SYNCED_POD" != {{ $checksum }} ] || exit 0
+              {{- $last := sub $storage.replicas 1 }}
+              # A rolling update starts with the last pod, so only that pod is down after a bad image.
+              {{- range until (int $last) }}
+              evenkeel health --endpoint {{ include "evenkeel.scheme" $ }}://{{ include "evenkeel.name" $ }}-{{ . }}.{{ include "evenkeel.nodeDomain" $ }}:8000 &&
+              {{- end }}
+              evenkeel safe-to-stop {{ get $storage.nodeNumbers (toString $last) | default $storage.replicas | int }} && exit 0
               if ! evenkeel status --text --wait --timeout 120; then
                 echo 'restarting a storage pod could make data unavailable; wait, or set storage.updateStrategy=OnDelete and delete only the broken pods'
                 exit 1

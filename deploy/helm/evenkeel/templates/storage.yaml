@@ -62,7 +62,7 @@ spec:
 {{- range until (int $live.spec.replicas) }}
 {{- range dig "spec" "containers" list (lookup "v1" "Pod" $.Release.Namespace (printf "%s-%d" $name .)) }}
 {{- if eq (dig "readinessProbe" "httpGet" "path" "" .) "/health/redundant" }}
-{{- fail "a rolling update could stop all pods of the previous chart at once; pass --set storage.updateStrategy=OnDelete, and see 'Upgrade from 0.3.0' in docs/operate/kubernetes.md" }}
+{{- fail "a rolling update could stop all pods of the previous chart at once; pass --set storage.updateStrategy=OnDelete, and see 'Upgrade' in docs/operate/kubernetes.md" }}
 {{- end }}
 {{- end }}
 {{- end }}

@@ -76,7 +76,8 @@ class ChartTest {
   @ValueSource(
       strings = {
         "zones.names={a,b,c},archive.existingClaim=archive,image.pullSecrets={pull}," + OWN_SECRETS,
-        "zones.single=true,tls.enabled=false,nodeTls.enabled=false,canary.enabled=false,argoCd=true",
+        "zones.single=true,tls.enabled=false,nodeTls.enabled=false,canary.enabled=false,argoCd=true,"
+            + "accessKey.existingSecret=key",
         "archive.bucket=s3://b/p,archive.existingSecret=s3,archive.caConfigMap=ca,tls.privateCa=false,"
             + "settings.alertmanager=http://alerts:9093,service.type=LoadBalancer,"
             + OWN_SECRETS
@@ -241,31 +242,47 @@ class ChartTest {
         api.get(ControlPlane.CORE + "configmaps/argo-evenkeel-synced")
             .at("/data/storage-pod")
             .asText();
+    runHook("", "false").orFail();
+    runHook(current, "false").orFail();
+    runHook("other", "test $1 = status").orFail();
+    assertThatThrownBy(runHook("other", "false")::orFail).hasMessageContaining("data unavailable");
+
+    assertThat(helm(render, "storage.volumeSize=1Ti," + OWN_SECRETS).orFail().output())
+        .as("a sync that Kubernetes rejects")
+        .doesNotContain(current);
+    assertThat(helm(render, "router.replicas=5," + OWN_SECRETS).orFail().output())
+        .contains(current);
+
+    String onlyDown = "case $* in status* | *-evenkeel-%d.*) false ;; *stop*) test $2 = 3 ;; esac";
+    runHook("a bad image", onlyDown.formatted(2)).orFail();
+    assertThatThrownBy(runHook("other", onlyDown.formatted(0))::orFail)
+        .hasMessageContaining("data unavailable");
     assertThat(helm(render, OWN_SECRETS).orFail().output())
-        .contains("checksum/pod: \"" + current + '"');
-    runHook("", "", "false").orFail();
-    runHook(current, current, "false").orFail();
-    runHook("other", "other", "true").orFail();
-    assertThatThrownBy(runHook("other", current, "false")::orFail)
-        .hasMessageContaining("data unavailable");
-    assertThatThrownBy(runHook(current, "other", "false")::orFail)
-        .hasMessageContaining("data unavailable");
+        .as("waves and hooks that wait for the pods of a bad image")
+        .doesNotContain("sync-wave", "PostSync");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"accessKey", "tls", "nodeTls"})
+  void argoCdRequiresExistingSecrets(String name) throws Exception {
+    String values = OWN_SECRETS + "," + name + ".existingSecret=";
+    helm("template plain", values).orFail();
+    assertThat(helm("template argo", values + ",argoCd=true").errors())
+        .contains("set " + name + ".existingSecret");
   }
 
   /// @param installed the checksum of the storage pods, or empty before the first sync
-  /// @param attempted the checksum in the last sync, which may have failed
-  /// @param status the shell command that replaces `evenkeel status`
-  private Tool.Outcome runHook(String installed, String attempted, String status) throws Exception {
+  /// @param evenkeel the shell command that replaces `evenkeel`
+  private Tool.Outcome runHook(String installed, String evenkeel) throws Exception {
     String script =
         api.get("/apis/batch/v1/namespaces/db/jobs/argo-evenkeel-check")
             .at("/spec/template/spec/containers/0/command/2")
             .asText();
-    Path file = workspace.write("hook.sh", "evenkeel() { " + status + "; }\n" + script);
+    Path file = workspace.write("hook.sh", "evenkeel() { " + evenkeel + "; }\n" + script);
     return workspace
         .tool()
         .with("INSTALLED", installed)
         .with("SYNCED_POD", installed)
-        .with("ATTEMPTED_POD", attempted)
         .run(Workspace.TIMEOUT, List.of("sh", file.toString()));
   }
 
