@@ -55,6 +55,7 @@ jobs:
       contents: write
       # npm and PyPI trust this workflow, so there are no stored tokens.
       id-token: write
+      packages: write
     steps:
       - uses: actions/download-artifact@v4
         with:
@@ -79,18 +80,17 @@ jobs:
           skip-existing: true
       - name: Publish the images
         env:
-          IMAGE_PREFIX: ${{ vars.IMAGE_PREFIX }}
-          IMAGE_USER: ${{ vars.IMAGE_USER }}
-          IMAGE_TOKEN: ${{ secrets.IMAGE_TOKEN }}
+          GH_TOKEN: ${{ github.token }}
         run: |
           version=${GITHUB_REF_NAME#v}
-          podman login --username "$IMAGE_USER" --password-stdin "${IMAGE_PREFIX%%/*}" <<<"$IMAGE_TOKEN"
+          podman login --username "$GITHUB_ACTOR" --password-stdin ghcr.io <<<"$GH_TOKEN"
           for suffix in '' -test; do
             podman manifest create "evenkeel$suffix"
             for archive in "dist/evenkeel-$version-image$suffix"{,-arm64}.tar; do
               podman manifest add "evenkeel$suffix" "oci-archive:$archive"
             done
-            podman manifest push --all --format v2s2 "evenkeel$suffix" "docker://$IMAGE_PREFIX/evenkeel$suffix:$version"
+            podman manifest push --all --format v2s2 "evenkeel$suffix" \
+              "docker://ghcr.io/${GITHUB_REPOSITORY_OWNER,,}/evenkeel$suffix:$version"
           done
       - name: Create the release
         env:
