@@ -119,6 +119,10 @@ public final class SettingKeys {
           value -> value.integer(TABLES_SETTING_MAX),
           "Maximum number of tables (default: {default}).");
 
+  /// The system property that the launcher sets to [#MEMORY] in megabytes, or to `auto` if the JVM
+  /// has sized the heap.
+  public static final String MEMORY_PROPERTY = "evenkeel.memory";
+
   /// The launcher, `packaging/run`, applies it before the JVM starts.
   public static final SettingKey<Long> MEMORY =
       define(

@@ -145,6 +145,11 @@ public final class SettingsReader {
     boolean inMemory = get(IN_MEMORY);
     if (isSet(MEMORY)) {
       long _ = get(MEMORY);
+      // The launcher reads the file with a simpler parser. A limit that it missed has no effect.
+      if ("auto".equals(System.getProperty(SettingKeys.MEMORY_PROPERTY))) {
+        throw CommandException.usage(
+            "the launcher cannot read the setting memory; write it on one line, as in memory=2GB");
+      }
     }
     SiteSettings sites = new SiteSettings(get(ZONE_ROUND_TRIP), get(LEADER_ZONES));
     if (member != null && member.joins().isEmpty()) {

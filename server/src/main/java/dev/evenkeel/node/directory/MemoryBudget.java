@@ -9,9 +9,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param isStrict whether the process has a limit, so that nothing may grow with the data
 record MemoryBudget(long storeBytes, boolean isStrict) {
-  /// The launcher sets it to the limit in megabytes, or to `auto` if the JVM has sized the heap.
-  static final String PROPERTY = "evenkeel.memory";
-
   private static final long DEFAULT_HEAP_BYTES = 1L << 30;
   private static final long DEFAULT_STORE_BYTES = 192L << 20;
   private static final long FIXED_BYTES = 140L << 20;
@@ -23,7 +20,8 @@ record MemoryBudget(long storeBytes, boolean isStrict) {
   /// The share of the limit that is left for the stores and the fixed amount, relative to the heap.
   private static final double REST_PER_HEAP = 1.35;
 
-  /// @param limit the value of [#PROPERTY]; null if the user has chosen the heap size
+  /// @param limit the value of [SettingKeys#MEMORY_PROPERTY]; null if the user has chosen the heap
+  ///   size
   /// @param machineBytes the memory of the machine or container, if the process is meant to use it;
   ///   otherwise 0
   static MemoryBudget of(@Nullable String limit, long heapBytes, long machineBytes) {

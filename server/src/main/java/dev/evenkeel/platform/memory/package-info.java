@@ -2,6 +2,19 @@
 ///
 /// [Memory] has a [MemoryPool] for each stage of a request. The pools only count bytes: they
 /// allocate nothing, never block, and have no clock or thread.
+///
+/// A *share* is an eighth of the heap beyond 80 MB, and at least a 32nd of the heap.
+///
+/// - Parsed requests, including those from other nodes, get one share. One request may add a sixth
+///   of the heap.
+/// - The items that replicas read and write for requests get the same.
+/// - Log entries that wait for a slow store get one share.
+/// - Changes on their way to global indexes get half a share plus one batch, and so do records on
+///   their way to triggers.
+///
+/// The endpoint has limits of its own. Requests over 64 KB get a quarter of the heap, but at least
+/// 32 MB, until the server responds. Responses over 128 KB get a quarter until the client has read
+/// them, and one connection can take a quarter of what is free.
 @NullMarked
 package dev.evenkeel.platform.memory;
 

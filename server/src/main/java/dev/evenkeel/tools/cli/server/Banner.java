@@ -3,10 +3,9 @@ package dev.evenkeel.tools.cli.server;
 import dev.evenkeel.config.MemberSettings;
 import dev.evenkeel.config.Settings;
 import dev.evenkeel.tools.cli.shell.Version;
+import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -106,13 +105,10 @@ public final class Banner {
         : command;
   }
 
-  /// Formats the time since the process started, if the system reports it.
+  /// Formats the time since the JVM started. The process is older, because it may have run the
+  /// build before.
   private static String startupTime() {
-    return ProcessHandle.current()
-        .info()
-        .startInstant()
-        .map(started -> Duration.between(started, Instant.now()).toMillis())
-        .map(millis -> String.format(Locale.ROOT, " after %.2f s", millis / 1000.0))
-        .orElse("");
+    double seconds = ManagementFactory.getRuntimeMXBean().getUptime() / 1000.0;
+    return String.format(Locale.ROOT, " after %.2f s", seconds);
   }
 }
