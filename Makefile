@@ -34,7 +34,9 @@ SIMULATOR_JAVA := "$$("$(CURDIR)/scripts/find-java")/bin/java" -Djdk.trackAllThr
   -cp "$(CURDIR)/server/target/test-classes:$(CURDIR)/server/target/classes:$$(cat "$(CURDIR)/server/target/libraries")"
 # The build's own shell scripts.
 SCRIPTS := .ci/run spec/run evenkeel $(filter-out %.txt %.java %/release-check,$(wildcard scripts/*)) \
-  $(addprefix packaging/,arm64-root dist dynamodb-local evenkeel image npm-package program rehearse restore-times tarball third-party variant) \
+  .mvn/wrapper/unzip \
+  $(addprefix packaging/,arm64-root dist dynamodb-local evenkeel image npm-package program rehearse restore-times \
+    set-up-publishing tarball third-party variant) \
   $(addprefix conformance/src/test/packages/,arm64 project)
 # The npm and Python packages, with their tests.
 EXAMPLES := conformance/src/test/applications/examples

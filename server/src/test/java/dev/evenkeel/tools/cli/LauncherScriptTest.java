@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// stub prints its arguments.
 class LauncherScriptTest {
   private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
+  private static final String WRAPPER = ".mvn/wrapper/maven-wrapper.properties";
   private static final String MAVEN =
       """
       #!/bin/sh
@@ -55,9 +56,17 @@ class LauncherScriptTest {
     assumeTrue(Files.isExecutable(Path.of("/bin/bash")), "no /bin/bash on this machine");
     Files.createDirectories(directory.resolve("server/src/main"));
     Files.createDirectories(directory.resolve("scripts"));
-    Files.createDirectories(directory.resolve("packaging"));
     for (String file :
-        List.of("evenkeel", "pom.xml", "server/pom.xml", "packaging/run", "packaging/rehearse")) {
+        List.of(
+            "evenkeel",
+            "mvnw",
+            WRAPPER,
+            ".mvn/wrapper/unzip",
+            "pom.xml",
+            "server/pom.xml",
+            "packaging/run",
+            "packaging/rehearse")) {
+      Files.createDirectories(directory.resolve(file).getParent());
       Files.copy(PROJECT.resolve(file), directory.resolve(file));
     }
     try (Stream<Path> scripts = Files.list(PROJECT.resolve("scripts"))) {
@@ -131,6 +140,69 @@ class LauncherScriptTest {
     assertThat(run("start").err()).contains("--memory sets the heap size");
     variables.remove("EVENKEEL_MEMORY");
     assertThat(run("start").out()).contains("-Xmx2g").doesNotContain("evenkeel.memory");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "port=0\rmemory=1GB\rin-memory=true\r",
+        "\uFEFFEVENKEEL_IN_MEMORY = TRUE\r\n  EVENKEEL_MEMORY : '1 gb'",
+        "memory=9GB\ninMemory true\nmemory 1024MB\n;memory=8GB\n//in-memory=false\n",
+        "data-dir=*\nin.memory=\"true\"\nmemory=1G\narchive=file:memory\n"
+      })
+  void readsMemorySettingsInEveryFormThatTheServerAccepts(String text) throws Exception {
+    Path file = Files.writeString(directory.resolve("saved.properties"), text);
+    variables.put("EVENKEEL_CONFIG", file.toString());
+    assertThat(run("start").out()).contains("-Xmx512m -Devenkeel.memory=1024");
+    assertThat(run("start", "--in-memory=false").out()).contains("-Xmx358m");
+    variables.put("EVENKEEL_IN_MEMORY", "false");
+    assertThat(run("start").out()).contains("-Xmx358m");
+    assertThat(run("start", "-inMemory").out()).contains("-Xmx512m");
+  }
+
+  @Test
+  void passesTheProxyToMaven() throws Exception {
+    variables.put("HTTPS_PROXY", "http://me:a%40%3C&@proxy.invalid:3128/");
+    variables.put("NO_PROXY", "mirror.invalid, .test");
+    program("bin/mvn", MAVEN + "echo \"$@\" >arguments\n");
+    assertThat(run("start").code()).isZero();
+    assertThat(directory.resolve("arguments"))
+        .content()
+        .startsWith("--settings target/proxy-settings.xml");
+    assertThat(directory.resolve("target/proxy-settings.xml"))
+        .content()
+        .contains("<host>proxy.invalid<", "<port>3128<", "<password>a@&lt;&amp;<")
+        .contains("|mirror.invalid|", "|*.test<");
+  }
+
+  @Test
+  void fetchesMavenWithTheWrapperAndChecksItsPinnedChecksum() throws Exception {
+    assumeTrue(Files.isExecutable(Path.of("/usr/bin/curl")), "curl is not installed");
+    program("bin/mvn", "#!/bin/sh\necho Apache Maven 3.6.3\n");
+    Path properties = directory.resolve(WRAPPER);
+    String path = Files.readString(properties).replaceAll("(?s).*/maven2/(\\S+).*", "$1");
+    program(path, "not the archive that was pinned");
+    HttpServer mirror = mirror();
+    try {
+      variables.put("EVENKEEL_NO_DOWNLOADS", "");
+      variables.put("MVNW_REPOURL", "http://127.0.0.1:" + mirror.getAddress().getPort());
+      Run run = run("start");
+      assertThat(run.code()).isEqualTo(1);
+      assertThat(run.err()).contains("Failed to validate Maven distribution SHA-256");
+    } finally {
+      mirror.stop(0);
+    }
+  }
+
+  /// Serves the temporary directory on the loopback interface.
+  private HttpServer mirror() {
+    HttpServer mirror =
+        SimpleFileServer.createFileServer(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+            directory,
+            SimpleFileServer.OutputLevel.NONE);
+    mirror.start();
+    return mirror;
   }
 
   @Test
@@ -223,12 +295,7 @@ class LauncherScriptTest {
           HexFormat.of().formatHex(MessageDigest.getInstance(each.getValue()).digest(archive))
               + "  tool\n");
     }
-    HttpServer mirror =
-        SimpleFileServer.createFileServer(
-            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-            directory,
-            SimpleFileServer.OutputLevel.NONE);
-    mirror.start();
+    HttpServer mirror = mirror();
     try {
       String url = "http://127.0.0.1:" + mirror.getAddress().getPort() + "/tool";
       variables.putAll(
