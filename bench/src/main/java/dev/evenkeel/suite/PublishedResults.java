@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// Generates the tables and the charts of the documentation from `bench/results.tsv`.
+/// Generates the tables and the chart of the documentation from `bench/results.tsv`.
 public final class PublishedResults {
   private static final List<String> PAGES =
       List.of("README.md", "docs/reference/performance.md", "docs/operate/hardware.md");
@@ -18,9 +18,6 @@ public final class PublishedResults {
   /// A comment that names a table, followed by that table.
   private static final Pattern TABLE =
       Pattern.compile("(<!--results.tsv:(\\w+)-->\\n\\n(?:\\|.*\\n){2})(?:\\|.*\\n)*");
-
-  /// The most that a job may raise another table's p99 on two shared cores.
-  static final double JOB_RATIO_MAX = 3;
 
   private PublishedResults() {}
 
@@ -47,15 +44,6 @@ public final class PublishedResults {
                   Matcher.quoteReplacement(
                       table.group(1) + markdown(rows(lines, table.group(2))))));
     }
-    RatioChart chart =
-        new RatioChart(
-            "p99 latency of another table during a job, relative to the steady state",
-            JOB_RATIO_MAX);
-    for (List<String> job : rows(lines, "jobs")) {
-      chart.add(
-          job.get(0), Double.parseDouble(job.get(1).replaceFirst("×.*", "")), "at " + job.get(2));
-    }
-    files.put(root.resolve("docs/images/predictability.svg"), chart.svg());
     files.put(
         root.resolve("docs/images/latency-under-load.svg"),
         LoadChart.svg(rows(lines, "curves").stream().map(PublishedResults::point).toList()));

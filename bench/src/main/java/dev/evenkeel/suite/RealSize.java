@@ -133,8 +133,8 @@ record RealSize(Plan plan, String part, Path directory, Set<String> rows, Consum
             new Figure(
                 job + " beside light traffic: speed and the other table's p99",
                 Text.of("%.2f × and %.1f ×", speed, Median.of(ratios)),
-                Text.of("≥ 0.5 × and ≤ %.0f ×", PublishedResults.JOB_RATIO_MAX),
-                speed >= 0.5 && Median.of(ratios) <= PublishedResults.JOB_RATIO_MAX,
+                Text.of("≥ 0.5 × and ≤ %.0f ×", JOB_RATIO_MAX),
+                speed >= 0.5 && Median.of(ratios) <= JOB_RATIO_MAX,
                 Text.of(
                     "range %s; %.1f × with the %.0f of %.0f windows in which the control stalled;"
                         + " %.0f MB/s; steady p99 %.1f ms (%s)",
