@@ -35,6 +35,9 @@ final class BulkWriter {
   /// A step uses at most this fraction of a second's units.
   private static final int STEPS_PER_SECOND = 10;
 
+  /// A response to conditional writes may carry more than a megabyte of old items.
+  private static final int CONDITIONAL_REQUESTS_MAX = 8;
+
   private final Share share;
   private final BulkContext context;
   private final BulkCheckpoints checkpoints;
@@ -140,11 +143,17 @@ final class BulkWriter {
   private Map<Long, List<BulkRecord>> admit(Table table, List<BulkRecord> open) {
     Map<Long, List<BulkRecord>> batches = new LinkedHashMap<>();
     Set<Long> complete = new HashSet<>();
+    Set<Long> conditional = new HashSet<>();
     Set<Bytes> keys = new HashSet<>();
     long halves = 0;
     for (BulkRecord record : open) {
       long group = PartitionKeys.group(table.schema().partitioning(), record.key().array());
+      boolean isConditional = record.write().condition() != null;
+      if (isConditional && conditional.size() < CONDITIONAL_REQUESTS_MAX) {
+        conditional.add(group);
+      }
       if (complete.contains(group)
+          || (isConditional && !conditional.contains(group))
           || !keys.add(record.key())
           || batches.getOrDefault(group, List.of()).size() == Request.WRITES_MAX) {
         complete.add(group);

@@ -239,6 +239,10 @@ class ArchiveBugsTest extends MutantSuite {
             .caughtBy(
                 "LatestStateTest.exportEndsAtAWholeSecond",
                 "the AWS CLI drops the fraction of ExportTime"),
+        mutant("the children of a split forget the position of a bulk put")
+            .patch("replication/partition/SplitEntry.java", "bulk != null", "false")
+            .caughtBy(
+                "BulkPutTest.theChildrenOfASplitDoNotRepeatTheirParentsWrites", "after the split"),
         mutant("an import ends before its table is loaded")
             .patch(
                 "service/transfer/ShareRunner.java",

@@ -3,6 +3,7 @@ package dev.evenkeel.simulation.control;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.evenkeel.data.model.CapacityMode;
 import dev.evenkeel.engine.wal.LogOptions;
 import dev.evenkeel.platform.environment.Bucket;
 import dev.evenkeel.platform.runtime.MemoryBucket;
@@ -185,7 +186,10 @@ class BulkPutTest {
     failPower();
     calls.ok("SetJobPace", "{'Pace':'normal'}");
     assertEnd(job, "COMPLETED", 5_000, 0);
-    assertThat(puts.items(TABLE)).hasSize(5_000).containsEntry("k00300", "client");
+    assertThat(puts.items(TABLE))
+        .as("after the split")
+        .hasSize(5_000)
+        .containsEntry("k00300", "client");
     String stream = Calls.member(calls.ok("DescribeTable", Calls.named(TABLE)), "LatestStreamArn");
     assertThat(calls.readStream(stream).stream().flatMap(page -> page.strings("p").stream()))
         .hasSize(5_001);
@@ -245,6 +249,29 @@ class BulkPutTest {
     assertThat(Integer.parseInt(count.replaceFirst(".*\"Count\":(\\d+).*", "$1")))
         .isBetween(2_000, 3_200);
     assertEnd(job, "COMPLETED", 5_000, 0);
+  }
+
+  @Test
+  void waitsForTheCapacityOfItsTable() {
+    calls.stopRegion();
+    region.capacity(CapacityMode.ENFORCE);
+    calls.startRegion();
+    calls.ok(
+        "CreateTable",
+        Calls.creation(
+                "small",
+                ",'ProvisionedThroughput':{'ReadCapacityUnits':1000,'WriteCapacityUnits':10}")
+            .replace("PAY_PER_REQUEST", "PROVISIONED"));
+    calls.awaitActive("small");
+    puts.uploadItems("small", 4_000);
+    String job = puts.start(BulkPuts.request("small", "token", ""));
+    calls.sleep(30 * Calls.SECOND);
+    assertThat(puts.items("small")).hasSizeBetween(250, 3_400);
+    calls.ok(
+        "UpdateTable",
+        "{'TableName':'small','ProvisionedThroughput':{'ReadCapacityUnits':1000,'WriteCapacityUnits':1000}}");
+    assertEnd(job, "COMPLETED", 4_000, 0);
+    assertThat(puts.items("small")).hasSize(4_000);
   }
 
   @Test

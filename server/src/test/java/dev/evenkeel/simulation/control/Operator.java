@@ -73,6 +73,7 @@ final class Operator {
     admin.tryOnce("SnapshotArchive", "{}");
     admin.tryOnce("DescribeExpiredData", "{'Refresh':true}");
     admin.tryOnce("AdoptArchive", "{}");
+    admin.tryOnce("StartBulkPutItems", BulkPuts.request(Witness.TABLE, "early", ""));
     admin.tryOnce("StartScrub", "{}");
     admin.tryOnce("DescribeSlowRequests", "{}");
     admin.tryOnce("InvitePeer", "{'Url':'https://local'}");
