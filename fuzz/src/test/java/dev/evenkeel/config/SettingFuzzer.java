@@ -18,6 +18,7 @@ class SettingFuzzer {
         "1=a@10.0.0.1:9000,2=b@[::1]:9000",
         "s3://bucket/prefix",
         "exports=file:/mnt/shared",
+        "standby=s3://copy/orders?region=eu-west-1&profile=p&endpoint=https://store:9000",
         "a,b,c",
         "70ms",
         "15m",
