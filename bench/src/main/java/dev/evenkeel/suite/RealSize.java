@@ -24,6 +24,9 @@ record RealSize(Plan plan, String part, Path directory, Set<String> rows, Consum
   static final String JOBS = "jobs";
   static final String JOBS_WITH_TLS = "jobs-tls";
 
+  /// The most that a job may raise another table's p99 on two shared cores.
+  private static final double JOB_RATIO_MAX = 3;
+
   private static final List<String> SIZE_ROWS =
       List.of(
           "load",

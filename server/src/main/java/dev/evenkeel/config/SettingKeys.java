@@ -186,7 +186,7 @@ public final class SettingKeys {
           "rebuild-after",
           "DURATION",
           "10m",
-          SettingValue::duration,
+          value -> value.durationUpTo(7),
           "Time that a failed node has to return before its replicas are rebuilt on other nodes (default: {default}).");
 
   public static final SettingKey<Duration> SHARD_LIFETIME =
@@ -195,7 +195,7 @@ public final class SettingKeys {
           "shard-lifetime",
           "DURATION",
           "4h",
-          SettingValue::duration,
+          value -> value.durationUpTo(1),
           "Time after its first record at which a stream's shard is closed and gets a child; 0 for never (default: {default}, or 0 for data from before release 0.6.0).");
 
   public static final SettingKey<Duration> TTL_DELAY =
@@ -204,7 +204,7 @@ public final class SettingKeys {
           "ttl-delay",
           "DURATION",
           "0",
-          SettingValue::duration,
+          value -> value.durationUpTo(35),
           "Time for which an expired item stays before Time to Live deletes it (default: {default}).");
 
   public static final SettingKey<Duration> SCRUB_INTERVAL =

@@ -79,6 +79,14 @@ public record SettingValue(String source, String value) {
     };
   }
 
+  Duration durationUpTo(int days) throws CommandException {
+    Duration duration = duration();
+    if (duration.compareTo(Duration.ofDays(days)) > 0) {
+      throw CommandException.usage(source + ": must be at most " + days + "d");
+    }
+    return duration;
+  }
+
   /// Parses a [#duration], or a number of weeks, months or years. A month has 31 days and a year
   /// 366, so that a retention never ends before the calendar says.
   public Duration retention() throws CommandException {

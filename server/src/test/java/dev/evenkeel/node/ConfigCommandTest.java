@@ -34,6 +34,7 @@ class ConfigCommandTest extends NodeCommands {
         "set",
         "scrub-interval",
         "soon");
+    assertRejected(1, "rebuild-after: must be at most 7d", "config", "set", "rebuild-after", "8d");
     assertThat(run("config", "set", "archive", "file:/tmp")).isEqualTo(1);
     assertThat(errors()).contains("'archive' is not a cluster setting");
     assertThat(run("config", "reset", "archive")).isEqualTo(1);

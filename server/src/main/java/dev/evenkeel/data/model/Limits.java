@@ -89,6 +89,9 @@ public final class Limits {
   /// secondary indexes.
   public static final long ITEM_COLLECTION_BYTES_MAX = 10L * 1024 * 1024 * 1024;
 
+  /// Time to Live ignores an expiry time that is older than this, as a likely mistake.
+  public static final long EXPIRY_AGE_SECONDS_MAX = 5 * 365 * 86_400L;
+
   public static final int READ_UNIT_BYTES = 4096;
   public static final int WRITE_UNIT_BYTES = 1024;
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
@@ -12,8 +13,8 @@ final class RocksBatch implements Batch {
   private final WriteBatch changes = new WriteBatch();
   private final List<KeyRange> keys = new ArrayList<>();
 
-  /// What a lookup of each changed key returns afterwards, in the order of `keys`.
-  private final List<Lookup> results = new ArrayList<>();
+  /// The new value of each changed key, or null if it is deleted, in the order of `keys`.
+  private final List<byte @Nullable []> values = new ArrayList<>();
 
   private final List<KeyRange> deletedRanges = new ArrayList<>();
 
@@ -28,8 +29,9 @@ final class RocksBatch implements Batch {
 
   /// Adds the changes to a map. The batch must not delete a range.
   void copyTo(Map<byte[], Lookup> target) {
-    for (int i = 0; i < results.size(); i++) {
-      target.put(keys.get(i).from(), results.get(i));
+    for (int i = 0; i < values.size(); i++) {
+      byte @Nullable [] value = values.get(i);
+      target.put(keys.get(i).from(), value == null ? Lookup.ABSENT : new Lookup.Found(value));
     }
   }
 
@@ -41,7 +43,7 @@ final class RocksBatch implements Batch {
   public void put(byte[] key, byte[] value) {
     try {
       changes.put(key, value);
-      results.add(new Lookup.Found(value));
+      values.add(value);
       keys.add(KeyRange.closed(key, key));
     } catch (RocksDBException e) {
       throw rejected(e);
@@ -52,7 +54,7 @@ final class RocksBatch implements Batch {
   public void delete(byte[] key) {
     try {
       changes.delete(key);
-      results.add(Lookup.ABSENT);
+      values.add(null);
       keys.add(KeyRange.closed(key, key));
     } catch (RocksDBException e) {
       throw rejected(e);
@@ -82,7 +84,7 @@ final class RocksBatch implements Batch {
   public void clear() {
     changes.clear();
     keys.clear();
-    results.clear();
+    values.clear();
     deletedRanges.clear();
   }
 

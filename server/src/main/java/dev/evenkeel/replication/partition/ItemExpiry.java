@@ -4,6 +4,7 @@ import dev.evenkeel.cluster.message.Page;
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.model.Partition;
 import dev.evenkeel.data.model.PartitionSchema;
 import dev.evenkeel.data.model.Replication;
@@ -11,7 +12,6 @@ import dev.evenkeel.engine.storage.Cursor;
 import dev.evenkeel.engine.storage.ItemStore;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -26,9 +26,6 @@ import org.jspecify.annotations.Nullable;
 /// Source: [Time to
 /// live](https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/howitworks-ttl.html)
 public final class ItemExpiry {
-  /// An expiry time older than this is treated as a mistake and ignored.
-  public static final Duration AGE_MAX = Duration.ofDays(5 * 365);
-
   /// Marks an item without a valid expiry time.
   static final long NEVER = -1;
 
@@ -79,7 +76,7 @@ public final class ItemExpiry {
   /// Returns the earliest expiry time that still causes a deletion. Nothing is due at time 0; see
   /// [#clock].
   static long firstDue(long now) {
-    return Math.max(1, now - AGE_MAX.toSeconds());
+    return Math.max(1, now - Limits.EXPIRY_AGE_SECONDS_MAX);
   }
 
   /// Updates the item's expiry entry if its expiry time has changed.

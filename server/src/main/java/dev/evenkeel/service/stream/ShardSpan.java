@@ -99,7 +99,7 @@ record ShardSpan(
     return number.partition() == partition
         && position.slot() > start
         && position.compareTo(new ChangePosition(end, 0)) <= 0
-        // The starting number of an empty shard lies in the future.
+        // An empty shard starts at a slot that has not been applied yet.
         && (position.slot() <= applied || position.equals(new ChangePosition(start + 1, 0)));
   }
 }

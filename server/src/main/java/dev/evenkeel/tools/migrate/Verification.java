@@ -1,11 +1,11 @@
 package dev.evenkeel.tools.migrate;
 
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.tools.client.ItemHash;
 import dev.evenkeel.tools.client.JsonText;
 import dev.evenkeel.tools.client.RawJson;
 import java.io.IOException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,9 +28,6 @@ final class Verification {
   private static final int BUCKETS = 1 << 18;
   private static final int SEGMENTS = 4;
   private static final int KEYS_AT_ONCE = 25;
-
-  /// TTL does not delete an item that expired more than five years ago.
-  private static final long EXPIRY_SECONDS_MAX = Duration.ofDays(5 * 365).toSeconds();
 
   private final Migration migration;
   private final String sourceId;
@@ -179,7 +176,7 @@ final class Verification {
   private boolean isExpired(AttributeValue.M item, long nowSeconds) {
     return item.values().get(ttlAttribute) instanceof AttributeValue.N(var expiry)
         && expiry.doubleValue() <= nowSeconds
-        && expiry.doubleValue() > nowSeconds - EXPIRY_SECONDS_MAX;
+        && expiry.doubleValue() > nowSeconds - Limits.EXPIRY_AGE_SECONDS_MAX;
   }
 
   private static int bucket(AttributeValue.M key) {

@@ -38,6 +38,10 @@ final class Intrinsics {
   private final AttributeValue template;
   private final Project project;
   private final Deployment deployment;
+
+  /// The resources that create nested stacks. Each reference to a parameter searches them.
+  private final List<String> nestedStacks;
+
   private final Budget budget = new Budget();
   private boolean hasReportedName;
 
@@ -45,6 +49,10 @@ final class Intrinsics {
     this.deployment = new Deployment(file, project);
     this.template = template;
     this.project = project;
+    this.nestedStacks =
+        members(at(template, "Resources")).keySet().stream()
+            .filter(id -> has(template, "Resources", id, "Properties", "TemplateURL"))
+            .toList();
   }
 
   /// Returns the null value for `AWS::NoValue`.
@@ -197,7 +205,7 @@ final class Intrinsics {
   /// Returns the value that the stack's tool or its parent stack passes, or null.
   private @Nullable String deployedParameter(String name) throws SyntaxException {
     for (Intrinsics parent : project.stacks()) {
-      for (String id : members(at(parent.template, "Resources")).keySet()) {
+      for (String id : parent.nestedStacks) {
         AttributeValue passed =
             at(parent.template, "Resources", id, "Properties", "Parameters", name);
         if (!(passed instanceof Null) && equals(parent.nested(id))) {

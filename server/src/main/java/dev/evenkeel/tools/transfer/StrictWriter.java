@@ -20,9 +20,6 @@ import java.util.Map;
 final class StrictWriter {
   private static final Duration THROTTLED_PAUSE = Duration.ofMillis(100);
 
-  /// TTL ignores times that are further in the past.
-  private static final Duration EXPIRY_AGE_MAX = Duration.ofDays(5 * 365);
-
   /// Together with the pause, this allows a minute without progress.
   private static final int ATTEMPTS_MAX = 600;
 
@@ -83,7 +80,7 @@ final class StrictWriter {
       return false;
     }
     double age = Instant.now().getEpochSecond() - seconds.doubleValue();
-    return age >= 0 && age < EXPIRY_AGE_MAX.toSeconds();
+    return age >= 0 && age < Limits.EXPIRY_AGE_SECONDS_MAX;
   }
 
   /// Returns the number of distinct keys that were written.

@@ -9,6 +9,7 @@ import dev.evenkeel.cluster.message.WriteOutcome;
 import dev.evenkeel.data.codec.BinaryItem;
 import dev.evenkeel.data.codec.StoredKeys;
 import dev.evenkeel.data.model.AttributeValue;
+import dev.evenkeel.data.model.Limits;
 import dev.evenkeel.data.model.PartitionSchema;
 import dev.evenkeel.data.model.StreamSettings;
 import dev.evenkeel.engine.storage.Cursor;
@@ -103,7 +104,7 @@ class ItemExpiryTest {
 
   @Test
   void keepsItemsThatExpiredOverFiveYearsAgo() {
-    long first = NOW - ItemExpiry.AGE_MAX.toSeconds();
+    long first = NOW - Limits.EXPIRY_AGE_SECONDS_MAX;
     assertThat(isDue(first - 1)).isFalse();
     assertThat(isDue(first)).isTrue();
     assertThat(isDue(NOW)).isTrue();

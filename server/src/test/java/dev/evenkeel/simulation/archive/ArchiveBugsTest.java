@@ -141,6 +141,14 @@ class ArchiveBugsTest extends MutantSuite {
 
   private static List<Mutant> restores() {
     return List.of(
+        mutant("does not fall back from a damaged snapshot")
+            .patch(
+                "service/archive/SnapshotChoice.java",
+                "damaged == null && e instanceof MissingKeyException",
+                "damaged == null")
+            .caughtBy(
+                "DamagedArchiveRestoreTest.parentReplacesTheDamagedSnapshotsOfItsChildren",
+                "region.restore(time)"),
         mutant("records too early a commit time for a snapshot")
             .patch(
                 "service/archive/PartitionSnapshot.java",

@@ -93,8 +93,8 @@ class MentionedCommandsTest {
     if (!isPage && !content.contains("evenkeel ") && !content.contains("evenkeel\"")) {
       return Stream.empty();
     }
-    // Joins concatenated strings and continued lines.
-    String text = content.replaceAll("\"\\s+\\+ \"|\\\\\n", "");
+    // Joins concatenated strings and continued lines, and replaces the actions of Helm's templates.
+    String text = content.replaceAll("\"\\s+\\+ \"|\\\\\n", "").replaceAll("\\{\\{ .*? }}", "X");
     return Stream.concat(MENTIONS.stream(), isPage ? Stream.of(SHORT) : Stream.empty())
         .flatMap(pattern -> pattern.matcher(text).results())
         .map(match -> match.group(1));

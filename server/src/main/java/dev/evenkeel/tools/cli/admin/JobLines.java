@@ -19,7 +19,7 @@ final class JobLines {
     for (JobList.Job job : jobs) {
       table.add(
           List.of(
-              Long.toString(job.job()),
+              job.job() == 0 ? "-" : Long.toString(job.job()),
               describe(job),
               job.isPaused() ? "paused" : job.state(),
               progress(job),

@@ -50,6 +50,11 @@ public final class NodesCommand extends ClientCommand {
     };
   }
 
+  /// An unreachable node reports nothing, and a zero would suggest that it has no data.
+  static String reported(NodeList.Node node, String figure) {
+    return node.state().equals("away") ? "-" : figure;
+  }
+
   static TextTable table(List<NodeList.Node> nodes) {
     TextTable table = new TextTable();
     table.add(List.of("NODE", "ZONE", "STATE", "REPLICAS", "LEADERS", "SIZE", "ADDRESS"));
@@ -59,9 +64,9 @@ public final class NodesCommand extends ClientCommand {
               Long.toString(node.node()),
               node.zone(),
               stateLabel(node.state()),
-              Long.toString(node.replicas()),
-              Long.toString(node.leads()),
-              ByteSizes.format(node.bytes()),
+              reported(node, Long.toString(node.replicas())),
+              reported(node, Long.toString(node.leads())),
+              reported(node, ByteSizes.format(node.bytes())),
               node.address()));
     }
     return table;

@@ -210,9 +210,15 @@ final class StatusScreen {
               group.getFirst().zone(),
               isOne ? "node " + group.getFirst().node() : group.size() + " nodes",
               NodesCommand.stateLabel(group.getFirst().state()),
-              Long.toString(group.stream().mapToLong(NodeList.Node::replicas).sum()),
-              Long.toString(group.stream().mapToLong(NodeList.Node::leads).sum()),
-              ByteSizes.format(group.stream().mapToLong(NodeList.Node::bytes).sum())));
+              NodesCommand.reported(
+                  group.getFirst(),
+                  Long.toString(group.stream().mapToLong(NodeList.Node::replicas).sum())),
+              NodesCommand.reported(
+                  group.getFirst(),
+                  Long.toString(group.stream().mapToLong(NodeList.Node::leads).sum())),
+              NodesCommand.reported(
+                  group.getFirst(),
+                  ByteSizes.format(group.stream().mapToLong(NodeList.Node::bytes).sum()))));
     });
     return table;
   }

@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -199,7 +200,7 @@ public final class EncryptionCommand {
       int status = ExitCodes.OK;
       for (String id : ids) {
         SortedMap<String, Long> places = counts.getOrDefault(id, new TreeMap<>());
-        String state = state(id, keys, counts.containsKey(id));
+        String state = state(id, keys, counts.get(id));
         status = state.equals("MISSING") ? ExitCodes.FAILURE : status;
         table.add(
             List.of(
@@ -215,14 +216,19 @@ public final class EncryptionCommand {
       return status;
     }
 
-    private static String state(String id, EncryptionKeys keys, boolean isUsed) {
+    /// @param places null if the archive has never used the key, or the key is retired
+    private static String state(
+        String id, EncryptionKeys keys, @Nullable Map<String, Long> places) {
       if (id.equals(KeyCensus.PLAIN) || id.equals(KeyCensus.DAMAGED)) {
         return "";
       }
       if (keys.find(id) == null) {
         return "MISSING";
       }
-      return keys.isActive(id) ? "active" : isUsed ? "needed" : "unused";
+      if (keys.isActive(id)) {
+        return "active";
+      }
+      return places == null ? "unused" : places.isEmpty() ? "ready to retire" : "needed";
     }
   }
 

@@ -97,8 +97,8 @@ class StatusCommandTest {
       assertThat(run(List.of(status), "--text")).isZero();
       assertThat(out.toString(UTF_8))
           .startsWith("region local is healthy")
-          .contains(
-              "LEADERS", " up ", "unreachable", "draining", "disk full", "disk slow", "router");
+          .contains("LEADERS", " up ", "draining", "disk full", "disk slow", "router")
+          .containsPattern("unreachable +- +- +-");
     }
   }
 
